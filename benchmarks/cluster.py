@@ -18,12 +18,12 @@ from pathlib import Path
 
 from spectrace import load
 from spectrace.impl.runtime.cluster import Supervisor
-from spectrace.impl.runtime.folder import Cluster, prepare
+from spectrace.impl.runtime.folder import ClusterConfig, prepare_folder
 from spectrace.impl.runtime.plan import make_plan
 from spectrace.impl.runtime.records.record import Recorder
 from spectrace.impl.runtime.simulation.faults import parse_faults
 from spectrace.impl.runtime.simulation.shadow import Shadow
-from spectrace.impl.runtime.simulation.simulator import Outcome, Simulation
+from spectrace.impl.runtime.simulation.simulator import RunOutcome, Simulator
 from spectrace.impl.runtime.store.client import Session
 
 PROTOCOLS = ("raft", "zab", "multi_paxos", "paxos")
@@ -36,8 +36,8 @@ def simulated(name: str, seconds: float, clients: int, faults: str) -> None:
     plan = make_plan(load(name), None, 3)
     users = clients if plan.protocol.service else 0
 
-    def timed_run(simulated: float, recorder: Recorder | None, shadow: Shadow | None) -> tuple[float, Outcome]:
-        run = Simulation(plan, 7, parse_faults(faults), recorder, shadow, users)
+    def timed_run(simulated: float, recorder: Recorder | None, shadow: Shadow | None) -> tuple[float, RunOutcome]:
+        run = Simulator(plan, 7, parse_faults(faults), recorder, shadow, users)
         begun = time.process_time()
         outcome = run.run(simulated)
         return time.process_time() - begun, outcome
@@ -63,7 +63,7 @@ def latencies(name: str, seconds: float, clients: int, record: bool) -> list[flo
     times: list[float] = []
     with tempfile.TemporaryDirectory() as made:
         folder = Path(made)
-        prepare(plan, folder, Cluster(name, None, [], 3, {}, record, False))
+        prepare_folder(plan, folder, ClusterConfig(name, None, [], 3, {}, record, False))
         cluster = Supervisor(folder, plan, lambda line: None)
         cluster.start()
         Session(folder, 60).ask("put", "ready", "yes")

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from html import escape
 from typing import TYPE_CHECKING, Any
 
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 from spectrace.checker.exits import VERDICTS
 from spectrace.checker.thread_stack import deepen_methods
 
@@ -19,12 +19,12 @@ BRIEF_LINES, BRIEF_WIDTH = 40, 240  # lines and characters of a brief answer
 STATE = re.compile(r" +(?!\d+  )|initially$")  # a line of a behaviour that names no step
 
 
-class Line(str):
-    """A line of text; `styled` is the same text in colours."""
+class StyledLine(str):
+    """A line of text; `to_lines` is the same text in colours."""
 
     styled: Text
 
-    def __new__(cls, styled: Text) -> Line:
+    def __new__(cls, styled: Text) -> StyledLine:
         line = super().__new__(cls, styled.plain.rstrip())
         line.styled = styled
         return line
@@ -33,7 +33,7 @@ class Line(str):
         return type(self), (self.styled,)
 
 
-class Answer:
+class CommandResult:
     """The answer of a function of the library, and of the command with the same name.
 
     `str()` is the text that the command prints, `lines()` its lines, and `data()` what it prints with `--json`."""
@@ -61,11 +61,11 @@ class Answer:
 
     def brief(self) -> list[str]:
         """The lines that `--brief` prints: of behaviours only the names of the steps, and never more than a page."""
-        return shortened(self.lines())
+        return shorten_lines(self.lines())
 
     def draw(self, form: str = "html") -> str:
-        """A picture of the answer as text: "html" (a page), "svg", "mermaid" or "plantuml".  Raises Mistake if it has none."""
-        raise Mistake("there is no picture of this answer")
+        """A picture of the answer as text: "html" (a page), "svg", "mermaid" or "plantuml".  Raises UsageError if it has none."""
+        raise UsageError("there is no picture of this answer")
 
     def html(self) -> str:
         """The page that the command writes with `--html`."""
@@ -77,13 +77,13 @@ class Answer:
 
     def _repr_html_(self) -> str:
         """For notebooks."""
-        return framed(self.html()) if self.pictured() else f"<pre>{escape(str(self))}</pre>"
+        return embed_page(self.html()) if self.pictured() else f"<pre>{escape(str(self))}</pre>"
 
     def __str__(self) -> str:
         return "\n".join(self.lines())
 
 
-def shortened(lines: Sequence[str]) -> list[str]:
+def shorten_lines(lines: Sequence[str]) -> list[str]:
     """At most a page of an answer: drops the states of behaviours, and then the middle if it is still too long."""
     kept, behaviour = list[str](), False
     for line in lines:
@@ -95,15 +95,15 @@ def shortened(lines: Sequence[str]) -> list[str]:
     return kept
 
 
-def framed(page: str) -> str:
+def embed_page(page: str) -> str:
     """Embeds a page in an iframe, so that it keeps its own styles and scripts."""
     look = "width: 100%; height: 640px; border: 1px solid #8886; border-radius: 4px"
     return f'<iframe srcdoc="{escape(page)}" sandbox="allow-scripts" style="{look}"></iframe>'
 
 
-def styled(lines: Sequence[Text | str]) -> list[str]:
-    """Converts each Rich text to a `Line`, which keeps its colours.  Plain strings stay as they are."""
-    return [line if isinstance(line, str) else Line(line) for line in lines]
+def to_lines(lines: Sequence[Text | str]) -> list[str]:
+    """Converts each Rich text to a `StyledLine`, which keeps its colours.  Plain strings stay as they are."""
+    return [line if isinstance(line, str) else StyledLine(line) for line in lines]
 
 
-__all__ = ["Answer", "Line", "framed", "shortened", "styled"]
+__all__ = ["CommandResult", "StyledLine", "embed_page", "shorten_lines", "to_lines"]

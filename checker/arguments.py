@@ -18,7 +18,7 @@ from pathlib import Path
 from types import NoneType, UnionType
 from typing import Annotated, Any, Literal, ParamSpec, TextIO, TypeVar, Union, get_args, get_origin
 
-from spectrace.checker.exits import Mistake, system_error
+from spectrace.checker.exits import UsageError, system_error
 from spectrace.checker.thread_stack import with_deep_stack
 
 P = ParamSpec("P")
@@ -33,11 +33,11 @@ MAX_CLIENTS = 100_000
 MAX_INDUCTION_STEPS = 10_000  # the k of k-induction
 
 
-class WrongArgument(Mistake, ValueError, TypeError):
+class InvalidArgumentError(UsageError, ValueError, TypeError):
     """An argument of a wrong type or value."""
 
 
-def nearest(name: str, known: Iterable[str]) -> str | None:
+def suggest_name(name: str, known: Iterable[str]) -> str | None:
     """A hint: the known name that is most like this one, if any is."""
     from difflib import get_close_matches
 
@@ -49,7 +49,7 @@ def nearest(name: str, known: Iterable[str]) -> str | None:
 # ── types ──
 
 
-def checked(function: Callable[P, R]) -> Callable[P, R]:
+def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
     """Decorates a public function, so that a mistake of its caller raises an `Error`.
 
     Each argument is converted to the type of its annotation (see `_convert`), or raises WrongArgument.  `None` stands for the
@@ -65,16 +65,16 @@ def checked(function: Callable[P, R]) -> Callable[P, R]:
             bound = signature().bind(*args, **kwargs)
         except TypeError as why:
             known = signature().parameters
-            hint = next((nearest(name, known) for name in kwargs if name not in known), None)
-            raise WrongArgument(f"{function.__qualname__}(): {why}", hint) from None
+            hint = next((suggest_name(name, known) for name in kwargs if name not in known), None)
+            raise InvalidArgumentError(f"{function.__qualname__}(): {why}", hint) from None
         for name, value in bound.arguments.items():
             bound.arguments[name] = _argument(function, bound.signature.parameters, name, value)
         callers_error = sys.exception()
         try:
             return function(*bound.args, **bound.kwargs)
-        except Mistake as why:
+        except UsageError as why:
             cause = why.__cause__ or (why.__context__ if why.__suppress_context__ else None)
-            if type(why) is not Mistake or not isinstance(cause, OSError) or cause is callers_error:
+            if type(why) is not UsageError or not isinstance(cause, OSError) or cause is callers_error:
                 raise
             error = system_error(cause, why.text, why.hint)
             error.kind = why.kind
@@ -88,7 +88,7 @@ def checked(function: Callable[P, R]) -> Callable[P, R]:
 
 
 def _argument(function: Callable[..., Any], parameters: Mapping[str, inspect.Parameter], name: str, value: Any) -> Any:
-    """The value of one parameter, converted.  Raises WrongArgument."""
+    """The value of one parameter, converted.  Raises InvalidArgumentError."""
     parameter = parameters[name]
     default = parameter.default
     if value is default or parameter.annotation is parameter.empty or parameter.kind is parameter.VAR_KEYWORD:
@@ -96,9 +96,9 @@ def _argument(function: Callable[..., Any], parameters: Mapping[str, inspect.Par
     kind = _evaluated(function, parameter.annotation)
     try:
         if parameter.kind is parameter.VAR_POSITIONAL:
-            return tuple(converted(name, x, kind) for x in value)
-        return converted(name, value, kind)
-    except WrongArgument as why:
+            return tuple(convert_argument(name, x, kind) for x in value)
+        return convert_argument(name, value, kind)
+    except InvalidArgumentError as why:
         if value is None and default is not parameter.empty and default is not True:  # for a switch it could also mean False
             return default
         if isinstance(value, bool | tuple | list) and not value and not default:  # such as progress=False, or sizes=()
@@ -109,15 +109,15 @@ def _argument(function: Callable[..., Any], parameters: Mapping[str, inspect.Par
         raise
 
 
-def converted(name: str, value: Any, kind: Any) -> Any:
-    """An argument as a value of the type `kind`.  Raises WrongArgument."""
+def convert_argument(name: str, value: Any, kind: Any) -> Any:
+    """An argument as a value of the type `kind`.  Raises InvalidArgumentError."""
     found = _convert(value, kind)
     if found is not _NO_FIT:
         return found
     choices = [x for option in _options(kind) if get_origin(option) is Literal for x in get_args(option)]
     if choices and isinstance(value, str):
         check_choices(choices, **{name: value})
-    raise WrongArgument(f"{name}={reprlib.repr(value)}: it takes {_described(kind)}")
+    raise InvalidArgumentError(f"{name}={reprlib.repr(value)}: it takes {_described(kind)}")
 
 
 _NO_FIT: Any = object()
@@ -260,43 +260,43 @@ def _evaluated(function: Callable[..., Any], annotation: Any) -> Any:
 
 
 def check_numbers(least: int, most: int | None = None, **given: int | None) -> None:
-    """Raises WrongArgument unless each argument lies from `least` to `most`."""
+    """Raises InvalidArgumentError unless each argument lies from `least` to `most`."""
     for name, value in given.items():
         if value is not None and (value < least or (most is not None and value > most)):
             range_ = f"x>={least}" if most is None else f"{least}<=x<={most}"
             shown = value if abs(value) < 10**100 else "a number of more than 100 digits"
-            raise WrongArgument(f"invalid value for '{_flag(name)}': {shown} is not in the range {range_}")
+            raise InvalidArgumentError(f"invalid value for '{_flag(name)}': {shown} is not in the range {range_}")
 
 
 def check_choices(known: Iterable[str], **given: str) -> None:
-    """Raises WrongArgument unless each argument is one of `known`."""
+    """Raises InvalidArgumentError unless each argument is one of `known`."""
     names = list(known)
     for name, value in given.items():
         if value not in names:
             there = f"there {'are' if names[1:] else 'is'} {_listed(names, 'and')}"
-            raise WrongArgument(f"{_flag(name)} {value}: {there}", nearest(value, names))
+            raise InvalidArgumentError(f"{_flag(name)} {value}: {there}", suggest_name(value, names))
 
 
-def seconds(over: bool = False, **given: float | None) -> float | None:
-    """The value of a single argument that is a time in seconds.  `over`: allow 0 or less.  Raises WrongArgument."""
+def validate_seconds(over: bool = False, **given: float | None) -> float | None:
+    """The value of a single argument that is a time in seconds.  `over`: allow 0 or less.  Raises InvalidArgumentError."""
     ((name, value),) = given.items()
-    if (value := converted(name, value, float | None)) is None:
+    if (value := convert_argument(name, value, float | None)) is None:
         return None
     if (isinstance(value, float) and isnan(value)) or (value <= 0 and not over):
-        raise WrongArgument(f"{_flag(name)} {value}: it takes a time in seconds, more than 0", f"for example {name}=30")
+        raise InvalidArgumentError(f"{_flag(name)} {value}: it takes a time in seconds, more than 0", f"for example {name}=30")
     return float(max(-MAX_SECONDS, min(value, MAX_SECONDS)))
 
 
-def paths(**given: str | Path | Iterable[str | Path]) -> list[str]:
-    """The value of a single argument that is one file or several, as a list of names.  Raises WrongArgument."""
+def validate_paths(**given: str | Path | Iterable[str | Path]) -> list[str]:
+    """The value of a single argument that is one file or several, as a list of names.  Raises InvalidArgumentError."""
     ((name, value),) = given.items()
     found = [value] if isinstance(value, str | Path) else list(value)
     if not found:
-        raise WrongArgument(f"{name}={value!r}: it takes the path of a file, or a list of paths")
+        raise InvalidArgumentError(f"{name}={value!r}: it takes the path of a file, or a list of paths")
     return [str(x) for x in found]
 
 
-def seed_of(seed: int | None) -> int:
+def choose_seed(seed: int | None) -> int:
     """The given seed, or a random one."""
     return int.from_bytes(os.urandom(4)) if seed is None else seed
 

@@ -1,6 +1,6 @@
 """Limits on time and memory, for any code in a block.
 
-In the main thread an alarm signal raises `Late` or `Full` in the running Python code.  Native searches and solvers have their own
+In the main thread an alarm signal raises `TimeLimitExceeded` or `MemoryLimitExceeded` in the running Python code.  Native searches and solvers have their own
 time-outs; in other threads only those apply.  Blocks can be nested: all limits hold, with one timer.
 
 Where an exception would do harm or be swallowed, it is deferred: the alarm comes again shortly, and
@@ -40,7 +40,7 @@ PROTECTED = (
 )
 
 
-class Late(Error):
+class TimeLimitExceeded(Error):
     """A time limit was reached."""
 
     exit, kind = Exit.UNKNOWN, "time"
@@ -52,7 +52,7 @@ class Late(Error):
         return type(self), ()
 
 
-class Full(Error):
+class MemoryLimitExceeded(Error):
     """A memory limit was reached."""
 
     exit, kind = Exit.UNKNOWN, "memory"
@@ -71,38 +71,38 @@ class BlockLimits:
     end: float | None
     memory: int | None
     owner: FrameType | None  # the function that the block is in
-    deferred: Late | Full | None = None
+    deferred: TimeLimitExceeded | MemoryLimitExceeded | None = None
 
 
 ACTIVE_LIMITS: list[BlockLimits] = []  # the limits that hold now, the outermost first
 DEFERRED_INTERRUPTS: list[KeyboardInterrupt] = []
 
 
-def left(end: float | None) -> float:
-    """Seconds until `end`.  Raises Late."""
+def seconds_left(end: float | None) -> float:
+    """Seconds until `end`.  Raises TimeLimitExceeded."""
     if end is None:
         return float("inf")
     found = end - time.perf_counter()
     if found <= 0:
-        raise Late
+        raise TimeLimitExceeded
     return found
 
 
-def within(end: float | None, seconds: float | None) -> float | None:
-    """`seconds` (None: unlimited), capped at the time left until `end`.  Raises Late."""
-    rest = left(end)
+def cap_timeout(end: float | None, seconds: float | None) -> float | None:
+    """`seconds` (None: unlimited), capped at the time left until `end`.  Raises TimeLimitExceeded."""
+    rest = seconds_left(end)
     return seconds if end is None else rest if seconds is None else min(rest, seconds)
 
 
-def until(end: float | None) -> AbstractContextManager[None]:
-    """Raises Late in the block at the time `end` (of `time.perf_counter`)."""
-    return limited(end, None)
+def enforce_deadline(end: float | None) -> AbstractContextManager[None]:
+    """Raises TimeLimitExceeded in the block at the time `end` (of `time.perf_counter`)."""
+    return enforce_limits(end, None)
 
 
 @contextmanager
-def limited(end: float | None, memory: int | None) -> Iterator[None]:
-    """Raises Late in the block at the time `end`, and Full when the process uses more than `memory` bytes."""
-    left(end)
+def enforce_limits(end: float | None, memory: int | None) -> Iterator[None]:
+    """Raises TimeLimitExceeded in the block at the time `end`, and Full when the process uses more than `memory` bytes."""
+    seconds_left(end)
     if (end is None and memory is None) or not _can_set_alarms():
         yield
         return
@@ -146,7 +146,7 @@ def _handling_alarms() -> Iterator[None]:
 
 
 @contextmanager
-def paused() -> Iterator[None]:
+def suspend_limits() -> Iterator[None]:
     """Suspends all limits, for a block that starts processes or threads and has its own timeouts."""
     if not _can_set_alarms():
         yield
@@ -160,7 +160,7 @@ def paused() -> Iterator[None]:
         _set_timer()
 
 
-def held() -> int:
+def memory_in_use() -> int:
     """The memory that the process uses, in bytes; on systems without /proc, the most that it ever used."""
     with suppress(OSError, ValueError, IndexError):
         return int(Path("/proc/self/statm").read_text(encoding="ascii").split()[1]) * os.sysconf("SC_PAGE_SIZE")
@@ -171,7 +171,7 @@ def held() -> int:
 
 def memory_limit(memory: int | None) -> int | None:
     """The limit for the process if it may use `memory` bytes more than now."""
-    return None if memory is None else memory + held()
+    return None if memory is None else memory + memory_in_use()
 
 
 def _can_set_alarms() -> bool:
@@ -236,11 +236,11 @@ def _on_alarm(_: int, frame: FrameType | None) -> None:
         _set_timer()
 
 
-def _exceeded(limits: BlockLimits) -> Late | Full | None:
+def _exceeded(limits: BlockLimits) -> TimeLimitExceeded | MemoryLimitExceeded | None:
     if limits.end is not None and limits.end <= time.perf_counter():
-        return Late()
-    if limits.memory is not None and held() > limits.memory:
-        return Full()
+        return TimeLimitExceeded()
+    if limits.memory is not None and memory_in_use() > limits.memory:
+        return MemoryLimitExceeded()
     return None
 
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.checker.exits import Error as Error
 from spectrace.checker.exits import Exit
-from spectrace.checker.exits import Mistake as Mistake
+from spectrace.checker.exits import UsageError as UsageError
 
 if TYPE_CHECKING:
     from spectrace.checker.source import Source, Span
@@ -198,13 +198,13 @@ class AssumptionFails(BindError):
     exit, kind = Exit.ASSUMPTION, "assumption"
 
 
-class Unable(Error):
+class UnsupportedError(Error):
     """An instance that an engine cannot represent, or cannot encode within the time limit."""
 
     exit, kind = Exit.UNKNOWN, "unable"
 
 
-class Unanswered(Error):
+class NoReplyError(Error):
     """A request that got no answer in time, so its outcome is unknown."""
 
     exit, kind = Exit.UNKNOWN, "unanswered"

@@ -60,11 +60,11 @@ class Error(Exception):
         return None
 
 
-class Mistake(Error):
+class UsageError(Error):
     """A wrong argument, name or file."""
 
 
-class SystemMistake(Mistake, OSError):
+class SystemCallError(UsageError, OSError):
     """A system call that failed, usually on a file of the caller.  `system_error` makes them."""
 
     kind = "system"
@@ -76,7 +76,7 @@ class SystemMistake(Mistake, OSError):
         return system_error, (OSError(self.errno, self.strerror, self.filename), self.text, self.hint)
 
 
-def system_error(why: OSError, text: str | None = None, hint: str | None = None) -> SystemMistake:
+def system_error(why: OSError, text: str | None = None, hint: str | None = None) -> SystemCallError:
     """An OSError as an `Error`.  It keeps its built-in class, such as FileNotFoundError, and its errno and file name."""
     file = f"{why.filename}: " if why.filename else ""
     builtin = next(base for base in type(why).__mro__ if base.__module__ == "builtins")
@@ -92,5 +92,5 @@ def not_a_file(path: str) -> OSError:
 
 
 @cache
-def _system_class(builtin: type) -> type[SystemMistake]:
-    return type(builtin.__name__, (SystemMistake, builtin), {})
+def _system_class(builtin: type) -> type[SystemCallError]:
+    return type(builtin.__name__, (SystemCallError, builtin), {})

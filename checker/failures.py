@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from textwrap import wrap
 from typing import Any
 
-from spectrace.checker.answer import Answer, shortened
+from spectrace.checker.answer import CommandResult, shorten_lines
 from spectrace.checker.errors import BindError, Diagnostic, Error, SpecErrors
 from spectrace.checker.exits import Exit, system_error
 
@@ -18,7 +18,7 @@ LIMIT_KINDS = ("time", "memory")  # these kinds have the verdict `unknown`
 
 
 @dataclass
-class Failure(Answer):
+class CommandFailure(CommandResult):
     """Why a command has no answer.  `marked` is the line of the spec with carets below it."""
 
     code: int
@@ -52,13 +52,13 @@ class Failure(Answer):
     def brief(self) -> list[str]:
         """One line for each of the first mistakes."""
         located = [f"{d.source.name}:{d.span.line}:{d.span.column}: {d.message}" for d in self.diagnostics]
-        return shortened([*located, *self.text().splitlines()[-1:]] if located else self.lines())
+        return shorten_lines([*located, *self.text().splitlines()[-1:]] if located else self.lines())
 
     def draw(self, form: str = "html") -> str:
-        from spectrace.checker.report.pictures.behaviour import Behaviour
-        from spectrace.checker.report.pictures.formats import drawn
+        from spectrace.checker.report.pictures.behaviour import Diagram
+        from spectrace.checker.report.pictures.formats import render_diagram
 
-        return drawn(Behaviour(self.message, self.verdict), form)
+        return render_diagram(Diagram(self.message, self.verdict), form)
 
     def text(self) -> str:
         """The text for stderr."""
@@ -67,7 +67,7 @@ class Failure(Answer):
         return f"{self.verdict}: {self.message}\n{self.marked}" + (f"  hint: {self.hint}\n" if self.hint else "")
 
 
-def fitted(text: str, columns: int) -> str:
+def wrap_for_terminal(text: str, columns: int) -> str:
     """Wraps a text for a terminal of this width.  Quoted lines of specs and the carets below them are not wrapped."""
     lines = []
     for line in text.split("\n"):
@@ -79,50 +79,52 @@ def fitted(text: str, columns: int) -> str:
     return "\n".join(lines)
 
 
-def failure(why: BaseException) -> Failure:
+def failure_from(why: BaseException) -> CommandFailure:
     """The Failure that reports an exception."""
     match why:
         case Error():
             return _error(why)
         case KeyboardInterrupt():
-            return Failure(Exit.INTERRUPTED, "interrupted", "interrupted")
+            return CommandFailure(Exit.INTERRUPTED, "interrupted", "interrupted")
         case ArgumentError() if "KeyboardInterrupt" in str(why):  # raised while ctypes converted an argument
-            return Failure(Exit.INTERRUPTED, "interrupted", "interrupted")
+            return CommandFailure(Exit.INTERRUPTED, "interrupted", "interrupted")
         case MemoryError():
-            return Failure(Exit.UNKNOWN, "memory", "out of memory", "--max-memory ends a check before that")
+            return CommandFailure(Exit.UNKNOWN, "memory", "out of memory", "--max-memory ends a check before that")
         case OSError():
             return _error(system_error(why))
     return _bug(why)
 
 
-def _error(why: Error) -> Failure:
+def _error(why: Error) -> CommandFailure:
     marked = ""
     if isinstance(why, BindError) and why.source and why.span:
-        from spectrace.checker.report.text import caret
+        from spectrace.checker.report.text import format_source_span
 
-        marked = "".join(f"{line.plain}\n" for line in caret(why.source, why.span))
+        marked = "".join(f"{line.plain}\n" for line in format_source_span(why.source, why.span))
     diagnostics = why.diagnostics if isinstance(why, SpecErrors) else []
-    return Failure(why.exit, why.kind, why.text, why.hint, why.place, marked, diagnostics)
+    return CommandFailure(why.exit, why.kind, why.text, why.hint, why.place, marked, diagnostics)
 
 
-def _bug(why: BaseException) -> Failure:
+def _bug(why: BaseException) -> CommandFailure:
     if os.environ.get("SPECTRACE_DEBUG"):
         import traceback
 
         traceback.print_exception(why)
     text = f"a bug in spectrace: {type(why).__name__}: {why}".split("\n")[0]
     if any(base.__name__ == "Disagreement" for base in type(why).__mro__):  # by name, as its module is slow to import
-        return Failure(Exit.DISAGREE, "disagreement", text, "please report it, with the spec and the command")
-    return Failure(Exit.BUG, "internal", text, "please report it, with the spec; SPECTRACE_DEBUG=1 shows where it happened")
+        return CommandFailure(Exit.DISAGREE, "disagreement", text, "please report it, with the spec and the command")
+    return CommandFailure(
+        Exit.BUG, "internal", text, "please report it, with the spec; SPECTRACE_DEBUG=1 shows where it happened"
+    )
 
 
 def _diagnostics(found: list[Diagnostic]) -> list[dict[str, Any]]:
     """The diagnostics as data; `fix` is the replacement text that corrects one, if there is any."""
     if not found:
         return []
-    from spectrace.checker.language.fixes import fixes  # imported late: other errors do not need it
+    from spectrace.checker.language.fixes import suggest_fixes  # imported late: other errors do not need it
 
-    return [{**_diagnostic(d), "fix": text} for d, text in zip(found, fixes(found), strict=True)]
+    return [{**_diagnostic(d), "fix": text} for d, text in zip(found, suggest_fixes(found), strict=True)]
 
 
 def _diagnostic(d: Diagnostic) -> dict[str, Any]:

@@ -23,12 +23,12 @@ IN_PLACE = {errno.EACCES, errno.EPERM, errno.EROFS, errno.EBUSY, errno.EXDEV}
 
 def replace(path: Path, content: str | bytes, *, sync: bool = True) -> None:
     """Writes a file; `-` is standard output.  If this fails, the old file stays.  Raises OSError."""
-    with replacing(path, sync=sync) as file:
+    with open_replacement(path, sync=sync) as file:
         file.write(content.encode() if isinstance(content, str) else content)
 
 
 @contextlib.contextmanager
-def replacing(path: Path, *, sync: bool = True) -> Iterator[BinaryIO]:
+def open_replacement(path: Path, *, sync: bool = True) -> Iterator[BinaryIO]:
     """Opens a new file, which replaces `path` if the block ends without an exception."""
     if str(path) == "-":
         sys.stdout.flush()

@@ -20,8 +20,8 @@ from pathlib import Path
 
 from spectrace.checker.exits import not_a_file, system_error
 from spectrace.checker.files import replace
-from spectrace.checker.settings import Mistake, nearest
-from spectrace.checker.source import Source, decoded
+from spectrace.checker.settings import UsageError, suggest_name
+from spectrace.checker.source import Source, decode_text
 
 HERE = Path(__file__).resolve().parent.parent
 ENDINGS = (".spec", ".spectrace")
@@ -33,14 +33,14 @@ ENVIRONMENT_MARKERS = ("pyvenv.cfg", "conda-meta")  # a folder with one of these
 TEXT_FOR_PATH = "this is the text of a spec, not the name of its file", "write the text to a file, and pass its path"
 
 
-def root() -> Path | None:
+def shipped_folder() -> Path | None:
     """The folder of the shipped specs, if there is one."""
     return HERE / "specs" if (HERE / "specs").is_dir() else None
 
 
-def shipped() -> dict[str, Path]:
+def shipped_specs() -> dict[str, Path]:
     """All shipped specs by name, sorted."""
-    return dict(_shipped_in(root()))
+    return dict(_shipped_in(shipped_folder()))
 
 
 @cache
@@ -73,7 +73,7 @@ def is_named_spec(path: Path) -> bool:
 
 
 def find(spec: str) -> Path:
-    """The file of SPEC.  Raises Mistake."""
+    """The file of SPEC.  Raises UsageError."""
     path = Path(spec)
     try:
         if path.is_file() or (path.exists() and not path.is_dir()):
@@ -81,17 +81,17 @@ def find(spec: str) -> Path:
     except OSError as why:
         raise (system_error(why, *TEXT_FOR_PATH) if _is_text(spec) else system_error(why)) from None
     if _is_text(spec):
-        raise Mistake(*TEXT_FOR_PATH)
+        raise UsageError(*TEXT_FOR_PATH)
     if path.is_symlink() and not path.exists():
-        raise Mistake(f"{spec} is a link to {path.readlink()}, which is not there") from not_a_file(spec)
-    known = shipped()
-    if found := known.get(spec) or modules().get(spec):
+        raise UsageError(f"{spec} is a link to {path.readlink()}, which is not there") from not_a_file(spec)
+    known = shipped_specs()
+    if found := known.get(spec) or shipped_modules().get(spec):
         return found
     if path.is_dir():
         inside = specs_in(path)
         hint = f"it has {', '.join(p.name for p in inside)}" if inside else None
-        raise Mistake(f"{spec} is a directory", hint) from not_a_file(spec)
-    raise Mistake(f"no file and no shipped protocol is called `{spec}`", _hint(spec, path, known)) from not_a_file(spec)
+        raise UsageError(f"{spec} is a directory", hint) from not_a_file(spec)
+    raise UsageError(f"no file and no shipped protocol is called `{spec}`", _hint(spec, path, known)) from not_a_file(spec)
 
 
 def _is_text(spec: str) -> bool:
@@ -99,28 +99,28 @@ def _is_text(spec: str) -> bool:
     return "\n" in spec and SPEC_BEGINNING.match(spec) is not None
 
 
-def abstract_spec(of: str, name: str) -> Path | None:
+def find_abstract_spec(of: str, name: str) -> Path | None:
     """The file of the abstract spec that the spec `of` calls `name`: a path relative to its folder, a spec in that folder, or a
     shipped one."""
     folder = Path(of).parent
     if is_named_spec(Path(name)):
         return folder / name if (folder / name).is_file() else None
-    return next((p for p in specs_in(folder) if p.stem == name), None) or shipped().get(name) or modules().get(name)
+    return next((p for p in specs_in(folder) if p.stem == name), None) or shipped_specs().get(name) or shipped_modules().get(name)
 
 
-def modules() -> dict[str, Path]:
+def shipped_modules() -> dict[str, Path]:
     """The shipped modules by name, sorted."""
-    here = root()
+    here = shipped_folder()
     return {path.stem: path for path in sorted((here / MODULES).glob("*.spec"))} if here else {}
 
 
-def module(of: str, name: str) -> Path | None:
+def find_module(of: str, name: str) -> Path | None:
     """The file of the module that the spec `of` imports as `name`: a path relative to its folder, a spec in that folder, or a
     shipped one."""
     folder = Path(of).parent
     if is_named_spec(Path(name)):
         return folder / name if (folder / name).is_file() else None
-    return next((p for p in specs_in(folder) if p.stem == name), None) or modules().get(name)
+    return next((p for p in specs_in(folder) if p.stem == name), None) or shipped_modules().get(name)
 
 
 def specs_in(folder: Path) -> list[Path]:
@@ -138,20 +138,20 @@ def _hint(spec: str, path: Path, known: dict[str, Path]) -> str | None:
             return f"did you mean `{spec}{ending}`?"
     names = [*known, *(n.rsplit("/", 1)[1] for n in known if "/" in n), *beside]
     shown = ", ".join(known)
-    return nearest(spec, names) or (f"shipped are {shown}" if shown else None)
+    return suggest_name(spec, names) or (f"shipped are {shown}" if shown else None)
 
 
 @dataclass
-class Found:
+class SpecSelection:
     """The specs for `test`, and the `.spec` files in the given folders that are not specs."""
 
     specs: list[str] = field(default_factory=list)
     others: list[str] = field(default_factory=list)
 
 
-def specs_to_test(specs: list[str]) -> Found:
-    """The given specs and those below given folders, each once; without any, the shipped ones.  Raises Mistake."""
-    found, known = Found(), shipped()
+def specs_to_test(specs: list[str]) -> SpecSelection:
+    """The given specs and those below given folders, each once; without any, the shipped ones.  Raises UsageError."""
+    found, known = SpecSelection(), shipped_specs()
     for spec in specs:
         if os.path.isdir(spec or os.curdir) and spec not in known:  # unlike Path.is_dir, this never raises
             inside = list(_below(Path(spec)))
@@ -159,7 +159,7 @@ def specs_to_test(specs: list[str]) -> Found:
             others = [str(path) for path in inside if path not in ours]
             if not ours:
                 hint = f"{others[0]} does not begin with `protocol`" if others else None
-                raise Mistake(f"{spec} has no specs in it", hint)
+                raise UsageError(f"{spec} has no specs in it", hint)
             found.specs += map(str, ours)
             found.others += others
         else:
@@ -171,7 +171,7 @@ def specs_to_test(specs: list[str]) -> Found:
         once.setdefault(_identity(spec, known), spec)
     found.specs = list(once.values())
     if not found.specs:
-        raise Mistake("no specs are shipped with this installation", "name the specs to test")
+        raise UsageError("no specs are shipped with this installation", "name the specs to test")
     return found
 
 
@@ -202,13 +202,13 @@ def is_spec(path: Path) -> bool:
     if path.suffix.lower() != ENDINGS[0] or not path.is_file():
         return path.is_file() or path.is_symlink()
     try:
-        return SPEC_BEGINNING.match(decoded(path.read_bytes(), errors="replace")) is not None
+        return SPEC_BEGINNING.match(decode_text(path.read_bytes(), errors="replace")) is not None
     except OSError:
         return True
 
 
 def read(spec: str) -> Source:
-    """The text of SPEC.  Raises Mistake."""
+    """The text of SPEC.  Raises UsageError."""
     if spec == "-":
         return Source("<stdin>", _text(sys.stdin.buffer.read(), "standard input"))
     path = find(spec)
@@ -218,7 +218,7 @@ def read(spec: str) -> Source:
 def as_argument(source: Source) -> str:
     """The SPEC argument that names this source on the command line."""
     path = Path(source.name)
-    known = shipped().get(path.stem)
+    known = shipped_specs().get(path.stem)
     return path.stem if known and known.resolve() == path.resolve() else shlex.quote(source.name)
 
 
@@ -231,43 +231,43 @@ def _shown(path: Path) -> str:
 
 
 def load_bytes(path: Path) -> bytes:
-    """The content of a file.  Raises Mistake."""
+    """The content of a file.  Raises UsageError."""
     try:
         return path.read_bytes()
     except OSError as why:
-        raise Mistake(f"cannot read {path}: {(why.strerror or str(why)).lower()}") from None
+        raise UsageError(f"cannot read {path}: {(why.strerror or str(why)).lower()}") from None
 
 
 def _text(data: bytes, name: str) -> str:
     try:
-        text = decoded(data)
+        text = decode_text(data)
     except UnicodeDecodeError as why:
         line = data[: why.start].count(b"\n") + 1
         encoding = why.encoding.upper()
-        raise Mistake(f"{name} is not {encoding} text (line {line}, byte {data[why.start]:#04x})") from None
+        raise UsageError(f"{name} is not {encoding} text (line {line}, byte {data[why.start]:#04x})") from None
     if not text.strip():
-        raise Mistake(f"{name} is empty", "`spectrace new NAME` writes a spec to start from")
+        raise UsageError(f"{name} is empty", "`spectrace new NAME` writes a spec to start from")
     return text
 
 
 def write(path: Path, text: str | bytes) -> None:
-    """Writes a file, of text or of bytes.  Raises Mistake."""
+    """Writes a file, of text or of bytes.  Raises UsageError."""
     try:
         replace(path, text)
     except OSError as why:
         name = "to standard output" if str(path) == "-" else path
-        raise Mistake(f"cannot write {name}: {(why.strerror or str(why)).lower()}") from None
+        raise UsageError(f"cannot write {name}: {(why.strerror or str(why)).lower()}") from None
 
 
 def write_all(files: dict[str, str], output: Path) -> list[str]:
-    """Writes one file to `output`, or several files into the folder `output`.  Returns their paths.  Raises Mistake."""
+    """Writes one file to `output`, or several files into the folder `output`.  Returns their paths.  Raises UsageError."""
     if len(files) == 1 and not output.is_dir():
         write(output, next(iter(files.values())))
         return [str(output)]
     try:
         output.mkdir(parents=True, exist_ok=True)
     except OSError as why:
-        raise Mistake(f"cannot write into {output}: {(why.strerror or str(why)).lower()}") from None
+        raise UsageError(f"cannot write into {output}: {(why.strerror or str(why)).lower()}") from None
     for name, text in files.items():
         write(output / name, text)
     return [str(output / name) for name in files]

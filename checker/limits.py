@@ -18,11 +18,11 @@ class Limits:
 
     def __post_init__(self) -> None:
         for name in ("max_states", "max_depth", "max_memory"):
-            count = arguments.converted(name, getattr(self, name), float | None)
+            count = arguments.convert_argument(name, getattr(self, name), float | None)
             if count is not None:  # it may be fractional, infinite, or too large for machine code
                 count = int(max(0, count)) if count < arguments.MAX_COUNT else None
             object.__setattr__(self, name, count)
-        object.__setattr__(self, "time_limit", arguments.seconds(over=True, time_limit=self.time_limit))
+        object.__setattr__(self, "time_limit", arguments.validate_seconds(over=True, time_limit=self.time_limit))
 
 
 @dataclass(frozen=True)

@@ -10,11 +10,11 @@ from hashlib import sha256
 from typing import TYPE_CHECKING, Any
 
 from spectrace.checker.caching import cache
-from spectrace.checker.caching.origin import code_version, give_name
-from spectrace.checker.core.depth import READ_DEPTH, at_most
-from spectrace.checker.core.operators.table import names_made
-from spectrace.checker.errors import Mistake
-from spectrace.checker.library import abstract_spec, module, read
+from spectrace.checker.caching.origin import code_version, set_cache_key
+from spectrace.checker.core.depth import READ_DEPTH, limit_call_depth
+from spectrace.checker.core.operators.table import advance_name_counter
+from spectrace.checker.errors import UsageError
+from spectrace.checker.library import find_abstract_spec, find_module, read
 
 if TYPE_CHECKING:
     from spectrace.checker.core.instance import Instance
@@ -40,7 +40,7 @@ def _stored_model(source: Source, refined: bool) -> Model:
     loads it."""
     name = f"stored model {code_version()} {refined} {source.name}\0{source.packed}"
     if (known := cache.read(name)) is not None:
-        found: Model = unpickled(known)
+        found: Model = unpickle_spec(known)
         return found
     from spectrace.checker.language import load_model
 
@@ -52,19 +52,19 @@ def _stored_model(source: Source, refined: bool) -> Model:
 
 def _write(name: str, made: object) -> None:
     with suppress(RecursionError):
-        cache.write(name, pickled(made))
+        cache.write(name, pickle_spec(made))
 
 
-def pickled(made: object) -> bytes:
+def pickle_spec(made: object) -> bytes:
     """A model or an instance, for another process."""
-    with at_most(2 * READ_DEPTH):
-        return pickle.dumps((made, names_made()), pickle.HIGHEST_PROTOCOL)
+    with limit_call_depth(2 * READ_DEPTH):
+        return pickle.dumps((made, advance_name_counter()), pickle.HIGHEST_PROTOCOL)
 
 
-def unpickled(data: bytes) -> Any:
-    """The object that `pickled` was given.  Advances the counter of fresh names past those that the object uses."""
+def unpickle_spec(data: bytes) -> Any:
+    """The object that `pickle_spec` was given.  Advances the counter of fresh names past those that the object uses."""
     made, names = pickle.loads(data)
-    names_made(at_least=names)
+    advance_name_counter(at_least=names)
     return made
 
 
@@ -72,7 +72,7 @@ def unpickled(data: bytes) -> Any:
 def _cached_model(source: Source) -> Model:
     name = f"model {code_version()} {source.name}\0{source.text}"
     if (known := cache.read(name)) is not None:
-        found: Model = unpickled(known)
+        found: Model = unpickle_spec(known)
         if _is_current(found):
             return found
     from spectrace.checker.language import load_model
@@ -85,12 +85,12 @@ def _cached_model(source: Source) -> Model:
 def _is_current(model: Model) -> bool:
     """Does every `import` and `refines` behind a cached model still lead to the same file and text?"""
     for dependency in model.dependencies:
-        find = module if dependency.word == "import" else abstract_spec
+        find = find_module if dependency.word == "import" else find_abstract_spec
         path = find(dependency.user, dependency.written)
         try:
             if path is None or read(str(path)) != dependency.source:
                 return False
-        except Mistake:  # loading reports it, with its place
+        except UsageError:  # loading reports it, with its place
             return False
     return True
 
@@ -104,13 +104,13 @@ def instance_of(
         return bind()
     name = f"instance {code_version()} {instance!r} {given!r} {source.name}\0{source.text}"
     known = cache.read(name)
-    found: Instance | None = unpickled(known) if known is not None else None
+    found: Instance | None = unpickle_spec(known) if known is not None else None
     if found is None or not _is_current(found.model):
         found = bind()
         _write(name, found)
     files = [f"{d.source.name}\0{d.source.text}" for d in found.model.dependencies]
-    give_name(found, sha256("\0".join((name, *files)).encode()).hexdigest())
+    set_cache_key(found, sha256("\0".join((name, *files)).encode()).hexdigest())
     return found
 
 
-__all__ = ["instance_of", "model_of", "pickled", "unpickled"]
+__all__ = ["instance_of", "model_of", "pickle_spec", "unpickle_spec"]

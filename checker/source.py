@@ -12,7 +12,7 @@ MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF32_LE: "utf-32", codecs.BOM
          codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}  # fmt: skip
 
 
-def decoded(data: bytes, errors: str = "strict") -> str:
+def decode_text(data: bytes, errors: str = "strict") -> str:
     """The text of a file: UTF-8, or the encoding that its first bytes show.  errors: as for `bytes.decode`."""
     known = next((name for mark, name in MARKS.items() if data.startswith(mark)), None)
     if known is None and b"\0" in data[:64]:  # UTF-16 without a byte order mark: every other byte of Latin text is 0
@@ -47,7 +47,7 @@ MODULE_MARKER = "#| imported module "
 LINES_PER_MODULE = 10_000_000  # the lines of the n-th imported module are numbered from n * LINES_PER_MODULE
 
 
-def unpacked(name: str, text: str) -> Source:
+def unpack_source(name: str, text: str) -> Source:
     """The inverse of `Source.packed`."""
     own, *modules = text.split(f"\n{MODULE_MARKER}")
     found = []

@@ -14,9 +14,9 @@ T = TypeVar("T")
 WORDS = 1 << 16  # size of the large frame; about as many words remain free in its block.  Unused pages take no memory.
 
 
-def with_room(work: Callable[[], T]) -> T:
+def call_with_stack(work: Callable[[], T]) -> T:
     """Calls `work` from a large frame, with enough depth for the passes over expressions."""
     return with_deep_stack(work)()
 
 
-with_room.__code__ = with_room.__code__.replace(co_stacksize=WORDS)
+call_with_stack.__code__ = call_with_stack.__code__.replace(co_stacksize=WORDS)

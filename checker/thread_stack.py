@@ -24,7 +24,7 @@ SEARCHED_INTS = 20  # the counter is among the first fields of a PyThreadState
 
 
 @contextmanager
-def at_most(calls: int) -> Iterator[None]:
+def limit_call_depth(calls: int) -> Iterator[None]:
     """Allows this thread `calls` nested calls within the block; more raise RecursionError."""
     remaining = _remaining_calls()
     added = calls - remaining.value
@@ -40,7 +40,7 @@ def with_deep_stack(function: Callable[P, R]) -> Callable[P, R]:
 
     @wraps(function)
     def call(*args: P.args, **kwargs: P.kwargs) -> R:
-        with at_most(max(PASS_DEPTH, _remaining_calls().value)):
+        with limit_call_depth(max(PASS_DEPTH, _remaining_calls().value)):
             return function(*args, **kwargs)
 
     return call
@@ -91,4 +91,4 @@ def _counter_offset() -> int | None:
     return None
 
 
-__all__ = ["PASS_DEPTH", "at_most", "deepen_methods", "with_deep_stack"]
+__all__ = ["PASS_DEPTH", "deepen_methods", "limit_call_depth", "with_deep_stack"]

@@ -8,8 +8,8 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any, ClassVar, NamedTuple, overload
 
-from spectrace.checker.answer import Answer, framed
-from spectrace.checker.arguments import WrongArgument
+from spectrace.checker.answer import CommandResult, embed_page
+from spectrace.checker.arguments import InvalidArgumentError
 from spectrace.checker.core.ir import ErrorKind, base_name
 from spectrace.checker.core.liveness import FairnessCondition
 from spectrace.checker.core.values import Rec, Value
@@ -75,12 +75,12 @@ class Trace:
     def draw(self, form: str = "html") -> str:
         """A picture of the behaviour as text: "html" (a page), "svg", "mermaid" or "plantuml"."""
         if self.drawer is None:
-            raise WrongArgument("only traces that the library returns can be drawn")
+            raise InvalidArgumentError("only traces that the library returns can be drawn")
         return self.drawer(self, form)
 
     def _repr_html_(self) -> str | None:
         """For notebooks."""
-        return framed(self.draw()) if self.drawer else None
+        return embed_page(self.draw()) if self.drawer else None
 
     def __len__(self) -> int:
         return len(self.steps)
@@ -101,16 +101,16 @@ class Trace:
         return [self.initial, *(s.state for s in self.steps)]
 
 
-class Reported(Answer):
+class LazilyReported(CommandResult):
     """An answer whose report is made when it is first read."""
 
-    reporter: Callable[[Any], Answer] | None
+    reporter: Callable[[Any], CommandResult] | None
     seconds: dict[str, float]
 
     @cached_property
-    def _report(self) -> Answer:
+    def _report(self) -> CommandResult:
         if self.reporter is None:
-            raise WrongArgument("only results that the library returns have a report")
+            raise InvalidArgumentError("only results that the library returns have a report")
         return self.reporter(self)
 
     @property
@@ -153,7 +153,7 @@ class AuditSummary:
 
 
 @dataclass
-class Result(Reported):
+class Result(LazilyReported):
     """The outcome of exploring an instance.
 
     transitions: all successors, duplicates included.  depth: the number of steps to the states that are farthest away.
@@ -198,7 +198,7 @@ class Result(Reported):
     levels: list[int] = field(default_factory=list, repr=False)
     needed: dict[str, int] = field(default_factory=dict, repr=False)  # the largest value of each size that the spec leaves out
     growing: dict[str, int] = field(default_factory=dict, repr=False)  # the sizes that grew in the last levels
-    reporter: Callable[[Any], Answer] | None = field(default=None, repr=False, compare=False)
+    reporter: Callable[[Any], CommandResult] | None = field(default=None, repr=False, compare=False)
     """Makes the report that the command prints."""
     viewed: bool = False
     audit: AuditSummary | None = None

@@ -15,7 +15,7 @@ is `shipped`.  Results have `verdict`, `exit`, `lines()` and `data()`.  Errors t
 
 TYPE_CHECKING = False  # `typing` is slow to import, and spectrace.pth imports this file whenever Python starts
 if TYPE_CHECKING:
-    from spectrace.checker.answer import Answer
+    from spectrace.checker.answer import CommandResult
     from spectrace.checker.checking.api import bind, check, explore, graph, load
     from spectrace.checker.checking.unused import unused
     from spectrace.checker.commands.docs import docs
@@ -45,20 +45,25 @@ if TYPE_CHECKING:
         BindError,
         Diagnostic,
         Error,
-        Mistake,
+        NoReplyError,
         SpecErrors,
-        Unable,
-        Unanswered,
+        UnsupportedError,
+        UsageError,
     )
     from spectrace.checker.verdict import Limits, Progress, Result, Step, Trace, Verdict
     from spectrace.impl.commands.client import client
     from spectrace.impl.commands.compare import compare
     from spectrace.impl.commands.run import run
 
-__version__ = "0.2.0"
+    Answer = CommandResult
+    Mistake = UsageError
+    Unable = UnsupportedError
+    Unanswered = NoReplyError
+
+__version__ = "0.3.0"
 
 _HOME = {  # name: the module that has it, imported when the name is first used
-    "Answer": "checker.answer",
+    "CommandResult": "checker.answer",
     "AssumptionFails": "checker.errors",
     "AuditError": "checker.errors",
     "BindError": "checker.errors",
@@ -67,7 +72,7 @@ _HOME = {  # name: the module that has it, imported when the name is first used
     "EventLog": "checker.conformance.logs.event_log",
     "Instance": "checker.core.instance",
     "Limits": "checker.verdict",
-    "Mistake": "checker.errors",
+    "UsageError": "checker.errors",
     "Model": "checker.core.model",
     "Progress": "checker.verdict",
     "Result": "checker.verdict",
@@ -75,8 +80,8 @@ _HOME = {  # name: the module that has it, imported when the name is first used
     "SpecErrors": "checker.errors",
     "Step": "checker.verdict",
     "Trace": "checker.verdict",
-    "Unable": "checker.errors",
-    "Unanswered": "checker.errors",
+    "UnsupportedError": "checker.errors",
+    "NoReplyError": "checker.errors",
     "Verdict": "checker.verdict",
     "bind": "checker.checking.api",
     "check": "checker.checking.api",
@@ -107,11 +112,19 @@ _HOME = {  # name: the module that has it, imported when the name is first used
     "weaken": "checker.commands.weaken",
 }
 
+_RENAMED = {  # names of earlier releases
+    "Answer": "CommandResult",
+    "Mistake": "UsageError",
+    "Unable": "UnsupportedError",
+    "Unanswered": "NoReplyError",
+}
+
 __all__ = [
     "Answer",
     "AssumptionFails",
     "AuditError",
     "BindError",
+    "CommandResult",
     "Diagnostic",
     "Error",
     "EventLog",
@@ -119,6 +132,7 @@ __all__ = [
     "Limits",
     "Mistake",
     "Model",
+    "NoReplyError",
     "Progress",
     "Result",
     "Simulation",
@@ -127,6 +141,8 @@ __all__ = [
     "Trace",
     "Unable",
     "Unanswered",
+    "UnsupportedError",
+    "UsageError",
     "Verdict",
     "bind",
     "check",
@@ -161,13 +177,15 @@ __all__ = [
 if not TYPE_CHECKING:  # a type checker that sees `__getattr__` accepts every name
 
     def __getattr__(name: str) -> object:
+        if name in _RENAMED:
+            return __getattr__(_RENAMED[name])
         if name in _HOME:
             import importlib
 
             from spectrace.system import USE_WSL, is_supported
 
             if name.islower() and not is_supported():  # classes work: a program there can write an EventLog
-                raise __getattr__("Mistake")(USE_WSL)
+                raise __getattr__("UsageError")(USE_WSL)
             found = globals()[name] = getattr(importlib.import_module(f"spectrace.{_HOME[name]}"), name)
             return found
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

@@ -20,9 +20,9 @@ from typer.core import TyperGroup
 
 from spectrace import __version__
 from spectrace.checker.exits import Exit
-from spectrace.checker.report.output import Unwritable, closing, emit, put, streams
-from spectrace.checker.settings import Mistake
-from spectrace.stack import with_room
+from spectrace.checker.report.output import StdoutError, prepare_streams, print_json, run_and_flush, write_stdout
+from spectrace.checker.settings import UsageError
+from spectrace.stack import call_with_stack
 
 CHECKER, CLUSTER = "spectrace.checker.commands", "spectrace.impl.commands"
 COMMANDS = {  # name: (package of its file, first line of its help)
@@ -136,17 +136,17 @@ app = typer.Typer(
 @app.callback(invoke_without_command=True)
 def top(context: typer.Context, version: Annotated[bool, typer.Option("--version", help="Print the version.")] = False) -> None:
     if version:
-        put(f"spectrace {__version__}\n")
+        write_stdout(f"spectrace {__version__}\n")
         raise typer.Exit(0)
     if context.invoked_subcommand is None:
-        put(context.get_help() + "\n")
+        write_stdout(context.get_help() + "\n")
         raise typer.Exit(Exit.USAGE)
 
 
 def main() -> NoReturn:
     """Runs the command line and exits."""
-    streams()
-    code = closing(lambda: with_room(lambda: run(sys.argv[1:])))
+    prepare_streams()
+    code = run_and_flush(lambda: call_with_stack(lambda: run(sys.argv[1:])))
     gc.freeze()  # skips the garbage collection of all objects at exit
     sys.exit(code)
 
@@ -156,30 +156,30 @@ def run(argv: list[str]) -> int:
     try:
         signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGINT})  # start.py has blocked it
         return _complete(argv) if "_SPECTRACE_COMPLETE" in os.environ else _dispatch(argv)
-    except (Unwritable, SystemExit):
+    except (StdoutError, SystemExit):
         raise
     except BrokenPipeError as why:
-        raise Unwritable(why) from None
+        raise StdoutError(why) from None
     except BaseException as why:
-        from spectrace.checker.failures import failure, fitted
+        from spectrace.checker.failures import failure_from, wrap_for_terminal
 
-        found = failure(why)
+        found = failure_from(why)
         if "--json" in argv:
-            emit(found.data(brief="--brief" in argv))
+            print_json(found.data(brief="--brief" in argv))
         else:
             text = "".join(f"{line}\n" for line in found.brief()) if "--brief" in argv else found.text()
             sys.stderr.write(
-                fitted(text, os.get_terminal_size(sys.stderr.fileno()).columns or 80) if sys.stderr.isatty() else text
+                wrap_for_terminal(text, os.get_terminal_size(sys.stderr.fileno()).columns or 80) if sys.stderr.isatty() else text
             )
         return found.exit
 
 
 def _complete(argv: list[str]) -> int:
     """Prints the completions of the last word, one a line."""
-    from spectrace.completion import candidates
+    from spectrace.completion import find_candidates
 
     group: Any = typer.main.get_command(app)
-    put("".join(f"{found}\n" for found in candidates(argv, COMMANDS, lambda name: group.get_command(None, name))))
+    write_stdout("".join(f"{found}\n" for found in find_candidates(argv, COMMANDS, lambda name: group.get_command(None, name))))
     return 0
 
 
@@ -204,8 +204,8 @@ def _dispatch(argv: list[str]) -> int:
         raise
 
 
-def _usage(why: Any) -> Mistake:
+def _usage(why: Any) -> UsageError:
     """An error of typer as a Mistake."""
     text = str(why.format_message()).split("\n")[0].rstrip(".")
     context = getattr(why, "ctx", None)
-    return Mistake(text[:1].lower() + text[1:], f"see `{context.command_path if context else 'spectrace'} --help`")
+    return UsageError(text[:1].lower() + text[1:], f"see `{context.command_path if context else 'spectrace'} --help`")

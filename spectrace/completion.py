@@ -12,13 +12,13 @@ from contextlib import suppress
 from typing import Any
 
 from spectrace.checker import library
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 
 SCENARIO = r"(?:impossible +)?scenario +(\w+)"
 NAMES = {"--instance": r"instance +(\w+)", "--witness": r"reachable +(\w+)", "-D": r"(?:sort|param) +(\w+(?: *, *\w+)*)"}
 
 
-def candidates(words: list[str], commands: Iterable[str], command: Any) -> list[str]:
+def find_candidates(words: list[str], commands: Iterable[str], command: Any) -> list[str]:
     """The completions of the last word.  `command`: looks up a command by its name, and returns None if there is none."""
     *before, word = words or [""]
     if not before:
@@ -73,7 +73,7 @@ class _Line:
         """The names that match `pattern` in the spec on the command line, each followed by `end`."""
         for parameter, spec in self.given:
             if _is_spec(parameter) and spec != "-":
-                with suppress(Mistake):
+                with suppress(UsageError):
                     for names in re.findall(f"^{pattern}", library.read(spec).text, flags=re.M):
                         yield from (name.strip() + end for name in names.split(","))
 
@@ -84,7 +84,7 @@ def _is_spec(parameter: Any) -> bool:
 
 def _specs(word: str) -> Iterator[str]:
     """Shipped protocols, folders, and files that are named like specs."""
-    yield from library.shipped()
+    yield from library.shipped_specs()
     folder = os.path.dirname(word)
     with suppress(OSError):
         for entry in sorted(os.scandir(os.path.expanduser(folder) or "."), key=lambda e: e.name):

@@ -15,7 +15,7 @@ import pytest
 from spectrace.checker.thread_stack import with_deep_stack
 
 if TYPE_CHECKING:
-    from spectrace.checker.answer import Answer
+    from spectrace.checker.answer import CommandResult
     from spectrace.checker.checking.testing import Case
     from spectrace.checker.core.model import InstanceDecl, Model
     from spectrace.checker.verdict import Limits, Result
@@ -36,14 +36,14 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def _limits(config: pytest.Config) -> Limits:
-    from spectrace.checker.errors import Mistake
-    from spectrace.checker.settings import duration, memory
+    from spectrace.checker.errors import UsageError
+    from spectrace.checker.settings import parse_duration, parse_memory
     from spectrace.checker.verdict import Limits
 
     seconds, size = (config.getoption(f"spectrace_{name}") for name in ("time_limit", "max_memory"))
     try:
-        return Limits(None, None, memory(size) if size else None, duration(seconds) if seconds else None)
-    except Mistake as why:
+        return Limits(None, None, parse_memory(size) if size else None, parse_duration(seconds) if seconds else None)
+    except UsageError as why:
         raise pytest.UsageError(f"{why.text}; {why.hint}") from None
 
 
@@ -64,7 +64,7 @@ class SpecFile(pytest.File):
     def collect(self) -> Iterator[pytest.Item]:
         from spectrace.checker.checking import testing
 
-        found = testing.read(str(self.path), _limits(self.config))
+        found = testing.load_for_test(str(self.path), _limits(self.config))
         if isinstance(found, testing.Case):
             yield BrokenSpec.from_parent(self, name=WHOLE, case=found)
         else:
@@ -72,7 +72,7 @@ class SpecFile(pytest.File):
                 yield InstanceTest.from_parent(self, name=declared.name, model=found, declared=declared)
 
 
-class Unexpected(Exception):
+class UnexpectedResult(Exception):
     """An instance is not as the spec expects."""
 
     def __init__(self, case: Case) -> None:
@@ -93,10 +93,10 @@ class SpecTest(pytest.Item):
         if case.interrupted:
             raise KeyboardInterrupt
         if case.status != "ok":
-            raise Unexpected(case)
+            raise UnexpectedResult(case)
 
     def repr_failure(self, excinfo: pytest.ExceptionInfo[BaseException], style: Any = None) -> Any:
-        if not isinstance(excinfo.value, Unexpected):
+        if not isinstance(excinfo.value, UnexpectedResult):
             return super().repr_failure(excinfo, style)
         case = excinfo.value.case
         place = f"{case.file}:{case.line}: " if case.file and case.line and not case.diagnostics else ""
@@ -131,7 +131,7 @@ class InstanceTest(SpecTest):
     def runtest(self) -> None:
         from spectrace.checker.checking import testing
 
-        self.check(testing.case(self.model, self.declared, slow=True, limits=_limits(self.config)))
+        self.check(testing.run_case(self.model, self.declared, slow=True, limits=_limits(self.config)))
 
 
 # ── in tests of the project ──────────────────────────────────────────────────────────────────────────────────────────
@@ -150,14 +150,14 @@ class Checker:
         instance has no `expect`, the verdict must be `holds`."""
         import spectrace
         from spectrace.checker.core.model import Expect
-        from spectrace.checker.core.sizes import declaration
-        from spectrace.checker.report.expectations import problems
+        from spectrace.checker.core.sizes import find_declaration
+        from spectrace.checker.report.expectations import find_mismatches
 
         __tracebackhide__ = True
         model = spectrace.load(self._found(spec))
         result = spectrace.check(model, instance, sizes, **options)
-        expect = (None if sizes else declaration(model, instance).expect) or Expect("holds")
-        if wrong := problems(expect, result):
+        expect = (None if sizes else find_declaration(model, instance).expect) or Expect("holds")
+        if wrong := find_mismatches(expect, result):
             pytest.fail("\n".join([*wrong, *result.lines()]))
         return result
 
@@ -168,7 +168,7 @@ class Checker:
         binding: str | Path | None = None,
         instance: str | None = None,
         **options: Any,
-    ) -> Answer:
+    ) -> CommandResult:
         """`spectrace.validate`.  The test fails unless the log is accepted."""
         import spectrace
 

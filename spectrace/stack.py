@@ -1,5 +1,5 @@
-"""`with_room`, for the command line and for tests."""
+"""`call_with_stack`, for the command line and for tests."""
 
-from spectrace.checker.stack import with_room
+from spectrace.checker.stack import call_with_stack
 
-__all__ = ["with_room"]
+__all__ = ["call_with_stack"]

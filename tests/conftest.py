@@ -51,9 +51,9 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_call(item: pytest.Item) -> None:
     """Tests have room for deep recursion, as the command line has."""
-    from spectrace.stack import with_room
+    from spectrace.stack import call_with_stack
 
-    item.runtest = partial(with_room, item.runtest)
+    item.runtest = partial(call_with_stack, item.runtest)
 
 
 def pytest_runtest_logstart() -> None:

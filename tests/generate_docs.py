@@ -18,10 +18,10 @@ from typing import Any
 import typer
 
 from spectrace import load
-from spectrace.checker.checking.testing import cases
+from spectrace.checker.checking.testing import run_cases
 from spectrace.checker.core.model import InstanceDecl
 from spectrace.checker.core.operators import TABLE
-from spectrace.checker.library import shipped
+from spectrace.checker.library import shipped_specs
 from spectrace.cli import COMMANDS, app
 
 DOCS = Path(__file__).parent.parent / "docs"
@@ -98,7 +98,7 @@ def protocols(seconds: Seconds) -> str:
         "| protocol | instance | verdict | states | orbits | steps | seconds | witness |",
         "|---|---|---|---:|---:|---:|---:|---|",
     ]
-    return "\n".join([*lines, *(row for spec in shipped() for row in _instances(spec, seconds))]) + "\n"
+    return "\n".join([*lines, *(row for spec in shipped_specs() for row in _instances(spec, seconds))]) + "\n"
 
 
 def _instances(spec: str, seconds: Seconds) -> Iterator[str]:
@@ -125,7 +125,7 @@ def known_seconds(text: str) -> Seconds:
 
 
 def measured_seconds(slow: bool) -> Seconds:
-    return {(c.spec, c.instance): f"{c.seconds:.1f}" for c in cases(shipped(), slow) if c.status == "ok"}
+    return {(c.spec, c.instance): f"{c.seconds:.1f}" for c in run_cases(shipped_specs(), slow) if c.status == "ok"}
 
 
 # ── the pages ──

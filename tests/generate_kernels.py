@@ -8,7 +8,14 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
-from spectrace.checker.engines.native.kernels.kernel_code import HERE, MADE_FROM, by_numba, generated, generated_file, hash_of
+from spectrace.checker.engines.native.kernels.kernel_code import (
+    HERE,
+    MADE_FROM,
+    compile_with_numba,
+    generated_file,
+    hash_sources,
+    read_generated_ir,
+)
 from spectrace.checker.engines.native.kernels.kernel_compiler import versions
 
 NAMES = ("bfs", "blocks", "canon", "cycles", "forget", "graph", "random_steps", "refinement", "table")
@@ -17,14 +24,12 @@ SOURCES.append(Path(__file__).parent / "support" / "systems.py")
 
 
 def text_of(source: Path) -> str:
-    return (
-        f"{MADE_FROM}{hash_of(source)}\n; by {versions()}; python tests/generate_kernels.py writes it again\n{by_numba(source)}"
-    )
+    return f"{MADE_FROM}{hash_sources(source)}\n; by {versions()}; python tests/generate_kernels.py writes it again\n{compile_with_numba(source)}"
 
 
 def main(everything: bool) -> None:
     for source in SOURCES:
-        if everything or generated(source, hash_of(source)) is None:
+        if everything or read_generated_ir(source, hash_sources(source)) is None:
             file = generated_file(source)
             file.parent.mkdir(exist_ok=True)
             file.write_text(text_of(source))

@@ -11,7 +11,7 @@ import time
 from dataclasses import dataclass
 
 from spectrace.checker import arguments, settings
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 
 DEFAULT_SECONDS = 0.05
 DEFAULT_SHARE = 0.05  # of the audited search or proof, if that is more than DEFAULT_SECONDS
@@ -46,7 +46,7 @@ class Budget:
 
 
 def parse_budget(audit: bool | float | str) -> Budget | None:
-    """The budget for the argument `audit`; None if audits are off.  Raises Mistake."""
+    """The budget for the argument `audit`; None if audits are off.  Raises UsageError."""
     if isinstance(audit, str):
         return _parse_text(audit)
     if audit is True:
@@ -55,7 +55,7 @@ def parse_budget(audit: bool | float | str) -> Budget | None:
         return None
     if audit == math.inf:
         return Budget(math.inf)
-    return Budget(arguments.seconds(audit=audit))
+    return Budget(arguments.validate_seconds(audit=audit))
 
 
 def _parse_text(text: str) -> Budget | None:
@@ -67,9 +67,9 @@ def _parse_text(text: str) -> Budget | None:
     if word == "full":
         return Budget(math.inf)
     try:
-        return Budget(settings.duration(word))
-    except Mistake:
-        raise arguments.WrongArgument(f"--audit {text}: it takes a time such as 10s, `full` or `off`") from None
+        return Budget(settings.parse_duration(word))
+    except UsageError:
+        raise arguments.InvalidArgumentError(f"--audit {text}: it takes a time such as 10s, `full` or `off`") from None
 
 
 def deadline(units: float, end: float | None) -> float | None:

@@ -21,12 +21,12 @@ def disagreement(instance: Instance, refuted: Refuted, engine: str) -> AuditErro
     version = import_module("spectrace").__version__
     lines = [
         f"the audit refutes `holds`, which is a bug in spectrace {version}",
-        f"  {report.title(instance).plain}",
+        f"  {report.format_title(instance).plain}",
         f"  {engine} found nothing wrong, but for the reference interpreter {refuted.finding}",
     ]
     if refuted.trace is not None:
         head = None if refuted.from_start else "from this stored state"
-        lines += ["", *(line.plain.rstrip() for line in report.trace(instance, refuted.trace, head)), ""]
+        lines += ["", *(line.plain.rstrip() for line in report.format_trace(instance, refuted.trace, head)), ""]
     return AuditError("\n".join(lines), "please report it with the spec; the same request gives the same result")
 
 

@@ -14,7 +14,7 @@ from spectrace.checker.core import refinement
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Expr
-from spectrace.checker.core.meaning import Fault, Outcome, State, World, evaluate, successors
+from spectrace.checker.core.meaning import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
 from spectrace.checker.core.meter import Meter
 from spectrace.checker.core.values import Value
 from spectrace.checker.engines.replay import as_step
@@ -43,11 +43,11 @@ class Path:
 
     state: State
     previous: Path | None = None
-    step: tuple[Transition, Outcome] | None = None
+    step: tuple[Transition, ActionOutcome] | None = None
     depth: int = 0
     from_start: bool = True
 
-    def then(self, action: Transition, outcome: Outcome) -> Path:
+    def then(self, action: Transition, outcome: ActionOutcome) -> Path:
         assert outcome.state is not None
         return Path(outcome.state, self, (action, outcome), self.depth + 1, self.from_start)
 
@@ -95,7 +95,7 @@ class ReferenceSearch:
     def on_cut(self, path: Path) -> None:
         """Called for each state outside the bound."""
 
-    def on_error(self, path: Path, action: Transition, error: Fault) -> None:
+    def on_error(self, path: Path, action: Transition, error: EvaluationError) -> None:
         """Called when an action runs into an evaluation error."""
         raise path.refute(f"{action.name} has a spec fault: {error.text} ({self.instance.model.place(error.node)})")
 
@@ -175,7 +175,7 @@ class ReferenceSearch:
             self._check_terminal(path)
         return None
 
-    def _outcomes(self, path: Path, action: Transition) -> Iterator[Outcome]:
+    def _outcomes(self, path: Path, action: Transition) -> Iterator[ActionOutcome]:
         self.meter.spend(UNITS_PER_ACTION)
         for outcome in successors(self.instance, action, path.state):
             if outcome.fault:
@@ -190,7 +190,7 @@ class ReferenceSearch:
         key = state_key(path.state)
         if key in self.checked:
             return True
-        world = World(self.instance, path.state)
+        world = EvaluationScope(self.instance, path.state)
         bound = self.instance.bound
         if bound is not None and not self._evaluate("the bound", bound, world, path):
             self.on_cut(path)
@@ -211,7 +211,7 @@ class ReferenceSearch:
 
     def _check_step(self, before: Path, after: Path) -> bool:
         """Checks a step and the state after it.  Returns whether that is within the bound."""
-        world = World(self.instance, before.state, after.state)
+        world = EvaluationScope(self.instance, before.state, after.state)
         for prop in self._step_properties:
             if not self._evaluate(prop.name, prop.expr, world, after):
                 raise after.refute(f"{prop.name} is false of the last step")
@@ -222,19 +222,19 @@ class ReferenceSearch:
 
     def _check_refinements(self, before: State | None, after: Path) -> None:
         for claim in self.instance.refinements:
-            old = None if before is None else refinement.mapped(self.instance, claim, before)
-            new = refinement.mapped(self.instance, claim, after.state)
-            if not refinement.allowed(claim, old, new):
+            old = None if before is None else refinement.map_state(self.instance, claim, before)
+            new = refinement.map_state(self.instance, claim, after.state)
+            if not refinement.is_abstract_step(claim, old, new):
                 what = "initial state" if before is None else "last step"
                 raise after.refute(f"{claim.name} does not allow the {what}")
 
     def _check_terminal(self, path: Path) -> None:
-        world = World(self.instance, path.state)
+        world = EvaluationScope(self.instance, path.state)
         if self.deadlock and not self._evaluate("terminal", self.instance.terminal, world, path):
             raise path.refute("there is a deadlock")
 
-    def _evaluate(self, name: str, expr: Expr, world: World, path: Path) -> Value:
+    def _evaluate(self, name: str, expr: Expr, world: EvaluationScope, path: Path) -> Value:
         try:
             return evaluate(expr, {}, world)
-        except Fault as error:
+        except EvaluationError as error:
             raise path.refute(f"{name} has a spec fault: {error.text}") from None

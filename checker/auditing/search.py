@@ -15,9 +15,9 @@ from spectrace.checker.auditing.disagreement import disagreement
 from spectrace.checker.auditing.reference import Path, ReferenceSearch, Refuted
 from spectrace.checker.auditing.stored import StoredStates
 from spectrace.checker.core.ir import ErrorKind
-from spectrace.checker.core.meaning import Fault
-from spectrace.checker.core.meter import Meter, OutOfWork
-from spectrace.checker.deadline import Full, Late, limited, memory_limit
+from spectrace.checker.core.meaning import EvaluationError
+from spectrace.checker.core.meter import Meter, WorkLimitExceeded
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
 from spectrace.checker.sizing import widening
 from spectrace.checker.verdict import AuditSummary, Limits, Result, Verdict
 
@@ -41,7 +41,7 @@ def audit_search(instance: Instance, exploration: Exploration, result: Result, b
     """The result with a summary of its audit.  Raises AuditError."""
     words = exploration.compiled.layout.words
     units = budget.units(result.transitions * (SECONDS_PER_TRANSITION + SECONDS_PER_WORD * words))
-    audit = SearchAudit(widening.unlimited(instance), exploration, result, units)
+    audit = SearchAudit(widening.with_unlimited_capacities(instance), exploration, result, units)
     try:
         audit.run(limits)
     except Refuted as refuted:
@@ -70,19 +70,19 @@ class SearchAudit(ReferenceSearch):
         """Raises Refuted."""
         try:
             with (
-                limited(deadline(self.units, self._end), memory_limit(limits.max_memory)),
-                suppress(OutOfWork),
+                enforce_limits(deadline(self.units, self._end), memory_limit(limits.max_memory)),
+                suppress(WorkLimitExceeded),
                 self.meter.running(),
             ):
                 if self.result.viewed:
                     self._run_viewed()
                 else:
                     self._run_phases()
-        except (Late, Full) as limit:
+        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
             self._stopped_by = limit.kind
         try:
             self.stored.check_recorded()
-        except Late:
+        except TimeLimitExceeded:
             self._stopped_by = "time"
             return
         if self.complete and not self.result.viewed:
@@ -109,7 +109,7 @@ class SearchAudit(ReferenceSearch):
         if self.result.exhaustive:
             raise path.refute("the bound cuts this state, though the search calls itself exhaustive")
 
-    def on_error(self, path: Path, action: Transition, error: Fault) -> None:
+    def on_error(self, path: Path, action: Transition, error: EvaluationError) -> None:
         # The reduction drops useless messages, so they do not count against a declared capacity.
         if not (self.result.reduced and error.kind is ErrorKind.NETWORK_FULL):
             super().on_error(path, action, error)

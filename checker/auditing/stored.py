@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from spectrace.checker.core.rooms import has_rooms
-from spectrace.checker.core.types import member
+from spectrace.checker.core.rooms import has_capacities
+from spectrace.checker.core.types import is_member
 
 if TYPE_CHECKING:
     from spectrace.checker.auditing.reference import Path
@@ -30,7 +30,7 @@ class StoredStates:
         self._search = exploration.search
         self._layout = exploration.compiled.layout
         self._meter = meter
-        self._guessed = {name: t for name, t in self._layout.types.items() if has_rooms(t)}
+        self._guessed = {name: t for name, t in self._layout.types.items() if has_capacities(t)}
         self._units = UNITS_PER_ROW + UNITS_PER_VARIABLE * len(self._layout.types)
         self._paths: dict[bytes, Path] = {}  # for each canonical row, the first path to it
 
@@ -45,7 +45,7 @@ class StoredStates:
         forgetting = self._exploration.forgetting
         state = forgetting.light(path.state) if forgetting else path.state
         for name, t in self._guessed.items():
-            if not member(state[name], t):
+            if not is_member(state[name], t):
                 raise path.refute(f"`{name}` exceeds the capacity with which the search ended")
         row = self._search.canonical(np.array(self._layout.pack(state), np.uint64))
         self._search.check_halt(True)

@@ -38,7 +38,7 @@ def read(name: str) -> bytes | None:
 
 def write(name: str, data: bytes) -> None:
     """Stores data under a name, if there is a usable folder."""
-    problems = [] if base() else ["there is no home folder"]
+    problems = [] if user_folder() else ["there is no home folder"]
     for folder in _folders():
         try:
             _write(folder / _file_name(name), _digest(name, data) + data)
@@ -51,7 +51,7 @@ def write(name: str, data: bytes) -> None:
 
 
 @contextlib.contextmanager
-def alone(name: str) -> Iterator[None]:
+def lock_entry(name: str) -> Iterator[None]:
     """An inter-process lock for this name, so that one process builds an expensive entry and the others read it."""
     with contextlib.ExitStack() as held:
         for folder in _folders():
@@ -68,7 +68,7 @@ def is_new() -> bool:
     return not any(folder.is_dir() for folder in _folders())
 
 
-def written() -> int:
+def count_writes() -> int:
     """How many files this process has written."""
     return len(_written)
 
@@ -96,14 +96,14 @@ def _warn_once(what: str, problems: list[str]) -> None:
 
 def _folders() -> Iterator[Path]:
     """The folders, in the order in which they are tried."""
-    if found := base():
+    if found := user_folder():
         yield found / "spectrace" / "compiled"
     temporary = Path(os.environ.get("TMPDIR") or "/tmp")
     if temporary.is_dir():
         yield temporary / f"spectrace-{os.getuid()}"
 
 
-def base() -> Path | None:
+def user_folder() -> Path | None:
     """The user's cache folder; None without a home folder."""
     if given := os.environ.get("SPECTRACE_CACHE_DIR") or os.environ.get("XDG_CACHE_HOME"):
         return Path(given).absolute()
@@ -186,4 +186,4 @@ def _write(path: Path, data: bytes) -> None:
                 old.unlink(missing_ok=True)
 
 
-__all__ = ["alone", "base", "is_new", "read", "write", "written"]
+__all__ = ["count_writes", "is_new", "lock_entry", "read", "user_folder", "write"]

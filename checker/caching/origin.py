@@ -21,11 +21,11 @@ CHECKER_FOLDER = os.path.dirname(os.path.dirname(__file__))
 FOLDERS = ("caching", "checking", "core", "language", "sizing", "engines/native")  # including subfolders
 
 
-def give_name(instance: Instance, name: str) -> None:
+def set_cache_key(instance: Instance, name: str) -> None:
     vars(instance)["_origin"] = name, _content(instance)
 
 
-def name_of(instance: Instance) -> str | None:
+def get_cache_key(instance: Instance) -> str | None:
     """The name that was given to this instance; None if there is none, or if the instance was changed since."""
     name, content = vars(instance).get("_origin", (None, None))
     return name if content == _content(instance) else None
@@ -52,4 +52,4 @@ def code_version() -> str:
     return hashed.hexdigest()
 
 
-__all__ = ["code_version", "give_name", "name_of"]
+__all__ = ["code_version", "get_cache_key", "set_cache_key"]

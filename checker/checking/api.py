@@ -11,28 +11,28 @@ from typing import TYPE_CHECKING, Literal
 from spectrace.checker import arguments
 from spectrace.checker.auditing.budget import parse_budget
 from spectrace.checker.checking.options import SearchOptions
-from spectrace.checker.deadline import Full, Late, left, limited, memory_limit
-from spectrace.checker.errors import AuditError, Mistake
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit, seconds_left
+from spectrace.checker.errors import AuditError, UsageError
 
 if TYPE_CHECKING:
-    from spectrace.checker.answer import Answer
+    from spectrace.checker.answer import CommandResult
     from spectrace.checker.core.instance import Instance
     from spectrace.checker.core.model import Model
     from spectrace.checker.report.crosscheck import CrossCheck
     from spectrace.checker.report.pictures.states import StateGraph
-    from spectrace.checker.report.watch import Watched
+    from spectrace.checker.report.watch import WatchedExpressions
     from spectrace.checker.verdict import Limits, Progress, Result
 
 MAX_SORT_SIZE = 1 << 20  # maximum size of a sort: the engines enumerate its identities
 
 
-@arguments.checked
+@arguments.validate_arguments
 def load(spec: str | Path) -> Model:
     """Reads a spec: the path of a file, or the name of a shipped protocol.
 
         spectrace.load("paxos").instances
 
-    Raises Mistake (no such file) or SpecErrors (errors in its text)."""
+    Raises UsageError (no such file) or SpecErrors (errors in its text)."""
     from spectrace.checker.library import read
     from spectrace.checker.model_cache import model_of
 
@@ -46,7 +46,7 @@ def model_of(spec: str | Path | Model) -> Model:
     return spec if isinstance(spec, Model) else load(spec)
 
 
-@arguments.checked
+@arguments.validate_arguments
 def bind(spec: str | Path | Model, instance: str | None = None, sizes: Mapping[str, int | bool | str] | None = None) -> Instance:
     """An instance of a spec, the first one by default, with some sizes or parameters changed.
 
@@ -61,20 +61,20 @@ def bind(spec: str | Path | Model, instance: str | None = None, sizes: Mapping[s
         return _bound(spec, instance, sizes)
     source = read(str(spec))
 
-    def bound(rooms: Mapping[str, int]) -> Instance:
-        return _bound(replace(model_cache.model_of(source), rooms=rooms), instance, sizes)
+    def bound(capacities: Mapping[str, int]) -> Instance:
+        return _bound(replace(model_cache.model_of(source), capacities=capacities), instance, sizes)
 
-    return widening.remembered(source, instance, sizes or {}, bound)
+    return widening.bind_with_cached_capacities(source, instance, sizes or {}, bound)
 
 
 def _bound(model: Model, instance: str | None, sizes: Mapping[str, int | bool | str] | None) -> Instance:
-    from spectrace.checker.checking.instances import binding
+    from spectrace.checker.checking.instances import locating_errors
     from spectrace.checker.core.bind import bind as bind_model
-    from spectrace.checker.settings import checked, checked_name
+    from spectrace.checker.settings import validate_instance_name, validate_sizes
 
-    given = checked(model, sizes or {})
-    with binding(model, bool(given)):
-        found = bind_model(model, checked_name(model, instance), given, MAX_SORT_SIZE)
+    given = validate_sizes(model, sizes or {})
+    with locating_errors(model, bool(given)):
+        found = bind_model(model, validate_instance_name(model, instance), given, MAX_SORT_SIZE)
     return replace(found, expect=None) if given else found
 
 
@@ -94,15 +94,15 @@ def bind_within(
         other_sizes = any(spec.sizes.get(name) != value for name, value in (sizes or {}).items())
         if instance not in (None, spec.name) or other_sizes or faults:
             text = f"the instance {spec.name} of {spec.model.name} is bound already: its name, sizes and faults cannot change"
-            raise arguments.WrongArgument(text, "pass the spec instead of the instance")
+            raise arguments.InvalidArgumentError(text, "pass the spec instead of the instance")
         return spec, limits
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
-    with limited(end, memory_limit(limits.max_memory)):
+    with enforce_limits(end, memory_limit(limits.max_memory)):
         found = bind(with_faults(model_of(spec), instance, faults) if faults else spec, instance, sizes)
-    return found, limits if end is None else replace(limits, time_limit=left(end))
+    return found, limits if end is None else replace(limits, time_limit=seconds_left(end))
 
 
-@arguments.checked
+@arguments.validate_arguments
 def check(
     spec: str | Path | Model,
     instance: str | None = None,
@@ -144,7 +144,7 @@ def check(
     reference interpreter tries to refute `holds`: seconds, "full", or False.
 
     Raises what `bind` does, Unable if the engine cannot represent the instance, and AuditError if the audit refutes `holds`."""
-    from spectrace.checker.core.sizes import superfluous
+    from spectrace.checker.core.sizes import removed_sizes
     from spectrace.checker.verdict import Limits, Result, Verdict
 
     started = time.perf_counter()
@@ -153,11 +153,11 @@ def check(
     budget = parse_budget(audit)
     try:
         bound, left = bind_within(spec, instance, sizes, limits, faults)
-    except (Late, Full) as why:
+    except (TimeLimitExceeded, MemoryLimitExceeded) as why:
         return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=why.kind, engine=engine, reporter=_LimitReporter(why))
-    from spectrace.checker.report.watch import watched
+    from spectrace.checker.report.watch import parse_watched
 
-    shown = watched(bound, watch) if watch else None  # before the search, so that errors show early
+    shown = parse_watched(bound, watch) if watch else None  # before the search, so that errors show early
     options = SearchOptions(
         limits=left,
         symmetry=symmetry,
@@ -192,7 +192,7 @@ def check(
         from spectrace.checker.proving.crosscheck import crosscheck as compare
 
         result.reporter = replace(reporter, cross=compare(bound))
-    former = [name for name in sizes or () if name in superfluous(bound.model)]
+    former = [name for name in sizes or () if name in removed_sizes(bound.model)]
     result.warnings += [
         f"{bound.model.name} has no `{name}` any more: the checker makes the room that is needed" for name in former
     ]
@@ -218,7 +218,7 @@ def _further_violations(first: Result, reporter: _Reporter, options: SearchOptio
             yield result.with_(reporter=replace(reporter, instance=instance, deadlock=options.deadlock))
 
 
-@arguments.checked
+@arguments.validate_arguments
 def graph(
     spec: str | Path | Model | Instance,
     instance: str | None = None,
@@ -238,7 +238,7 @@ def graph(
     return StateGraph(bind_within(spec, instance, sizes, Limits())[0], every)
 
 
-@arguments.checked
+@arguments.validate_arguments
 def explore(
     instance: Instance,
     limits: Limits | None = None,
@@ -287,7 +287,7 @@ def _explore(instance: Instance, options: SearchOptions) -> Result:
     """Searches, checks the scenarios, and prepares the report."""
     from spectrace.checker.checking.hidden_ghosts import search_and_confirm
     from spectrace.checker.engines.order import nothing_failed
-    from spectrace.checker.report.names import Namer
+    from spectrace.checker.report.names import TraceNamer
     from spectrace.checker.verdict import Verdict
 
     limits = options.limits
@@ -299,27 +299,29 @@ def _explore(instance: Instance, options: SearchOptions) -> Result:
     threads = 1 if instance.view else options.threads
     reporter = _Reporter(instance, options.deadlock, threads, limits, options.witnesses, end)
     if instance.scenarios and nothing_failed(result):
-        from spectrace.checker.stepping.scenarios import judge
+        from spectrace.checker.stepping.scenarios import check_scenarios
 
         try:
-            with limited(end, memory_limit(limits.max_memory)):
-                result = judge(instance, result, limits if end is None else replace(limits, time_limit=left(end)))
-        except (Late, Full) as why:
+            with enforce_limits(end, memory_limit(limits.max_memory)):
+                result = check_scenarios(
+                    instance, result, limits if end is None else replace(limits, time_limit=seconds_left(end))
+                )
+        except (TimeLimitExceeded, MemoryLimitExceeded) as why:
             result = result.with_(verdict=Verdict.UNKNOWN, stopped_by=why.kind)
-    namer = Namer(instance)
+    namer = TraceNamer(instance)
     witnessed = {name: namer.trace(t) for name, t in result.witness_traces.items()}
     audit = result.audit if result.verdict == "holds" else None
     return result.with_(trace=namer.trace(result.trace), witness_traces=witnessed, reporter=reporter, audit=audit)
 
 
 def _check_witness(instance: Instance, name: str) -> None:
-    """Raises Mistake if there is no `reachable` property of this name."""
-    from spectrace.checker.settings import nearest
+    """Raises UsageError if there is no `reachable` property of this name."""
+    from spectrace.checker.settings import suggest_name
 
     known = [p.name for p in instance.properties if p.kind == "reachable"]
     if name not in known:
         has = f"it has {', '.join(known)}" if known else "it has none"
-        raise Mistake(f"{instance.model.name} has no `reachable {name}`", nearest(name, known) or has)
+        raise UsageError(f"{instance.model.name} has no `reachable {name}`", suggest_name(name, known) or has)
 
 
 @dataclass(frozen=True)
@@ -333,21 +335,21 @@ class _Reporter:
     witnesses: tuple[str, ...]
     end: float | None
     cross: CrossCheck | None = None
-    watched: Watched | None = None
+    watched: WatchedExpressions | None = None
 
-    def __call__(self, result: Result) -> Answer:
-        from spectrace.checker.report.answer import Report
+    def __call__(self, result: Result) -> CommandResult:
+        from spectrace.checker.report.answer import CheckReport
 
-        return Report(result=result, **{n: getattr(self, n) for n in self.__dataclass_fields__})
+        return CheckReport(result=result, **{n: getattr(self, n) for n in self.__dataclass_fields__})
 
 
 @dataclass(frozen=True)
 class _LimitReporter:
     """The report of a check that a limit ended before there was an instance."""
 
-    why: Late | Full
+    why: TimeLimitExceeded | MemoryLimitExceeded
 
-    def __call__(self, result: Result) -> Answer:
-        from spectrace.checker.failures import failure
+    def __call__(self, result: Result) -> CommandResult:
+        from spectrace.checker.failures import failure_from
 
-        return failure(self.why)
+        return failure_from(self.why)

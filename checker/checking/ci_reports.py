@@ -40,7 +40,7 @@ def one_line(text: str) -> str:
 
 
 @dataclass(frozen=True)
-class Finding:
+class CiFinding:
     """One problem in a spec, and its location.  rule: an error code, or the id of a rule in OUTCOMES."""
 
     rule: str
@@ -52,16 +52,16 @@ class Finding:
     steps: Sequence[tuple[str, int | None]] = ()
 
 
-def findings(cases: Iterable[Case]) -> Iterator[Finding]:
+def collect_findings(cases: Iterable[Case]) -> Iterator[CiFinding]:
     """The errors in the specs, and the instances with an unexpected or unknown result."""
     for case in cases:
         for d in case.diagnostics:
             lines = [d.message, *([f"expected: {d.expected}"] if d.expected else []), *([f"hint: {d.hint}"] if d.hint else [])]
-            yield Finding(d.code, "error", case.title, "\n".join(lines), d.source.name, d.span)
+            yield CiFinding(d.code, "error", case.title, "\n".join(lines), d.source.name, d.span)
         if case.status in OUTCOMES and not case.diagnostics:
             rule, level, _ = OUTCOMES[case.status]
             span = Span(case.line, 1, case.line, 1) if case.line else None
-            yield Finding(rule, level, case.title, case.text, case.file, span, case.steps)
+            yield CiFinding(rule, level, case.title, case.text, case.file, span, case.steps)
 
 
 def relative(file: str) -> str:
@@ -114,7 +114,7 @@ def sarif(found: Sequence[Case]) -> str:
     """A SARIF 2.1.0 log.  The steps of a counterexample are a code flow, which viewers show beside the spec."""
     import json
 
-    all_findings = list(findings(found))
+    all_findings = list(collect_findings(found))
     texts = {rule: text for rule, _, text in OUTCOMES.values()} | CODES
     rules = [{"id": rule, "shortDescription": _message(texts[rule])} for rule in dict.fromkeys(f.rule for f in all_findings)]
     log = {
@@ -131,7 +131,7 @@ def sarif(found: Sequence[Case]) -> str:
     return json.dumps(log, indent=1) + "\n"
 
 
-def _result(f: Finding) -> dict[str, Any]:
+def _result(f: CiFinding) -> dict[str, Any]:
     result: dict[str, Any] = {"ruleId": f.rule, "level": f.level, "message": _message(f"{f.title}: {f.text}")}
     if f.file:
         result["locations"] = [_location(f.file, f.span)]
@@ -163,10 +163,10 @@ def _location(file: str, span: Span | None) -> dict[str, Any]:
 
 def github(found: Iterable[Case]) -> str:
     """Workflow commands that make GitHub show errors beside the lines of a pull request; one line each."""
-    return "".join(_annotation(f) + "\n" for f in findings(found))
+    return "".join(_annotation(f) + "\n" for f in collect_findings(found))
 
 
-def _annotation(f: Finding) -> str:
+def _annotation(f: CiFinding) -> str:
     place = {"file": relative(f.file)} if f.file else {}
     place |= {"line": str(f.span.line)} if f.span else {}
     given = {**place, "title": f"spectrace: {f.title}"}

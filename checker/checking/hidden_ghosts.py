@@ -15,8 +15,8 @@ from spectrace.checker.core.bind import bind
 from spectrace.checker.core.hiding import with_dependencies, with_toggle
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.traversal import assigned
-from spectrace.checker.deadline import Late, left
+from spectrace.checker.core.traversal import assigned_variables
+from spectrace.checker.deadline import TimeLimitExceeded, seconds_left
 from spectrace.checker.verdict import Result, Verdict
 
 # A hidden ghost may have no bound, so the search with it needs a limit.
@@ -58,7 +58,7 @@ def _ghosts_of_fair_actions(instance: Instance, whole: Model) -> dict[int, set[s
     if not instance.refines_fairly and all(t.kind == "recoverable" for t in instance.temporal):
         return {}
     hidden = whole.vars.keys() - instance.model.vars.keys()
-    written = {i: hidden & assigned(a.body) for i, a in enumerate(whole.actions) if instance.actions[i].fair}
+    written = {i: hidden & assigned_variables(a.body) for i, a in enumerate(whole.actions) if instance.actions[i].fair}
     return {i: ghosts for i, ghosts in written.items() if ghosts}
 
 
@@ -74,8 +74,8 @@ def _check_fair_behaviours(
 ) -> tuple[Instance, Result]:
     """Checks the liveness properties and refinements of an instance on another model."""
     try:
-        seconds = None if end is None else left(end)
-    except Late:
+        seconds = None if end is None else seconds_left(end)
+    except TimeLimitExceeded:
         return instance, Result(Verdict.UNKNOWN, exhaustive=False, stopped_by="time")
     other = bind(model, instance.name, instance.sizes)
     names = {t.name for t in instance.temporal} | {r.name for r in instance.refinements}

@@ -8,18 +8,18 @@ from contextlib import contextmanager
 from dataclasses import replace
 
 from spectrace.checker.core.ir import Const
-from spectrace.checker.core.model import Fault, InstanceDecl, Model
+from spectrace.checker.core.model import FaultDecl, InstanceDecl, Model
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import INT, Infinite
-from spectrace.checker.errors import BindError, Mistake
-from spectrace.checker.settings import checked_name, nearest
+from spectrace.checker.errors import BindError, UsageError
+from spectrace.checker.settings import suggest_name, validate_instance_name
 
 # The kinds of faults, and the kind of target of each.
 FAULTS = {"crash": "process", "stop": "process", "byzantine": "process", "loss": "message", "duplication": "message"}
 
 
 @contextmanager
-def binding(model: Model, given: bool) -> Iterator[None]:
+def locating_errors(model: Model, given: bool) -> Iterator[None]:
     """Adds the spec's source to errors of `bind`.  `given`: the caller has overridden sizes."""
     try:
         yield
@@ -31,8 +31,8 @@ def binding(model: Model, given: bool) -> Iterator[None]:
 
 def with_faults(model: Model, instance: str | None, faults: str | Sequence[str]) -> Model:
     """The model with more faults in one instance: `crash(Acceptor) <= 2, loss`.  The budget, by default 1, replaces that of a
-    fault already declared.  The instance's `expect` is dropped.  Raises Mistake."""
-    name = checked_name(model, instance) or next(iter(model.instances), "default")
+    fault already declared.  The instance's `expect` is dropped.  Raises UsageError."""
+    name = validate_instance_name(model, instance) or next(iter(model.instances), "default")
     decl = model.instances.get(name) or InstanceDecl(name)
     found = {(f.kind, f.target): f for f in decl.faults}
     listed = faults if isinstance(faults, str) else ",".join(faults)
@@ -40,12 +40,12 @@ def with_faults(model: Model, instance: str | None, faults: str | Sequence[str])
         parts = re.fullmatch(r"(\w+)\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d{1,18}))?", text)
         kind, target, budget = parts.groups() if parts else ("", None, None)
         if kind not in FAULTS:
-            hint = nearest(kind, FAULTS) or "for example `crash(P) <= 1`, `stop(P)`, `loss <= 2`"
-            raise Mistake(f"--faults {text}: there is no such fault", hint)
+            hint = suggest_name(kind, FAULTS) or "for example `crash(P) <= 1`, `stop(P)`, `loss <= 2`"
+            raise UsageError(f"--faults {text}: there is no such fault", hint)
         known = model.processes if FAULTS[kind] == "process" else model.messages
         if target not in known and (target or FAULTS[kind] == "process"):
-            hint = nearest(target or "", known) or f"{model.name} has {', '.join(known)}"
-            raise Mistake(f"--faults {text}: it names no {FAULTS[kind]}", hint)
-        found[kind, target] = Fault(kind, target, Const(INT, int(budget or 1)))
+            hint = suggest_name(target or "", known) or f"{model.name} has {', '.join(known)}"
+            raise UsageError(f"--faults {text}: it names no {FAULTS[kind]}", hint)
+        found[kind, target] = FaultDecl(kind, target, Const(INT, int(budget or 1)))
     decl = replace(decl, faults=tuple(found.values()), expect=None)
     return replace(model, instances={**model.instances, name: decl})

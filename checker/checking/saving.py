@@ -11,22 +11,22 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 from spectrace.checker.report import text as report
-from spectrace.checker.report.trace import Plain
+from spectrace.checker.report.trace import JsonEncoder
 
 if TYPE_CHECKING:
     from spectrace.checker.checking.options import SearchOptions
-    from spectrace.checker.engines.native.searching.checkpoint import Folder
+    from spectrace.checker.engines.native.searching.checkpoint import SearchFolder
 
 
-def folders_of(instance: Instance, options: SearchOptions) -> tuple[Folder | None, Callable[[], Folder] | None]:
+def prepare_folders(instance: Instance, options: SearchOptions) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
     """The checkpoint folder, and a function that returns the folder for spilling to disk.  Each is None if it is not wanted.
 
-    Raises Mistake, Unusable.
+    Raises UsageError, Unusable.
     """
-    from spectrace.checker.engines.native.searching.checkpoint import Folder
-    from spectrace.checker.engines.native.searching.temporary import beside_the_cache
+    from spectrace.checker.engines.native.searching.checkpoint import SearchFolder
+    from spectrace.checker.engines.native.searching.temporary import make_temporary_folder
 
     save = options.save
     resume = options.resume
@@ -34,35 +34,37 @@ def folders_of(instance: Instance, options: SearchOptions) -> tuple[Folder | Non
     native = options.engine == "native"
     given = save if resume is None else resume
     if save is not None and resume is not None and Path(save) != Path(resume):
-        raise Mistake("--save and --resume name different folders", "--resume FOLDER also saves there")
+        raise UsageError("--save and --resume name different folders", "--resume FOLDER also saves there")
     if given is not None and not isinstance(disk, bool) and Path(given) != Path(disk):
-        raise Mistake("--disk names another folder", "a search that is saved goes on from disk in the folder where it is saved")
+        raise UsageError(
+            "--disk names another folder", "a search that is saved goes on from disk in the folder where it is saved"
+        )
     if given is not None and (options.reduce or not native):
-        raise Mistake("only the search of the native engine, without --reduce, can be saved")
+        raise UsageError("only the search of the native engine, without --reduce, can be saved")
     if not native and not isinstance(disk, bool):
-        raise Mistake("only the search of the native engine goes on from disk")
+        raise UsageError("only the search of the native engine goes on from disk")
     if not native or (given is None and disk is False):
         return None, None
-    plain = Plain(instance)
+    plain = JsonEncoder(instance)
     sizes = {name: plain.value(value) for name, value in instance.sizes.items()}
     about = {
         "spec": instance.model.name,
         "instance": instance.name,
         **sizes,
-        "faults": ", ".join(report.faults(instance)) or "none",
+        "faults": ", ".join(report.format_faults(instance)) or "none",
         "symmetry": options.symmetry,
         "deadlocks": options.deadlock,
     }
     must_match = {"the text of the spec": hashlib.sha256(instance.model.source.whole.encode()).hexdigest()}
     version = import_module("spectrace").__version__
     if given is not None:
-        folder = Folder(Path(given), resume is not None, about, must_match, version, shared=options.ray is not None)
+        folder = SearchFolder(Path(given), resume is not None, about, must_match, version, shared=options.ray is not None)
         return folder, (lambda: folder) if disk else None
     if isinstance(disk, bool):
         return None, lambda: replace(
-            beside_the_cache(instance.model.name, about, must_match, version), resumable=not options.reduce
+            make_temporary_folder(instance.model.name, about, must_match, version), resumable=not options.reduce
         )
-    place = Folder(
+    place = SearchFolder(
         Path(disk), False, about, must_match, version, temporary=True, made=not Path(disk).exists(), resumable=not options.reduce
     )
     place.check_unused()
@@ -71,4 +73,4 @@ def folders_of(instance: Instance, options: SearchOptions) -> tuple[Folder | Non
     return None, lambda: place
 
 
-__all__ = ["folders_of"]
+__all__ = ["prepare_folders"]

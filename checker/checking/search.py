@@ -9,19 +9,19 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from spectrace.checker.deadline import Full, Late
-from spectrace.checker.errors import Mistake
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.checker.errors import UsageError
 from spectrace.checker.sizing import widening
-from spectrace.checker.sizing.exploring import representable
+from spectrace.checker.sizing.exploring import reporting_unsupported
 from spectrace.checker.verdict import Limits, Result, Verdict
 
 if TYPE_CHECKING:
     from spectrace.checker.checking.options import SearchOptions
     from spectrace.checker.core.instance import Instance
-    from spectrace.checker.distributed.cluster import Cluster
-    from spectrace.checker.engines.native.carry import Earlier
+    from spectrace.checker.distributed.cluster import RayCluster
+    from spectrace.checker.engines.native.carry import PreviousSearch
     from spectrace.checker.engines.native.run import Exploration
-    from spectrace.checker.engines.native.searching.checkpoint import Folder
+    from spectrace.checker.engines.native.searching.checkpoint import SearchFolder
 
 ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
 
@@ -37,14 +37,14 @@ def run_search(instance: Instance, options: SearchOptions, end: float | None) ->
     if options.resume is not None:
         from spectrace.checker.engines.native.searching.checkpoint import lacks_checksums
 
-        instance = widening.saved(instance, Path(options.resume))
+        instance = widening.with_saved_capacities(instance, Path(options.resume))
         if lacks_checksums(Path(options.resume)):
             warnings.append(f"{options.resume} was saved without checksums, so damage to its files could go unnoticed")
     checkpoints = spill = None
     if options.save is not None or options.resume is not None or options.disk is not False:
-        from spectrace.checker.checking.saving import folders_of
+        from spectrace.checker.checking.saving import prepare_folders
 
-        checkpoints, spill = folders_of(instance, options)
+        checkpoints, spill = prepare_folders(instance, options)
 
     with _connect(options) as cluster:
         limits = options.limits
@@ -52,35 +52,35 @@ def run_search(instance: Instance, options: SearchOptions, end: float | None) ->
             limits = replace(limits, time_limit=max(0.001, end - time.perf_counter()))
         attempt: widening.Explore
         if options.engine == "python":
-            instance = widening.unlimited(instance)
+            instance = widening.with_unlimited_capacities(instance)
             attempt = PythonSearch(options).attempt
         else:
             attempt = NativeSearch(options, cluster, checkpoints, spill).attempt
-        instance, result = widening.explored(instance, limits, attempt, small=checkpoints is None)
+        instance, result = widening.explore_with_widening(instance, limits, attempt, small=checkpoints is None)
     result.warnings += warnings
     return instance, result
 
 
 def _reject_conflicts(instance: Instance, options: SearchOptions) -> None:
-    """Raises Mistake for options that cannot be combined."""
+    """Raises UsageError for options that cannot be combined."""
     names_disk = not isinstance(options.disk, bool)
     if options.ray is not None and (options.engine != "native" or options.reduce or names_disk):
-        raise Mistake("--ray does not go with --reduce, --disk or --engine python")
+        raise UsageError("--ray does not go with --reduce, --disk or --engine python")
     if not instance.view:
         return
     flags = {"reduce": options.reduce, "ray": options.ray, "save": options.save, "resume": options.resume, "disk": names_disk}
     for flag, given in flags.items():
         if given:
             hint = "a search with a view runs in memory, in one thread, and merges nothing else"
-            raise Mistake(f"--{flag} does not go with the `view` of the instance {instance.name}", hint)
+            raise UsageError(f"--{flag} does not go with the `view` of the instance {instance.name}", hint)
 
 
-def _connect(options: SearchOptions) -> AbstractContextManager[Cluster | None]:
+def _connect(options: SearchOptions) -> AbstractContextManager[RayCluster | None]:
     if options.ray is None:
         return nullcontext()
-    from spectrace.checker.distributed.cluster import connected
+    from spectrace.checker.distributed.cluster import connect
 
-    return connected(options.ray, options.threads)
+    return connect(options.ray, options.threads)
 
 
 class PythonSearch:
@@ -90,10 +90,10 @@ class PythonSearch:
         self.options = options
 
     def attempt(self, instance: Instance, limits: Limits, _restarted: bool) -> Result:
-        from spectrace.checker.engines.python.explore import Explorer
+        from spectrace.checker.engines.python.explore import ReferenceSearch
         from spectrace.checker.engines.python.graph_checks import check_graph
 
-        explorer = Explorer(instance, limits, self.options.deadlock, viewed=True)
+        explorer = ReferenceSearch(instance, limits, self.options.deadlock, viewed=True)
         result = check_graph(instance, explorer.run(), limits)
         if self.options.deepest and explorer.states and result.trace is None:
             return result.with_(trace=explorer.trace(next(reversed(explorer.states))))
@@ -104,24 +104,28 @@ class NativeSearch:
     """A search by machine code.  It makes another attempt whenever a capacity overflows."""
 
     def __init__(
-        self, options: SearchOptions, cluster: Cluster | None, checkpoints: Folder | None, spill: Callable[[], Folder] | None
+        self,
+        options: SearchOptions,
+        cluster: RayCluster | None,
+        checkpoints: SearchFolder | None,
+        spill: Callable[[], SearchFolder] | None,
     ) -> None:
         """`spill` returns the folder in which the search continues when memory is full."""
         self.options = options
         self.cluster = cluster
         self.checkpoints = checkpoints
         self.spill = spill
-        self._earlier: Earlier | None = None  # the finished levels of the attempt that overflowed
+        self._earlier: PreviousSearch | None = None  # the finished levels of the attempt that overflowed
 
     def attempt(self, instance: Instance, limits: Limits, restarted: bool) -> Result:
         try:
-            with representable():
+            with reporting_unsupported():
                 exploration, result = self._explore(instance, limits, restarted)
                 try:
                     return self._conclude(instance, exploration, result, limits)
                 finally:
                     exploration.close()
-        except (Late, Full) as limit:  # before the search began, as in the analysis for `reduce`
+        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:  # before the search began, as in the analysis for `reduce`
             return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=limit.kind)
 
     def _explore(self, instance: Instance, limits: Limits, restarted: bool) -> tuple[Exploration, Result]:
@@ -132,27 +136,29 @@ class NativeSearch:
 
             refinement.KERNELS.load()  # load now, outside the time limit
         if options.reduce:
-            from spectrace.checker.reduction.explore import explored
+            from spectrace.checker.reduction.explore import explore_reduced
 
-            return explored(instance, limits, options.symmetry, options.deadlock, options.threads, options.progress, spill)
+            return explore_reduced(instance, limits, options.symmetry, options.deadlock, options.threads, options.progress, spill)
         exploration = self._new_exploration(instance)
         exploration.earlier = self._earlier
         self._earlier = None
         return exploration, exploration.run(limits, options.threads, options.progress, checkpoints, spill)
 
-    def _folders(self, instance: Instance, restarted: bool) -> tuple[Folder | None, Callable[[], Folder] | None]:
+    def _folders(self, instance: Instance, restarted: bool) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
         """The folders for an attempt with the capacities of this instance."""
-        rooms = dict(instance.model.rooms)
+        capacities = dict(instance.model.capacities)
         continues = self._earlier is not None
         checkpoints = self.checkpoints
         if checkpoints:
             if restarted and not continues:  # the checkpoint has a narrower layout
                 checkpoints.remove()
-            checkpoints = replace(checkpoints, resumes=checkpoints.resumes and not restarted, rooms=rooms, replaces=continues)
+            checkpoints = replace(
+                checkpoints, resumes=checkpoints.resumes and not restarted, capacities=capacities, replaces=continues
+            )
         spill = self.spill
         if spill is None:
             return checkpoints, None
-        return checkpoints, lambda: checkpoints or replace(spill(), rooms=rooms)
+        return checkpoints, lambda: checkpoints or replace(spill(), capacities=capacities)
 
     def _new_exploration(self, instance: Instance) -> Exploration:
         from spectrace.checker.engines.native.run import Exploration
@@ -160,13 +166,13 @@ class NativeSearch:
         symmetry = self.options.symmetry
         deadlock = self.options.deadlock
         if instance.view:
-            from spectrace.checker.engines.native.viewed import Viewed
+            from spectrace.checker.engines.native.viewed import ViewExploration
 
-            return Viewed(instance, symmetry, deadlock)
+            return ViewExploration(instance, symmetry, deadlock)
         if self.cluster:
-            from spectrace.checker.distributed.exploration import Distributed
+            from spectrace.checker.distributed.exploration import DistributedExploration
 
-            return Distributed(instance, self.cluster, symmetry, deadlock)
+            return DistributedExploration(instance, self.cluster, symmetry, deadlock)
         return Exploration(instance, symmetry, deadlock)
 
     def _conclude(self, instance: Instance, exploration: Exploration, result: Result, limits: Limits) -> Result:
@@ -174,14 +180,14 @@ class NativeSearch:
         from spectrace.checker.engines.native.graph_checks import check_graph
 
         options = self.options
-        if widening.is_narrow(result) and result.trace is None:  # not even the initial states fit
+        if widening.has_overflowed(result) and result.trace is None:  # not even the initial states fit
             return result
         if exploration.in_memory:
-            result.needed, result.growing = widening.used(exploration, result)
+            result.needed, result.growing = widening.measure_usage(exploration, result)
         if not options.reduce and not instance.view and result.seconds["explore"] > ADVICE_AFTER_SECONDS:
-            from spectrace.checker.reduction.explore import advice
+            from spectrace.checker.reduction.explore import estimate_gain
 
-            result.advice = advice(exploration)
+            result.advice = estimate_gain(exploration)
         result.witness_traces = {name: exploration.witness(name) for name in options.witnesses if name in result.witnesses}
         result = check_graph(exploration, result, limits)
         if options.audit and result.verdict == "holds":
@@ -190,6 +196,6 @@ class NativeSearch:
             result = audit_search(instance, exploration, result, options.audit, limits)
         if options.deepest and result.trace is None and result.distinct_states and options.threads == 1:
             result.trace = exploration.trace(result.distinct_states - 1)
-        if widening.is_narrow(result) and not options.reduce and not self.cluster:
+        if widening.has_overflowed(result) and not options.reduce and not self.cluster:
             self._earlier = exploration.finished_levels()
         return result

@@ -14,19 +14,19 @@ from typing import TYPE_CHECKING, Any
 from spectrace.checker.checking.api import bind, explore, load
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Expect, InstanceDecl, Model
-from spectrace.checker.deadline import Full, Late, left, limited, memory_limit
-from spectrace.checker.errors import AuditError, Diagnostic, Mistake, SpecErrors
-from spectrace.checker.failures import failure
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit, seconds_left
+from spectrace.checker.errors import AuditError, Diagnostic, SpecErrors, UsageError
+from spectrace.checker.failures import failure_from
 from spectrace.checker.report import text as report
-from spectrace.checker.report.answer import Report
+from spectrace.checker.report.answer import CheckReport
 from spectrace.checker.report.display import Display
-from spectrace.checker.report.expectations import problems, verdict_of
-from spectrace.checker.report.named_values import unnamed
+from spectrace.checker.report.expectations import find_mismatches, verdict_of
+from spectrace.checker.report.named_values import strip_names
 from spectrace.checker.thread_stack import with_deep_stack
 from spectrace.checker.verdict import Limits, Progress, Result, Verdict
 
 if TYPE_CHECKING:
-    from spectrace.checker.distributed.calls import Failure
+    from spectrace.checker.distributed.calls import CallFailure
 
 ProgressCallback = Callable[[Progress], None]
 MIN_STATES_TO_REDUCE = 1 << 18  # from this many states on, `reduce` pays off
@@ -76,7 +76,7 @@ class Case:
         return {n: getattr(self, n) for n in self.__dataclass_fields__ if n not in NOT_IN_JSON}
 
 
-def cases(
+def run_cases(
     specs: Iterable[str],
     slow: bool = False,
     threads: int = 1,
@@ -91,13 +91,13 @@ def cases(
         yield from _remote_cases(list(_instances(specs, limits)), slow, threads, limits, ray)
         return
     for found in _instances(specs, limits):
-        yield found if isinstance(found, Case) else case(*found, slow, threads, progress, limits)
+        yield found if isinstance(found, Case) else run_case(*found, slow, threads, progress, limits)
 
 
 def _instances(specs: Iterable[str], limits: Limits) -> Iterator[Case | tuple[Model, InstanceDecl]]:
     """All instances, and cases for specs that cannot be read."""
     for spec in specs:
-        model = read(spec, limits)
+        model = load_for_test(spec, limits)
         if isinstance(model, Case):
             yield model
         else:
@@ -107,24 +107,24 @@ def _instances(specs: Iterable[str], limits: Limits) -> Iterator[Case | tuple[Mo
 def _remote_cases(
     found: list[Case | tuple[Model, InstanceDecl]], slow: bool, threads: int, limits: Limits, ray: str
 ) -> Iterator[Case]:
-    from spectrace.checker.distributed.calls import Call, Calls, Failure
-    from spectrace.checker.distributed.cluster import connected
-    from spectrace.checker.distributed.sent import packed
+    from spectrace.checker.distributed.calls import CallFailure, CallPool, RemoteCall
+    from spectrace.checker.distributed.cluster import connect
+    from spectrace.checker.distributed.sent import serialize
 
-    with connected(ray, threads) as cluster:
+    with connect(ray, threads) as cluster:
         done = {n: one for n, one in enumerate(found) if isinstance(one, Case)}
         models = {id(one[0]): one[0] for one in found if not isinstance(one, Case)}
-        sent = {key: cluster.ray.put(packed(model)) for key, model in models.items()}
+        sent = {key: cluster.ray.put(serialize(model)) for key, model in models.items()}
         asked = [
-            Call(n, _remote_case, (sent[id(one[0])], one[1].name, slow, threads, limits), limits.time_limit)
+            RemoteCall(n, _remote_case, (sent[id(one[0])], one[1].name, slow, threads, limits), limits.time_limit)
             for n, one in enumerate(found)
             if not isinstance(one, Case)
         ]
-        results, next_to_yield = Calls(cluster, max(1, cluster.threads // threads)).results(asked), 0
+        results, next_to_yield = CallPool(cluster, max(1, cluster.threads // threads)).results(asked), 0
         while next_to_yield < len(found):
             if next_to_yield not in done:
                 n, answer = next(results)
-                done[n] = _failed_case(found[n], answer) if isinstance(answer, Failure) else answer
+                done[n] = _failed_case(found[n], answer) if isinstance(answer, CallFailure) else answer
                 continue
             yield done.pop(next_to_yield)
             next_to_yield += 1
@@ -132,41 +132,41 @@ def _remote_cases(
 
 @with_deep_stack
 def _remote_case(model: bytes, instance: str, slow: bool, threads: int, limits: Limits) -> Case:
-    from spectrace.checker.distributed.sent import unpacked
+    from spectrace.checker.distributed.sent import deserialize
 
-    found: Model = unpacked(model)
-    return case(found, found.instances[instance], slow, threads, None, limits)
+    found: Model = deserialize(model)
+    return run_case(found, found.instances[instance], slow, threads, None, limits)
 
 
-def _failed_case(asked: Any, why: Failure) -> Case:
+def _failed_case(asked: Any, why: CallFailure) -> Case:
     """The case for a remote check that timed out or failed."""
     model, decl = asked
     status, said = ("unknown", "unknown") if why.late else ("FAIL", "")
     return Case(model.name, decl.name, status, found=said, problems=[why.why], seconds=why.seconds, file=model.source.name)
 
 
-def read(spec: str, limits: Limits) -> Model | Case:
+def load_for_test(spec: str, limits: Limits) -> Model | Case:
     """The model of a spec.  If it has errors or no instances, or a limit is reached, a case that reports this."""
     file = "" if spec == "-" else spec
     try:
-        with limited(_end(limits), memory_limit(limits.max_memory)):
+        with enforce_limits(_end(limits), memory_limit(limits.max_memory)):
             model = load(spec)
-    except (Late, Full) as why:
-        return Case(spec, "", "unknown", found="unknown", problems=[failure(why).message], file=file)
+    except (TimeLimitExceeded, MemoryLimitExceeded) as why:
+        return Case(spec, "", "unknown", found="unknown", problems=[failure_from(why).message], file=file)
     except SpecErrors as why:
         diagnostics, first = why.diagnostics, why.diagnostics[0]
         problems = [f"{d.source.name}:{d.span.line}: {d.message}" for d in diagnostics]
         return Case(spec, "", "FAIL", problems=problems, file=first.source.name, line=first.span.line, diagnostics=diagnostics)
-    except Mistake as why:
+    except UsageError as why:
         return Case(spec, "", "FAIL", problems=[why.text], file=file)
     except Exception as why:  # the other specs are still tested
-        return Case(spec, "", "FAIL", problems=[failure(why).message], file=file)
+        return Case(spec, "", "FAIL", problems=[failure_from(why).message], file=file)
     if not model.instances:
         return Case(model.name, "", "FAIL", problems=["it has no instance to check"], file=model.source.name, line=1)
     return model
 
 
-def case(
+def run_case(
     model: Model,
     decl: InstanceDecl,
     slow: bool = False,
@@ -186,25 +186,29 @@ def case(
     limits = limits or Limits()
     started, end = time.perf_counter(), _end(limits)
     try:
-        with limited(end, memory_limit(limits.max_memory)):
+        with enforce_limits(end, memory_limit(limits.max_memory)):
             instance = bind(model, decl.name)
-        found.faults, found.bound, found.view = report.faults(instance), report.bound(instance), report.view(instance)
-        for symmetry in runs(expect, instance):
-            rest = limits if end is None else replace(limits, time_limit=left(end))
+        found.faults, found.bound, found.view = (
+            report.format_faults(instance),
+            report.format_bound(instance),
+            report.format_view(instance),
+        )
+        for symmetry in symmetry_settings(expect, instance):
+            rest = limits if end is None else replace(limits, time_limit=seconds_left(end))
             result = _explored(instance, expect, rest, symmetry, threads, progress)
             _record_result(found, expect, instance, result)
             if found.interrupted or found.status == "unknown":
                 break
-    except (Late, Full) as why:
+    except (TimeLimitExceeded, MemoryLimitExceeded) as why:
         if found.status != "FAIL":
-            found.status, found.found, found.problems = "unknown", "unknown", [failure(why).message]
+            found.status, found.found, found.problems = "unknown", "unknown", [failure_from(why).message]
     except AuditError as error:
         summary, *found.counterexample = error.text.splitlines()
         found.status = "FAIL"
         found.problems = [summary]
         found.refuted = True
     except Exception as why:  # the other instances are still tested
-        found.status, found.problems = "FAIL", [failure(why).message]
+        found.status, found.problems = "FAIL", [failure_from(why).message]
     found.seconds = time.perf_counter() - started
     return found
 
@@ -222,7 +226,7 @@ def _explored(
     )
     if first_try.stopped_by != "states" or limits.max_states == MIN_STATES_TO_REDUCE:
         return first_try
-    rest = limits if end is None else replace(limits, time_limit=left(end))
+    rest = limits if end is None else replace(limits, time_limit=seconds_left(end))
     return explore(instance, rest, symmetry=symmetry, reduce=True, threads=threads, progress=progress)
 
 
@@ -234,7 +238,7 @@ def _end(limits: Limits) -> float | None:
     return None if limits.time_limit is None else time.perf_counter() + limits.time_limit
 
 
-def runs(e: Expect, instance: Instance) -> list[bool]:
+def symmetry_settings(e: Expect, instance: Instance) -> list[bool]:
     """One item for each exploration that the expected counts need: whether it uses symmetry."""
     plain = bool(e.counts.keys() & {"states", "transitions"})
     return [False] * plain + [True] * ("orbits" in e.counts or not plain)
@@ -249,11 +253,11 @@ def _record_result(case: Case, expect: Expect, instance: Instance, r: Result) ->
     else:
         case.states, case.transitions = r.distinct_states, r.transitions
     if r.verdict is Verdict.UNKNOWN and r.stopped_by in ("time", "memory") and not case.problems:
-        case.status, case.problems = "unknown", [report.unknown(instance, r)]
+        case.status, case.problems = "unknown", [report.format_unknown(instance, r)]
         return
-    case.problems += [p for p in problems(expect, r) if p not in case.problems]
+    case.problems += [p for p in find_mismatches(expect, r) if p not in case.problems]
     if r.verdict is Verdict.UNKNOWN and r.stopped_by is None:
-        case.problems.append(report.unknown(instance, r))
+        case.problems.append(report.format_unknown(instance, r))
     if r.stopped_by == "interrupt":
         case.interrupted = True
     if case.problems:
@@ -276,8 +280,8 @@ def _explain(case: Case, instance: Instance, r: Result) -> None:
         case.line = int(r.place.rsplit(":", 1)[1])
     if r.trace is None or case.counterexample:
         return
-    trace, explained = unnamed(r.trace), Report(instance, r).explain()
-    case.counterexample = [line.plain.rstrip() for line in (*report.trace(instance, trace), *explained.why())]
+    trace, explained = strip_names(r.trace), CheckReport(instance, r).explain()
+    case.counterexample = [line.plain.rstrip() for line in (*report.format_trace(instance, trace), *explained.why())]
     display, at = Display(instance), {(a.process, a.name): a.span.line for a in instance.actions if a.span}
     case.steps = [
         (display.label(step, before), at.get((step.process, step.action)))
@@ -285,4 +289,4 @@ def _explain(case: Case, instance: Instance, r: Result) -> None:
     ]
 
 
-__all__ = ["Case", "case", "cases", "read", "runs"]
+__all__ = ["Case", "load_for_test", "run_case", "run_cases", "symmetry_settings"]

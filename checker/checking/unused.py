@@ -13,23 +13,23 @@ from typing import Any
 import numpy as np
 
 from spectrace.checker import arguments
-from spectrace.checker.answer import Answer
+from spectrace.checker.answer import CommandResult
 from spectrace.checker.checking.api import model_of
-from spectrace.checker.checking.instances import binding
+from spectrace.checker.checking.instances import locating_errors
 from spectrace.checker.core import ir
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.packing import read
-from spectrace.checker.core.switches import switched_off
-from spectrace.checker.core.traversal import free, reads, statements
+from spectrace.checker.core.switches import find_disabled_actions
+from spectrace.checker.core.traversal import free_names, reads, statements
 from spectrace.checker.core.types import BagOf, Enum, MapOf, Option, Record, Seq, Set, Tuple, Type, Union, children, show
 from spectrace.checker.core.values import Value
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.errors import Unable
+from spectrace.checker.errors import UnsupportedError
 from spectrace.checker.limits import Limits
-from spectrace.checker.reduction.build import analysed
-from spectrace.checker.reduction.local import expressions, within
+from spectrace.checker.reduction.build import analyse
+from spectrace.checker.reduction.local import expressions, subexpressions
 from spectrace.checker.sizing.exploring import explore_with
 from spectrace.checker.source import Span
 
@@ -38,7 +38,7 @@ Node = tuple[str, ...]  # (variable,) or (message, field)
 
 
 @dataclass(frozen=True)
-class Finding:
+class UnusedDeclaration:
     """An unused declaration.  `kind`: "action", "variable", "field", "member" or "discard".  `why`: what is wrong with it."""
 
     kind: str
@@ -49,12 +49,12 @@ class Finding:
 
 
 @dataclass
-class Unused(Answer):
+class Unused(CommandResult):
     """What no instance needs.  `partly`: instances that were not fully explored, because they are marked slow or reached the
     state or time limit."""
 
     model: Model
-    found: list[Finding] = field(default_factory=list)
+    found: list[UnusedDeclaration] = field(default_factory=list)
     partly: list[str] = field(default_factory=list)
     verdict: str = "done"
 
@@ -69,7 +69,7 @@ class Unused(Answer):
         return {**about, "verdict": self.verdict, "unused": found, "incomplete": self.partly}
 
 
-@arguments.checked
+@arguments.validate_arguments
 def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> Unused:
     """What a spec declares and none of its instances needs.
 
@@ -78,7 +78,7 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
 
     Explores the instances in turn, until every declaration has been used or the time limit (in seconds) is reached."""
     model = model_of(spec)
-    seconds = arguments.seconds(over=True, time_limit=time_limit)
+    seconds = arguments.validate_seconds(over=True, time_limit=time_limit)
     end = time.perf_counter() + (arguments.MAX_SECONDS if seconds is None else seconds)
     answer, unseen = Unused(model), _Unseen(model)
     for decl in model.instances.values():
@@ -87,12 +87,12 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
         if decl.slow or time.perf_counter() > end:
             answer.partly.append(decl.name)
             continue
-        with binding(model, False):
+        with locating_errors(model, False):
             instance = bind(model, decl.name)
         unseen.mark_needed(instance)
         if unseen.needs_search(instance):
             limits = Limits(max_states=MAX_STATES, time_limit=max(0.1, end - time.perf_counter()))
-            with suppress(Unable), explore_with(instance, limits, False) as (exploration, result):
+            with suppress(UnsupportedError), explore_with(instance, limits, False) as (exploration, result):
                 unseen.mark_reached(exploration, result.fired)
                 if result.stopped_by not in (None, "event"):
                     answer.partly.append(decl.name)
@@ -120,7 +120,7 @@ class _Unseen:
 
     def needs_search(self, instance: Instance) -> bool:
         """Could exploring this instance show a use of a remaining enum member or action?"""
-        return bool(self.members) or bool(self.never_fired.keys() - switched_off(instance, self.never_fired))
+        return bool(self.members) or bool(self.never_fired.keys() - find_disabled_actions(instance, self.never_fired))
 
     def mark_reached(self, exploration: Exploration, fired: dict[str, int]) -> None:
         """Marks the actions that fired and the enum members that occur in the explored states as used."""
@@ -136,18 +136,18 @@ class _Unseen:
                     _collect_members(read([int(w) for w in row], slot.word, slot.shift, t), t, seen)
         self.members -= seen
 
-    def found(self) -> Iterator[Finding]:
+    def found(self) -> Iterator[UnusedDeclaration]:
         m = self.model
         for a in self.never_fired.values():
-            yield Finding("action", a.name, "never happens", _line(a))
+            yield UnusedDeclaration("action", a.name, "never happens", _line(a))
         for node in sorted(self.unread):
             if len(node) == 1:
-                yield Finding("variable", node[0], "has no effect on anything else", _line(m.vars[node[0]]))
+                yield UnusedDeclaration("variable", node[0], "has no effect on anything else", _line(m.vars[node[0]]))
             elif m.handlers.get(node[0]):
-                yield Finding("field", f"{node[1]} of {node[0]}", "is read by nobody", _line(m.messages[node[0]]))
+                yield UnusedDeclaration("field", f"{node[1]} of {node[0]}", "is read by nobody", _line(m.messages[node[0]]))
         for t, x in sorted(self.members, key=repr):
             name = show(t)
-            yield Finding("member", f"{x} of {name}", "is never the value of anything", self._member_line(name, x))
+            yield UnusedDeclaration("member", f"{x} of {name}", "is never the value of anything", self._member_line(name, x))
 
     def _member_line(self, enum: str, member: str) -> int | None:
         """Where the member is declared."""
@@ -156,7 +156,7 @@ class _Unseen:
         return text.count("\n", 0, found.end()) + 1 if found else None
 
 
-def _in_its_file(model: Model, f: Finding) -> Finding:
+def _in_its_file(model: Model, f: UnusedDeclaration) -> UnusedDeclaration:
     source, span = model.source.place(Span(f.line or 0, 1, f.line or 0, 1))
     return replace(f, file=source.name, line=span.line or None)
 
@@ -202,8 +202,8 @@ def _needed(instance: Instance) -> set[Node]:
 
 def _reads(instance: Instance, e: ir.Expr, fields: dict[str, Node]) -> set[Node]:
     """The variables and message fields that an expression reads.  `fields`: a handler's local name → message field."""
-    found: set[Node] = {(v,) for v in reads(e)} | {fields[n] for n in free(e) if n in fields}
-    for x in within(e):
+    found: set[Node] = {(v,) for v in reads(e)} | {fields[n] for n in free_names(e) if n in fields}
+    for x in subexpressions(e):
         if isinstance(x, ir.Sent):
             declared = instance.messages[x.message].payload.fields
             found |= {(x.message, f) for (f, _), wanted in zip(declared, x.args, strict=True) if wanted is not None}
@@ -246,10 +246,10 @@ def _collect_members(v: Value, t: Type, seen: set[tuple[Type, Value]]) -> None:
 # discard
 
 
-def _discards(instance: Instance) -> Iterator[tuple[Finding, bool]]:
+def _discards(instance: Instance) -> Iterator[tuple[UnusedDeclaration, bool]]:
     """A finding for each `discard` line (`why` is empty if the line is needed even with `--reduce`), and whether the line ever
     discards anything."""
-    found = analysed(instance)
+    found = analyse(instance)
     sent = {m.name for c in found.classes for m in c.graph.sent}
     for a in instance.actions:
         if not a.receive or a.receive.discard is None or a.receive.message not in sent:
@@ -259,18 +259,21 @@ def _discards(instance: Instance) -> Iterator[tuple[Finding, bool]]:
         pairs = [(x, c.useful[n]) for c in mine for n, some in zip(c.of, c.graph.discarded, strict=True) for x in some]
         useful = {x in some for x, some in pairs if x.name == kind}
         if mine and not useful:
-            yield Finding("discard", a.name, "discards nothing", line), False
+            yield UnusedDeclaration("discard", a.name, "discards nothing", line), False
         else:
             needed = useful != {False} or kind not in found.kinds
-            yield Finding("discard", a.name, "" if needed else f"is not needed with --reduce in {instance.name}", line), True
+            yield (
+                UnusedDeclaration("discard", a.name, "" if needed else f"is not needed with --reduce in {instance.name}", line),
+                True,
+            )
 
 
-def _unneeded_discards(model: Model, end: float) -> list[Finding]:
+def _unneeded_discards(model: Model, end: float) -> list[UnusedDeclaration]:
     """The `discard` lines that the first instance does not need with `--reduce`, and those that never discard in any instance."""
     if all(a.receive is None or a.receive.discard is None for a in model.actions):
         return []
-    said: list[Finding] = []
-    idle: dict[str, Finding] = {}
+    said: list[UnusedDeclaration] = []
+    idle: dict[str, UnusedDeclaration] = {}
     for n, decl in enumerate(d for d in model.instances.values() if not d.slow):
         if n and (not idle or time.perf_counter() > end):
             break

@@ -9,7 +9,7 @@ from typer import Option
 
 from spectrace.checker.checking.api import check
 from spectrace.checker.commands import options
-from spectrace.checker.settings import defined
+from spectrace.checker.settings import parse_definitions
 
 
 def command(
@@ -59,12 +59,12 @@ def command(
 
     Exit codes: 0 holds, 1 usage, 2 spec is wrong, 10 assumption fails, 11 deadlock, 12 violated, 13 liveness violated,
     20 unknown or a limit was hit, 71 the audit or --crosscheck contradicts the search, 75 spec fault, 130 interrupted."""
-    max_bytes, seconds = options.limits(max_memory, time_limit)
-    return options.answered(
+    max_bytes, seconds = options.parse_limits(max_memory, time_limit)
+    return options.run_and_print(
         lambda progress: check(
             spec,
             instance,
-            defined(define or ()),
+            parse_definitions(define or ()),
             symmetry=not no_symmetry,
             reduce=reduce,
             deadlock=not no_deadlock,

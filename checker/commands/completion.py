@@ -12,9 +12,9 @@ from typing import Annotated
 from typer import Argument
 
 from spectrace.checker.commands import options
-from spectrace.checker.errors import Mistake
-from spectrace.checker.report.output import emit, put
-from spectrace.checker.settings import nearest
+from spectrace.checker.errors import UsageError
+from spectrace.checker.report.output import print_json, write_stdout
+from spectrace.checker.settings import suggest_name
 
 SCRIPTS = {
     "bash": r"""_spectrace() {
@@ -59,9 +59,11 @@ def command(
     `spectrace docs commands#shell-completion` says where it belongs."""
     name = shell or Path(os.environ.get("SHELL", "bash")).name
     if name not in SCRIPTS:
-        raise Mistake(f"there is no completion for `{name}`", nearest(name, SCRIPTS) or f"there is one for {', '.join(SCRIPTS)}")
+        raise UsageError(
+            f"there is no completion for `{name}`", suggest_name(name, SCRIPTS) or f"there is one for {', '.join(SCRIPTS)}"
+        )
     if json:
-        emit({"shell": name, "text": SCRIPTS[name]})
+        print_json({"shell": name, "text": SCRIPTS[name]})
     else:
-        put(SCRIPTS[name])
+        write_stdout(SCRIPTS[name])
     return 0

@@ -11,10 +11,10 @@ from typer import Argument
 
 from spectrace.checker import arguments, library
 from spectrace.checker.commands import options
-from spectrace.checker.errors import Mistake
-from spectrace.checker.report.document import Document, of_lines, printed
-from spectrace.checker.report.output import put
-from spectrace.checker.settings import nearest
+from spectrace.checker.errors import UsageError
+from spectrace.checker.report.document import TextDocument, document_from_lines, print_document
+from spectrace.checker.report.output import write_stdout
+from spectrace.checker.settings import suggest_name
 
 
 def pages() -> dict[str, Path]:
@@ -30,12 +30,14 @@ def _name(path: str) -> str:
 
 
 def read(page: str) -> tuple[Path, str]:
-    """The file and the text of `PAGE`, or of one section for `PAGE#SECTION`.  Raises Mistake."""
+    """The file and the text of `PAGE`, or of one section for `PAGE#SECTION`.  Raises UsageError."""
     name, _, section = page.partition("#")
     known = pages()
     path = known.get(_name(name))
     if path is None:
-        raise Mistake(f"there is no page called `{page}`", nearest(_name(name), known) or "`spectrace docs` lists the pages")
+        raise UsageError(
+            f"there is no page called `{page}`", suggest_name(_name(name), known) or "`spectrace docs` lists the pages"
+        )
     text = path.read_text(encoding="utf-8")
     return path, _section(text, section, page) if section else text
 
@@ -48,7 +50,7 @@ def _section(text: str, wanted: str, page: str) -> str:
             end = next((at for at, other, _ in found[i + 1 :] if other <= level), len(text))
             return text[start:end].rstrip() + "\n"
     anchors = [anchor for _, _, anchor in found]
-    raise Mistake(f"there is no section `{page}`", nearest(wanted, anchors) or f"its sections are {', '.join(anchors)}")
+    raise UsageError(f"there is no section `{page}`", suggest_name(wanted, anchors) or f"its sections are {', '.join(anchors)}")
 
 
 def _headings(text: str) -> Iterator[tuple[int, int, str]]:
@@ -63,22 +65,22 @@ def title(path: Path) -> str:
         return file.readline().strip("# \n")
 
 
-@arguments.checked
-def docs(page: str | None = None) -> Document:
+@arguments.validate_arguments
+def docs(page: str | None = None) -> TextDocument:
     """A page of the manual in Markdown, or one section for `PAGE#SECTION`; by default the list of pages.
 
         print(spectrace.docs("library#errors"))
         assert "library" in [entry["page"] for entry in spectrace.docs().data()["pages"]]
 
-    Raises Mistake if there is no such page or section."""
+    Raises UsageError if there is no such page or section."""
     if page is not None:
         path, text = read(page)
-        return Document(text, {"page": page, "file": str(path), "text": text})
+        return TextDocument(text, {"page": page, "file": str(path), "text": text})
     listed = [{"page": name, "title": title(path), "file": str(path)} for name, path in pages().items() if "/" not in name]
     if not listed:
-        raise Mistake("this installation has no manual", "its pages are `docs/` in the repository")
+        raise UsageError("this installation has no manual", "its pages are `docs/` in the repository")
     width = max(len(entry["page"]) for entry in listed)
-    return of_lines([f"{entry['page']:{width}}  {entry['title']}" for entry in listed], {"pages": listed})
+    return document_from_lines([f"{entry['page']:{width}}  {entry['title']}" for entry in listed], {"pages": listed})
 
 
 # ── on the command line ──
@@ -91,6 +93,6 @@ def command(
     """Print a page of the manual, or list its pages."""
     answer = docs(page)
     if json or page is None:
-        return printed(answer, json)
-    put(answer.text)  # in the encoding of the terminal
+        return print_document(answer, json)
+    write_stdout(answer.text)  # in the encoding of the terminal
     return answer.exit

@@ -15,15 +15,15 @@ from typer import Option
 
 from spectrace.checker import arguments
 from spectrace.checker.checking.api import bind_within, check
-from spectrace.checker.checking.instances import binding as binding_errors
+from spectrace.checker.checking.instances import locating_errors as binding_errors
 from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.library import load_bytes
-from spectrace.checker.report.named_values import unnamed
-from spectrace.checker.report.output import emit, say
+from spectrace.checker.report.named_values import strip_names
+from spectrace.checker.report.output import print_json, print_lines
 from spectrace.checker.report.trace import read_itf
-from spectrace.checker.settings import Mistake, Size, defined
+from spectrace.checker.settings import Size, UsageError, parse_definitions
 from spectrace.checker.stepping.session import Explorer
 from spectrace.checker.verdict import Limits, Trace
 
@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from spectrace.checker.conformance.events.binding import Binding
 
 
-@arguments.checked
+@arguments.validate_arguments
 def explorer(
     spec: str | Path | Model | Instance,
     instance: str | None = None,
@@ -52,12 +52,12 @@ def explorer(
     start: a counterexample, or an ITF file, whose steps are taken; or a log, whose lines `binding` explains.  step: go on after
     this many steps, or after the line of this number (default: the last).  Raises what `bind` does, and Mistake."""
     if step is not None and (start is None or step < 0):
-        raise Mistake(f"step={step!r}: it is the number of a step or line of `start`")
+        raise UsageError(f"step={step!r}: it is the number of a step or line of `start`")
     bound, _ = bind_within(spec, instance, sizes, Limits(), faults)
     if start is None:
         return Explorer(bound)
     if isinstance(start, Trace):
-        run, start = Explorer(bound), unnamed(start)
+        run, start = Explorer(bound), strip_names(start)
         run._begin(start.initial)
         for s in start.steps[:step]:
             run._follow(s.state, None)
@@ -68,18 +68,18 @@ def explorer(
     if binding is None and is_itf(Log(str(start))):
         data = read_itf(load_bytes(Path(start)), str(start))
         return Explorer(bound).replay({**data, "states": data["states"][: None if step is None else step + 1]})
-    from spectrace.checker.stepping.logs import after_line
+    from spectrace.checker.stepping.logs import explore_from_log
 
     with binding_errors(bound.model, given=True):
-        return after_line(bound.model, str(start), step, binding, instance)
+        return explore_from_log(bound.model, str(start), step, binding, instance)
 
 
 def _counterexample(spec: str, instance: str | None, define: list[str] | None, faults: str | None) -> Trace:
-    """The behaviour that `check` finds.  Raises Mistake if there is none."""
-    result = check(spec, instance, defined(define or ()), faults=faults or "")
+    """The behaviour that `check` finds.  Raises UsageError if there is none."""
+    result = check(spec, instance, parse_definitions(define or ()), faults=faults or "")
     if result.trace is None:
         text = f"there is no counterexample: {result.message or result.verdict}"
-        raise Mistake(text, "without --counterexample it begins at the start")
+        raise UsageError(text, "without --counterexample it begins at the start")
     return result.trace
 
 
@@ -97,7 +97,7 @@ def _has_browser() -> bool:
 
 def _choices(text: str) -> list[int]:
     if not re.fullmatch(r"\d{1,9}(\.\d{1,9})*", text):
-        raise Mistake(f"--at {text}: it takes numbers with dots between them", "`explore` prints them: 0.3.1")
+        raise UsageError(f"--at {text}: it takes numbers with dots between them", "`explore` prints them: 0.3.1")
     return [int(x) for x in text.split(".")]
 
 
@@ -136,35 +136,35 @@ def command(
 
     The page is served to this machine only, until Ctrl-C. With --json the state is printed, with what can happen next."""
     if counterexample and start:
-        raise Mistake("--counterexample and --from both say where to begin")
+        raise UsageError("--counterexample and --from both say where to begin")
     file: str | Trace | None = start
     step = None
     if start and not Path(start).exists() and (parts := re.fullmatch(r"(.+):(\d{1,15})", start)):
         file, step = parts[1], int(parts[2])
     if counterexample:
         file = _counterexample(spec, instance, define, faults)
-    run = explorer(spec, instance, defined(define or ()), start=file, step=step, binding=binding, faults=faults or "")
+    run = explorer(spec, instance, parse_definitions(define or ()), start=file, step=step, binding=binding, faults=faults or "")
     if at:
         run.go(_choices(at))
     if json:
-        emit(run.data())
+        print_json(run.data())
         return 0
     if terminal or not (no_open or port or _has_browser()):
         from spectrace.checker.stepping.terminal import run_terminal
 
-        run_terminal(run, _read, say)
+        run_terminal(run, _read, print_lines)
         return 0
-    from spectrace.checker.stepping.server import Server
+    from spectrace.checker.stepping.server import ExplorerServer
 
     given = [("-i", instance), ("-D", define), ("--faults", faults), ("--from", start), ("--binding", binding)]
-    with Server(run, _command_line(spec, given), port) as server:
-        say([server.address, "Ctrl-C ends it."])
+    with ExplorerServer(run, _command_line(spec, given), port) as server:
+        print_lines([server.address, "Ctrl-C ends it."])
         if not no_open:
             webbrowser.open(server.address)
         try:
             server.work()
         except KeyboardInterrupt:
-            say([""])
+            print_lines([""])
     return 0
 
 

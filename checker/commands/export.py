@@ -20,11 +20,11 @@ from spectrace.checker.commands.prove import ProveArguments, instance_of, report
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.engines.smt.lock import using_z3
-from spectrace.checker.report.answer import Report
-from spectrace.checker.report.document import Document, file_of, printed
+from spectrace.checker.report.answer import CheckReport
+from spectrace.checker.report.document import TextDocument, file_of, print_document
 from spectrace.checker.report.pictures.states import StateGraph
 from spectrace.checker.report.trace import to_itf
-from spectrace.checker.settings import Mistake, Size, defined, duration, nearest
+from spectrace.checker.settings import Size, UsageError, parse_definitions, parse_duration, suggest_name
 from spectrace.checker.sizing.exploring import explore_with
 from spectrace.checker.verdict import Limits
 
@@ -40,8 +40,8 @@ QUERY_SECONDS = 10.0  # seconds for Z3 to answer one query
 DEPTH_SEARCH_LIMITS = Limits(max_states=1_000_000)
 
 
-def graph(instance: Instance, form: str, every: bool = False) -> Files:
-    """The state graph as dot, html or svg.  every: each state is a node.  Raises Mistake if it is too large to draw."""
+def export_graph(instance: Instance, form: str, every: bool = False) -> Files:
+    """The state graph as dot, html or svg.  every: each state is a node.  Raises UsageError if it is too large to draw."""
     return {f"{instance.model.name}.{form}": StateGraph(instance, every).draw(form)}
 
 
@@ -55,8 +55,8 @@ def _deep_enough(instance: Instance) -> tuple[Instance, bool]:
     return replace(found, scenarios=instance.scenarios), result.stopped_by in (None, "event", "view")
 
 
-def tla(instance: Instance, warnings: list[str] | None = None) -> Files:
-    """A module and its configuration for TLC.  Appends to `warnings` where TLC may fail.  Raises Mistake if TLC cannot represent
+def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
+    """A module and its configuration for TLC.  Appends to `warnings` where TLC may fail.  Raises UsageError if TLC cannot represent
     the instance."""
     from spectrace.checker.report.tla import Exporter
 
@@ -73,7 +73,7 @@ def tla(instance: Instance, warnings: list[str] | None = None) -> Files:
     return {f"{name}.tla": module, f"{name}.cfg": config} | {f"{n}.tla": text for n, text in exporter.abstract().items()}
 
 
-def itf(instance: Instance, witness: str | None = None) -> Files:
+def export_itf(instance: Instance, witness: str | None = None) -> Files:
     """The witness asked for, the counterexample, or a shortest trace to one of the farthest states."""
     r = explore(instance, witnesses=[witness] if witness else (), deepest=True)
     what, trace = "a longest of the shortest behaviours", r.trace
@@ -81,18 +81,18 @@ def itf(instance: Instance, witness: str | None = None) -> Files:
     if witness:
         trace, what = r.witness_traces.get(witness), f"a witness of {witness}"
         if trace is None:
-            raise Mistake(f"{witness} was not reached")
+            raise UsageError(f"{witness} was not reached")
     elif r.stopped_by == "event":
         what = f"{r.verdict.value} {r.property or r.message}".strip()
     if trace is None:
-        raise Mistake(f"{name} has no behaviour to write: {r.message or r.verdict.value}")
-    why = () if witness else [line.plain for line in Report(instance, r).explain().why()[1:]]
+        raise UsageError(f"{name} has no behaviour to write: {r.message or r.verdict.value}")
+    why = () if witness else [line.plain for line in CheckReport(instance, r).explain().why()[1:]]
     data = to_itf(instance, trace, f"{name}: {what}", why)
     text = msgspec.json.format(msgspec.json.encode(data), indent=1).decode() + "\n"
     return {f"{instance.model.name}.itf.json": text}
 
 
-def questions(asked: ProveArguments) -> dict[str, str]:
+def export_queries(asked: ProveArguments) -> dict[str, str]:
     """The queries of a proof by induction as SMT-LIB scripts, by file name.  Each records Z3's answer within the limits.  Raises
     what `prove` does."""
     with using_z3(asked.end):
@@ -110,13 +110,13 @@ def _with_time_limit(settings: Settings) -> Settings:
 def _questions(instance: Instance, asked: ProveArguments) -> dict[str, str]:
     from spectrace.checker.engines.smt.induction import Induction
     from spectrace.checker.engines.smt.plan import distinct
-    from spectrace.checker.proving.induction import Proof, ask_all, encoding, questions_of, stages
-    from spectrace.checker.report.smt2 import files
-    from spectrace.checker.sizing.trial import with_trial_rooms
+    from spectrace.checker.proving.induction import Proof, ask_all, encoding, proof_obligations, stages
+    from spectrace.checker.report.smt2 import build_files
+    from spectrace.checker.sizing.trial import with_trial_capacities
 
     settings = settings_of(asked)
     with encoding(settings):
-        instance, enough = with_trial_rooms(instance)
+        instance, enough = with_trial_capacities(instance)
         induction = Induction(instance, 1, asked.deadlock, roomy=enough)
     actions = distinct(instance.actions)
     proof = Proof(instance, _with_time_limit(settings), induction.plan, actions, [])
@@ -127,13 +127,13 @@ def _questions(instance: Instance, asked: ProveArguments) -> dict[str, str]:
         return [] if induction.trivial(q) else [([induction.condition(q)], said[q])]
 
     title = f"{instance.model.name}, instance {instance.name}"
-    return files(title, questions_of(proof), actions, written, induction.background())
+    return build_files(title, proof_obligations(proof), actions, written, induction.background())
 
 
 def _questions_any_size(instance: Instance, asked: ProveArguments) -> dict[str, str]:
     from spectrace.checker.proving.any_size import ATTEMPTS, prepare
-    from spectrace.checker.proving.induction import ask_all, encoding, questions_of, stages
-    from spectrace.checker.report.smt2 import files
+    from spectrace.checker.proving.induction import ask_all, encoding, proof_obligations, stages
+    from spectrace.checker.report.smt2 import build_files
 
     settings = settings_of(asked)
     with encoding(settings):
@@ -141,10 +141,10 @@ def _questions_any_size(instance: Instance, asked: ProveArguments) -> dict[str, 
     proof.settings = _with_time_limit(proof.settings)
     encoded.end = proof.settings.end
     stages(proof, solve=lambda: ask_all(proof, encoded.ask, late=ATTEMPTS))
-    return files(f"{instance.model.name}, any sizes", questions_of(proof), proof.actions, encoded.written)
+    return build_files(f"{instance.model.name}, any sizes", proof_obligations(proof), proof.actions, encoded.written)
 
 
-def smt2(
+def export_smt2(
     spec: str | Path | Model,
     instance: str | None = None,
     sizes: Mapping[str, Size] | None = None,
@@ -156,7 +156,9 @@ def smt2(
     seconds: the limit for encoding them and for Z3's answers (None: ANSWER_SECONDS, for the answers only).  Queries without an
     answer by then get the status unknown.
     """
-    return questions(ProveArguments(spec, instance, sizes or {}, timeout=QUERY_SECONDS, unbounded=unbounded, time_limit=seconds))
+    return export_queries(
+        ProveArguments(spec, instance, sizes or {}, timeout=QUERY_SECONDS, unbounded=unbounded, time_limit=seconds)
+    )
 
 
 GRAPHS = ("dot", "html", "svg")
@@ -164,7 +166,7 @@ FORMATS = ("dot", "html", "itf", "smt2", "svg", "tla")
 
 
 @dataclass(kw_only=True)
-class Exported(Document):
+class Exported(TextDocument):
     """files: the text of each file, by its name.  written: the paths that were written.  warnings: where TLC may fail."""
 
     files: Files = field(repr=False)
@@ -172,7 +174,7 @@ class Exported(Document):
     warnings: list[str]
 
 
-@arguments.checked
+@arguments.validate_arguments
 def export(
     spec: str | Path | Model,
     to: str,
@@ -195,25 +197,31 @@ def export(
     merged.  "smt2": the queries of a proof by induction, with `unbounded` for any size; `time_limit` is in seconds.  output: the
     file to write, or the folder if there are several.  Raises what `bind` does, and Mistake if the format cannot represent the
     instance."""
-    seconds, file = arguments.seconds(time_limit=time_limit), file_of(output)
+    seconds, file = arguments.validate_seconds(time_limit=time_limit), file_of(output)
     if to not in FORMATS:
-        raise Mistake(f"--to {to}: no such format", nearest(to, FORMATS) or f"there are {', '.join(FORMATS)}")
+        raise UsageError(f"--to {to}: no such format", suggest_name(to, FORMATS) or f"there are {', '.join(FORMATS)}")
     if unbounded and to != "smt2":
-        raise Mistake("--unbounded is for --to smt2")
+        raise UsageError("--unbounded is for --to smt2")
     if every_state and to not in GRAPHS:
-        raise Mistake("--every-state is for --to dot, svg and html")
+        raise UsageError("--every-state is for --to dot, svg and html")
     if seconds and to != "smt2":
-        raise Mistake("--time-limit is for --to smt2")
+        raise UsageError("--time-limit is for --to smt2")
     if witness and to != "itf":
-        raise Mistake("--witness is for --to itf")
+        raise UsageError("--witness is for --to itf")
     if to == "tla" and file and file.suffix in (".tla", ".cfg"):
-        raise Mistake(f"-o {file}: two files are written, named as the module must be", "-o FOLDER, for example `-o .`")
+        raise UsageError(f"-o {file}: two files are written, named as the module must be", "-o FOLDER, for example `-o .`")
     warnings: list[str] = []
     if to == "smt2":
-        files = smt2(spec, instance, sizes, unbounded, seconds)
+        files = export_smt2(spec, instance, sizes, unbounded, seconds)
     else:
         bound = bind(spec, instance, sizes)
-        files = itf(bound, witness) if to == "itf" else graph(bound, to, every_state) if to in GRAPHS else tla(bound, warnings)
+        files = (
+            export_itf(bound, witness)
+            if to == "itf"
+            else export_graph(bound, to, every_state)
+            if to in GRAPHS
+            else export_tla(bound, warnings)
+        )
     written = library.write_all(files, file) if file else []
     text = ("(reset)\n" if to == "smt2" else "\n").join(files.values())
     details = {"format": to, "written": written, "files": {} if file else files}
@@ -261,12 +269,12 @@ def command(
         spec,
         to,
         instance,
-        defined(define or ()),
+        parse_definitions(define or ()),
         witness=witness,
         every_state=every_state,
         unbounded=unbounded,
-        time_limit=duration(time_limit) if time_limit else None,
+        time_limit=parse_duration(time_limit) if time_limit else None,
         output=output,
     )
     sys.stderr.writelines(f"warning: {warning}\n" for warning in answer.warnings)
-    return printed(answer, json)
+    return print_document(answer, json)

@@ -11,12 +11,12 @@ from typer import Argument
 
 from spectrace.checker import arguments, library
 from spectrace.checker.commands import options
-from spectrace.checker.report.document import Document, file_of, printed
-from spectrace.checker.report.output import is_stdout, say
+from spectrace.checker.report.document import TextDocument, file_of, print_document
+from spectrace.checker.report.output import is_stdout, print_lines
 
 
 @dataclass(kw_only=True)
-class Extracted(Document):
+class Extracted(TextDocument):
     """events: one for each line of `text` but the first, which is a header.  counts: the lines that were read and left out,
     and the events of each rule.  warnings: what may have been lost.  summary: both as lines of text."""
 
@@ -26,7 +26,7 @@ class Extracted(Document):
     summary: list[str] = field(default_factory=list, repr=False)
 
 
-@arguments.checked
+@arguments.validate_arguments
 def extract(rules: str | Path, logs: str | Path | Sequence[str | Path], *, output: str | Path | None = None) -> Extracted:
     """Makes a log that `validate` can read from text logs, by regular expressions.
 
@@ -36,14 +36,14 @@ def extract(rules: str | Path, logs: str | Path | Sequence[str | Path], *, outpu
     rules: a TOML file that says how lines look and what they are.  logs: one for each node.  output: the file to write, which is
     compressed if its name ends in `.gz`.  Raises Mistake."""
     from spectrace.checker.conformance.events import extract as extraction
-    from spectrace.checker.conformance.events.extract_report import Report
+    from spectrace.checker.conformance.events.extract_report import ExtractionReport
 
-    names, file = arguments.paths(logs=logs), file_of(output)
-    report = Report(extraction.read_rules(rules))
-    header, *events = extraction.extract(report.rules, [Path(name) for name in names], report)
-    content = extraction.packed([header, *events], "")
+    names, file = arguments.validate_paths(logs=logs), file_of(output)
+    report = ExtractionReport(extraction.read_rules(rules))
+    header, *events = extraction.extract_events(report.rules, [Path(name) for name in names], report)
+    content = extraction.encode_events([header, *events], "")
     if file:
-        library.write(file, extraction.packed([header, *events], file.name) if file.name.endswith(".gz") else content)
+        library.write(file, extraction.encode_events([header, *events], file.name) if file.name.endswith(".gz") else content)
     details = {"rules": str(rules), "logs": names, "file": str(file) if file else None, "events": len(events)}
     counts = report.counts()
     warnings = report.warnings()
@@ -73,7 +73,7 @@ def command(
     standard error."""
     is_stdout(output, json)  # rejects `-o -` with --json before the work starts
     extracted = extract(rules, logs, output=output)
-    code = printed(extracted, json)
+    code = print_document(extracted, json)
     if not json:
-        say(extracted.summary, aside=True)
+        print_lines(extracted.summary, aside=True)
     return code

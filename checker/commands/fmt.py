@@ -12,13 +12,13 @@ from typer import Argument, Option
 from spectrace.checker import arguments, library
 from spectrace.checker.commands import options
 from spectrace.checker.exits import Exit
-from spectrace.checker.report.document import Document, file_of, printed
+from spectrace.checker.report.document import TextDocument, file_of, print_document
 from spectrace.checker.report.output import is_stdout
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 
 @dataclass(kw_only=True)
-class Formatted(Document):
+class Formatted(TextDocument):
     """files: the formatted text of each spec, by the name that was given.  changed: the specs whose text formatting changes.
 
     The verdict is "unformatted" if there are such specs and they were only checked, else "done"."""
@@ -31,19 +31,19 @@ class Formatted(Document):
         return Exit.USAGE if self.verdict == "unformatted" else Exit.OK
 
 
-@arguments.checked
+@arguments.validate_arguments
 def fmt(specs: str | Path | Sequence[str | Path], *, write: bool = False, output: str | Path | None = None) -> Formatted:
     """Formats specs.  By default it only checks them, as `--check` does.
 
         assert spectrace.fmt("two_phase_commit").changed == []
 
-    write: change the files in place.  output: the file to write instead, for a single spec.  Raises Mistake, and SpecErrors at
+    write: change the files in place.  output: the file to write instead, for a single spec.  Raises UsageError, and SpecErrors at
     the first spec that cannot be parsed."""
     from spectrace.checker.language import format_text
 
-    names, file = arguments.paths(specs=specs), file_of(output)
+    names, file = arguments.validate_paths(specs=specs), file_of(output)
     if output and len(names) > 1:
-        raise Mistake("-o takes one SPEC")
+        raise UsageError("-o takes one SPEC")
     files, changed = dict[str, str](), list[str]()
     for name in names:
         source = library.read(name)
@@ -77,4 +77,4 @@ def command(
 ) -> int:
     """Bring specs into their one proper layout, in place."""
     is_stdout(output or (Path("-") if "-" in specs and not check else None), json)  # rejects --json before the work starts
-    return printed(fmt(specs, write=not check, output=None if check else output), json)
+    return print_document(fmt(specs, write=not check, output=None if check else output), json)

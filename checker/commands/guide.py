@@ -6,12 +6,12 @@ import builtins
 
 from spectrace.checker import arguments, library
 from spectrace.checker.commands import options
-from spectrace.checker.report.document import Document
-from spectrace.checker.report.output import emit, put
+from spectrace.checker.report.document import TextDocument
+from spectrace.checker.report.output import print_json, write_stdout
 
 
-@arguments.checked
-def guide() -> Document:
+@arguments.validate_arguments
+def guide() -> TextDocument:
     """The language on one page, with an example.
 
         print(spectrace.guide())
@@ -24,7 +24,7 @@ def guide() -> Document:
     others = "\n".join(f"| `{row.call}` | {row.doc.partition('; ')[0]} |" for row in calls if not hasattr(builtins, row.called))
     text = (library.HERE / "checker" / "language" / "guide.md").read_text(encoding="utf-8")
     text = text.replace("AS IN PYTHON", known).replace("OPERATORS", others)
-    return Document(text, {"text": text})
+    return TextDocument(text, {"text": text})
 
 
 def command(json: options.Json = False) -> int:
@@ -32,7 +32,7 @@ def command(json: options.Json = False) -> int:
 
     It is meant to be read as a whole, also by programs that write specs."""
     if json:
-        emit(guide().data())
+        print_json(guide().data())
     else:
-        put(guide().text)
+        write_stdout(guide().text)
     return 0

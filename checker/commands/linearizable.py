@@ -13,27 +13,28 @@ import msgspec
 from typer import Argument, Option
 
 from spectrace.checker import arguments
-from spectrace.checker.answer import Answer
+from spectrace.checker.answer import CommandResult
 from spectrace.checker.checking.api import load, model_of
-from spectrace.checker.checking.instances import binding
+from spectrace.checker.checking.instances import locating_errors
 from spectrace.checker.commands import options
 from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.conformance.objects import doubts
 from spectrace.checker.conformance.objects.clock import length_of
-from spectrace.checker.conformance.objects.fields import meant
-from spectrace.checker.conformance.objects.histories import History, Operation, are_transactions, read
+from spectrace.checker.conformance.objects.fields import possible_actions
+from spectrace.checker.conformance.objects.histories import ClientOperation, History, are_transactions
+from spectrace.checker.conformance.objects.histories import read_history as read
 from spectrace.checker.conformance.objects.json_values import canonical, value_text
-from spectrace.checker.conformance.objects.linearize import Found, Link, Part, steps
+from spectrace.checker.conformance.objects.linearize import LinearizationResult, OrderLink, Subhistory, steps
 from spectrace.checker.conformance.objects.queue import without_unobserved
-from spectrace.checker.conformance.objects.spec_object import OBJECTS, SpecObject, has_operation, named
-from spectrace.checker.conformance.objects.store import NAME, Store, components
+from spectrace.checker.conformance.objects.spec_object import OBJECTS, SpecObject, has_operation, identity_name
+from spectrace.checker.conformance.objects.store import NAME, StoreObject, components
 from spectrace.checker.conformance.objects.transactions import kind
 from spectrace.checker.core.model import Model
-from spectrace.checker.deadline import Late, until
-from spectrace.checker.errors import Mistake, Unanswered
+from spectrace.checker.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.checker.errors import NoReplyError, UsageError
 from spectrace.checker.report.output import is_stdout
-from spectrace.checker.settings import duration
+from spectrace.checker.settings import parse_duration
 
 if TYPE_CHECKING:
     from spectrace.checker.report.pictures.histories import Timeline
@@ -94,7 +95,7 @@ def initials(texts: Iterable[str]) -> dict[object, object]:
             key, value = (_plain(x) for x in text.split("=", 1))
             found.setdefault(key if isinstance(key, int | float | str) else str(key), value)
         elif None in found:
-            raise Mistake("--initial: two values for every key", "KEY=VALUE is for one")
+            raise UsageError("--initial: two values for every key", "KEY=VALUE is for one")
         else:
             found[None] = _plain(text)
     return found
@@ -133,7 +134,7 @@ class Witness:
     first: str | None = None
 
 
-class HistoryAnswer(Answer):
+class HistoryAnswer(CommandResult):
     """The answer for a history.  verdict: "accept" (it is linearizable), "reject", or "inconclusive" (a limit was reached,
     or the history has no known outcome or order).
 
@@ -143,9 +144,9 @@ class HistoryAnswer(Answer):
     def __init__(
         self,
         history: History,
-        obj: SpecObject | Store,
-        parts: dict[str, Part],
-        found: dict[str, Found],
+        obj: SpecObject | StoreObject,
+        parts: dict[str, Subhistory],
+        found: dict[str, LinearizationResult],
         seconds: float,
         max_states: int | None = MAX_STATES,
         initial: Initial | None = None,
@@ -155,7 +156,7 @@ class HistoryAnswer(Answer):
         verdicts = {f.verdict for f in found.values()}
         self.verdict = next((v for v in ("reject", "inconclusive") if v in verdicts), "accept")
         self.bad = [k for k, f in found.items() if f.verdict == self.verdict] if self.verdict != "accept" else []
-        self.object: SpecObject | Store = parts[self.bad[0]].object if self.bad else obj  # type: ignore[assignment]
+        self.object: SpecObject | StoreObject = parts[self.bad[0]].object if self.bad else obj  # type: ignore[assignment]
         self.names = ", ".join(dict.fromkeys(p.object.name for p in parts.values())) or obj.name  # type: ignore[attr-defined]
         self.witness = self._witness(self.bad[0]) if self.verdict == "reject" else None
         self.reason = doubts.why_vacuous(history) if self.verdict == "accept" else None
@@ -185,7 +186,7 @@ class HistoryAnswer(Answer):
             self._possible_initial(part, at.number),
         )
 
-    def _possible_initial(self, part: Part, number: int) -> str | None:
+    def _possible_initial(self, part: Subhistory, number: int) -> str | None:
         """The value that an operation has read, if no operation can have written it before, and no initial value is given."""
         o = part.operations[number]
         reads = o.given in (None, MISSING) and part.object.reads_only(part.classes[number])
@@ -195,18 +196,18 @@ class HistoryAnswer(Answer):
         written = [p.given[-1] if kind(p.f) == "cas" and isinstance(p.given, list) else p.given for p in before]
         return None if o.answer in written or any(kind(p.f) == "append" for p in part.operations) else _json(o.answer)
 
-    def _rank(self, part: Part, order: list[Link]) -> tuple[int, int]:
+    def _rank(self, part: Subhistory, order: list[OrderLink]) -> tuple[int, int]:
         """Sort key for orders: fewest unanswered operations first, then the longest."""
         unknown = sum(not part.operations[x.number].known for x in order)
         return unknown, -len(order)
 
-    def _key(self, part: Part) -> Any:
+    def _key(self, part: Subhistory) -> Any:
         """The key of a part, or its keys."""
-        if isinstance(self.object, Store):
+        if isinstance(self.object, StoreObject):
             return self.object.key_values(part.operations)
         return part.operations[0].key
 
-    def _last_possible_after(self, part: Part, order: list[Link], number: int) -> dict[str, Any] | None:
+    def _last_possible_after(self, part: Subhistory, order: list[OrderLink], number: int) -> dict[str, Any] | None:
         """The operation in this order that led to the last state in which the rejected one was still possible."""
         c = part.classes[number]
         last = next((n for n in range(len(order) - 1, -1, -1) if self.object.after(order[n].state, c)), None)
@@ -214,7 +215,7 @@ class HistoryAnswer(Answer):
             last -= 1
         return None if last is None else self._row(part, order[last].number)
 
-    def _blocking(self, part: Part, found: Found) -> list[int]:
+    def _blocking(self, part: Subhistory, found: LinearizationResult) -> list[int]:
         """The operations near the rejected one of which removing any one lets the search get further."""
         start = max(0, found.level - RESPONSES_BEFORE)
         until = min(found.level + RESPONSES_AFTER, len(part.levels))
@@ -222,7 +223,7 @@ class HistoryAnswer(Answer):
         near = [x.number for x in part.levels[start : found.level + 1] if part.operations[x.number].call > since]
         return [i for i in near[: -MAX_REMOVALS - 1 : -1] if part.without(found, i, start, until)]
 
-    def _row(self, part: Part, i: int) -> dict[str, Any]:
+    def _row(self, part: Subhistory, i: int) -> dict[str, Any]:
         o = part.operations[i]
         end = o.done.number if o.done and o.known else None
         shown = self.object.call(o, part.classes[i])
@@ -237,19 +238,19 @@ class HistoryAnswer(Answer):
     def draw(self, form: str = "html") -> str:
         """A picture of the rejected operations: "html" or "svg"."""
         from spectrace.checker.report.pictures import histories
-        from spectrace.checker.report.pictures.behaviour import Behaviour
-        from spectrace.checker.report.pictures.formats import drawn
+        from spectrace.checker.report.pictures.behaviour import Diagram
+        from spectrace.checker.report.pictures.formats import render_diagram
 
         claim, *facts = self.lines()
         if self.witness is None:
-            return drawn(Behaviour(self.history.name, claim, False, [f.strip() for f in facts]), form)
+            return render_diagram(Diagram(self.history.name, claim, False, [f.strip() for f in facts]), form)
         if form not in ("html", "svg"):
-            raise Mistake(f"no picture of a history is called `{form}`", "there are html, svg")
-        return (histories.html if form == "html" else histories.svg)(self._timeline(claim, facts))
+            raise UsageError(f"no picture of a history is called `{form}`", "there are html, svg")
+        return (histories.render_timeline_html if form == "html" else histories.render_timeline_svg)(self._timeline(claim, facts))
 
     def _timeline(self, claim: str, facts: list[str]) -> Timeline:
         """The operations around the one that cannot be linearized."""
-        from spectrace.checker.report.pictures.histories import Operation as Bar
+        from spectrace.checker.report.pictures.histories import OperationBar as Bar
         from spectrace.checker.report.pictures.histories import Timeline
 
         part, found = self.parts[self.bad[0]], self.found[self.bad[0]]
@@ -269,7 +270,7 @@ class HistoryAnswer(Answer):
         before = self.object.state(order[-MAX_DRAWN - 1].state) if len(order) > MAX_DRAWN else ""
         return Timeline(self.history.name, claim, [facts[0].strip().rpartition(", ")[0]], bars, facts[2:], before)
 
-    def _best_order(self, part: Part, found: Found) -> list[Link]:
+    def _best_order(self, part: Subhistory, found: LinearizationResult) -> list[OrderLink]:
         """Of the partial linearizations that got furthest, the first by `_rank`."""
         ends = sorted(((s, steps(link)) for s, link in found.ends), key=lambda e: self._rank(part, e[1]))
         return part.order(ends[0][1])
@@ -350,7 +351,7 @@ class HistoryAnswer(Answer):
         return text if len(text) <= 200 else text[:198] + " …"
 
 
-def _counts(found: Found | None) -> dict[str, Any]:
+def _counts(found: LinearizationResult | None) -> dict[str, Any]:
     return {"verdict": found.verdict, "configurations": found.configurations} if found else {"verdict": None, "configurations": 0}
 
 
@@ -382,54 +383,54 @@ def _json(x: Any) -> str:
     return value_text(x) if x is not MISSING else "missing"
 
 
-def _matching_object(operations: list[Operation]) -> str | None:
+def _matching_object(operations: list[ClientOperation]) -> str | None:
     """The name of a shipped object that has all these operations and matches their results; None if there is none."""
     names = {o.f for o in operations}
     if any(kind(f) == "txn" for f in names):
         return NAME
     candidates = [n for n in OBJECTS if all(has_operation(load(n), f) for f in names)]
-    read = [o.answer for o in operations if o.known and "read" in meant(o.f) and o.answer not in (None, MISSING)]
+    read = [o.answer for o in operations if o.known and "read" in possible_actions(o.f) and o.answer not in (None, MISSING)]
     # Without writes, only the type of the values read identifies the object.
-    if not {"write", "cas"} & {n for f in names for n in meant(f)}:
+    if not {"write", "cas"} & {n for f in names for n in possible_actions(f)}:
         candidates = [n for n in candidates if all(isinstance(x, READ_TYPES.get(n, object)) for x in read)]
     empty = any(o.answer == "" for o in operations) and not any(o.given == "" for o in operations)
     return "append_register" if empty and "append_register" in candidates else next(iter(candidates), None)
 
 
 def _objects_of(
-    operations: list[Operation], spec: str | Path | Model | None, instance: str | None, whole: bool, initial: Initial
-) -> list[tuple[SpecObject | Store, dict[str, list[Operation]]]]:
+    operations: list[ClientOperation], spec: str | Path | Model | None, instance: str | None, whole: bool, initial: Initial
+) -> list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]]:
     """The objects, each with its operations on each key, or on each group of keys that transactions connect."""
     if spec in (None, NAME) and are_transactions(operations):
         for o in operations:
             o.f = o.f if kind(o.f) == "txn" else "txn"
     spec = spec or _matching_object(operations)
     if spec == NAME:
-        store = Store(operations, initial.everywhere, initial.keys)
+        store = StoreObject(operations, initial.everywhere, initial.keys)
         operations = list(filter(store.matters, operations))
         found = [operations] if whole else components(store, operations)
         return [(store, {store.names(g): g for g in found})]
-    groups: dict[str, list[Operation]] = {}
+    groups: dict[str, list[ClientOperation]] = {}
     for o in operations:
         groups.setdefault("" if whole else _json(o.key), []).append(o)
     if spec is not None or not operations:
         return [(_object(spec or OBJECTS[0], operations, instance, initial), groups)]
-    by_object: dict[str, dict[str, list[Operation]]] = {}  # each key is an object of its own, perhaps of another kind
+    by_object: dict[str, dict[str, list[ClientOperation]]] = {}  # each key is an object of its own, perhaps of another kind
     for k, group in groups.items():
         by_object.setdefault(_matching_object(group) or _object_by_names(group), {})[k] = group
     return [(_object(n, [o for g in gs.values() for o in g], instance, initial), gs) for n, gs in by_object.items()]
 
 
-def _object(spec: str | Path | Model, operations: list[Operation], instance: str | None, initial: Initial) -> SpecObject:
+def _object(spec: str | Path | Model, operations: list[ClientOperation], instance: str | None, initial: Initial) -> SpecObject:
     model = model_of(spec)
-    with binding(model, given=True):
+    with locating_errors(model, given=True):
         obj = SpecObject(model, operations, instance, initial.values)
     obj.is_queue = instance is None and model.actions == load(QUEUE).actions
     return obj
 
 
-def _object_by_names(operations: list[Operation]) -> str:
-    """The first shipped object that has these operations, whatever their results.  Raises Mistake."""
+def _object_by_names(operations: list[ClientOperation]) -> str:
+    """The first shipped object that has these operations, whatever their results.  Raises UsageError."""
     names = list(dict.fromkeys(o.f for o in operations))
     for name in OBJECTS:
         if all(has_operation(load(name), f) for f in names):
@@ -437,10 +438,10 @@ def _object_by_names(operations: list[Operation]) -> str:
     new = next((o for o in operations if not any(has_operation(load(n), o.f) for n in OBJECTS)), operations[0])
     told = ", ".join(f"`{n}`" for n in ([new.f] if new.f in names and new is not operations[0] else names))
     hint = "--object takes a spec whose global actions are the operations, see `spectrace docs linearizable`"
-    raise Mistake(f"{new.at.place}: no shipped object has {told}{_where(new.key)}", hint)
+    raise UsageError(f"{new.at.place}: no shipped object has {told}{_where(new.key)}", hint)
 
 
-def _search(parts: dict[str, Part], max_states: int, found: dict[str, Found]) -> None:
+def _search(parts: dict[str, Subhistory], max_states: int, found: dict[str, LinearizationResult]) -> None:
     """Searches the parts until one is rejected.  Each gets a short search before any gets a longer one, since one bad key decides
     the verdict."""
     left, bound = list(parts), FIRST_SEARCH_STATES
@@ -455,7 +456,7 @@ def _search(parts: dict[str, Part], max_states: int, found: dict[str, Found]) ->
         bound *= RETRY_FACTOR
 
 
-@arguments.checked
+@arguments.validate_arguments
 def linearizable(
     history: str | Path | Iterable[str | Path],
     object: str | Path | Model | None = None,
@@ -475,22 +476,22 @@ def linearizable(
     history: requests and responses of clients, as NDJSON, JSON, CSV or EDN (compressed, too); several files if their lines
     have times.  object: the spec of the object (default: shipped ones that have the operations).  whole: all keys are one object.
     initial: the value at the start, or a dict of values by key (None: every other key).  any_initial: keys without one may have
-    held anything.  uncertainty: the most by which two clocks differ, in seconds or as "5ms".  Raises Mistake for a history that
+    held anything.  uncertainty: the most by which two clocks differ, in seconds or as "5ms".  Raises UsageError for a history that
     cannot be read, what `bind` does, and Unanswered if the time is over before the search begins."""
     arguments.check_numbers(1, max_states=max_states)
-    seconds, names = arguments.seconds(time_limit=time_limit), arguments.paths(history=history)
+    seconds, names = arguments.validate_seconds(time_limit=time_limit), arguments.validate_paths(history=history)
     started = time.perf_counter()
     end = None if seconds is None else started + seconds
     initial_values, skew = Initial.of_json(initial, any_initial), _seconds(uncertainty)
     try:
-        with until(end):
+        with enforce_deadline(end):
             read_history = read([Log(name) for name in names], whole, skew, initial_values.values)
             objects = _objects_of(read_history.operations, object, instance, whole, initial_values)
             parts = {k: part for obj, groups in objects for k, part in _parts(obj, groups, initial_values).items()}
-    except Late:
-        raise Unanswered("the time was over before the search began") from None
-    found = {k: Found("inconclusive", 0) for k in parts}
-    with suppress(Late), until(end):
+    except TimeLimitExceeded:
+        raise NoReplyError("the time was over before the search began") from None
+    found = {k: LinearizationResult("inconclusive", 0) for k in parts}
+    with suppress(TimeLimitExceeded), enforce_deadline(end):
         _search(parts, max_states or arguments.MAX_COUNT, found)
     late = end is not None and time.perf_counter() >= end
     spent = time.perf_counter() - started
@@ -498,29 +499,29 @@ def linearizable(
 
 
 def _seconds(uncertainty: float | str) -> float:
-    """A length of time: seconds, or a text with a unit.  Raises Mistake."""
+    """A length of time: seconds, or a text with a unit.  Raises UsageError."""
     found = length_of(uncertainty)
     if found is None or found < 0:
-        raise Mistake(f"uncertainty: `{uncertainty}` is no length of time", "for example 5ms, or 0.005")
+        raise UsageError(f"uncertainty: `{uncertainty}` is no length of time", "for example 5ms, or 0.005")
     return found
 
 
-def _parts(obj: SpecObject | Store, groups: dict[str, list[Operation]], initial: Initial) -> dict[str, Part]:
-    if isinstance(obj, Store):
+def _parts(obj: SpecObject | StoreObject, groups: dict[str, list[ClientOperation]], initial: Initial) -> dict[str, Subhistory]:
+    if isinstance(obj, StoreObject):
         if initial.anything:
-            raise Mistake(
+            raise UsageError(
                 "--any-initial is for single operations, not for transactions", "--initial KEY=VALUE says what there was"
             )
-        return {k: Part(obj, group) for k, group in groups.items()}
+        return {k: Subhistory(obj, group) for k, group in groups.items()}
     parts = {}
     for k, group in groups.items():
         value = initial.of(group[0].key)
         if obj.is_queue and value is MISSING:
-            group = without_unobserved(group, {o.f for o in group if "enqueue" in meant(o.f)}, named)
+            group = without_unobserved(group, {o.f for o in group if "enqueue" in possible_actions(o.f)}, identity_name)
         if value is MISSING and initial.anything:
-            parts[k] = Part(obj, group, obj.anything(group))
+            parts[k] = Subhistory(obj, group, obj.anything(group))
         else:
-            parts[k] = Part(obj, group, None if value is MISSING else obj.starting(value))
+            parts[k] = Subhistory(obj, group, None if value is MISSING else obj.starting(value))
     return parts
 
 
@@ -562,7 +563,7 @@ def command(
     Exit codes: 0 accepted, 1 usage, a history that cannot be read, 14 rejected, 20 inconclusive: a bound was hit, or no
     outcome or order is known."""
     is_stdout(html, json)  # rejects `--html -` with --json before the work starts
-    seconds = duration(time_limit) if time_limit else None
+    seconds = parse_duration(time_limit) if time_limit else None
     answer = linearizable(
         [history, *(more or ())],
         object,
@@ -574,4 +575,4 @@ def command(
         uncertainty=uncertainty,
         time_limit=seconds,
     )
-    return options.printed(answer, json, html=html, brief=brief)
+    return options.print_result(answer, json, html=html, brief=brief)

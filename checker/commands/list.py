@@ -6,12 +6,12 @@ import re
 
 from spectrace.checker import arguments, library
 from spectrace.checker.commands import options
-from spectrace.checker.report.output import emit, say
+from spectrace.checker.report.output import print_json, print_lines
 
 DESCRIPTION = re.compile(r'\s*protocol +\w+\s+"([^"]*)"')  # a regex, since parsing all specs takes seconds
 
 
-@arguments.checked
+@arguments.validate_arguments
 def shipped() -> dict[str, str]:
     """The shipped protocols, each with its description.
 
@@ -19,7 +19,7 @@ def shipped() -> dict[str, str]:
             print(name, "-", description)
 
     Every function that takes a spec takes these names, too."""
-    found = {name: DESCRIPTION.match(path.read_text(encoding="utf-8")) for name, path in library.shipped().items()}
+    found = {name: DESCRIPTION.match(path.read_text(encoding="utf-8")) for name, path in library.shipped_specs().items()}
     return {name: " ".join(text[1].split()) if text else "" for name, text in found.items()}
 
 
@@ -29,8 +29,8 @@ def command(json: options.Json = False) -> int:
     Wherever a command takes a SPEC, it takes these names, too.  `spectrace show NAME` lists the instances of one."""
     known = shipped()
     if json:
-        emit({"protocols": [{"name": name, "description": text} for name, text in known.items()]})
+        print_json({"protocols": [{"name": name, "description": text} for name, text in known.items()]})
     else:
         wide = max(map(len, known), default=0)
-        say([f"{name:{wide}}  {text}" for name, text in known.items()])
+        print_lines([f"{name:{wide}}  {text}" for name, text in known.items()])
     return 0

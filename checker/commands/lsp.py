@@ -6,8 +6,8 @@ from typing import Annotated
 
 from typer import Option
 
-from spectrace.checker.errors import Mistake
-from spectrace.checker.settings import duration
+from spectrace.checker.errors import UsageError
+from spectrace.checker.settings import parse_duration
 
 
 def command(
@@ -17,11 +17,11 @@ def command(
     stdio: Annotated[bool, Option("--stdio", help="Speak on standard input and output; the only way there is.")] = False,
 ) -> int:
     """Answer an editor in the Language Server Protocol, on stdin and stdout."""
-    seconds = duration(time_limit)
+    seconds = parse_duration(time_limit)
     try:
         from spectrace.checker.editor.server import serve
     except ImportError as why:
         if why.name not in ("pygls", "lsprotocol"):
             raise
-        raise Mistake("the language server needs pygls", "python -m pip install 'spectrace[lsp]'") from None
+        raise UsageError("the language server needs pygls", "python -m pip install 'spectrace[lsp]'") from None
     return serve(seconds)

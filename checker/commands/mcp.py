@@ -14,9 +14,9 @@ from typing import TYPE_CHECKING, Annotated, Any, cast
 
 from typer import Option
 
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 from spectrace.checker.exits import VERDICTS, Exit
-from spectrace.checker.settings import duration
+from spectrace.checker.settings import parse_duration
 
 if TYPE_CHECKING:
     from mcp.server.mcpserver import MCPServer
@@ -38,7 +38,7 @@ main()
 """
 
 
-def server(seconds: str = "60s") -> MCPServer[Any]:
+def create_server(seconds: str = "60s") -> MCPServer[Any]:
     """The server with its tools.  seconds: the time limit of each answer."""
     from anyio import run_process
 
@@ -139,12 +139,12 @@ def command(
     """Offer tools to language models by the Model Context Protocol, on stdin and stdout.
 
     The tools are check, explain, scenario, prove, validate and guide."""
-    duration(time_limit)
+    parse_duration(time_limit)
     try:
-        found = server(time_limit)
+        found = create_server(time_limit)
     except ImportError as why:
         if (why.name or "").partition(".")[0] not in ("mcp", "anyio"):
             raise
-        raise Mistake("`spectrace mcp` needs the package mcp", "python -m pip install 'spectrace[mcp]'") from None
+        raise UsageError("`spectrace mcp` needs the package mcp", "python -m pip install 'spectrace[mcp]'") from None
     found.run()
     return 0

@@ -7,7 +7,7 @@ from typing import Any
 from mcp.server.mcpserver import MCPServer
 from mcp.types import CallToolResult, TextContent, Tool
 
-from spectrace.checker.arguments import nearest
+from spectrace.checker.arguments import suggest_name
 
 
 class StrictServer(MCPServer[Any]):
@@ -25,7 +25,7 @@ class StrictServer(MCPServer[Any]):
             known = schemas[name].get("properties", {})
             for argument in arguments:
                 if argument not in known:
-                    hint = nearest(argument, known) or f"it has {', '.join(known) or 'none'}"
+                    hint = suggest_name(argument, known) or f"it has {', '.join(known) or 'none'}"
                     return error_result(f"`{name}` has no argument `{argument}`; {hint}")
         return await super().call_tool(name, arguments, *more, **options)
 

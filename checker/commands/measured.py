@@ -11,25 +11,38 @@ from spectrace.checker.checking.api import bind_within, explore
 from spectrace.checker.checking.instances import with_faults
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
-from spectrace.checker.errors import Mistake
-from spectrace.checker.report.trace import Plain
-from spectrace.checker.settings import nearest
-from spectrace.checker.sweeps.costs import costs, costs_of_walks
-from spectrace.checker.sweeps.kind import Figure, Key, Kind, Row, Run, one_of, parts, seconds, switch, text, whole, word
+from spectrace.checker.errors import UsageError
+from spectrace.checker.report.trace import JsonEncoder
+from spectrace.checker.settings import suggest_name
+from spectrace.checker.sweeps.costs import measure_costs, measure_walk_costs
+from spectrace.checker.sweeps.kind import (
+    Figure,
+    Row,
+    RunKind,
+    SweepRun,
+    SweepSetting,
+    choice_reader,
+    integer_reader,
+    read_bool,
+    read_name,
+    read_seconds,
+    read_text,
+    split_commas,
+)
 from spectrace.checker.verdict import Limits
 
 TRACE_LENGTH = Figure("length", "steps of the counterexample")
-DEADLOCK = Key("--no-deadlock", switch, False)
-FAULTS = Key("--faults", text, fits=lambda model, value: with_faults(model, None, value))
+DEADLOCK = SweepSetting("--no-deadlock", read_bool, False)
+FAULTS = SweepSetting("--faults", read_text, fits=lambda model, value: with_faults(model, None, value))
 
 
 def sizes_of(instance: Instance) -> Row:
     """All sizes and parameters of an instance."""
-    plain = Plain(instance)
+    plain = JsonEncoder(instance)
     return {name: plain.value(value) for name, value in instance.sizes.items()}
 
 
-def default(key: str, value: int) -> Callable[[dict[str, list[Any]], set[str]], None]:
+def choose_default(key: str, value: int) -> Callable[[dict[str, list[Any]], set[str]], None]:
     """A `Kind.choose` that gives the setting a default value."""
 
     def choose(settings: dict[str, list[Any]], measured: set[str]) -> None:
@@ -41,11 +54,11 @@ def default(key: str, value: int) -> Callable[[dict[str, list[Any]], set[str]], 
 # ── check ────────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def _check(model: Model, run: Run) -> Row:
+def _check(model: Model, run: SweepRun) -> Row:
     settings = dict(run.settings)
     limits = Limits(settings.pop("max_states", None), settings.pop("max_depth", None), run.max_memory, run.time_limit)
     instance, rest = bind_within(model, run.instance, run.sizes, limits, settings.pop("faults", ""))
-    witness, files = settings.pop("witness", None), cache.written()
+    witness, files = settings.pop("witness", None), cache.count_writes()
     r = explore(instance, rest, witnesses=[witness] if witness else (), **settings)
     found = {
         "verdict": r.verdict.value,
@@ -58,18 +71,18 @@ def _check(model: Model, run: Run) -> Row:
         "transitions": r.transitions,
         "depth": r.depth,
         "length": len(r.trace) if r.trace else None,
-        "compile_seconds" if cache.written() > files else "load_seconds": r.seconds.get("compile"),
+        "compile_seconds" if cache.count_writes() > files else "load_seconds": r.seconds.get("compile"),
         "explore_seconds": r.seconds.get("explore"),
         "memory": r.peak_memory_bytes or None,
     }
-    return found | {f"witness_{name}": value for name, value in costs(r.witness_traces.get(witness)).items()}
+    return found | {f"witness_{name}": value for name, value in measure_costs(r.witness_traces.get(witness)).items()}
 
 
 def _check_reachable(model: Model, name: str) -> None:
     known = [p.name for p in model.properties if p.kind == "reachable"]
     if name not in known:
         has = f"it has {', '.join(known)}" if known else "it has none"
-        raise Mistake(f"{model.name} has no `reachable {name}`", nearest(name, known) or has)
+        raise UsageError(f"{model.name} has no `reachable {name}`", suggest_name(name, known) or has)
 
 
 def _choose_symmetry(settings: dict[str, list[Any]], measured: set[str]) -> None:
@@ -78,17 +91,17 @@ def _choose_symmetry(settings: dict[str, list[Any]], measured: set[str]) -> None
         settings["symmetry"] = [False, True] if "orbits" in measured else [False]
 
 
-CHECK = Kind(
+CHECK = RunKind(
     ("check",),
     {
-        "symmetry": Key("--no-symmetry", switch, False),
+        "symmetry": SweepSetting("--no-symmetry", read_bool, False),
         "deadlock": DEADLOCK,
-        "reduce": Key("--reduce", switch, True),
-        "threads": Key("--threads", whole(1, MAX_THREADS)),
-        "max_states": Key("--max-states", whole(1)),
-        "max_depth": Key("--max-depth", whole(0)),
-        "engine": Key("--engine", one_of("native", "python")),
-        "witness": Key("--witness", word, fits=_check_reachable),
+        "reduce": SweepSetting("--reduce", read_bool, True),
+        "threads": SweepSetting("--threads", integer_reader(1, MAX_THREADS)),
+        "max_states": SweepSetting("--max-states", integer_reader(1)),
+        "max_depth": SweepSetting("--max-depth", integer_reader(0)),
+        "engine": SweepSetting("--engine", choice_reader("native", "python")),
+        "witness": SweepSetting("--witness", read_name, fits=_check_reachable),
         "faults": FAULTS,
     },
     (
@@ -113,7 +126,7 @@ CHECK = Kind(
 # ── prove ────────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def _prove(model: Model, run: Run) -> Row:
+def _prove(model: Model, run: SweepRun) -> Row:
     from spectrace.checker.commands.prove import Bounded, Inductive, prove
 
     a = prove(model, run.instance, run.sizes, time_limit=run.time_limit, max_memory=run.max_memory, **run.settings)
@@ -141,17 +154,17 @@ def _prove(model: Model, run: Run) -> Row:
     }
 
 
-PROVE = Kind(
+PROVE = RunKind(
     ("prove",),
     {
-        "method": Key("--method", one_of("induction", "k-induction", "bmc")),
-        "depth": Key("--depth", whole(0)),
-        "k": Key("--k", whole(1)),
-        "jobs": Key("--jobs", whole(1, MAX_THREADS)),
-        "timeout": Key("--timeout", seconds),
-        "max_states": Key("--max-states", whole(1)),
-        "unbounded": Key("--unbounded", switch, True),
-        "find_lemmas": Key("--find-lemmas", switch, True),
+        "method": SweepSetting("--method", choice_reader("induction", "k-induction", "bmc")),
+        "depth": SweepSetting("--depth", integer_reader(0)),
+        "k": SweepSetting("--k", integer_reader(1)),
+        "jobs": SweepSetting("--jobs", integer_reader(1, MAX_THREADS)),
+        "timeout": SweepSetting("--timeout", read_seconds),
+        "max_states": SweepSetting("--max-states", integer_reader(1)),
+        "unbounded": SweepSetting("--unbounded", read_bool, True),
+        "find_lemmas": SweepSetting("--find-lemmas", read_bool, True),
         "faults": FAULTS,
         "deadlock": DEADLOCK,
     },
@@ -164,7 +177,7 @@ PROVE = Kind(
         Figure("solver_seconds", "time of the solver", "s"),
     ),
     _prove,
-    default("jobs", 1),  # several runs already execute in parallel
+    choose_default("jobs", 1),  # several runs already execute in parallel
 )
 
 
@@ -174,10 +187,10 @@ PROVE = Kind(
 MESSAGE_FIGURES = ("messages", "most_messages", "delays")  # figures that require replaying each walk step by step
 
 
-def _simulate(model: Model, run: Run) -> Row:
-    from spectrace.checker.commands.simulate import simulate, weights_of
+def _simulate(model: Model, run: SweepRun) -> Row:
+    from spectrace.checker.commands.simulate import parse_weights, simulate
 
-    settings = {**run.settings, "weights": weights_of(parts(run.settings.get("weights", "")))}
+    settings = {**run.settings, "weights": parse_weights(split_commas(run.settings.get("weights", "")))}
     counts_messages = settings.pop("counts_messages", False)
     a = simulate(model, run.instance, run.sizes, time_limit=run.time_limit, max_memory=run.max_memory, **settings)
     r = a.result
@@ -191,15 +204,15 @@ def _simulate(model: Model, run: Run) -> Row:
         "walks": len(a.traces),
         "steps": a.steps,
         "length": len(r.trace) if r.trace else None,
-        **(costs_of_walks(a.traces) if counts_messages else {}),
+        **(measure_walk_costs(a.traces) if counts_messages else {}),
     }
 
 
 def _weights(value: Any) -> str:
     """Validates a comma-separated list of --weight values."""
-    from spectrace.checker.commands.simulate import weights_of
+    from spectrace.checker.commands.simulate import parse_weights
 
-    weights_of(parts(text(value)))
+    parse_weights(split_commas(read_text(value)))
     return str(value)
 
 
@@ -210,14 +223,14 @@ def _choose_for_walks(settings: dict[str, list[Any]], measured: set[str]) -> Non
         settings["counts_messages"] = [True]
 
 
-SIMULATE = Kind(
+SIMULATE = RunKind(
     ("simulate",),
     {
-        "traces": Key("--traces", whole(1)),
-        "depth": Key("--depth", whole(0)),
-        "seed": Key("--seed", whole(0)),
-        "weights": Key("--weight", _weights, several=True),
-        "counts_messages": Key(None, switch),
+        "traces": SweepSetting("--traces", integer_reader(1)),
+        "depth": SweepSetting("--depth", integer_reader(0)),
+        "seed": SweepSetting("--seed", integer_reader(0)),
+        "weights": SweepSetting("--weight", _weights, several=True),
+        "counts_messages": SweepSetting(None, read_bool),
         "faults": FAULTS,
         "deadlock": DEADLOCK,
     },

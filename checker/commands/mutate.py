@@ -10,42 +10,42 @@ from typing import Annotated, Any
 from typer import Argument, Option
 
 from spectrace.checker import arguments
-from spectrace.checker.answer import Answer
+from spectrace.checker.answer import CommandResult
 from spectrace.checker.checking.api import model_of
-from spectrace.checker.checking.instances import binding as binding_errors
+from spectrace.checker.checking.instances import locating_errors as binding_errors
 from spectrace.checker.commands import options
 from spectrace.checker.commands.validate import cut, name_of
-from spectrace.checker.conformance.events.binding import load
+from spectrace.checker.conformance.events.binding import load_binding
 from spectrace.checker.conformance.explaining.itf import is_itf
-from spectrace.checker.conformance.explaining.validate import Validation, binding_beside
-from spectrace.checker.conformance.logs.lines import Line, Log
+from spectrace.checker.conformance.explaining.validate import Validation, find_binding
+from spectrace.checker.conformance.logs.lines import Log, LogLine
 from spectrace.checker.conformance.mutation.mutants import KINDS, Sampler
-from spectrace.checker.conformance.mutation.mutate import NEAR_EVENTS, Mutation, Outcome, Score, run_mutants, scores
+from spectrace.checker.conformance.mutation.mutate import NEAR_EVENTS, MutantOutcome, Mutation, Score, group_scores, run_mutants
 from spectrace.checker.conformance.mutation.validators import LogValidator, RecordValidator, Validator
-from spectrace.checker.conformance.records.record import Replay, first_line, is_header, is_record, ordered
+from spectrace.checker.conformance.records.record import Replay, first_line, is_header, is_record, order_lines
 from spectrace.checker.core.model import Model
-from spectrace.checker.errors import Mistake
-from spectrace.checker.settings import nearest
+from spectrace.checker.errors import UsageError
+from spectrace.checker.settings import suggest_name
 
 MAX_FIELDS, MAX_EXAMPLES = 15, 12  # maximum rows of fields, and of examples
 
 
-class Scores(Answer):
+class Scores(CommandResult):
     """How many changes of the logs were noticed, by kind, event and field."""
 
     verdict = "done"
 
     def __init__(self, spec: str, traces: list[str], binding: str | None, seed: int, lines: int, seconds: float) -> None:
         self.spec, self.traces, self.binding, self.seed, self.count, self.seconds = spec, traces, binding, seed, lines, seconds
-        self.outcomes: list[Outcome] = []
+        self.outcomes: list[MutantOutcome] = []
 
     def _fields(self) -> dict[tuple[str, str], Score]:
         changed = (o for o in self.outcomes if o.mutant.kind == "field")
-        return scores(changed, lambda o: (o.title, o.mutant.field))
+        return group_scores(changed, lambda o: (o.title, o.mutant.field))
 
     def data(self) -> dict[str, Any]:
-        kinds = scores(self.outcomes, lambda o: o.mutant.kind)
-        events = scores(self.outcomes, lambda o: o.title)
+        kinds = group_scores(self.outcomes, lambda o: o.mutant.kind)
+        events = group_scores(self.outcomes, lambda o: o.title)
         fields = self._fields()
         return {
             "spec": self.spec,
@@ -63,7 +63,7 @@ class Scores(Answer):
             "farthest": [o.data() for o in self._farthest()],
         }
 
-    def _farthest(self) -> list[Outcome]:
+    def _farthest(self) -> list[MutantOutcome]:
         far = [o for o in self.outcomes if o.is_ == "rejected" and o.distance > NEAR_EVENTS]
         return sorted(far, key=lambda o: -o.distance)[:MAX_EXAMPLES]
 
@@ -80,7 +80,7 @@ class Scores(Answer):
             f"  {'':12}{'mutants':>9}{'rejected':>10}{'at it':>8}{f'within {NEAR_EVENTS}':>10}"
             f"{'same':>7}{'explained':>11}{'unread':>8}",
         ]
-        out += [_row(k, s) for k, s in scores(self.outcomes, lambda o: o.mutant.kind).items()]
+        out += [_row(k, s) for k, s in group_scores(self.outcomes, lambda o: o.mutant.kind).items()]
         weak = sorted(((s.rejected / s.all, k, s) for k, s in self._fields().items() if s.rejected < s.all), key=lambda x: x[:2])
         if weak:
             wide = max(len(f"{e}: {f}") for _, (e, f), _ in weak[:MAX_FIELDS])
@@ -99,8 +99,8 @@ class Scores(Answer):
         return out
 
 
-def _total(outcomes: Iterable[Outcome]) -> Score:
-    return scores(outcomes, lambda _: None).get(None) or Score()
+def _total(outcomes: Iterable[MutantOutcome]) -> Score:
+    return group_scores(outcomes, lambda _: None).get(None) or Score()
 
 
 def _percent(part: int, whole: int) -> str:
@@ -118,13 +118,13 @@ def _summary(s: Score) -> str:
     return f"{s.rejected:,} of {s.all:,} rejected, {rest}"
 
 
-def _one_for_each_field(outcomes: list[Outcome]) -> list[Outcome]:
+def _one_for_each_field(outcomes: list[MutantOutcome]) -> list[MutantOutcome]:
     """One outcome for each field, at most MAX_EXAMPLES."""
     first = {(o.title, o.mutant.field): o for o in reversed(outcomes)}
     return sorted(first.values(), key=lambda o: (o.mutant.file, o.mutant.at))[:MAX_EXAMPLES]
 
 
-def _example(o: Outcome) -> str:
+def _example(o: MutantOutcome) -> str:
     import msgspec
 
     m = o.mutant
@@ -138,7 +138,7 @@ def _example(o: Outcome) -> str:
 # ── the library function ──
 
 
-@arguments.checked
+@arguments.validate_arguments
 def mutate(
     spec: str | Path | Model,
     traces: str | Path | Sequence[str | Path],
@@ -161,17 +161,17 @@ def mutate(
     rejected."""
     for k in kinds:
         if k not in KINDS:
-            raise Mistake(f"--kinds {k}: no such mutants", nearest(k, KINDS) or f"there are {', '.join(KINDS)}")
+            raise UsageError(f"--kinds {k}: no such mutants", suggest_name(k, KINDS) or f"there are {', '.join(KINDS)}")
     arguments.check_numbers(1, limit=limit, horizon=horizon)
     arguments.check_numbers(0, seed=seed)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
-    started, names, seed = time.perf_counter(), arguments.paths(traces=traces), arguments.seed_of(seed)
+    started, names, seed = time.perf_counter(), arguments.validate_paths(traces=traces), arguments.choose_seed(seed)
     model, logs = model_of(spec), [Log(t) for t in names]
     with binding_errors(model, given=True):
         mutation, used, record = _mutation(name_of(spec), model, names, logs, binding, instance, horizon)
     bad = mutation.first_rejected()
     if bad is not None:
-        raise Mistake(f"{bad.place}: the log is not accepted, so there is no score", "`spectrace validate` says why")
+        raise UsageError(f"{bad.place}: the log is not accepted, so there is no score", "`spectrace validate` says why")
     sampler = Sampler(mutation.files, seed, lambda x: record and (is_header(x) or x.data.get("event") == "run"))
     mutants = [m for k in kinds for m in sampler.draw(k, limit)]
     scores = Scores(model.name, names, used, seed, sum(map(len, mutation.files)), 0.0)
@@ -186,20 +186,20 @@ def _mutation(
     spec: str, model: Model, traces: list[str], logs: list[Log], binding: str | Path | None, instance: str | None, horizon: int
 ) -> tuple[Mutation, str | None, bool]:
     """The Mutation that validates mutants, the binding's file, and whether the log is a record."""
-    files: list[list[Line]] = [list(log) for log in logs]
+    files: list[list[LogLine]] = [list(log) for log in logs]
     if not any(files):
-        raise Mistake(f"{', '.join(traces)}: there are no lines in it")
+        raise UsageError(f"{', '.join(traces)}: there are no lines in it")
     if not binding and all(map(is_record, logs)):
 
         def replays() -> list[Validator]:
             about = first_line(files[0])
             assert about is not None
-            return [RecordValidator(Replay(model, about), ordered(files))]
+            return [RecordValidator(Replay(model, about), order_lines(files))]
 
         return Mutation(replays, files, horizon), None, True
     if not binding and len(logs) == 1 and is_itf(logs[0]):
-        raise Mistake(f"{traces[0]}: mutants are made of logs of events, not of states (ITF)")
-    rules = load(binding or binding_beside(spec, traces))
+        raise UsageError(f"{traces[0]}: mutants are made of logs of events, not of states (ITF)")
+    rules = load_binding(binding or find_binding(spec, traces))
     validation = Validation(model, rules, logs, instance)
 
     def searches() -> list[Validator]:
@@ -236,6 +236,6 @@ def command(
     A field has another value, a line is missing or there twice, two neighbours are swapped.  Exit codes: 0 done, 1 usage, or
     a log that is not accepted."""
     wanted = [k.strip() for k in kinds.split(",")]
-    return options.printed(
+    return options.print_result(
         mutate(spec, traces, binding, instance, kinds=wanted, limit=limit, seed=seed, horizon=horizon, jobs=jobs), json
     )

@@ -14,9 +14,9 @@ from typer import Argument, Option
 from spectrace.checker import arguments, library
 from spectrace.checker.commands import options
 from spectrace.checker.library import ENDINGS, is_named_spec
-from spectrace.checker.report.document import Document, file_of, printed
-from spectrace.checker.report.output import say
-from spectrace.checker.settings import Mistake
+from spectrace.checker.report.document import TextDocument, file_of, print_document
+from spectrace.checker.report.output import print_lines
+from spectrace.checker.settings import UsageError
 
 if TYPE_CHECKING:
     from spectrace.checker.core.model import Model
@@ -78,14 +78,14 @@ instance three: Client = 3
 
 
 @dataclass(kw_only=True)
-class Created(Document):
+class Created(TextDocument):
     """file: what was written, if anything.  ignored_by: the rule by which git ignores the new spec, if it does."""
 
     file: Path | None
     ignored_by: str | None = None
 
 
-@arguments.checked
+@arguments.validate_arguments
 def new(
     name: str | Path | None = None,
     *,
@@ -101,43 +101,45 @@ def new(
         print(spectrace.new(binding="run.ndjson", spec="two_phase_commit").text)
 
     write: write the spec to NAME.spec, or to NAME if it has an ending of specs; the file must not exist.  binding: the log for
-    which a binding is wanted instead; `spec` is the spec of this binding, and `output` the file to write.  Raises Mistake."""
+    which a binding is wanted instead; `spec` is the spec of this binding, and `output` the file to write.  Raises UsageError."""
     if binding:
         if name:
-            raise Mistake("NAME is for a spec; a binding goes where -o says", f"-o {name}")
+            raise UsageError("NAME is for a spec; a binding goes where -o says", f"-o {name}")
         if write:
-            raise Mistake("write=True is for a spec; a binding goes where `output` says")
+            raise UsageError("write=True is for a spec; a binding goes where `output` says")
         return _binding(str(binding), spec, file_of(output))
     if not name or spec or output:
-        raise Mistake("missing argument 'NAME'" if not name else "--spec and -o go with --binding")
+        raise UsageError("missing argument 'NAME'" if not name else "--spec and -o go with --binding")
     return _spec(str(name), write)
 
 
 def _spec(name: str, write: bool) -> Created:
     path = Path(name if is_named_spec(Path(name)) else f"{name}{ENDINGS[0]}")
     if not re.fullmatch(r"[A-Za-z][A-Za-z0-9_]*", path.stem):
-        raise Mistake(f"`{path.stem}` cannot be the name of a protocol", "letters, digits and _, and a letter first: my_protocol")
+        raise UsageError(
+            f"`{path.stem}` cannot be the name of a protocol", "letters, digits and _, and a letter first: my_protocol"
+        )
     text = re.sub("NAME|FILE", lambda word: path.stem if word[0] == "NAME" else path.name, TEXT)
     if not write:
         return Created(text, {"file": None, "ignored_by": None}, file=None)
     if os.path.exists(path):
-        raise Mistake(f"{path} is there already", "take another name, or remove it first")
+        raise UsageError(f"{path} is there already", "take another name, or remove it first")
     library.write(path, text)
-    rule, message = ignored(path), [f"wrote {path}; now `spectrace check {path}`"]
+    rule, message = find_ignore_rule(path), [f"wrote {path}; now `spectrace check {path}`"]
     return Created(text, {"file": str(path), "ignored_by": rule}, message, file=path, ignored_by=rule)
 
 
 def _binding(log: str, spec: str | Path | Model | None, file: Path | None) -> Created:
     from spectrace.checker.checking.api import model_of
-    from spectrace.checker.conformance.explaining.template import template
+    from spectrace.checker.conformance.explaining.template import make_template
 
-    text = template(log, model_of(spec) if spec else None)
+    text = make_template(log, model_of(spec) if spec else None)
     if file:
         library.write(file, text)
     return Created(text, {"file": str(file) if file else None, "text": text}, [] if file else None, file=file)
 
 
-def ignored(path: Path) -> str | None:
+def find_ignore_rule(path: Path) -> str | None:
     """The rule by which git ignores a file, and its place.  Many repositories ignore `*.spec`, for PyInstaller."""
     try:
         asked = ["git", "check-ignore", "-v", "--", path.name]
@@ -167,8 +169,8 @@ def command(
 ) -> int:
     """Write a small working spec to start from, or (--binding) a commented binding for a log."""
     answer = new(name, write=not binding, binding=binding, spec=spec, output=output)
-    code = printed(answer, json)
+    code = print_document(answer, json)
     if not json and (path := answer.file) and (by := answer.ignored_by):
         other = f"or take the ending {ENDINGS[1]}, which nobody else uses: `spectrace new {path.with_suffix(ENDINGS[1])}`"
-        say([f"warning: git ignores it, by {by}; `git add -f {path}` adds it all the same,", f"  {other}"], aside=True)
+        print_lines([f"warning: git ignores it, by {by}; `git add -f {path}` adds it all the same,", f"  {other}"], aside=True)
     return code

@@ -8,11 +8,11 @@ from typing import Annotated
 
 from typer import Argument, Option
 
-from spectrace.checker.answer import Answer, Line
+from spectrace.checker.answer import CommandResult, StyledLine
 from spectrace.checker.arguments import MAX_THREADS
-from spectrace.checker.report.output import elapsed, emit, is_stdout, save, say
-from spectrace.checker.report.text import Ticker
-from spectrace.checker.settings import duration, memory
+from spectrace.checker.report.output import is_stdout, print_json, print_lines, process_seconds, write_output
+from spectrace.checker.report.text import ProgressLine
+from spectrace.checker.settings import parse_duration, parse_memory
 
 Spec = Annotated[str, Argument(metavar="SPEC", help="A path, `-`, or the name of a shipped protocol.")]
 Instance = Annotated[str | None, Option("--instance", "-i", metavar="NAME", help="Which instance (default: the first).")]
@@ -50,25 +50,25 @@ Ray = Annotated[
 ]
 
 
-def limits(max_memory: str | None, time_limit: str | None) -> tuple[int | None, float | None]:
+def parse_limits(max_memory: str | None, time_limit: str | None) -> tuple[int | None, float | None]:
     """The values of --max-memory and --time-limit, in bytes and seconds.  Raises Mistake."""
-    return memory(max_memory) if max_memory else None, duration(time_limit) if time_limit else None
+    return parse_memory(max_memory) if max_memory else None, parse_duration(time_limit) if time_limit else None
 
 
-def answered(ask: Callable[[Ticker], Answer], json: bool, html: Path | None = None, brief: bool = False) -> int:
+def run_and_print(ask: Callable[[ProgressLine], CommandResult], json: bool, html: Path | None = None, brief: bool = False) -> int:
     """Calls a library function with a progress line, prints its answer, and returns the exit code."""
     is_stdout(html, json)  # rejects `--html -` with --json before the work starts
-    ticker = Ticker()
+    ticker = ProgressLine()
     ticker.first_run()
     try:
         answer = ask(ticker)
     finally:
         ticker.done()
-    return printed(answer, json, html=html, brief=brief)
+    return print_result(answer, json, html=html, brief=brief)
 
 
-def printed(
-    answer: Answer,
+def print_result(
+    answer: CommandResult,
     json: bool,
     aside: bool = False,
     lines: Sequence[str] | None = None,
@@ -80,13 +80,13 @@ def printed(
     aside: print on stderr, because stdout gets a file.  lines: printed instead of `answer.lines()`.  html: where to write the
     page.
     """
-    answer.total = elapsed()
+    answer.total = process_seconds()
     if html:
         aside = is_stdout(html, json) or aside
-        save(html, answer.html())
+        write_output(html, answer.html())
     if json:
-        emit({"verdict": answer.verdict, "exit": int(answer.exit), "lines": answer.brief()} if brief else answer.data())
+        print_json({"verdict": answer.verdict, "exit": int(answer.exit), "lines": answer.brief()} if brief else answer.data())
     else:
         shown = answer.brief() if brief else answer.lines() if lines is None else lines
-        say([line.styled if isinstance(line, Line) else line for line in shown], aside)
+        print_lines([line.styled if isinstance(line, StyledLine) else line for line in shown], aside)
     return int(answer.exit)

@@ -13,7 +13,7 @@ from rich.text import Text
 from typer import Option
 
 from spectrace.checker import arguments
-from spectrace.checker.answer import Answer, styled
+from spectrace.checker.answer import CommandResult, to_lines
 from spectrace.checker.auditing.budget import Budget, parse_budget
 from spectrace.checker.checking.api import bind, model_of
 from spectrace.checker.checking.instances import with_faults
@@ -21,25 +21,32 @@ from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.types import Int
-from spectrace.checker.deadline import Late, interruptible, limited, memory_limit, until, within
+from spectrace.checker.deadline import (
+    TimeLimitExceeded,
+    cap_timeout,
+    enforce_deadline,
+    enforce_limits,
+    interruptible,
+    memory_limit,
+)
 from spectrace.checker.engines.smt.lock import using_z3
-from spectrace.checker.errors import AuditError, BindError, Mistake, Unable
+from spectrace.checker.errors import AuditError, BindError, UnsupportedError, UsageError
 from spectrace.checker.report import endless
 from spectrace.checker.report import text as report
-from spectrace.checker.report.answer import Report
-from spectrace.checker.report.names import Namer
-from spectrace.checker.report.needed import needed
-from spectrace.checker.report.trace import Plain
-from spectrace.checker.settings import Size, defined, duration
-from spectrace.checker.sizing.trial import with_trial_rooms
-from spectrace.checker.sizing.widening import explored, rooms_of
+from spectrace.checker.report.answer import CheckReport
+from spectrace.checker.report.names import TraceNamer
+from spectrace.checker.report.needed import describe_needed_sizes
+from spectrace.checker.report.trace import JsonEncoder
+from spectrace.checker.settings import Size, parse_definitions, parse_duration
+from spectrace.checker.sizing.trial import with_trial_capacities
+from spectrace.checker.sizing.widening import capacities_of, explore_with_widening
 from spectrace.checker.verdict import Limits, Progress, Trace, Verdict
 
 if TYPE_CHECKING:
     from spectrace.checker.proving.audit import Claim, ProofAudit
     from spectrace.checker.proving.induction import Attempt, Proof, Settings
-    from spectrace.checker.proving.lemmas.find import Found
-    from spectrace.checker.report.epr import Epr
+    from spectrace.checker.proving.lemmas.find import FoundLemmas
+    from spectrace.checker.report.epr import EprReport
 
 T = TypeVar("T")
 FIRST_PROOF_SHARE = 0.4  # with --find-lemmas: the part of the time for a first proof without new lemmas
@@ -91,11 +98,11 @@ class ProveArguments:
 
 
 @dataclass
-class Bounded(Answer):
+class Bounded(CommandResult):
     """The answer of bounded model checking.  audit: what the reference interpreter has confirmed."""
 
     asked: ProveArguments
-    report: Report
+    report: CheckReport
     audit: ProofAudit | None = None
 
     @property
@@ -105,7 +112,7 @@ class Bounded(Answer):
     @property
     def trace(self) -> Trace | None:
         """The counterexample."""
-        return Namer(self.report.instance).trace(self.report.result.trace)
+        return TraceNamer(self.report.instance).trace(self.report.result.trace)
 
     @property
     def exhaustive(self) -> bool:
@@ -126,58 +133,58 @@ class Bounded(Answer):
         r, i = self.report.result, self.report.instance
         colour = report.COLOURS.get(r.verdict, report.BAD)
         word = {Verdict.SPEC_FAULT: "spec fault"}.get(r.verdict, r.verdict.value)
-        lines = [report.title(i), Text.assemble((f"{word}:", colour), " " + self.claim())]
+        lines = [report.format_title(i), Text.assemble((f"{word}:", colour), " " + self.claim())]
         lines += [Text("  " + line) for line in self._scope()]
         seconds = r.seconds
         lines.append(
             Text(
-                f"  {report.seconds(self.total)}: encoded in {report.seconds(seconds['compile'])}, "
-                f"solved in {report.seconds(seconds['explore'])}, bounded model checking"
+                f"  {report.format_seconds(self.total)}: encoded in {report.format_seconds(seconds['compile'])}, "
+                f"solved in {report.format_seconds(seconds['explore'])}, bounded model checking"
             )
         )
         lines += [Text("  " + self.audit.line())] if self.audit else []
-        lines += report.witnesses(r)
+        lines += report.format_witnesses(r)
         if r.trace is not None:
-            lines += [Text(""), *report.trace(i, r.trace)]
-        return styled(lines + self.report.explain().why())
+            lines += [Text(""), *report.format_trace(i, r.trace)]
+        return to_lines(lines + self.report.explain().why())
 
     def claim(self) -> str:
         """The text after the verdict."""
         r, i = self.report.result, self.report.instance
-        scope = report.Scope(self.asked.deadlock)
+        scope = report.VerdictScope(self.asked.deadlock)
         match r.verdict:
             case Verdict.HOLDS:
                 safety = replace(i, temporal=(), refinements=(), scenarios=())
-                return f"{report.properties(safety, scope)} — {self._all_behaviours()}"
+                return f"{report.format_properties(safety, scope)} — {self._all_behaviours()}"
             case Verdict.VIOLATED if r.trace is None:
                 return f"{r.property} — {r.message}: {self._all_behaviours()}"
             case Verdict.UNKNOWN if r.stopped_by == "bound":
                 if r.depth < 0:
                     return "no initial state is within the bound of the instance, so nothing was looked at"
-                missing = ", ".join(report.unwitnessed(i, r))
+                missing = ", ".join(report.unreached_properties(i, r))
                 return f"{missing} was not reached within the bound of the instance; nothing was looked at beyond"
             case Verdict.UNKNOWN if r.stopped_by is None:
-                return report.unknown(i, r)
+                return report.format_unknown(i, r)
             case Verdict.UNKNOWN:
                 why = "" if r.stopped_by == "depth" else f" ({report.STOPS.get(r.stopped_by or '', 'stopped')} came first)"
                 if r.depth < 0:
                     return f"nothing was decided{why}"
-                steps = report.count(r.depth, "step")
+                steps = report.format_count(r.depth, "step")
                 return f"no counterexample of up to {steps}{why}; longer behaviours were not looked at"
-        return report.claim(i, r, scope)
+        return report.format_claim(i, r, scope)
 
     def _all_behaviours(self) -> str:
         """The text that says why the verdict covers all behaviours: none is longer than the depth that was reached."""
-        i, steps = self.report.instance, report.count(self.report.result.depth, "step")
+        i, steps = self.report.instance, report.format_count(self.report.result.depth, "step")
         if i.bound is not None:
-            return f"{report.under(i)}: without steps that change nothing, behaviours have at most {steps} there"
-        where = " ".join(x for x in ("in all behaviours", report.under(i)) if x)
+            return f"{report.format_conditions(i)}: without steps that change nothing, behaviours have at most {steps} there"
+        where = " ".join(x for x in ("in all behaviours", report.format_conditions(i)) if x)
         return f"{where}: without steps that change nothing they have at most {steps}"
 
     def _scope(self) -> list[str]:
         r, i = self.report.result, self.report.instance
         out = [] if self.asked.deadlock else ["deadlocks were not looked for (--no-deadlock)"]
-        missing = report.unwitnessed(i, r)
+        missing = report.unreached_properties(i, r)
         if i.bound is not None and r.verdict is not Verdict.HOLDS:
             out.append("only within the bound of the instance")
         if r.verdict is Verdict.UNKNOWN and missing and r.stopped_by != "bound":
@@ -185,7 +192,7 @@ class Bounded(Answer):
         return out + endless.skipped_lines(i)
 
     def data(self) -> dict[str, Any]:
-        r, plain = self.report.result, Plain(self.report.instance)
+        r, plain = self.report.result, JsonEncoder(self.report.instance)
         return {
             **_common_data(self.report.instance, self.asked),
             "verdict": r.verdict.value,
@@ -205,34 +212,36 @@ class Bounded(Answer):
         }
 
 
-def _drawn(answer: Answer, shown: Report | None, form: str, begin: str = "initially") -> str:
+def _drawn(answer: CommandResult, shown: CheckReport | None, form: str, begin: str = "initially") -> str:
     """A picture of the counterexample in `shown`; without one, only the verdict."""
-    from spectrace.checker.report.pictures.behaviour import Behaviour, of_trace
-    from spectrace.checker.report.pictures.formats import drawn
+    from spectrace.checker.report.pictures.behaviour import Diagram, diagram_from_trace
+    from spectrace.checker.report.pictures.formats import render_diagram
 
     title, claim, *_ = map(str, answer.lines())
     if shown is None or shown.result.trace is None:
-        return drawn(Behaviour(title, claim, answer.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN)), form)
+        return render_diagram(Diagram(title, claim, answer.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN)), form)
     why = [line.plain for line in shown.why()[1:]]
-    return drawn(of_trace(shown.instance, shown.result.trace, title=title, claim=claim, wrong=True, why=why, begin=begin), form)
+    return render_diagram(
+        diagram_from_trace(shown.instance, shown.result.trace, title=title, claim=claim, wrong=True, why=why, begin=begin), form
+    )
 
 
 def _common_data(i: Instance, asked: ProveArguments) -> dict[str, Any]:
     """The instance and the method, as data."""
-    plain = Plain(i)
+    plain = JsonEncoder(i)
     sizes = {n: plain.value(v) for n, v in i.sizes.items()}
     what = {"spec": i.model.name, "file": i.model.source.name, "instance": i.name, "sizes": sizes, "method": asked.method}
-    return what if asked.unbounded else {**what, "faults": report.faults(i), "bound": report.bound(i)}
+    return what if asked.unbounded else {**what, "faults": report.format_faults(i), "bound": report.format_bound(i)}
 
 
 @dataclass
-class Inductive(Answer):
+class Inductive(CommandResult):
     """The answer of a proof by induction.  found: the result of the search for lemmas, with `find_lemmas`.
     audit: what the reference interpreter has confirmed of `holds`."""
 
     asked: ProveArguments
     proof: Proof
-    found: Found | None = None
+    found: FoundLemmas | None = None
     audit: ProofAudit | None = None
 
     @property
@@ -243,7 +252,7 @@ class Inductive(Answer):
     def trace(self) -> Trace | None:
         """The counterexample, or the counterexample to induction, which need not be reachable."""
         shown = self.proof.found or self.proof.step
-        return Namer(shown.instance).trace(shown.result.trace) if shown else None
+        return TraceNamer(shown.instance).trace(shown.result.trace) if shown else None
 
     def pictured(self) -> bool:
         return self.trace is not None
@@ -257,7 +266,7 @@ class Inductive(Answer):
         from spectrace.checker.proving.report import lines
 
         audited = [self.audit.line()] if self.audit else []
-        return styled(lines(self.proof, self.total, audited) + (lemma_lines(self.found) if self.found else []))
+        return to_lines(lines(self.proof, self.total, audited) + (lemma_lines(self.found) if self.found else []))
 
     def data(self) -> dict[str, Any]:
         from spectrace.checker.proving.lemmas.report import data as lemma_data
@@ -271,7 +280,7 @@ class Inductive(Answer):
         }
 
 
-@arguments.checked
+@arguments.validate_arguments
 def prove(
     spec: str | Path | Model,
     instance: str | None = None,
@@ -292,7 +301,7 @@ def prove(
     faults: str | Sequence[str] = "",
     progress: Callable[[Progress], None] | None = None,
     audit: bool | float | str = True,
-) -> Inductive | Bounded | Epr:
+) -> Inductive | Bounded | EprReport:
     """Proves an instance with a solver, without exploring it.
 
         assert spectrace.prove("two_phase_commit").verdict == "holds"
@@ -327,7 +336,7 @@ def prove(
     with _solving(asked):
         bound = instance_of(asked)
         if asked.show:
-            found: Inductive | Bounded | Epr = _quantifier_graph(asked, bound)
+            found: Inductive | Bounded | EprReport = _quantifier_graph(asked, bound)
         elif asked.method == "bmc":
             found = reporting_too_large(lambda: _bounded(asked, bound, progress))
         else:
@@ -383,17 +392,17 @@ def _claim(result: Inductive | Bounded, requested: Instance) -> Claim | None:
 
 
 def _checked_arguments(asked: ProveArguments) -> ProveArguments:
-    """Checks the arguments.  Raises Mistake."""
+    """Checks the arguments.  Raises UsageError."""
     arguments.check_numbers(0, depth=asked.depth)
     arguments.check_numbers(1, arguments.MAX_INDUCTION_STEPS, k=asked.k)
     arguments.check_numbers(1, max_states=asked.max_states, max_memory=asked.max_memory)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=asked.jobs)
     for flag, given in (("--unbounded", asked.unbounded), ("--find-lemmas", asked.find_lemmas)):
         if given and asked.method != "induction":
-            raise Mistake(f"{flag} is for a proof by induction: leave --method away")
+            raise UsageError(f"{flag} is for a proof by induction: leave --method away")
     if asked.show and not asked.unbounded:
-        raise Mistake("--show epr is about a proof for any size: add --unbounded")
-    timeout, limit = arguments.seconds(timeout=asked.timeout), arguments.seconds(time_limit=asked.time_limit)
+        raise UsageError("--show epr is about a proof for any size: add --unbounded")
+    timeout, limit = arguments.validate_seconds(timeout=asked.timeout), arguments.validate_seconds(time_limit=asked.time_limit)
     return replace(asked, timeout=timeout, time_limit=limit)
 
 
@@ -403,7 +412,7 @@ def _solving(asked: ProveArguments) -> Iterator[None]:
     with interruptible(), using_z3(asked.end):
         from spectrace.checker.engines.smt.solve import interrupted_beyond
 
-        with limited(None, memory_limit(asked.max_memory)), interrupted_beyond(asked.max_memory):
+        with enforce_limits(None, memory_limit(asked.max_memory)), interrupted_beyond(asked.max_memory):
             yield
 
 
@@ -411,7 +420,7 @@ FALLBACK_SIZES = (2, 1, 3, 0)  # tried for sorts and parameters without a value
 
 
 def instance_of(asked: ProveArguments) -> Instance:
-    """The instance to prove.  Raises Unable if the time limit comes first."""
+    """The instance to prove.  Raises UnsupportedError if the time limit comes first."""
     from spectrace.checker.proving.induction import encoding
 
     with encoding(settings_of(asked)):
@@ -433,15 +442,15 @@ def _bound(asked: ProveArguments) -> Instance:
 
 
 def _inductive(asked: ProveArguments, instance: Instance) -> Inductive:
-    from spectrace.checker.proving.induction import Attempt, encoding, has_room, prove, widen_for_initial_values
+    from spectrace.checker.proving.induction import Attempt, capacities_suffice, encoding, prove, widen_for_initial_values
 
     with encoding(settings_of(asked)):
-        instance, enough = with_trial_rooms(instance)
+        instance, enough = with_trial_capacities(instance)
         if not enough:
-            instance = widen_for_initial_values(instance, within(asked.end, asked.timeout))
+            instance = widen_for_initial_values(instance, cap_timeout(asked.end, asked.timeout))
     found = _with_lemmas(asked, instance, Attempt) if asked.find_lemmas else Inductive(asked, prove(instance, settings_of(asked)))
-    if not enough and found.proof.verdict is Verdict.HOLDS and not has_room(found.proof):
-        found.proof.assumed = needed(instance, rooms_of(instance)) or list(rooms_of(instance))
+    if not enough and found.proof.verdict is Verdict.HOLDS and not capacities_suffice(found.proof):
+        found.proof.assumed = describe_needed_sizes(instance, capacities_of(instance)) or list(capacities_of(instance))
     return found
 
 
@@ -456,7 +465,7 @@ def settings_of(asked: ProveArguments) -> Settings:
 
 def _with_lemmas(asked: ProveArguments, instance: Instance, attempt: type[Attempt]) -> Inductive:
     """A proof, with new lemmas if it needs them.  If none are found, the result of the attempt without them."""
-    from spectrace.checker.proving.lemmas.find import SECONDS, Finder, Found
+    from spectrace.checker.proving.lemmas.find import SECONDS, Finder, FoundLemmas
 
     settings = settings_of(asked)
     end = settings.end or time.perf_counter() + SECONDS
@@ -466,13 +475,13 @@ def _with_lemmas(asked: ProveArguments, instance: Instance, attempt: type[Attemp
     if encoded and plain.proof.vacuous:
         return Inductive(asked, plain.proof)
     if encoded and plain.proof.verdict is Verdict.HOLDS:
-        return Inductive(asked, plain.proof, Found(proof=plain.proof))
+        return Inductive(asked, plain.proof, FoundLemmas(proof=plain.proof))
     left = end - time.perf_counter()
     found = Finder(instance, replace(settings, end=None), asked.unbounded, left - min(EXPLAIN_SECONDS, left / 3)).run()
     if found.proof is not None:
         return Inductive(asked, found.proof, found)
     proof = plain.finish(end)
-    return Inductive(asked, proof, Found(proof=proof) if proof.verdict is Verdict.HOLDS else found)
+    return Inductive(asked, proof, FoundLemmas(proof=proof) if proof.verdict is Verdict.HOLDS else found)
 
 
 def _any_size(asked: ProveArguments, instance: Instance) -> Inductive:
@@ -487,51 +496,51 @@ def _any_size(asked: ProveArguments, instance: Instance) -> Inductive:
     return result
 
 
-def _quantifier_graph(asked: ProveArguments, instance: Instance) -> Epr:
+def _quantifier_graph(asked: ProveArguments, instance: Instance) -> EprReport:
     from spectrace.checker.proving.any_size import prepare
     from spectrace.checker.proving.induction import encoding
-    from spectrace.checker.report.epr import epr
+    from spectrace.checker.report.epr import build_epr_report
 
     settings = settings_of(asked)
     with encoding(settings):
-        return reporting_refusals(instance, lambda: epr(instance, prepare(instance, settings)[1]))
+        return reporting_refusals(instance, lambda: build_epr_report(instance, prepare(instance, settings)[1]))
 
 
 def reporting_refusals(instance: Instance, work: Callable[[], T]) -> T:
-    """Calls `work`.  Raises Unable if the spec has something that a proof for any size cannot encode."""
-    from spectrace.checker.engines.smt.unbounded.shapes import Refused
+    """Calls `work`.  Raises UnsupportedError if the spec has something that a proof for any size cannot encode."""
+    from spectrace.checker.engines.smt.unbounded.shapes import NotEncodable
 
     try:
         return work()
-    except Refused as why:
+    except NotEncodable as why:
         place = f" ({instance.model.place(why.node)})" if why.node is not None else ""
         hint = "; ".join([*([why.hint] if why.hint else []), "without --unbounded the instance is proved"])
-        raise Unable(f"this cannot be proved for any size: {why.text}{place}", hint) from why
+        raise UnsupportedError(f"this cannot be proved for any size: {why.text}{place}", hint) from why
 
 
 def reporting_too_large(work: Callable[[], T]) -> T:
-    """Calls `work`.  Raises Unable if the instance is too large to encode for the solver."""
+    """Calls `work`.  Raises UnsupportedError if the instance is too large to encode for the solver."""
     from spectrace.checker.engines.smt.terms import TooLarge
 
     try:
         return work()
     except TooLarge as why:
         hint = "`spectrace check` explores it; `--unbounded` takes numbers and collections of any size"
-        raise Unable(f"the solver cannot represent this instance: {why}", hint) from why
+        raise UnsupportedError(f"the solver cannot represent this instance: {why}", hint) from why
 
 
 def _bounded(asked: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None) -> Bounded:
     from spectrace.checker.engines.smt.bmc import check
 
-    if rooms_of(instance):  # unused capacity slows the solver down, so find tight sizes first
-        with suppress(Late), until(asked.end):
-            instance = with_trial_rooms(instance)[0]
+    if capacities_of(instance):  # unused capacity slows the solver down, so find tight sizes first
+        with suppress(TimeLimitExceeded), enforce_deadline(asked.end):
+            instance = with_trial_capacities(instance)[0]
     left = None if asked.end is None else max(asked.end - time.perf_counter(), 0.001)
     seconds = min((x for x in (asked.timeout, left) if x is not None), default=None)
-    instance, result = explored(
+    instance, result = explore_with_widening(
         instance, Limits(time_limit=seconds), lambda i, rest, _: check(i, asked.depth, asked.deadlock, rest.time_limit, progress)
     )
-    return Bounded(asked, Report(instance, result, asked.deadlock).explain())
+    return Bounded(asked, CheckReport(instance, result, asked.deadlock).explain())
 
 
 # ── on the command line ──
@@ -573,9 +582,9 @@ def command(
     induction: what holds at the start and is kept by every action; `lemma` declarations help.  bmc: counterexamples
     of up to --depth steps.  Exit codes: those of check; 15 not inductive; 20 also if no counterexample has up to
     --depth steps, or the solver left something open; 71 the audit contradicts the proof."""
-    max_bytes, seconds = options.limits(max_memory, time_limit)
-    sizes, per_query = defined(define or ()), duration(timeout) if timeout else None
-    return options.answered(
+    max_bytes, seconds = options.parse_limits(max_memory, time_limit)
+    sizes, per_query = parse_definitions(define or ()), parse_duration(timeout) if timeout else None
+    return options.run_and_print(
         lambda progress: prove(
             spec,
             instance,

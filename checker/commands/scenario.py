@@ -14,36 +14,36 @@ from rich.text import Text
 from typer import Argument
 
 from spectrace.checker import arguments
-from spectrace.checker.answer import Answer, styled
+from spectrace.checker.answer import CommandResult, to_lines
 from spectrace.checker.checking.api import bind_within, model_of
-from spectrace.checker.checking.instances import binding
+from spectrace.checker.checking.instances import locating_errors
 from spectrace.checker.commands import options
-from spectrace.checker.core.hiding import hiding
+from spectrace.checker.core.hiding import hide_ghosts
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model, Scenario
 from spectrace.checker.exits import Exit
 from spectrace.checker.report import text as report
-from spectrace.checker.report.names import Namer
-from spectrace.checker.report.trace import Plain
-from spectrace.checker.settings import Mistake, Size, defined
-from spectrace.checker.stepping.scenarios import Following, follow
+from spectrace.checker.report.names import TraceNamer
+from spectrace.checker.report.trace import JsonEncoder
+from spectrace.checker.settings import Size, UsageError, parse_definitions
+from spectrace.checker.stepping.scenarios import ScenarioOutcome, follow_scenario
 from spectrace.checker.verdict import Limits, Trace
 
 NUMBERED = re.compile(r"\s*\d+  +(?=[^\W\d])(.*)")  # a step of a printed behaviour; its changes are on the lines below
 
 
-class Scenarios(Answer):
+class Scenarios(CommandResult):
     """Which scenarios are possible.
 
     verdict: of a single scenario "possible", "impossible" or "unknown"; of several "as_expected", "unexpected" or "unknown".
     found: the result of each.  trace: the behaviour of the first scenario, or its longest possible prefix."""
 
-    def __init__(self, found: Sequence[tuple[Instance, Following]], seconds: float = 0.0) -> None:
+    def __init__(self, found: Sequence[tuple[Instance, ScenarioOutcome]], seconds: float = 0.0) -> None:
         self.instances, self.found, self.total = [i for i, _ in found], [f for _, f in found], seconds
 
     @property
     def trace(self) -> Trace | None:
-        return Namer(self.instances[0]).trace(self.found[0].trace)
+        return TraceNamer(self.instances[0]).trace(self.found[0].trace)
 
     @property
     def verdict(self) -> str:  # type: ignore[override]
@@ -65,13 +65,13 @@ class Scenarios(Answer):
         out: report.Lines = []
         for i, f in zip(self.instances, self.found, strict=True):
             out += [Text("")] if out else []
-            out += [report.title(i), *outcome(f)]
+            out += [report.format_title(i), *verdict_of(f)]
             if f.trace is not None and (len(self.found) == 1 or not f.expected):
-                out += [Text(""), *report.trace(i, f.trace)]
+                out += [Text(""), *report.format_trace(i, f.trace)]
                 out += [Text(""), Text(f.message)] if f.status == "impossible" else []
                 strict = f.status == "impossible" and not f.loose and not f.text.startswith("expect ")
                 out += [Text("With `...` before it other steps may come first.", report.DIM)] if strict else []
-        return styled(out)
+        return to_lines(out)
 
     def data(self) -> dict[str, Any]:
         told = [_data(i, f) for i, f in zip(self.instances, self.found, strict=True)]
@@ -81,17 +81,17 @@ class Scenarios(Answer):
         return self.found[0].trace is not None
 
     def draw(self, form: str = "html") -> str:
-        from spectrace.checker.report.pictures.behaviour import Behaviour, of_trace
-        from spectrace.checker.report.pictures.formats import drawn
+        from spectrace.checker.report.pictures.behaviour import Diagram, diagram_from_trace
+        from spectrace.checker.report.pictures.formats import render_diagram
 
         i, f = self.instances[0], self.found[0]
         claim = f"`{f.text}` cannot follow" if f.status == "impossible" else f.message
         told: dict[str, Any] = {"title": f"{i.model.name} · {i.name}", "claim": f"{f.status}: {claim}"}
         told["why"] = [f.message] if f.status == "impossible" else []
-        return drawn(of_trace(i, f.trace, **told) if f.trace else Behaviour(**told), form)
+        return render_diagram(diagram_from_trace(i, f.trace, **told) if f.trace else Diagram(**told), form)
 
 
-def outcome(f: Following) -> report.Lines:
+def verdict_of(f: ScenarioOutcome) -> report.Lines:
     """The verdict of a scenario."""
     name = f"{f.scenario.name} — " if f.scenario.name else ""
     claim = f"`{f.text}` cannot follow" if f.status == "impossible" else f.message
@@ -99,10 +99,10 @@ def outcome(f: Following) -> report.Lines:
     said = [] if f.expected or f.status == "unknown" or not f.scenario.name else [Text("  the spec says otherwise", report.DOUBT)]
     head = Text.assemble((f"{f.status}:", colour), f" {name}{claim}")
     broken = [Text.assemble(("  violated:", report.BAD), f" {v.message}") for v in f.violations]
-    return [head, *said, *broken, Text(f"  {report.count(f.states, 'state')} looked at", report.DIM)]
+    return [head, *said, *broken, Text(f"  {report.format_count(f.states, 'state')} looked at", report.DIM)]
 
 
-def _data(i: Instance, f: Following) -> dict[str, Any]:
+def _data(i: Instance, f: ScenarioOutcome) -> dict[str, Any]:
     source, first = i.model.source.name, f.scenario.span
     return {
         "spec": i.model.name,
@@ -118,11 +118,11 @@ def _data(i: Instance, f: Following) -> dict[str, Any]:
         "violations": [{"property": v.property, "step": v.step, "message": v.message} for v in f.violations],
         "states": f.states,
         "stopped_by": f.stopped_by,
-        "trace": Plain(i).trace(f.trace),
+        "trace": JsonEncoder(i).trace(f.trace),
     }
 
 
-@arguments.checked
+@arguments.validate_arguments
 def scenario(
     spec: str | Path | Model,
     steps: str | Sequence[str] = (),
@@ -145,38 +145,38 @@ def scenario(
     started = time.perf_counter()
     arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
     limits = Limits(max_states, None, max_memory, time_limit)
-    model, text = model_of(spec), lines_of(steps)
+    model, text = model_of(spec), join_steps(steps)
     declared = {x.name: x for x in model.scenarios}
     if text and text.strip() not in declared:
         from spectrace.checker.language.load import parse_steps
 
         bound, rest = bind_within(model, instance, sizes, limits, faults)
         more, one = parse_steps(replace(model, network=bound.model.network), text, bound.names)
-        with binding(more, False):
+        with locating_errors(more, False):
             bound = replace(bound, model=replace(bound.model, source=more.source))
-            return Scenarios([(bound, follow(bound, one, rest))], time.perf_counter() - started)
+            return Scenarios([(bound, follow_scenario(bound, one, rest))], time.perf_counter() - started)
     chosen = [declared[text.strip()]] if text else list(declared.values())
     if not chosen:
         hint = 'for example: spectrace scenario SPEC "A1: Act" ... "B2: Other"'
-        raise Mistake(f"{model.name} has no scenario, and no steps are given", hint)
+        raise UsageError(f"{model.name} has no scenario, and no steps are given", hint)
     found = []
     for x in chosen:
         for name in [instance] if instance or not x.instances else x.instances:
             bound, rest = bind_within(_with_ghosts_of(x, model, name), name, sizes, limits, faults)
-            with binding(model, bool(sizes or instance)):
-                found.append((bound, follow(bound, x, rest)))
+            with locating_errors(model, bool(sizes or instance)):
+                found.append((bound, follow_scenario(bound, x, rest)))
     return Scenarios(found, time.perf_counter() - started)
 
 
 def _with_ghosts_of(scenario: Scenario, model: Model, instance: str | None) -> Model:
     """The model, in which the instance hides nothing if the scenario reads what it hides."""
     decl = model.instances.get(instance or next(iter(model.instances), ""))
-    if decl is None or any(s is scenario for s in hiding(model, decl.hidden).scenarios):
+    if decl is None or any(s is scenario for s in hide_ghosts(model, decl.hidden).scenarios):
         return model
     return replace(model, instances={**model.instances, decl.name: replace(decl, hidden=())})
 
 
-def lines_of(steps: str | Sequence[str]) -> str:
+def join_steps(steps: str | Sequence[str]) -> str:
     """The steps as one text.  If they are a printed behaviour, its other lines are dropped."""
     text = steps if isinstance(steps, str) else "\n".join(steps)
     found = [line for line in text.split("\n") if line.strip()]
@@ -212,11 +212,11 @@ def command(
 
     Exit codes: 0 possible (or as the spec says), 1 usage, 2 a step or the spec is wrong, 12 not possible (or not as the spec
     says), 20 a limit came first."""
-    memory, seconds = options.limits(max_memory, time_limit)
+    memory, seconds = options.parse_limits(max_memory, time_limit)
     given = [line for x in steps or [] for line in (sys.stdin.read().split("\n") if x == "-" else [x])]
-    return options.answered(
+    return options.run_and_print(
         lambda _: scenario(
-            spec, given, instance, defined(define or ()), faults=faults or "", max_memory=memory, time_limit=seconds
+            spec, given, instance, parse_definitions(define or ()), faults=faults or "", max_memory=memory, time_limit=seconds
         ),
         json,
         html,

@@ -16,23 +16,23 @@ from rich.text import Text
 from typer import Option
 
 from spectrace.checker import arguments
-from spectrace.checker.answer import Answer, styled
+from spectrace.checker.answer import CommandResult, to_lines
 from spectrace.checker.checking.api import bind_within
 from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.model import Model
-from spectrace.checker.deadline import Full, Late, limited, memory_limit
-from spectrace.checker.errors import Mistake, Unable
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
+from spectrace.checker.errors import UnsupportedError, UsageError
 from spectrace.checker.library import write
 from spectrace.checker.report import text as report
-from spectrace.checker.report.answer import Report
-from spectrace.checker.report.names import Namer
+from spectrace.checker.report.answer import CheckReport
+from spectrace.checker.report.names import TraceNamer
 from spectrace.checker.report.output import is_stdout
 from spectrace.checker.report.trace import to_itf
-from spectrace.checker.settings import defined, nearest
-from spectrace.checker.sizing.exploring import representable
-from spectrace.checker.sizing.widening import explored
+from spectrace.checker.settings import parse_definitions, suggest_name
+from spectrace.checker.sizing.exploring import reporting_unsupported
+from spectrace.checker.sizing.widening import explore_with_widening
 from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
 SHARED_KEYS = ("spec", "file", "instance", "sizes", "property", "message", "place", "fired", "witnesses", "bound", "faults",
@@ -76,7 +76,7 @@ class Walks(Sequence[Trace]):
 
 
 @dataclass
-class Simulation(Answer):
+class Simulation(CommandResult):
     """Random walks.  If one shows something wrong, `result` has its trace; otherwise the verdict of `result` is "unknown".
     `result` has the same text, data and exit code as the simulation.
 
@@ -85,7 +85,7 @@ class Simulation(Answer):
     seed: int
     result: Result
     traces: Sequence[Trace] = field(repr=False)
-    report: Report = field(kw_only=True, repr=False)
+    report: CheckReport = field(kw_only=True, repr=False)
     files: list[str] = field(default_factory=list)
 
     @property
@@ -113,14 +113,16 @@ class Simulation(Answer):
 
     def lines(self) -> list[str]:
         instance, r, files = self.report.instance, self.result, self.files
-        seen = f"{report.count(len(self.traces), 'random walk')}, {report.count(self.steps, 'step')}, seed {self.seed}"
-        lines = [report.title(instance)]
-        lines += report.found(r, seen) if self.wrong else report.nothing_found(seen, r, instance)
+        seen = (
+            f"{report.format_count(len(self.traces), 'random walk')}, {report.format_count(self.steps, 'step')}, seed {self.seed}"
+        )
+        lines = [report.format_title(instance)]
+        lines += report.format_walk_failure(r, seen) if self.wrong else report.format_walk_success(seen, r, instance)
         lines += [Text(f"  {r.message}")] if r.message and not self.wrong else []
         lines += [Text(f"  wrote {files[0]}" + (f" … {files[-1]}" if len(files) > 1 else ""))] if files else []
         if r.trace is not None:
-            lines += [Text(""), *report.trace(instance, r.trace)]
-        return styled(lines + self.report.explain().why())
+            lines += [Text(""), *report.format_trace(instance, r.trace)]
+        return to_lines(lines + self.report.explain().why())
 
     def data(self) -> dict[str, Any]:
         common = self.report.data()
@@ -141,7 +143,7 @@ class Simulation(Answer):
     def pictured(self) -> bool:
         return self.report.pictured()
 
-    @arguments.checked
+    @arguments.validate_arguments
     def save(self, output: str | Path) -> list[str]:
         """Writes the walk with a violation, or else all walks, as ITF files.  Returns their names."""
         output, trace = Path(output), self.result.trace
@@ -163,7 +165,7 @@ def _numbered(path: Path, n: int) -> Path:
     return path.with_name(f"{stem}-{n}{dot}{end}") if path.name else path  # `write` reports that this is a folder
 
 
-@arguments.checked
+@arguments.validate_arguments
 def simulate(
     spec: str | Path | Model | Instance,
     instance: str | None = None,
@@ -195,40 +197,40 @@ def simulate(
     limits = limits if max_memory is None else replace(limits, max_memory=max_memory)
     limits = limits if time_limit is None else replace(limits, time_limit=time_limit)
     bound, left = bind_within(spec, instance, sizes, limits, faults)
-    seed = arguments.seed_of(seed)
+    seed = arguments.choose_seed(seed)
     given = _weights(bound, weights or {})
-    batches: list[Batch] = []
+    batches: list[WalkBatch] = []
 
     def walk(instance: Instance, rest: Limits, _: bool) -> Result:
         batches.append(_walk_batch(instance, traces, depth, seed, deadlock, rest, given, engine))
         return batches[-1].result
 
-    bound, _ = explored(bound, left, walk)
+    bound, _ = explore_with_widening(bound, left, walk)
     found = batches[-1]
-    namer = Namer(bound)
+    namer = TraceNamer(bound)
     result = found.result.with_(trace=namer.trace(found.result.trace), exhaustive=False)
     if traces and not found.traces and result.verdict is Verdict.UNKNOWN and not result.stopped_by:
         result.message = "there is no initial state to begin a walk in"
     walks = Walks(len(found.traces), lambda n: namer.trace(found.traces[n]))
-    simulation = partial(Simulation, seed, traces=walks, report=Report(bound, result, deadlock))
+    simulation = partial(Simulation, seed, traces=walks, report=CheckReport(bound, result, deadlock))
     return simulation(result.with_(reporter=simulation))
 
 
 def _weights(instance: Instance, given: Mapping[str, float]) -> dict[str, float]:
-    """Validates the weights of actions.  Raises Mistake."""
+    """Validates the weights of actions.  Raises UsageError."""
     known = {a.name for a in instance.actions}
     for name, weight in given.items():
         if name not in known:
-            raise Mistake(
-                f"{instance.model.name} has no action `{name}`", nearest(name, known) or f"it has {', '.join(sorted(known))}"
+            raise UsageError(
+                f"{instance.model.name} has no action `{name}`", suggest_name(name, known) or f"it has {', '.join(sorted(known))}"
             )
         if not 0 <= weight <= sys.float_info.max:
-            raise Mistake(f"the weight of {name} is {weight!r}", "a number from 0 on; the other actions have 1")
+            raise UsageError(f"the weight of {name} is {weight!r}", "a number from 0 on; the other actions have 1")
     return dict(given)
 
 
 @dataclass
-class Batch:
+class WalkBatch:
     """The result and the traces of a batch of walks."""
 
     result: Result
@@ -244,32 +246,32 @@ def _walk_batch(
     limits: Limits,
     weights: dict[str, float],
     engine: str,
-) -> Batch:
+) -> WalkBatch:
     """Walks with the given engine, or in Python if the native one cannot represent the instance."""
-    from spectrace.checker.engines.python.walk import Walker, walks
+    from spectrace.checker.engines.python.walk import ReferenceWalker, run_walks
 
     if engine == "native":
-        from spectrace.checker.engines.native.random_walks import Walker as Native
+        from spectrace.checker.engines.native.random_walks import NativeWalker as Native
 
         def sample_initial() -> list[State]:
-            return Walker(instance, seed, deadlock).some_initial(INITIAL_SAMPLE)
+            return ReferenceWalker(instance, seed, deadlock).some_initial(INITIAL_SAMPLE)
 
-        with suppress(Unable), representable():
+        with suppress(UnsupportedError), reporting_unsupported():
             native = Native(instance, seed, depth, deadlock, weights, sample_initial)
             result, walked = native.explore(number, limits)
-            return Batch(result, Walks(walked, native.walk))
+            return WalkBatch(result, Walks(walked, native.walk))
     result = Result(Verdict.UNKNOWN, engine="python")
     found: list[Trace] = []
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     try:
-        with limited(end, memory_limit(limits.max_memory)):
-            walker = Walker(instance, seed, deadlock, weights)
-            found = walks(walker, number, depth, result)
+        with enforce_limits(end, memory_limit(limits.max_memory)):
+            walker = ReferenceWalker(instance, seed, deadlock, weights)
+            found = run_walks(walker, number, depth, result)
     except KeyboardInterrupt:
         result.stopped_by = "interrupt"
-    except (Late, Full) as why:
+    except (TimeLimitExceeded, MemoryLimitExceeded) as why:
         result.stopped_by = why.kind
-    return Batch(result, found)
+    return WalkBatch(result, found)
 
 
 # ── on the command line ──
@@ -301,11 +303,11 @@ def command(
     Exit code 0 says that nothing wrong was seen, which proves nothing.  -o writes ITF: the walk that shows something
     wrong, or else all walks, numbered."""
     aside = is_stdout(output, json)
-    max_bytes, seconds = options.limits(max_memory, time_limit)
+    max_bytes, seconds = options.parse_limits(max_memory, time_limit)
     answer = simulate(
         spec,
         instance,
-        defined(define or ()),
+        parse_definitions(define or ()),
         traces=traces,
         depth=depth,
         seed=seed,
@@ -313,21 +315,21 @@ def command(
         max_memory=max_bytes,
         time_limit=seconds,
         faults=faults or "",
-        weights=weights_of(weight or ()),
+        weights=parse_weights(weight or ()),
     )
     if output:
         files = answer.save(output)
         answer.files = [] if aside else files
-    return options.printed(answer, json, aside, brief=brief)
+    return options.print_result(answer, json, aside, brief=brief)
 
 
-def weights_of(given: Iterable[str]) -> dict[str, float]:
-    """The values of --weight.  Raises Mistake."""
+def parse_weights(given: Iterable[str]) -> dict[str, float]:
+    """The values of --weight.  Raises UsageError."""
     found = {}
     for item in given:
         name, _, text = item.rpartition("=")
         try:
             found[name.strip()] = float(text)
         except ValueError:
-            raise Mistake(f"--weight {item}: it takes ACTION=W", "for example --weight Timeout=0.1") from None
+            raise UsageError(f"--weight {item}: it takes ACTION=W", "for example --weight Timeout=0.1") from None
     return found

@@ -12,20 +12,20 @@ from rich.text import Text
 from typer import Argument, Option
 
 from spectrace.checker import arguments, library
-from spectrace.checker.answer import Answer, styled
+from spectrace.checker.answer import CommandResult, to_lines
 from spectrace.checker.checking import ci_reports
-from spectrace.checker.checking.testing import Case, cases
+from spectrace.checker.checking.testing import Case, run_cases
 from spectrace.checker.commands import options
 from spectrace.checker.exits import Exit
-from spectrace.checker.report.output import elapsed, emit, is_stdout, say
-from spectrace.checker.report.text import Ticker, count
-from spectrace.checker.settings import Mistake
+from spectrace.checker.report.output import is_stdout, print_json, print_lines, process_seconds
+from spectrace.checker.report.text import ProgressLine, format_count
+from spectrace.checker.settings import UsageError
 from spectrace.checker.verdict import Limits, Progress
 
 COLOURS = {"ok": "bold green", "FAIL": "bold red", "unknown": "bold yellow"}
 
 
-class Tests(Answer):
+class Tests(CommandResult):
     """The instances of specs, each with what it expects and what was found.
 
     verdict: "as_expected", "unexpected", "unknown" (a limit came before a verdict) or "interrupted".  others: files in given
@@ -53,12 +53,12 @@ class Tests(Answer):
         return codes.get(self.verdict, Exit.OK)
 
     def lines(self) -> list[str]:
-        return styled([line for c in self.cases for line in rows(c)] + self.summary())
+        return to_lines([line for c in self.cases for line in format_case(c)] + self.summary())
 
     def summary(self) -> list[Text]:
         counts = [f"{n} {status}" for status in ("ok", "FAIL", "unknown", "skipped") if (n := self._count(status))]
         n = len(self.others)
-        said = f"left out: {count(n, 'file')} that do{'es' * (n == 1)} not begin with `protocol`, such as" if n else ""
+        said = f"left out: {format_count(n, 'file')} that do{'es' * (n == 1)} not begin with `protocol`, such as" if n else ""
         left = [Text(f"{said} {ci_reports.one_line(self.others[0])}")] if n else []
         return [Text(""), *left, Text(", ".join(counts) + f", {self.total:.1f} s")]
 
@@ -79,7 +79,7 @@ class Tests(Answer):
         return ci_reports.github(self.cases)
 
 
-@arguments.checked
+@arguments.validate_arguments
 def test(
     specs: str | Path | Sequence[str | Path] = (),
     *,
@@ -98,15 +98,15 @@ def test(
     specs: files, names of shipped protocols, and folders, whose specs are tested; by default all shipped protocols.  slow: also
     the instances that are marked slow.  The limits apply to each instance separately.  ray: the address of a Ray cluster that
     checks several at a time, or "local".  `junit()`, `sarif()` and `github()` of the result are the reports for CI, as text.
-    Raises Mistake if there is no such file; a spec with errors is a case that fails."""
+    Raises UsageError if there is no such file; a spec with errors is a case that fails."""
     started = time.perf_counter()
-    names = arguments.paths(specs=specs) if specs else []
+    names = arguments.validate_paths(specs=specs) if specs else []
     arguments.check_numbers(1, arguments.MAX_THREADS, threads=threads)
     arguments.check_numbers(0, max_memory=max_memory)
-    limits = Limits(None, None, max_memory, arguments.seconds(over=True, time_limit=time_limit))
+    limits = Limits(None, None, max_memory, arguments.validate_seconds(over=True, time_limit=time_limit))
     found = library.specs_to_test(names)
     done = list[Case]()
-    for case in cases(found.specs, slow, threads, progress, limits, ray):
+    for case in run_cases(found.specs, slow, threads, progress, limits, ray):
         done.append(case)
         if case.interrupted:
             break
@@ -116,7 +116,7 @@ def test(
 setattr(test, "__test__", False)  # else pytest runs it in files that import it
 
 
-def rows(case: Case) -> list[Text]:
+def format_case(case: Case) -> list[Text]:
     """The table row of a case, followed by its problems and counterexample."""
     size = f"{case.states:,} states" if case.states else f"{case.orbits:,} orbits" if case.orbits is not None else ""
     if case.states and case.orbits is not None:
@@ -164,24 +164,24 @@ def command(
     1: not, 20: a limit came before a verdict."""
     aside = is_stdout(junit, json) or is_stdout(sarif, json)
     if junit and sarif and is_stdout(junit) and is_stdout(sarif):
-        raise Mistake("--junit and --sarif both write to standard output", "name a file for one of them")
+        raise UsageError("--junit and --sarif both write to standard output", "name a file for one of them")
     names = library.specs_to_test(specs or [])
-    ticker, found, limits = Ticker(), list[Case](), Limits(None, None, *options.limits(max_memory, time_limit))
-    for case in cases(names.specs, slow, threads, ticker, limits, ray):
+    ticker, found, limits = ProgressLine(), list[Case](), Limits(None, None, *options.parse_limits(max_memory, time_limit))
+    for case in run_cases(names.specs, slow, threads, ticker, limits, ray):
         ticker.done()
         found.append(case)
         if not json:
-            say(rows(case), aside)
+            print_lines(format_case(case), aside)
         if case.interrupted:
             break
-    tests = Tests(found, names.others, elapsed())
+    tests = Tests(found, names.others, process_seconds())
     for file, text in ((junit, tests.junit), (sarif, tests.sarif)):
         if file:
             library.write(file, text())
     if github or os.environ.get("GITHUB_ACTIONS") == "true":
-        say(tests.github().splitlines(), aside or json)
+        print_lines(tests.github().splitlines(), aside or json)
     if json:
-        emit(tests.data())
+        print_json(tests.data())
     else:
-        say(tests.summary(), aside)
+        print_lines(tests.summary(), aside)
     return tests.exit

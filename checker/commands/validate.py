@@ -15,34 +15,34 @@ from typing import TYPE_CHECKING, Annotated, Any
 from typer import Argument, Option
 
 from spectrace.checker import arguments
-from spectrace.checker.answer import Answer
+from spectrace.checker.answer import CommandResult
 from spectrace.checker.checking.api import model_of
-from spectrace.checker.checking.instances import binding as binding_errors
+from spectrace.checker.checking.instances import locating_errors as binding_errors
 from spectrace.checker.commands import linearizable, options
-from spectrace.checker.conformance.events.binding import Binding, load
-from spectrace.checker.conformance.events.expressions import Costly
-from spectrace.checker.conformance.events.regex import limited_searches
+from spectrace.checker.conformance.events.binding import Binding, load_binding
+from spectrace.checker.conformance.events.expressions import ExpressionTooCostly
+from spectrace.checker.conformance.events.regex import limit_search_time
 from spectrace.checker.conformance.explaining.coverage import Coverage
 from spectrace.checker.conformance.explaining.diagnose import Diagnosis, diagnose
 from spectrace.checker.conformance.explaining.itf import ItfValidation, is_itf
-from spectrace.checker.conformance.explaining.validate import Result, Validation, binding_beside
-from spectrace.checker.conformance.logs.encodings import is_packed
+from spectrace.checker.conformance.explaining.validate import LogResult, Validation, find_binding
+from spectrace.checker.conformance.logs.encodings import is_compressed
 from spectrace.checker.conformance.logs.lines import Log, wait_for
 from spectrace.checker.conformance.records import record
-from spectrace.checker.conformance.records.record import is_record, validated
+from spectrace.checker.conformance.records.record import is_record, validate_record
 from spectrace.checker.core.model import Model
-from spectrace.checker.deadline import Full, Late, limited, memory_limit
-from spectrace.checker.errors import Mistake
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
+from spectrace.checker.errors import UsageError
 from spectrace.checker.exits import Exit
 from spectrace.checker.report.output import is_stdout
 
 if TYPE_CHECKING:
-    from spectrace.checker.report.pictures.behaviour import Behaviour
+    from spectrace.checker.report.pictures.behaviour import Diagram
 
 MAX_LINES, WIDTH = 40, 200  # maximum lines of a rejection, and characters of a line
 
 
-class Validated(Answer):
+class Validated(CommandResult):
     """The answer of a validation.  verdict: "accept", "reject", or "inconclusive" (a limit was reached)."""
 
     traces: list[str]
@@ -59,23 +59,23 @@ class Validated(Answer):
     def _title(self) -> str:
         return f"{self.data()['spec']}, {', '.join(PurePath(t).name for t in self.traces)}"
 
-    def picture(self) -> Behaviour:
+    def picture(self) -> Diagram:
         """What `--html` shows: without a rejection only the text."""
-        from spectrace.checker.report.pictures.behaviour import Behaviour
+        from spectrace.checker.report.pictures.behaviour import Diagram
 
         claim, *facts = self.lines()
-        return Behaviour(", ".join(self.traces), claim, self.verdict == "reject", [f.strip() for f in facts])
+        return Diagram(", ".join(self.traces), claim, self.verdict == "reject", [f.strip() for f in facts])
 
     def draw(self, form: str = "html") -> str:
-        from spectrace.checker.report.pictures.formats import drawn
+        from spectrace.checker.report.pictures.formats import render_diagram
 
-        return drawn(self.picture(), form)
+        return render_diagram(self.picture(), form)
 
 
 class LogAnswer(Validated):
     """The answer for logs with a binding, and for ITF files."""
 
-    def __init__(self, traces: list[str], result: Result, diagnosis: Diagnosis | None) -> None:
+    def __init__(self, traces: list[str], result: LogResult, diagnosis: Diagnosis | None) -> None:
         self.traces, self.result, self.diagnosis = traces, result, diagnosis
         self.coverage = Coverage(result)
 
@@ -94,15 +94,17 @@ class LogAnswer(Validated):
     def pictured(self) -> bool:
         return self.diagnosis is not None
 
-    def picture(self) -> Behaviour:
-        from spectrace.checker.conformance.explaining.pictures import of_log
+    def picture(self) -> Diagram:
+        from spectrace.checker.conformance.explaining.pictures import draw_rejected_log
 
         if self.result.stopped is None or self.diagnosis is None:
             return super().picture()
         claim, facts = f"{self.verdict}: {self._claim().partition(', ')[0]}", [f"reads as {self.diagnosis.reads_as}"]
         if self.result.explanations > 1:
             facts.append(f"{self.result.explanations:,} behaviours explain the events before; the values are those of one")
-        return of_log(self.result, title=self._title(), claim=claim, facts=facts, why=self._diagnosis(self.diagnosis)[3:])
+        return draw_rejected_log(
+            self.result, title=self._title(), claim=claim, facts=facts, why=self._diagnosis(self.diagnosis)[3:]
+        )
 
     # ── JSON ──
 
@@ -205,26 +207,26 @@ def cut(text: str) -> str:
 class RecordAnswer(Validated):
     """The answer for a record of `spectrace run`."""
 
-    def __init__(self, traces: list[str], found: record.Validated, seconds: float, logs: Sequence[Log] = ()) -> None:
+    def __init__(self, traces: list[str], found: record.RecordResult, seconds: float, logs: Sequence[Log] = ()) -> None:
         self.traces, self.found, self.seconds, self.verdict, self.logs = traces, found, seconds, found.verdict, logs
 
     def pictured(self) -> bool:
         return True
 
-    def picture(self) -> Behaviour:
+    def picture(self) -> Diagram:
         """The recorded run, up to the rejected line."""
-        from spectrace.checker.report.pictures.records import of_record, until
+        from spectrace.checker.report.pictures.records import diagram_from_record, lines_until
 
         f, why = self.found, self.found.rejected
         file, _, number = f.place.rpartition(":")
-        lines = (e.lines[0] for e in record.in_order(self.logs)[1])
+        lines = (e.lines[0] for e in record.read_in_order(self.logs)[1])
         told = {"wrong": why is not None, "why": [f"why ({why.about}):", *(f"  {x}" for x in why.reasons)] if why else []}
         claim = (
             f"{f.verdict}: {f.place}: the spec does not allow this"
             if why
             else f"{f.verdict}: all {f.lines:,} lines are explained"
         )
-        return of_record(until(lines, file, int(number or 0)), title=self._title(), claim=claim, **told)
+        return diagram_from_record(lines_until(lines, file, int(number or 0)), title=self._title(), claim=claim, **told)
 
     @property
     def place(self) -> str | None:
@@ -279,7 +281,7 @@ class RecordAnswer(Validated):
 def _recorded(model: Model, traces: list[str], logs: list[Log]) -> RecordAnswer:
     started = time.perf_counter()
     with binding_errors(model, given=True):
-        found = validated(model, logs)
+        found = validate_record(model, logs)
     return RecordAnswer(traces, found, time.perf_counter() - started, logs)
 
 
@@ -300,7 +302,7 @@ class Unfinished(Validated):
         return [f"INCONCLUSIVE  {self.spec}, {', '.join(self.traces)}: {self.why}; {where}"]
 
 
-@arguments.checked
+@arguments.validate_arguments
 def validate(
     spec: str | Path | Model,
     traces: str | Path | Sequence[str | Path],
@@ -318,22 +320,22 @@ def validate(
 
     traces: NDJSON files (.gz too), of one run; an ITF file; or a record of `spectrace run`.  binding: maps lines to steps
     (default: binding.toml beside the trace).  follow: waits for more lines, until Ctrl-C or a rejection.  max_memory is in bytes,
-    time_limit in seconds.  Raises Mistake for a log or a binding that cannot be read, and what `bind` does."""
+    time_limit in seconds.  Raises UsageError for a log or a binding that cannot be read, and what `bind` does."""
     arguments.check_numbers(1, max_memory=max_memory)
-    seconds, names = arguments.seconds(time_limit=time_limit), arguments.paths(traces=traces)
+    seconds, names = arguments.validate_seconds(time_limit=time_limit), arguments.validate_paths(traces=traces)
     started = time.perf_counter()
     Log.latest = None
     try:
-        with limited(None if seconds is None else started + seconds, memory_limit(max_memory)), limited_searches():
+        with enforce_limits(None if seconds is None else started + seconds, memory_limit(max_memory)), limit_search_time():
             found = _validated(spec, names, binding, instance, follow)
             found.total = time.perf_counter() - started
             return found
-    except Costly as costly:
+    except ExpressionTooCostly as costly:
         at = f"{Log.latest.name}:{Log.latest.at}: " if Log.latest else ""
-        raise Mistake(f"{at}{costly.text}", costly.hint) from None
-    except Late:
+        raise UsageError(f"{at}{costly.text}", costly.hint) from None
+    except TimeLimitExceeded:
         why = f"the time limit of {seconds:g} s was reached"
-    except Full:
+    except MemoryLimitExceeded:
         why = f"the memory limit of {(max_memory or 0) / 2**20:,.0f} MiB was reached"
     line = f"{Log.latest.name}:{Log.latest.at}" if Log.latest and Log.latest.at else ""
     return Unfinished(name_of(spec), names, why, line, time.perf_counter() - started)
@@ -354,13 +356,13 @@ def _validated(
             return _recorded(model, traces, logs)
         if itf := next(filter(is_itf, logs), None):
             if len(logs) > 1:
-                raise Mistake(f"{itf.name} is an ITF file, of a whole behaviour; such files are validated one by one")
+                raise UsageError(f"{itf.name} is an ITF file, of a whole behaviour; such files are validated one by one")
             return _answer(model, traces, [itf], lambda: ItfValidation(model, itf, instance))
     if follow:
         if len(traces) > 1 or traces == ["-"]:
-            raise Mistake("--follow takes one file")
+            raise UsageError("--follow takes one file")
         wait_for(traces[0])
-    rules = binding if isinstance(binding, Binding) else load(binding or binding_beside(name_of(spec), traces))
+    rules = binding if isinstance(binding, Binding) else load_binding(binding or find_binding(name_of(spec), traces))
     if follow:
         return _followed(model, traces, rules, instance)
     logs = [Log(t) for t in traces]
@@ -370,8 +372,8 @@ def _validated(
 def _followed(model: Model, traces: list[str], rules: Binding, instance: str | None) -> LogAnswer:
     """Reads a growing log until Ctrl-C, or until a line is rejected."""
     log = Log(traces[0])
-    if is_packed(log.path):
-        raise Mistake("--follow takes a file that is not packed")
+    if is_compressed(log.path):
+        raise UsageError("--follow takes a file that is not packed")
 
     def end(*_: object) -> None:
         log.follow, log.interrupted = False, True
@@ -393,7 +395,7 @@ def handling(number: int, handler: Callable[..., None]) -> Iterator[None]:
         signal.signal(number, before)
 
 
-def _validate_growing(make: Callable[[], Validation]) -> Result:
+def _validate_growing(make: Callable[[], Validation]) -> LogResult:
     """The verdict on a growing log.  The log may determine the sizes of the instance: if they have grown since the start, a
     rejected log is read again from the beginning."""
     now = make()
@@ -444,12 +446,12 @@ def command(
     is_stdout(html, json)  # rejects `--html -` with --json before the work starts
     if history:
         if binding or follow or coverage or max_memory:
-            raise Mistake("--history takes neither --binding, --follow, --coverage nor --max-memory")
+            raise UsageError("--history takes neither --binding, --follow, --coverage nor --max-memory")
         return linearizable.command(
             traces[0], traces[1:], spec, instance, time_limit=time_limit, html=html, brief=brief, json=json
         )
     if follow and not Path(traces[0]).exists() and traces != ["-"]:
         sys.stderr.write(f"waiting for {traces[0]}\n")
-    max_bytes, seconds = options.limits(max_memory, time_limit)
+    max_bytes, seconds = options.parse_limits(max_memory, time_limit)
     answer = validate(spec, traces, binding, instance, follow=follow, max_memory=max_bytes, time_limit=seconds)
-    return options.printed(answer, json, lines=answer.lines(coverage), html=html, brief=brief)
+    return options.print_result(answer, json, lines=answer.lines(coverage), html=html, brief=brief)

@@ -12,24 +12,24 @@ from typing import TYPE_CHECKING, Annotated, Any
 from typer import Option
 
 from spectrace.checker import arguments
-from spectrace.checker.answer import Answer
+from spectrace.checker.answer import CommandResult
 from spectrace.checker.checking.api import bind_within, model_of
 from spectrace.checker.commands import options
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.sizes import declaration
-from spectrace.checker.deadline import Full, Late, interruptible, limited, memory_limit
-from spectrace.checker.errors import Mistake
+from spectrace.checker.core.sizes import find_declaration
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, interruptible, memory_limit
+from spectrace.checker.errors import UsageError
 from spectrace.checker.exits import Exit
 from spectrace.checker.report import text as report
-from spectrace.checker.settings import Size, defined, nearest
-from spectrace.checker.sizing.exploring import representable
+from spectrace.checker.settings import Size, parse_definitions, suggest_name
+from spectrace.checker.sizing.exploring import reporting_unsupported
 from spectrace.checker.verdict import Limits
-from spectrace.checker.weakening.changes import KINDS, changes
+from spectrace.checker.weakening.changes import KINDS, generate_mutants
 
 if TYPE_CHECKING:
-    from spectrace.checker.engines.native.variants import Observed
-    from spectrace.checker.weakening.trials import Trial
+    from spectrace.checker.engines.native.variants import VariantFindings
+    from spectrace.checker.weakening.trials import MutantOutcome
 
 MAX_STATES = 100_000
 VERDICTS = ("noticed", "unnoticed", "same", "undecided")
@@ -37,13 +37,15 @@ MAX_LISTED = 15  # changes listed in each section of the text
 EXAMPLE_STEPS = 3  # only this many last steps of an example are shown
 
 
-class Weakening(Answer):
+class Weakening(CommandResult):
     """The changes of a spec, and the result of each.
 
     verdict: "done", or "unknown" if a limit or Ctrl-C came before the last change (`stopped_by`).  unnoticed: the changes that no
     property notices, first those that reach new states."""
 
-    def __init__(self, instance: Instance, trials: list[Trial], changes: int, stopped_by: str | None, seconds: float) -> None:
+    def __init__(
+        self, instance: Instance, trials: list[MutantOutcome], changes: int, stopped_by: str | None, seconds: float
+    ) -> None:
         self.instance, self.trials, self.changes, self.stopped_by, self.total = instance, trials, changes, stopped_by, seconds
         self.verdict = "unknown" if stopped_by else "done"
 
@@ -52,7 +54,7 @@ class Weakening(Answer):
         return Exit.INTERRUPTED if self.stopped_by == "interrupt" else super().exit
 
     @property
-    def unnoticed(self) -> list[Trial]:
+    def unnoticed(self) -> list[MutantOutcome]:
         found = [t for t in self.trials if t.verdict == "unnoticed"]
         return sorted(found, key=lambda t: 0 if t.more else 1 if t.less else 2)
 
@@ -89,7 +91,7 @@ class Weakening(Answer):
 
     def lines(self) -> list[str]:
         i, n = self.instance, self._counts()
-        given, total = report.sizes(i), report.count(self.changes, "change")
+        given, total = report.format_sizes(i), report.format_count(self.changes, "change")
         tried = f"{len(self.trials):,} of {total}" if self.stopped_by else total
         counts = f"{n['noticed']:,} noticed by properties, {n['unnoticed']:,} unnoticed, {n['same']:,} without any effect"
         out = [f"{i.model.name} · {i.name}" + (f" ({given})" if given else ""), f"{tried}: {counts}; {self.total:.1f} s"]
@@ -112,14 +114,14 @@ class Weakening(Answer):
         return [f"  {n:{wide}} {m:5,}" + (f", {k:,} of them alone" if k else "") for n, (m, k) in self.properties.items()]
 
 
-def _rows(t: Trial, file: str) -> list[str]:
-    edit, steps = t.change.edit, report.count(len(t.steps), "step")
+def _rows(t: MutantOutcome, file: str) -> list[str]:
+    edit, steps = t.change.edit, report.format_count(len(t.steps), "step")
     last = "; ".join(["…"] * (len(t.steps) > EXAMPLE_STEPS) + t.steps[-EXAMPLE_STEPS:])
     example = [f"      new after {steps}: {last}"] if t.steps else []
     return [f"  {file}:{edit.span.line}  {t.change.where}: {edit.text}", *example]
 
 
-def _data(t: Trial, file: str) -> dict[str, Any]:
+def _data(t: MutantOutcome, file: str) -> dict[str, Any]:
     e = t.change.edit
     return {
         "file": file,
@@ -136,7 +138,7 @@ def _data(t: Trial, file: str) -> dict[str, Any]:
     }
 
 
-@arguments.checked
+@arguments.validate_arguments
 def weaken(
     spec: str | Path | Model,
     instance: str | None = None,
@@ -159,51 +161,53 @@ def weaken(
     max_states: the limit for each changed instance.  max_memory is in bytes, time_limit in seconds, for all changes together.
     progress: is called with the number of changes tried, the number of all, and the text of the last one.  Raises what `check`
     does, and Mistake if the instance does not hold."""
-    from spectrace.checker.weakening.trials import Trials
+    from spectrace.checker.weakening.trials import MutantRunner
 
     started = time.perf_counter()
     for kind in kinds:
         if kind not in KINDS:
-            raise Mistake(f"--kinds {kind}: no such changes", nearest(kind, KINDS) or f"there are {', '.join(KINDS)}")
+            raise UsageError(f"--kinds {kind}: no such changes", suggest_name(kind, KINDS) or f"there are {', '.join(KINDS)}")
     arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
-    seconds = arguments.seconds(time_limit=time_limit)
+    seconds = arguments.validate_seconds(time_limit=time_limit)
     end = None if seconds is None else started + seconds
     model = model_of(spec)
     bound, _ = bind_within(model, instance, sizes, Limits(None, None, max_memory, seconds))
-    todo = [c for c in changes(model, declaration(model, instance)) if c.edit.kind in kinds]
-    done: list[Trial] = []
+    todo = [c for c in generate_mutants(model, find_declaration(model, instance)) if c.edit.kind in kinds]
+    done: list[MutantOutcome] = []
     stopped: str | None = None
     try:
         with (
-            limited(end, memory_limit(max_memory)),
+            enforce_limits(end, memory_limit(max_memory)),
             interruptible(),
-            representable(),
-            closing(Trials(bound, sizes or {}, deadlock, max_states, end)) as trials,
+            reporting_unsupported(),
+            closing(MutantRunner(bound, sizes or {}, deadlock, max_states, end)) as trials,
         ):
             _check_original(bound, trials.original)
             for change in todo:
                 done.append(trials.run(change))
                 if progress:
                     progress(len(done), len(todo), change.edit.text)
-    except (Late, Full) as why:
+    except (TimeLimitExceeded, MemoryLimitExceeded) as why:
         stopped = why.kind
     except KeyboardInterrupt:
         stopped = "interrupt"
     return Weakening(bound, done, len(todo), stopped, time.perf_counter() - started)
 
 
-def _check_original(instance: Instance, seen: Observed) -> None:
-    """Raises Mistake if the unchanged instance has a violation or too many states."""
+def _check_original(instance: Instance, seen: VariantFindings) -> None:
+    """Raises UsageError if the unchanged instance has a violation or too many states."""
     name, model = f"{instance.model.name} · {instance.name}", instance.model
     if seen.false:
         others = (d for n, d in model.instances.items() if n != instance.name)
         holding = next((d.name for d in others if d.expect is None or d.expect.verdict == "holds"), None)
         hint = f"take one that holds: -i {holding}" if holding else "weaken takes an instance that holds"
-        raise Mistake(f"{name} does not hold ({', '.join(seen.false)}), so no change can be noticed", hint)
+        raise UsageError(f"{name} does not hold ({', '.join(seen.false)}), so no change can be noticed", hint)
     if seen.stopped == "bound":
-        raise Mistake(f"{name} has no verdict, as its bound cuts steps that liveness may need", "take another instance with -i")
+        raise UsageError(
+            f"{name} has no verdict, as its bound cuts steps that liveness may need", "take another instance with -i"
+        )
     if seen.stopped:
-        raise Mistake(f"{name} has more than {seen.states:,} states", "take a smaller instance with -i or -D, or --max-states")
+        raise UsageError(f"{name} has more than {seen.states:,} states", "take a smaller instance with -i or -D, or --max-states")
 
 
 # ── on the command line ──
@@ -228,16 +232,16 @@ def command(
     A `require` or an assignment is left out, a message is not sent, a comparison is moved, a quorum lacks a member.  Changes
     without any effect on the reachable states and steps do not count.  Exit codes: 0 done, 1 usage, or an instance that does not
     hold, 20 a limit came before the last change."""
-    from spectrace.checker.sweeps.progress import Bar
+    from spectrace.checker.sweeps.progress import ProgressBar
 
-    memory, seconds = options.limits(max_memory, time_limit)
+    memory, seconds = options.parse_limits(max_memory, time_limit)
     chosen = [k.strip() for k in kinds.split(",") if k.strip()]
 
-    with Bar(spec) as bar:
+    with ProgressBar(spec) as bar:
         answer = weaken(
             spec,
             instance,
-            defined(define or []),
+            parse_definitions(define or []),
             kinds=chosen,
             deadlock=not no_deadlock,
             max_states=max_states,
@@ -245,4 +249,4 @@ def command(
             time_limit=seconds,
             progress=bar,
         )
-    return options.printed(answer, json, brief=brief)
+    return options.print_result(answer, json, brief=brief)

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.binder import Binder
-from spectrace.checker.core.discard import Discard
-from spectrace.checker.core.instance import Transition, Var, check_finite, dependent
+from spectrace.checker.core.discard import DiscardRule
+from spectrace.checker.core.instance import Transition, Var, check_finite, sort_by_dependency
 from spectrace.checker.core.model import Action, Fairness, InstanceDecl
 from spectrace.checker.core.network import limit_messages
 from spectrace.checker.core.operators.table import apply
 from spectrace.checker.core.restart import restart_of
 
 
-class Actions:
+class ActionBinder:
     """Makes actions from their declarations.  `variables`: those of the instance.  `decl`: its declaration."""
 
     def __init__(self, binder: Binder, variables: dict[str, Var], decl: InstanceDecl) -> None:
@@ -82,9 +82,9 @@ class Actions:
 
     def _initialize(self, names: set[str], me: ir.Expr) -> list[ir.Stmt]:
         own = [v for v in self.variables.values() if v.name in names]
-        return [s for v in dependent(own) for s in v.begin(me if v.keyed else None, f"{v.name}#reset")]
+        return [s for v in sort_by_dependency(own) for s in v.begin(me if v.keyed else None, f"{v.name}#reset")]
 
-    def discards(self) -> list[Discard]:
+    def discards(self) -> list[DiscardRule]:
         """The `discard` conditions of the handlers.  Only a message with a single handler can be discarded."""
         found = []
         for h in self.model.actions:
@@ -100,5 +100,5 @@ class Actions:
                 if m.to and params:
                     names["self"] = "to"
                 useless = self.binder.expr(h.receive.discard, env)
-                found.append(Discard(m.name, m.full, ir.Read(self.variables[m.var].type, m.var), names, me, useless))
+                found.append(DiscardRule(m.name, m.full, ir.Read(self.variables[m.var].type, m.var), names, me, useless))
         return found

@@ -5,25 +5,24 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.actions import Actions
-from spectrace.checker.core.binder import Binder, is_all, most_listed, work
+from spectrace.checker.core.actions import ActionBinder
+from spectrace.checker.core.binder import Binder, estimate_work, is_all, largest_listed_set
 from spectrace.checker.core.cuts import add_cuts
-from spectrace.checker.core.depth import BIND_DEPTH, at_most
-from spectrace.checker.core.discard import Discard, discarding
-from spectrace.checker.core.faults import Faults
-from spectrace.checker.core.hiding import hiding
+from spectrace.checker.core.depth import BIND_DEPTH, limit_call_depth
+from spectrace.checker.core.discard import DiscardRule, add_discards
+from spectrace.checker.core.faults import FaultBuilder
+from spectrace.checker.core.hiding import hide_ghosts
 from spectrace.checker.core.initial import NoInitialValue
-from spectrace.checker.core.instance import Instance, Refinement, Transition, Var, as_filter, check_finite
-from spectrace.checker.core.meaning import Fault, evaluate
-from spectrace.checker.core.model import Expect, InstanceDecl, Model, Temporal, VarDecl
-from spectrace.checker.core.model import Refinement as RefinementDecl
-from spectrace.checker.core.network import Network
+from spectrace.checker.core.instance import BoundRefinement, Instance, Transition, Var, as_filter, check_finite
+from spectrace.checker.core.meaning import EvaluationError, evaluate
+from spectrace.checker.core.model import Expect, InstanceDecl, Model, RefinementDecl, Temporal, VarDecl
+from spectrace.checker.core.network import NetworkBuilder
 from spectrace.checker.core.operators.table import FALSE
 from spectrace.checker.core.refinement import without_properties
-from spectrace.checker.core.rooms import TooNarrow, wider
-from spectrace.checker.core.sizes import check_assumptions, declaration, sizes_of
-from spectrace.checker.core.subtyping import TypeMismatch, max_elements, trim
-from spectrace.checker.core.traversal import free, reads
+from spectrace.checker.core.rooms import CapacityExceeded, enlarge_capacities
+from spectrace.checker.core.sizes import check_assumptions, find_declaration, sizes_of
+from spectrace.checker.core.subtyping import TypeMismatch, max_elements, trim_capacity
+from spectrace.checker.core.traversal import free_names, reads
 from spectrace.checker.core.typed import elem, fit
 from spectrace.checker.core.values import Value
 from spectrace.checker.errors import BindError
@@ -38,11 +37,11 @@ def bind(
 ) -> Instance:
     """The instance of this name (default: the first).  `overrides`: other sizes and parameters; the counts that the spec expects
     then no longer apply.  `largest`: a sort with more identities is refused.  Raises BindError, AssumptionFails."""
-    decl = declaration(model, name)
+    decl = find_declaration(model, name)
     whole = model.carried(decl)
-    model = hiding(whole, decl.hidden)
+    model = hide_ghosts(whole, decl.hidden)
     try:
-        with at_most(BIND_DEPTH):
+        with limit_call_depth(BIND_DEPTH):
             sizes = sizes_of(model, decl, overrides or {})
             for sort in model.sorts:
                 if largest is not None and sizes[sort] > largest:
@@ -51,10 +50,10 @@ def bind(
                     raise BindError(text, given.span if given else None)
             binder = Binder(model, sizes)
             check_assumptions(binder)
-            instance = Assembly(binder, decl, bool(overrides)).instance()
+            instance = InstanceBuilder(binder, decl, bool(overrides)).instance()
             return instance if model is whole else replace(instance, unhidden=whole)
-    except TooNarrow as why:
-        return bind(replace(whole, rooms=wider(model.rooms, why.needs)), name, overrides, largest)
+    except CapacityExceeded as why:
+        return bind(replace(whole, capacities=enlarge_capacities(model.capacities, why.needs)), name, overrides, largest)
     except TypeMismatch as why:
         raise BindError(str(why), why.span) from None
     except RecursionError:
@@ -62,7 +61,7 @@ def bind(
         raise BindError("definitions and expressions are nested too deeply", None, hint) from None
 
 
-def expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
+def bind_expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
     """An expression of the model, typed for an instance of it.  `env`: the types of its free names."""
     binder = Binder(instance.model, instance.sizes)
     binder.vars = {v.name: v.type for v in instance.vars.values()}
@@ -70,7 +69,7 @@ def expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) -> ir
     return binder.expr(e, env)
 
 
-class Assembly:
+class InstanceBuilder:
     """Puts an instance together.  `overridden`: its sizes are not the declared ones, so its expected counts and its scenarios are
     dropped."""
 
@@ -79,8 +78,8 @@ class Assembly:
     def __init__(self, binder: Binder, decl: InstanceDecl, overridden: bool) -> None:
         self.binder, self.decl, self.model, self.overridden = binder, decl, binder.model, overridden
         self.variables: dict[str, Var] = {}
-        self.actions = Actions(binder, self.variables, decl)
-        self.faults = Faults(self.actions, decl.faults)
+        self.actions = ActionBinder(binder, self.variables, decl)
+        self.faults = FaultBuilder(self.actions, decl.faults)
 
     def instance(self) -> Instance:
         """The instance.  Raises BindError."""
@@ -103,7 +102,7 @@ class Assembly:
             network=m.network.kind,
             messages=b.messages,
             vars=self.variables,
-            actions=tuple(discarding(actions, self.discards())),
+            actions=tuple(add_discards(actions, self.discards())),
             properties=tuple(replace(p, expr=b.expr(p.expr, {})) for p in m.properties),
             terminal=b.expr(m.terminal, {}) if m.terminal else FALSE,
             bound=b.expr(self.decl.bound, {}) if self.decl.bound else None,
@@ -122,18 +121,18 @@ class Assembly:
 
     # hooks that LocalAssembly overrides
 
-    def network(self) -> Network:
-        return Network(self.binder, self.variables)
+    def network(self) -> NetworkBuilder:
+        return NetworkBuilder(self.binder, self.variables)
 
     def more_actions(self) -> list[Transition]:
         """The actions that are not declared in the spec."""
         return self.faults.transitions()
 
-    def discards(self) -> list[Discard]:
+    def discards(self) -> list[DiscardRule]:
         """The messages that are removed from the network."""
         return self.actions.discards()
 
-    def refinements(self, fair: bool) -> Iterator[Refinement]:
+    def refinements(self, fair: bool) -> Iterator[BoundRefinement]:
         """The refinements to check.  `fair`: this instance has a fair action; if not, the abstract spec's fairness is dropped."""
         for r in self.model.refinements:
             if self._is_checked(r.name):
@@ -143,18 +142,18 @@ class Assembly:
                 mapping = {}
                 for name, e in r.mapping.items():
                     mapping[name] = fit(self.binder.expr(e, {}), abstract.vars[name].type, f"`{name}` of {r.name}", e.span)
-                yield Refinement(r.name, abstract, mapping, span=r.span)
+                yield BoundRefinement(r.name, abstract, mapping, span=r.span)
 
     def _abstract(self, r: RefinementDecl) -> Instance:
         """The abstract spec, bound with the sorts and parameters that the refinement gives it."""
-        spec = replace(without_properties(r.spec), rooms=self.model.rooms)
+        spec = replace(without_properties(r.spec), capacities=self.model.capacities)
         sorts = {name: self.binder.type(t) for name, t in r.sorts.items()}
         given = {name: types.card(t) for name, t in sorts.items()} | {n: self.binder.closed(e) for n, e in r.params.items()}
         decl = InstanceDecl(self.decl.name, names=self.decl.names)
         try:
             binder = Binder(spec, sizes_of(spec, decl, given), sorts)
             check_assumptions(binder)
-            assembly = Assembly(binder, decl, True)
+            assembly = InstanceBuilder(binder, decl, True)
             assembly.abstract = True
             found = assembly.instance()
         except BindError as why:
@@ -200,7 +199,7 @@ class Assembly:
         e = self.binder.expr(decl.init, env)
         if var.choice:
             e = self._as_constant(_without_capacity(e.value if isinstance(e, ir.Fit) else e), decl)
-            t = trim(cell, len(e.value) if isinstance(e, ir.Const) else max_elements(e.type))
+            t = trim_capacity(cell, len(e.value) if isinstance(e, ir.Const) else max_elements(e.type))
             e = e if is_all(e) and e.type == t else fit(e, t, f"`{var.name}`", decl.span)
         else:
             e = fit(e, cell, f"`{var.name}`", decl.span)
@@ -209,13 +208,13 @@ class Assembly:
 
     def _as_constant(self, e: ir.Expr, decl: VarDecl) -> ir.Expr:
         """The set of initial values as a constant if it is the same for all processes: then its exact size is known."""
-        if isinstance(e, ir.Const) or is_all(e) or free(e) or self._is_too_costly_to_build(e):
+        if isinstance(e, ir.Const) or is_all(e) or free_names(e) or self._is_too_costly_to_build(e):
             return e
         return ir.Const(e.type, self._value(e, None, decl), span=e.span)
 
     def _is_too_costly_to_build(self, e: ir.Expr) -> bool:
         """Is `e` a filtered set so large that engines should enumerate it instead of building it?"""
-        return as_filter(e) is not None and work(e) > MAX_BUILD_COST and most_listed(e) <= MAX_INITIAL_DOMAIN
+        return as_filter(e) is not None and estimate_work(e) > MAX_BUILD_COST and largest_listed_set(e) <= MAX_INITIAL_DOMAIN
 
     def _check_initial(self, e: ir.Expr, env: dict[str, types.Type], decl: VarDecl) -> None:
         """Raises BindError if an initial value faults: there is no state yet in which to report a spec fault."""
@@ -225,13 +224,13 @@ class Assembly:
             self._value(e, me, decl)
 
     def _value(self, e: ir.Expr, me: Value, decl: VarDecl) -> Value:
-        if (n := most_listed(e)) > MAX_INITIAL_DOMAIN:
+        if (n := largest_listed_set(e)) > MAX_INITIAL_DOMAIN:
             raise BindError(f"the initial value of `{decl.name}` is found among {n:,} values, too many to look at", decl.span)
         try:
             return evaluate(e, {"self": me})
-        except Fault as f:
+        except EvaluationError as f:
             if f.needs:
-                raise TooNarrow(f.needs) from None
+                raise CapacityExceeded(f.needs) from None
             raise NoInitialValue(f"`{decl.name}` has no initial value here: {f.text}", decl.span) from None
 
 
@@ -239,5 +238,7 @@ def _without_capacity(e: ir.Expr) -> ir.Expr:
     """`{x for x in S if P}` without the capacity that S was given, as it is never stored."""
     if isinstance(e, ir.SetOf) and isinstance(d := e.domain, ir.Fit) and isinstance(d.type, types.Set):
         n = max_elements(d.value.type)  # a small set over a huge type is stored as a list, which needs a capacity
-        return replace(e, domain=replace(d, type=trim(d.type.elem, n if n is not None and n <= MAX_BUILD_COST else None)))
+        return replace(
+            e, domain=replace(d, type=trim_capacity(d.type.elem, n if n is not None and n <= MAX_BUILD_COST else None))
+        )
     return e

@@ -11,18 +11,25 @@ from itertools import islice
 from typing import Any
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.enabling import enabled
-from spectrace.checker.core.hiding import is_hidden
-from spectrace.checker.core.instance import Message
-from spectrace.checker.core.meaning import Fault, evaluate
+from spectrace.checker.core.enabling import enabling_condition
+from spectrace.checker.core.hiding import hidden_ghost_error
+from spectrace.checker.core.instance import MessageType
+from spectrace.checker.core.meaning import EvaluationError, evaluate
 from spectrace.checker.core.model import Def, Model, VarDecl
-from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh, number
-from spectrace.checker.core.quorums import counted
-from spectrace.checker.core.recursion import Unfolding, inlined
-from spectrace.checker.core.rooms import Open, TooNarrow, has_rooms, room, room_for_set, with_room
+from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh_name, number
+from spectrace.checker.core.quorums import count_quorums
+from spectrace.checker.core.recursion import Unfolding, inline_call
+from spectrace.checker.core.rooms import (
+    CapacityExceeded,
+    OpenSize,
+    capacity_for_set,
+    get_capacity,
+    has_capacities,
+    with_capacities_of,
+)
 from spectrace.checker.core.subsets import premise, sized_subsets
-from spectrace.checker.core.subtyping import TypeMismatch, card_of, join, loose, max_elements, trim
-from spectrace.checker.core.traversal import BINDERS, LEAVES, binds, free, parts, rewrite, subst
+from spectrace.checker.core.subtyping import TypeMismatch, card_of, join, max_elements, result_set_type, trim_capacity
+from spectrace.checker.core.traversal import BINDERS, LEAVES, binds, free_names, parts, rewrite, subst
 from spectrace.checker.core.typed import build, elem, elem_type, fit
 from spectrace.checker.core.values import Bag, Value
 from spectrace.checker.errors import BindError
@@ -39,7 +46,7 @@ class Binder:
         """`sorts`: types to substitute for sorts, in the abstract spec of a refinement."""
         self.model, self.sizes, self.sorts = model, sizes, sorts or {}
         self.vars: dict[str, types.Type] = {}
-        self.messages: dict[str, Message] = {}
+        self.messages: dict[str, MessageType] = {}
         self.message_limit: int | None = None  # see `network.limit_messages`
         self._types: dict[types.Type, types.Type] = {}
         self._bodies: dict[tuple[str, tuple[types.Type, ...]], ir.Expr] = {}
@@ -65,7 +72,9 @@ class Binder:
                 return self.sorts.get(name) or types.Sort(name, self.sizes[name])
             case types.Set(e, cap):
                 elem = self.type(e)
-                return trim(elem, room_for_set(elem, t, self.model.rooms) if cap is None else self.capacity(cap))
+                return trim_capacity(
+                    elem, capacity_for_set(elem, t, self.model.capacities) if cap is None else self.capacity(cap)
+                )
             case types.BagOf(e, cap):
                 return types.BagOf(self.type(e), self.capacity(cap))
             case types.Seq(e, cap):
@@ -75,8 +84,8 @@ class Binder:
         return types.rebuild(t, self.type)
 
     def _number(self, b: Any) -> int | None:
-        if isinstance(b, Open):
-            return room(self.model.rooms, b.name)
+        if isinstance(b, OpenSize):
+            return get_capacity(self.model.capacities, b.name)
         return b if b is None or isinstance(b, int) else int(self.closed(b))
 
     def capacity(self, b: Any) -> int | None:
@@ -87,7 +96,7 @@ class Binder:
 
     def check_enumerable(self, t: types.Type, at: ir.Node) -> None:
         """Raises BindError if the values of a type cannot be enumerated because the spec leaves out one of its sizes."""
-        if has_rooms(t):
+        if has_capacities(t):
             hint = "say how large they can be: `seq[T, n]`, `set[T, n]`, `0..n`"
             raise BindError(f"the values of {types.show(t)} have no largest size, so they cannot be listed", at.span, hint)
 
@@ -97,14 +106,14 @@ class Binder:
         """The value of an expression that depends on parameters and sizes only."""
         try:
             return evaluate(self.expr(e, {}), {})
-        except Fault as f:
+        except EvaluationError as f:
             if f.needs:
-                raise TooNarrow(f.needs) from None
+                raise CapacityExceeded(f.needs) from None
             raise BindError(f"this has no value here: {f.text}", e.span) from None
 
     def expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         """The expression, typed for this instance; `env` types the locals."""
-        out = self._expr(counted(self, e) if self.model.quorums else e, env)
+        out = self._expr(count_quorums(self, e) if self.model.quorums else e, env)
         if getattr(e, "primed", False):  # prime the reads of the inlined expression, too
             out = rewrite(out, lambda x: replace(x, primed=True) if isinstance(x, ir.Read | ir.Sent) else x)
         if out.span is None and e.span is not None:
@@ -121,7 +130,7 @@ class Binder:
                 return ir.Const(self._literal(e), e.value, span=e.span)
             case ir.Read():
                 if e.var not in self.vars:
-                    raise is_hidden(e.var, e)
+                    raise hidden_ghost_error(e.var, e)
                 return ir.Read(self.vars[e.var], e.var, e.primed, span=e.span)
             case ir.If():
                 c = self.expr(e.cond, env)
@@ -172,7 +181,7 @@ class Binder:
             case ir.Byzantine():
                 return self._byzantine(e)
             case ir.Enabled():
-                return enabled(self, e, [None if a is None else self.expr(a, env) for a in e.args])
+                return enabling_condition(self, e, [None if a is None else self.expr(a, env) for a in e.args])
         raise AssertionError(e)
 
     def _apply(self, e: ir.Apply, env: dict[str, types.Type]) -> ir.Expr:
@@ -180,10 +189,10 @@ class Binder:
             x, t = e.args[0], every.attr
             if _is_variant_test(x.type, t):
                 return ir.Apply(types.BOOL, "fits", (self.expr(x, env),), self.type(t))  # `x in Req` lists no values
-            if has_rooms(self.type(t)):
+            if has_capacities(self.type(t)):
                 x = self.expr(x, env)  # a size that the spec leaves out does not restrict membership
                 own = x.type.elem if isinstance(x.type, types.Option) and not isinstance(t, types.Option) else x.type
-                return ir.Apply(types.BOOL, "fits", (x,), with_room(self.type(t), own))
+                return ir.Apply(types.BOOL, "fits", (x,), with_capacities_of(self.type(t), own))
         args = []
         for a in e.args:  # a comprehension would be one more frame for each level of nesting
             args.append(self.expr(a, env))
@@ -228,14 +237,14 @@ class Binder:
         params = list(d.params)
         for i, (name, t) in enumerate(d.params):
             if name != "self" and any(binds(later, name) for later in args[i + 1 :]):  # as in f(a, f(b, c))
-                params[i] = fresh(ir.base_name(name)), t
+                params[i] = fresh_name(ir.base_name(name)), t
                 body = subst(body, {name: ir.Local(args[i].type, params[i][0])})
-        return inlined(params, args, body, e.span)
+        return inline_call(params, args, body, e.span)
 
     def _body(self, d: Def, given: tuple[types.Type, ...]) -> ir.Expr:
         """The body of a definition for arguments of these types.  Calls share it, unless it may depend on more: on the depth of a
         recursion, or on the names of rooms, which equality ignores."""
-        shared = not self.unfolding.names and not any(map(has_rooms, given))
+        shared = not self.unfolding.names and not any(map(has_capacities, given))
         found = self._bodies.get((d.name, given)) if shared else None
         if found is None:
             found = self.expr(d.body, {n: t for t, (n, _) in zip(given, d.params, strict=True)})
@@ -251,7 +260,7 @@ class Binder:
         where, body = self.expr(e.where, inner), self.expr(e.body, inner)
         d = sized_subsets(d, e.name, where)
         cap = d.type.cap if isinstance(d.type, types.Set) and d.type.cap is not None else card_of(elem(d))
-        return replace(e, type=loose(body.type, cap), domain=d, where=where, body=body)
+        return replace(e, type=result_set_type(body.type, cap), domain=d, where=where, body=body)
 
     def _fold_node(self, e: ir.Fold, env: dict[str, types.Type]) -> ir.Expr:
         d = self._domain(e.domain, env)
@@ -283,7 +292,7 @@ class Binder:
         if isinstance(elem(body), types.Unknown):
             return empty
         times, each = max_elements(d.type), max_elements(body.type) if e.kind == "union" else body.type.cap  # type: ignore[attr-defined]
-        t = loose(elem(body), times * each) if e.kind == "union" else types.Seq(elem(body), times * each)
+        t = result_set_type(elem(body), times * each) if e.kind == "union" else types.Seq(elem(body), times * each)
         return replace(e, type=t, domain=d, where=where, body=body)
 
     def _sent(self, e: ir.Sent, env: dict[str, types.Type]) -> ir.Expr:
@@ -304,11 +313,11 @@ class Binder:
                     return e
         if isinstance(e, ir.Sent) or is_all(e) or (not inner and not isinstance(e, ir.Apply)):
             return e
-        if not closed_term(e) or work(e) > FOLD_LIMIT:
+        if not is_closed_term(e) or estimate_work(e) > FOLD_LIMIT:
             return e
         try:
             v = evaluate(e, {})
-        except Fault:
+        except EvaluationError:
             return e
         t = types.Int(v, v) if isinstance(e.type, types.Int) else e.type
         return ir.Const(t, v, span=e.span)
@@ -317,7 +326,7 @@ class Binder:
         """The set of Byzantine processes, empty if the instance has no such fault.  For a single process: is it Byzantine?"""
         process, name = self.model.processes[e.process], f"byzantine {e.process}"
         t = self.type(process.identities)
-        found: ir.Expr = ir.Read(self.vars[name], name) if name in self.vars else ir.Const(trim(t, None), frozenset())
+        found: ir.Expr = ir.Read(self.vars[name], name) if name in self.vars else ir.Const(trim_capacity(t, None), frozenset())
         return found if process.ident is not None else apply("in_set", ir.Const(t, e.process), found)
 
     def _in_flight(self) -> ir.Expr:
@@ -331,7 +340,7 @@ class Binder:
         """The number of messages in a set, bag or queue, or in a map of them."""
         if not isinstance(content.type, types.MapOf):
             return apply("len", content)
-        key = ir.Local(content.type.key, fresh("p"))
+        key = ir.Local(content.type.key, fresh_name("p"))
         inner = self._message_count(apply("index", content, key))
         assert isinstance(inner.type, types.Int) and isinstance(inner.type.hi, int)
         most = types.Int(0, types.card(key.type) * inner.type.hi)
@@ -430,11 +439,11 @@ def is_all(e: ir.Expr) -> bool:
     return type(e) is ir.Apply and e.op == "all"
 
 
-def closed_term(e: ir.Expr) -> bool:
-    return not free(e)
+def is_closed_term(e: ir.Expr) -> bool:
+    return not free_names(e)
 
 
-def work(e: ir.Expr) -> int:
+def estimate_work(e: ir.Expr) -> int:
     """The approximate number of steps to evaluate an expression without free names."""
     match e:
         case ir.Quant() | ir.Fold() | ir.SetOf():
@@ -445,23 +454,23 @@ def work(e: ir.Expr) -> int:
                 if isinstance(e.domain, ir.Const)
                 else FOLD_LIMIT
             )
-            return n * (1 + sum(work(p) for p in parts(e)[1:]))
+            return n * (1 + sum(estimate_work(p) for p in parts(e)[1:]))
         case ir.Mapping():
-            return types.card(e.type.key) * (1 + work(e.body))  # type: ignore[attr-defined]
+            return types.card(e.type.key) * (1 + estimate_work(e.body))  # type: ignore[attr-defined]
         case ir.Apply() if e.op == "all":
             return types.card(e.attr)
         case ir.Apply(op="subsets", args=(s,)):
             return 1 << min(32, len(s.value) if isinstance(s, ir.Const) else types.card(elem_type(s.type)))
         case ir.Apply(op="range" | "span", type=types.Set(types.Int(int(lo), int(hi)))):
             return 1 + max(0, hi - lo)
-    return 1 + sum(work(p) for p in parts(e))
+    return 1 + sum(estimate_work(p) for p in parts(e))
 
 
-def most_listed(e: ir.Expr) -> int:
+def largest_listed_set(e: ir.Expr) -> int:
     """The size of the largest `range` or type that an expression uses as a set."""
     match e:
         case ir.Apply(op="all"):
             return types.card(e.attr)
         case ir.Apply(op="range" | "span", type=types.Set(types.Int(int(lo), int(hi)))):
             return 1 + hi - lo
-    return max((most_listed(p) for p in parts(e)), default=0)
+    return max((largest_listed_set(p) for p in parts(e)), default=0)

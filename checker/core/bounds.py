@@ -7,7 +7,7 @@ the variable BEYOND, and states with BEYOND are outside the bound.
 from __future__ import annotations
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import Fault, State, World, evaluate
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, State, evaluate
 from spectrace.checker.core.values import Value
 
 BEYOND = "beyond the bound"
@@ -20,8 +20,8 @@ def is_within_bound(instance: Instance, state: State) -> bool:
     if instance.bound is None:
         return True
     try:
-        return bool(evaluate(instance.bound, {}, World(instance, state)))
-    except Fault:
+        return bool(evaluate(instance.bound, {}, EvaluationScope(instance, state)))
+    except EvaluationError:
         return True
 
 

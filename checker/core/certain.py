@@ -17,7 +17,7 @@ from math import gcd
 
 from spectrace.checker.core.ir import Apply, Const, Expr, Fit, If, Let, Local, Quant, SetOf
 from spectrace.checker.core.operators.table import TRUE
-from spectrace.checker.core.traversal import parts, reads, rebuilt, subst
+from spectrace.checker.core.traversal import map_parts, parts, reads, subst
 from spectrace.checker.core.types import BOOL, Int
 from spectrace.checker.fast_dataclass import dataclass
 
@@ -46,20 +46,20 @@ class ProofTooLong(Exception):
 
 
 @dataclass
-class Known:
+class KnownFacts:
     """The facts at a place in a block, each with the variables it depends on, and the values of names."""
 
     facts: list[tuple[frozenset[str], Facts]] = field(default_factory=list)
     names: dict[str, Expr] = field(default_factory=dict)
-    terms: Terms = field(default_factory=lambda: Terms())
+    terms: LinearTerms = field(default_factory=lambda: LinearTerms())
 
-    def copy(self) -> Known:
-        return Known(list(self.facts), dict(self.names), self.terms)
+    def copy(self) -> KnownFacts:
+        return KnownFacts(list(self.facts), dict(self.names), self.terms)
 
     def learn(self, cond: Expr, truth: bool = True) -> None:
         """Adds the fact that the condition is true (or false)."""
         try:
-            plain = substituted(cond, self.names)
+            plain = substitute_names(cond, self.names)
             new = Prover(self.terms).assumed(plain, truth, self._all())
         except ProofTooLong:
             return
@@ -68,7 +68,7 @@ class Known:
 
     def define(self, name: str, value: Expr) -> None:
         with suppress(ProofTooLong):
-            self.names[name] = substituted(value, self.names)
+            self.names[name] = substitute_names(value, self.names)
 
     def forget(self, variables: set[str]) -> None:
         """Removes the facts about variables that were written."""
@@ -78,7 +78,7 @@ class Known:
     def implies(self, cond: Expr) -> bool:
         """Is the condition proved to be true here?"""
         try:
-            return Prover(self.terms).proved(substituted(cond, self.names), True, self._all())
+            return Prover(self.terms).proved(substitute_names(cond, self.names), True, self._all())
         except ProofTooLong:
             return False
 
@@ -89,7 +89,7 @@ class Known:
         return out
 
 
-def substituted(e: Expr, names: dict[str, Expr]) -> Expr:
+def substitute_names(e: Expr, names: dict[str, Expr]) -> Expr:
     """The expression with names replaced by their values, and without Fits of integers.  Raises ProofTooLong."""
     inside, nodes = dict(names), 0
 
@@ -105,7 +105,7 @@ def substituted(e: Expr, names: dict[str, Expr]) -> Expr:
             return go(x.body)
         if type(x) is Fit and _are_integers(x, x.value):
             return go(x.value)
-        return rebuilt(x, go)
+        return map_parts(x, go)
 
     found = go(e)
     if _has_more_nodes(found, MAX_NODES):
@@ -124,7 +124,7 @@ def _has_more_nodes(e: Expr, n: int) -> bool:
 class Prover:
     """Proves conditions in which all names are replaced by their values."""
 
-    def __init__(self, terms: Terms) -> None:
+    def __init__(self, terms: LinearTerms) -> None:
         self.terms, self.steps = terms, 0
 
     def proved(self, e: Expr, truth: bool, facts: Facts) -> bool:
@@ -191,7 +191,7 @@ class Prover:
 # linear arithmetic
 
 
-class Terms:
+class LinearTerms:
     """The terms of inequalities, numbered: integer expressions that are not sums."""
 
     def __init__(self) -> None:
@@ -303,4 +303,4 @@ def _normalized(r: Row) -> Row:
     return (frozenset((t, k // g) for t, k in r[0]), -(-r[1] // g)) if g > 1 else r
 
 
-__all__ = ["Known"]
+__all__ = ["KnownFacts"]

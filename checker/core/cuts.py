@@ -19,16 +19,16 @@ from functools import reduce
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.bounds import BEYOND, OVERSIZED, UNFINISHED
-from spectrace.checker.core.certain import Known
+from spectrace.checker.core.certain import KnownFacts
 from spectrace.checker.core.instance import Instance, Transition, hidden_var
 from spectrace.checker.core.model import InstanceDecl, Property
-from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, fresh, number
-from spectrace.checker.core.rooms import with_room
-from spectrace.checker.core.subtyping import join, within
+from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, fresh_name, number
+from spectrace.checker.core.rooms import with_capacities_of
+from spectrace.checker.core.subtyping import is_subtype, join
 from spectrace.checker.core.total import TotalExpressions
-from spectrace.checker.core.traversal import assigned, parts, reads, rewrite
+from spectrace.checker.core.traversal import assigned_variables, parts, reads, rewrite
 from spectrace.checker.core.typed import build, elem, fit
-from spectrace.checker.core.uses import used
+from spectrace.checker.core.uses import walk_with_definitions
 from spectrace.checker.fast_dataclass import replace
 
 IS_CUT = ir.Read(types.BOOL, BEYOND)
@@ -49,7 +49,7 @@ def add_cuts(instance: Instance, binder: Binder, decl: InstanceDecl) -> Instance
         body = overflows.cut_body(action.body, before)
         if allowed is not None:
             check: ir.Stmt = ir.IfStmt(before.resolve(allowed), (), (CUT,), span=allowed.span)
-            if BEYOND in assigned(body):
+            if BEYOND in assigned_variables(body):
                 check = ir.IfStmt(IS_CUT, (), (check,))
             body = (*body, check)
         actions.append(before.save_in(body))
@@ -97,7 +97,7 @@ class _StateBefore:
         if not isinstance(e, ir.Read):
             return e
         if e.var not in self.saved:
-            self.saved[e.var] = ir.LetStmt(fresh(e.var), self._value_before(e))
+            self.saved[e.var] = ir.LetStmt(fresh_name(e.var), self._value_before(e))
         return ir.Local(e.type, self.saved[e.var].name, span=e.span)
 
     def _value_before(self, variable: ir.Read) -> ir.Expr:
@@ -123,7 +123,7 @@ class _StateBefore:
             own = dict(self.action.params).get("self")
             fields.append(ir.Local(own, "self") if own else ir.Const(message.to, message.receiver))
         if message.sender is not None:
-            sender = receive.sender or fresh("from")
+            sender = receive.sender or fresh_name("from")
             self.action = replace(self.action, receive=replace(receive, sender=sender))
             fields.append(ir.Local(message.sender, sender))
         return build("record", tuple(fields), message.full)
@@ -159,11 +159,11 @@ class _Overflows:
 
     def cut_body(self, body: Block, before: _StateBefore) -> Block:
         """The body of an action, with its overflows cut."""
-        if not self.bounded & assigned(body):
+        if not self.bounded & assigned_variables(body):
             return body
-        return self._block(body, before, _Path(), Known())
+        return self._block(body, before, _Path(), KnownFacts())
 
-    def _block(self, body: Block, before: _StateBefore, path: _Path, known: Known) -> Block:
+    def _block(self, body: Block, before: _StateBefore, path: _Path, known: KnownFacts) -> Block:
         rewritten: list[ir.Stmt] = []
         for i, statement in enumerate(body):
             if path.may_be_cut and (path.may_have_ended or self._uses(statement, path.assigned)):
@@ -173,22 +173,22 @@ class _Overflows:
                 path.may_have_ended = True
                 return (*rewritten, self._unless_cut(rest))
             rewritten.append(self._statement(statement, before, path, known))
-            if isinstance(statement, ir.Require) and self.bounded & assigned(body[i:]):
+            if isinstance(statement, ir.Require) and self.bounded & assigned_variables(body[i:]):
                 known = self._assuming(known, statement.cond, True)
-            known.forget(assigned((statement,)))
+            known.forget(assigned_variables((statement,)))
         return tuple(rewritten)
 
-    def _assuming(self, known: Known, condition: ir.Expr, truth: bool) -> Known:
+    def _assuming(self, known: KnownFacts, condition: ir.Expr, truth: bool) -> KnownFacts:
         """The facts with one more, unless it is about the network, which a `send` changes."""
         networks = {m.var for m in self.instance.messages.values()}
-        asks_sent = any(isinstance(n, ir.Sent) for n in used(self.instance.model, condition))
+        asks_sent = any(isinstance(n, ir.Sent) for n in walk_with_definitions(self.instance.model, condition))
         more = known.copy()
         if not asks_sent and not reads(condition) & networks:
             more.learn(condition, truth)
         return more
 
     def _uses(self, statement: ir.Stmt, variables: set[str]) -> bool:
-        nodes = used(self.instance.model, statement)
+        nodes = walk_with_definitions(self.instance.model, statement)
         return any(isinstance(n, ir.Read | ir.Assign) and n.var in variables for n in nodes)
 
     def _unless_cut(self, body: Block) -> ir.Stmt:
@@ -200,7 +200,7 @@ class _Overflows:
         self.end_early = True
         return (ir.Assign(UNFINISHED, (), TRUE),)
 
-    def _statement(self, statement: ir.Stmt, before: _StateBefore, path: _Path, known: Known) -> ir.Stmt:
+    def _statement(self, statement: ir.Stmt, before: _StateBefore, path: _Path, known: KnownFacts) -> ir.Stmt:
         match statement:
             case ir.IfStmt():
                 other = path.copy()
@@ -210,7 +210,7 @@ class _Overflows:
                 return replace(statement, then=then, orelse=orelse)
             case ir.ForAll():
                 inner = _Path()
-                body = self._block(statement.body, before, inner, Known())
+                body = self._block(statement.body, before, inner, KnownFacts())
                 if inner.may_be_cut:
                     # Runs have no order, so the step is unfinished whichever of them overflows.
                     body = (ir.IfStmt(IS_CUT, (), body), self._unless_cut(()))
@@ -224,13 +224,13 @@ class _Overflows:
                 return guarded
         return statement
 
-    def _assignment(self, assign: ir.Assign, before: _StateBefore, known: Known) -> ir.Stmt:
+    def _assignment(self, assign: ir.Assign, before: _StateBefore, known: KnownFacts) -> ir.Stmt:
         """The assignment, which instead cuts the step if the value overflows outside the bound."""
         if not isinstance(assign.value, ir.Fit):
             return assign
         value = assign.value.value
-        declared = with_room(assign.value.type, value.type)
-        if within(value.type, declared):
+        declared = with_capacities_of(assign.value.type, value.type)
+        if is_subtype(value.type, declared):
             return assign
         old = ir.Read(self.binder.vars[assign.var], assign.var)
         if not _is_variable_or_cell(old.type, assign.path):
@@ -238,7 +238,7 @@ class _Overflows:
         self.occur = True
         if known.implies(ir.Apply(types.BOOL, "fits", (value,), declared)):
             return assign  # BEYOND stays, since the layout of saved searches has it
-        new = ir.Local(value.type, fresh("new"))
+        new = ir.Local(value.type, fresh_name("new"))
         whole = _replace_at(old, assign.path, new)
         fits = ir.Apply(types.BOOL, "fits", (new,), declared)
         stays = ir.If(types.BOOL, fits, TRUE, self._bound_with(assign.var, whole, before))
@@ -253,7 +253,7 @@ class _Overflows:
 
     def _bound_with(self, variable: str, value: ir.Expr, before: _StateBefore) -> ir.Expr:
         """The bound in the current state, but with this value of the variable."""
-        local = ir.Local(value.type, fresh(variable))
+        local = ir.Local(value.type, fresh_name(variable))
         conditions = []
         if self.decl.bound is not None:
             conditions.append(self._retype(self.decl.bound, {variable: local}, primed=False))
@@ -316,7 +316,7 @@ class _Overflows:
         condition = prop.expr
         names = sorted(_primed_reads(prop.expr) & self.wide_types.keys())
         if names:
-            values = {name: ir.Local(self.wide_types[name], fresh(f"{name}'")) for name in names}
+            values = {name: ir.Local(self.wide_types[name], fresh_name(f"{name}'")) for name in names}
             declared = next(p for p in self.instance.model.properties if p.name == prop.name)
             wide = self._retype(declared.expr, values, primed=True)
             # An oversized value may not fit the parameter of a definition either.

@@ -3,9 +3,9 @@
 Reading a spec and binding it may nest fewer calls than later passes, so these do not overflow.
 """
 
-from spectrace.checker.thread_stack import at_most
+from spectrace.checker.thread_stack import limit_call_depth
 
 READ_DEPTH = 900  # nested calls to read a spec
 BIND_DEPTH = 1800  # to bind it
 
-__all__ = ["BIND_DEPTH", "READ_DEPTH", "at_most"]
+__all__ = ["BIND_DEPTH", "READ_DEPTH", "limit_call_depth"]

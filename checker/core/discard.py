@@ -10,15 +10,15 @@ from collections.abc import Iterable
 from typing import Any
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.operators.table import FALSE, apply, both, either, fresh
-from spectrace.checker.core.traversal import assigned, reads, rewrite, statements, subst
+from spectrace.checker.core.operators.table import FALSE, apply, both, either, fresh_name
+from spectrace.checker.core.traversal import assigned_variables, reads, rewrite, statements, subst
 from spectrace.checker.core.typed import elem
 from spectrace.checker.core.types import BOOL, Record, Union
 from spectrace.checker.fast_dataclass import dataclass, replace
 
 
 @dataclass(frozen=True)
-class Discard:
+class DiscardRule:
     """The condition `useless` under which the receiver `me` discards a `message` of type `record` from the variable `net`.
 
     `names` maps the locals of `useless` to the record fields that they stand for, including "self" if the message has an
@@ -38,7 +38,7 @@ class Discard:
         m = apply("project", x, attr=self.message) if union else x
         out = subst(self.useless, {local: apply("field", m, attr=f) for local, f in self.names.items()})
         if isinstance(self.me, ir.Local) and "self" not in self.names:
-            receiver = ir.Local(self.me.type, fresh("receiver"))
+            receiver = ir.Local(self.me.type, fresh_name("receiver"))
             everyone = apply("all", attr=receiver.type)
             out = ir.Quant(BOOL, "forall", receiver.name, everyone, subst(out, {"self": receiver}))
         out = rewrite(out, _inline_simple_let)
@@ -54,18 +54,18 @@ def _inline_simple_let(e: ir.Expr) -> ir.Expr:
     return e
 
 
-def discarding(actions: Iterable[Any], discards: list[Discard]) -> list[Any]:
+def add_discards(actions: Iterable[Any], discards: list[DiscardRule]) -> list[Any]:
     """The transitions, each with an assignment that removes useless messages if it can cause any."""
     discards = [d for d in discards if d.useless != FALSE]
     removals: dict[tuple[str, ...], ir.Stmt] = {}  # the statement that removes these messages, shared by all actions
     return [replace(a, body=(*a.body, *_removals(a.body, discards, removals))) for a in actions]
 
 
-def _removals(body: tuple[ir.Stmt, ...], discards: list[Discard], known: dict[tuple[str, ...], ir.Stmt]) -> list[ir.Stmt]:
+def _removals(body: tuple[ir.Stmt, ...], discards: list[DiscardRule], known: dict[tuple[str, ...], ir.Stmt]) -> list[ir.Stmt]:
     inside = list(statements(body))
     sent = {s.message for s in inside if isinstance(s, ir.Send)}
-    written = assigned(body)
-    concerned: dict[str, list[Discard]] = {}
+    written = assigned_variables(body)
+    concerned: dict[str, list[DiscardRule]] = {}
     for d in discards:
         if d.message in sent or reads(d.useless) & written:
             concerned.setdefault(d.net.var, []).append(d)
@@ -74,9 +74,9 @@ def _removals(body: tuple[ir.Stmt, ...], discards: list[Discard], known: dict[tu
     return [known[tuple(d.message for d in ds)] for ds in concerned.values()]
 
 
-def _remove(discards: list[Discard]) -> ir.Stmt:
+def _remove(discards: list[DiscardRule]) -> ir.Stmt:
     net = discards[0].net
-    x = ir.Local(elem(net), fresh("message"))
+    x = ir.Local(elem(net), fresh_name("message"))
     useless = discards[0].of(x)
     for d in discards[1:]:
         useless = either(useless, d.of(x))

@@ -11,10 +11,10 @@ from collections.abc import Sequence
 from typing import Any
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.instance import Message
+from spectrace.checker.core.instance import MessageType
 from spectrace.checker.core.model import Action, Model
-from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, either, fresh, number
-from spectrace.checker.core.traversal import assigned, parts, reads, rewrite, statements, subst
+from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, either, fresh_name, number
+from spectrace.checker.core.traversal import assigned_variables, parts, reads, rewrite, statements, subst
 from spectrace.checker.core.typed import build, elem, fit
 from spectrace.checker.errors import BindError
 from spectrace.checker.fast_dataclass import replace
@@ -22,11 +22,11 @@ from spectrace.checker.fast_dataclass import replace
 State = dict[str, ir.Expr]
 
 
-def enabled(binder: Any, e: ir.Enabled, args: list[ir.Expr | None]) -> ir.Expr:
+def enabling_condition(binder: Any, e: ir.Enabled, args: list[ir.Expr | None]) -> ir.Expr:
     """The condition under which the action can be taken; an argument that is None may be anything."""
     found: ir.Expr = FALSE
     for a in reversed(actions_named(binder.model, e)):
-        guard = Guard(binder, e, a).condition(args)
+        guard = GuardBuilder(binder, e, a).condition(args)
         found = guard if found == FALSE else either(guard, found)
     return found
 
@@ -36,7 +36,7 @@ def actions_named(model: Model, e: ir.Enabled) -> list[Action]:
     return [a for a in model.actions if a.process == e.process and e.action == (a.receive.message if a.receive else a.name)]
 
 
-class Conditions(ABC):
+class EnablingTranslator(ABC):
     """Translates statements into their enabling condition.  Subclasses build the expressions, for an instance or a model."""
 
     def drawn(self, body: tuple[ir.Stmt, ...], args: Sequence[ir.Expr | None]) -> tuple[ir.Stmt, ...]:
@@ -93,7 +93,7 @@ class Conditions(ABC):
         effects are not tracked."""
 
 
-class Guard(Conditions):
+class GuardBuilder(EnablingTranslator):
     """The condition of one action of an instance."""
 
     def __init__(self, binder: Any, e: ir.Enabled, action: Action) -> None:
@@ -121,7 +121,7 @@ class Guard(Conditions):
         if a.receive and message:
             found = self.received(message, found, args[len(params) :])
         for (name, t), arg in reversed(list(zip(params, args, strict=False))):
-            own = ir.Local(t, fresh(ir.base_name(name)))
+            own = ir.Local(t, fresh_name(ir.base_name(name)))
             found = subst(found, {name: own})
             if arg is None:
                 found = ir.Quant(types.BOOL, "exists", own.name, apply("all", attr=t), found, span=self.e.span)
@@ -131,17 +131,17 @@ class Guard(Conditions):
 
     # messages
 
-    def received(self, m: Message, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
+    def received(self, m: MessageType, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
         """The condition that a message with the `wanted` fields can be received and satisfies the guard `found`."""
         receive = self.action.receive
         assert receive
         net: ir.Expr = ir.Read(self.binder.vars[m.var], m.var)
         if isinstance(net.type, types.MapOf):
             return self._received_from_fifo(m, net, found, wanted)
-        x = ir.Local(elem(net), fresh("message"))
+        x = ir.Local(elem(net), fresh_name("message"))
         return ir.Quant(types.BOOL, "exists", x.name, net, self._message(m, x, found, wanted), span=self.e.span)
 
-    def _message(self, m: Message, x: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
+    def _message(self, m: MessageType, x: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
         """The condition that x is a message of type m with the `wanted` fields and satisfies the guard `found`."""
         receive = self.action.receive
         assert receive
@@ -158,10 +158,10 @@ class Guard(Conditions):
             found = both(build("eq", (apply("field", r, attr=f), w)), found) if w is not None else found
         return both(apply("is", x, attr=m.name), found) if isinstance(x.type, types.Union) else found
 
-    def _received_from_fifo(self, m: Message, net: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
+    def _received_from_fifo(self, m: MessageType, net: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
         """Like `received`, for fifo channels: only the head of a queue can be received."""
         assert isinstance(net.type, types.MapOf) and isinstance(net.type.val, types.MapOf)
-        sender = ir.Local(net.type.key, fresh("from"))
+        sender = ir.Local(net.type.key, fresh_name("from"))
         to = net.type.val.key
         me: ir.Expr = ir.Const(to, m.receiver) if m.receiver is not None else ir.Local(to, "self")
         queue = apply("index", apply("index", net, sender), me)
@@ -193,7 +193,7 @@ class Guard(Conditions):
 
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
         sent = {x.message for x in statements((s,)) if isinstance(x, ir.Send)}
-        written = assigned((s,)) | {self.binder.messages[m].var for m in sent}
+        written = assigned_variables((s,)) | {self.binder.messages[m].var for m in sent}
         later = list(statements(rest))
         while not isinstance(later[-1], ir.Require | ir.Choose):
             later.pop()
@@ -220,4 +220,4 @@ def tested_messages(e: ir.Expr) -> set[str]:
     return ({e.message} if isinstance(e, ir.Sent) else set()).union(*map(tested_messages, parts(e)))
 
 
-__all__ = ["Conditions", "actions_named", "enabled"]
+__all__ = ["EnablingTranslator", "actions_named", "enabling_condition"]

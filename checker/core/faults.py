@@ -6,13 +6,13 @@ from functools import reduce
 from itertools import combinations
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.actions import Actions
-from spectrace.checker.core.instance import Message, Transition, hidden_var
-from spectrace.checker.core.model import Action, Fault
+from spectrace.checker.core.actions import ActionBinder
+from spectrace.checker.core.instance import MessageType, Transition, hidden_var
+from spectrace.checker.core.model import Action, FaultDecl
 from spectrace.checker.core.network import MASK_LIMIT, count_messages
 from spectrace.checker.core.operators.table import TRUE, apply, either, number
-from spectrace.checker.core.rooms import Room
-from spectrace.checker.core.subtyping import card_of, trim
+from spectrace.checker.core.rooms import Capacity
+from spectrace.checker.core.subtyping import card_of, trim_capacity
 from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.typed import build, elem, elem_type, fit
 from spectrace.checker.errors import BindError
@@ -21,10 +21,10 @@ from spectrace.checker.fast_dataclass import replace
 VARIABLES = {"crash": "crashes", "stop": "stopped", "byzantine": "byzantine", "loss": "losses", "duplication": "duplications"}
 
 
-class Faults:
+class FaultBuilder:
     """Makes the variables and actions of the declared faults."""
 
-    def __init__(self, actions: Actions, declared: tuple[Fault, ...]) -> None:
+    def __init__(self, actions: ActionBinder, declared: tuple[FaultDecl, ...]) -> None:
         self.actions, self.declared = actions, declared
         self.binder, self.model, self.variables = actions.binder, actions.model, actions.variables
 
@@ -34,7 +34,7 @@ class Faults:
             name, n = self._variable(f), self._budget(f)
             if f.kind in ("stop", "byzantine"):
                 assert f.target
-                t: types.Type = trim(self.binder.type(self.model.processes[f.target].identities), None)
+                t: types.Type = trim_capacity(self.binder.type(self.model.processes[f.target].identities), None)
                 self.variables[name] = hidden_var(name, t, frozenset(), "fault")
                 if f.kind == "byzantine":
                     self.variables[name] = replace(self.variables[name], init=_subsets(t, n), choice=True)
@@ -46,7 +46,7 @@ class Faults:
         """One or more actions for each fault."""
         return [a for f in self.declared for a in self._fault(f)]
 
-    def _fault(self, f: Fault) -> list[Transition]:
+    def _fault(self, f: FaultDecl) -> list[Transition]:
         name, n = self._variable(f), self._budget(f)
         if f.kind in ("crash", "stop"):
             assert f.target
@@ -55,12 +55,12 @@ class Faults:
             return self._byzantine(f, name)
         return self._message_faults(f, name, n)
 
-    def _variable(self, f: Fault) -> str:
+    def _variable(self, f: FaultDecl) -> str:
         """The name of the variable of a fault; a spec may have its own `losses`."""
         name = f"{VARIABLES[f.kind]} {f.target}" if f.target else VARIABLES[f.kind]
         return f"{name} in the network" if name in self.model.vars else name
 
-    def _budget(self, f: Fault) -> int:
+    def _budget(self, f: FaultDecl) -> int:
         n = self.binder.closed(f.budget)
         if n < 0:
             raise BindError(f"a budget of {n}", f.span)
@@ -75,7 +75,7 @@ class Faults:
         up = fit(apply("add", used, number(1)), t)
         return ir.Require(apply("lt", used, number(n))), ir.Assign(name, (), up)
 
-    def _crash(self, f: Fault, name: str, n: int) -> Transition:
+    def _crash(self, f: FaultDecl, name: str, n: int) -> Transition:
         assert f.target
         params, me = self.actions.process_identity(f.target)
         within_budget, count = self._budget_statements(name, n)
@@ -83,7 +83,7 @@ class Faults:
         body = (*alive, within_budget, count, *self.actions.restart(f.target))
         return Transition(f"crash {f.target}", params, body, f.target, None, "crash", span=f.span)
 
-    def _stop(self, f: Fault, name: str, n: int) -> Transition:
+    def _stop(self, f: FaultDecl, name: str, n: int) -> Transition:
         assert f.target
         params, me = self.actions.process_identity(f.target)
         stopped = ir.Read(self.variables[name].type, name)
@@ -99,7 +99,7 @@ class Faults:
             span=f.span,
         )
 
-    def _byzantine(self, f: Fault, name: str) -> list[Transition]:
+    def _byzantine(self, f: FaultDecl, name: str) -> list[Transition]:
         """A Byzantine process sends any message that its process type can send, with any content.  A set network keeps the
         message.  On the others it is received in the same step, so it takes no room in the network."""
         assert f.target
@@ -119,7 +119,7 @@ class Faults:
                 ]
         return out
 
-    def _forge(self, f: Fault, name: str, m: Message) -> Transition:
+    def _forge(self, f: FaultDecl, name: str, m: MessageType) -> Transition:
         """A Byzantine process sends a message that is not in the set network yet."""
         assert f.target
         own, me = self.actions.process_identity(f.target)
@@ -131,7 +131,7 @@ class Faults:
         if to:
             body += self._address_guard(m, to)
         t = self.variables[m.var].type
-        if isinstance(t, types.Set) and isinstance(t.cap, int) and not isinstance(t.cap, Room) and t.cap < card_of(t.elem):
+        if isinstance(t, types.Set) and isinstance(t.cap, int) and not isinstance(t.cap, Capacity) and t.cap < card_of(t.elem):
             body.append(ir.Require(apply("lt", apply("len", ir.Read(t, m.var)), number(t.cap))))
         if (limit := self.binder.message_limit) is not None:
             body.append(ir.Require(apply("lt", count_messages(self.binder), number(limit))))
@@ -139,7 +139,7 @@ class Faults:
         params = (*own, *((x.name, x.type) for x in (*([to] if to else []), *fields)))
         return Transition(f"byzantine {f.target} {m.name}", params, tuple(body), f.target, None, "byzantine", span=f.span)
 
-    def _address_guard(self, m: Message, to: ir.Local) -> list[ir.Stmt]:
+    def _address_guard(self, m: MessageType, to: ir.Local) -> list[ir.Stmt]:
         """The condition that `to` is no number in a gap between the ranges of the handlers."""
         handlers = (self.model.processes[p] for p in self.model.handlers.get(m.name, ()))
         ranges = dict.fromkeys(self.binder.type(p.identities) for p in handlers)
@@ -148,7 +148,7 @@ class Faults:
         tests: list[ir.Expr] = [ir.Apply(types.BOOL, "fits", (to,), t) for t in ranges]
         return [ir.Require(reduce(either, tests))]
 
-    def _handle_forged(self, f: Fault, name: str, m: Message, a: Action) -> Transition:
+    def _handle_forged(self, f: FaultDecl, name: str, m: MessageType, a: Action) -> Transition:
         """A handler receives a message with any content from a Byzantine process."""
         assert f.target and a.receive
         own, sender = self.actions.process_identity(f.target)
@@ -164,7 +164,7 @@ class Faults:
 
     # messages
 
-    def _message_faults(self, f: Fault, name: str, n: int) -> list[Transition]:
+    def _message_faults(self, f: FaultDecl, name: str, n: int) -> list[Transition]:
         if self.model.network.kind == "set":
             hint = "a set network already loses and duplicates at will: leave the fault out"
             raise BindError(f"{f.kind} in a set network", f.span, hint)
@@ -177,11 +177,11 @@ class Faults:
             out.append(Transition(kind, (), (within_budget, *body, count), None, None, f.kind, span=f.span))
         return out
 
-    def _is_target(self, f: Fault, m: ir.Expr) -> ir.Expr:
+    def _is_target(self, f: FaultDecl, m: ir.Expr) -> ir.Expr:
         """Is the message of the type that the fault is declared for?"""
         return apply("is", m, attr=f.target) if f.target else TRUE
 
-    def _bag_fault(self, f: Fault, net: ir.Read) -> list[ir.Stmt]:
+    def _bag_fault(self, f: FaultDecl, net: ir.Read) -> list[ir.Stmt]:
         assert isinstance(net.type, types.BagOf)
         m = ir.Local(net.type.elem, "message#fault")
         chosen = ir.Choose(m.name, m.type, net, self._is_target(f, m))
@@ -189,7 +189,7 @@ class Faults:
             return [chosen, ir.Assign(net.var, (), apply("bag_remove", net, m))]
         return [chosen, *_capacity_guard(net, net.type.cap), ir.Assign(net.var, (), fit(apply("bag_add", net, m), net.type))]
 
-    def _fifo_fault(self, f: Fault, net: ir.Read) -> list[ir.Stmt]:
+    def _fifo_fault(self, f: FaultDecl, net: ir.Read) -> list[ir.Stmt]:
         assert (
             isinstance(net.type, types.MapOf)
             and isinstance(net.type.val, types.MapOf)
@@ -219,7 +219,9 @@ class Faults:
 def _capacity_guard(content: ir.Expr, cap: types.Bound) -> list[ir.Stmt]:
     """The condition that a declared capacity is not used up."""
     return (
-        [] if isinstance(cap, Room) or not isinstance(cap, int) else [ir.Require(apply("lt", apply("len", content), number(cap)))]
+        []
+        if isinstance(cap, Capacity) or not isinstance(cap, int)
+        else [ir.Require(apply("lt", apply("len", content), number(cap)))]
     )
 
 

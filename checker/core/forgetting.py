@@ -22,7 +22,7 @@ class ProcessReduction:
 
 
 @dataclass(frozen=True)
-class Forgetting:
+class Reduction:
     """`kinds`: the types of messages that are removed when no process can use them.  `exact`: the reduction also preserves
     stuttering steps; only then is a state without steps certainly a deadlock."""
 

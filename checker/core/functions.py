@@ -6,7 +6,7 @@ In an expression such a definition is a constant map whose values are computed o
 from __future__ import annotations
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.meaning import Fault, World, evaluate
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, evaluate
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.values import Map, Value
 from spectrace.checker.fast_dataclass import dataclass
@@ -16,22 +16,22 @@ MAX_NESTED = 100_000  # deeper recursion counts as non-termination
 Arguments = tuple[Value, ...]
 
 
-class Pending(Exception):
+class PendingCall(Exception):
     """The result of a call is needed first.  args: the name of the definition, and its arguments."""
 
 
-class Results(dict[Arguments, Value]):
+class CallResults(dict[Arguments, Value]):
     """The memoized results of one definition."""
 
     def __init__(self, name: str) -> None:
         self.name = name
 
     def __missing__(self, args: Arguments) -> Value:
-        raise Pending(self.name, args)
+        raise PendingCall(self.name, args)
 
 
 @dataclass(frozen=True, eq=False)
-class Function:
+class LazyFunction:
     """A recursive definition as a lazy map.
 
     A key is the arguments of the definition `name`, followed by the values of the variables in `reads`; for variables in `own`,
@@ -45,11 +45,11 @@ class Function:
     own: frozenset[str]
 
     def __getitem__(self, key: Arguments) -> Value:
-        """Raises Fault.  Uses an explicit call stack, since Python's is too small for recursion over a long sequence."""
+        """Raises EvaluationError.  Uses an explicit call stack, since Python's is too small for recursion over a long sequence."""
         params = self.bodies[self.name][0]
         first, cells = key[: len(params)], zip(self.reads, key[len(params) :], strict=True)
-        world = World(None, {v: Map([(first[params.index("self")], x)]) if v in self.own else x for v, x in cells})
-        results = {name: Results(name) for name in self.bodies}
+        world = EvaluationScope(None, {v: Map([(first[params.index("self")], x)]) if v in self.own else x for v, x in cells})
+        results = {name: CallResults(name) for name in self.bodies}
         waiting = {(self.name, first): None}
         while waiting:
             name, args = next(reversed(waiting))
@@ -57,11 +57,11 @@ class Function:
             try:
                 results[name][args] = evaluate(body, {**results, **dict(zip(params, args, strict=True))}, world)
                 waiting.popitem()
-            except Pending as call:
+            except PendingCall as call:
                 if call.args in waiting or len(waiting) > MAX_NESTED:
-                    raise Fault(body, TABLE["endless"].fault) from None
+                    raise EvaluationError(body, TABLE["endless"].fault) from None
                 waiting[call.args] = None
         return results[self.name][first]
 
 
-__all__ = ["Function"]
+__all__ = ["LazyFunction"]

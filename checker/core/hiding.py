@@ -15,31 +15,31 @@ from dataclasses import replace
 from spectrace.checker.core import ir
 from spectrace.checker.core.model import Model, VarDecl
 from spectrace.checker.core.operators.table import FALSE, apply
-from spectrace.checker.core.traversal import statements, without
+from spectrace.checker.core.traversal import statements, without_assignments
 from spectrace.checker.core.types import BOOL
-from spectrace.checker.core.uses import used
+from spectrace.checker.core.uses import walk_with_definitions
 from spectrace.checker.errors import BindError
 
 TOGGLE = "a hidden ghost has changed"  # the name of a ghost that stands for the hidden ones
 
 
-def hiding(m: Model, ghosts: Iterable[str]) -> Model:
+def hide_ghosts(m: Model, ghosts: Iterable[str]) -> Model:
     """The model without these ghosts.  The binder reports any remaining read of them."""
     hidden = m.vars.keys() & set(ghosts)
     if not hidden:
         return m
     for v in m.vars.values():
         if v.name not in hidden and (read := sorted(hidden.intersection(v.after))):
-            raise is_hidden(read[0], v)
+            raise hidden_ghost_error(read[0], v)
 
     def reads_nothing_hidden(*es: ir.Expr | None) -> bool:
-        return not any(isinstance(x, ir.Read) and x.var in hidden for x in used(m, *filter(None, es)))
+        return not any(isinstance(x, ir.Read) and x.var in hidden for x in walk_with_definitions(m, *filter(None, es)))
 
     return replace(
         m,
         vars={name: v for name, v in m.vars.items() if name not in hidden},
-        actions=tuple(replace(a, body=without(a.body, hidden)) for a in m.actions),
-        processes={name: replace(p, on_restart=without(p.on_restart, hidden)) for name, p in m.processes.items()},
+        actions=tuple(replace(a, body=without_assignments(a.body, hidden)) for a in m.actions),
+        processes={name: replace(p, on_restart=without_assignments(p.on_restart, hidden)) for name, p in m.processes.items()},
         properties=tuple(p for p in m.properties if reads_nothing_hidden(p.expr)),
         temporal=tuple(t for t in m.temporal if reads_nothing_hidden(t.first, t.then, *(domain for _, domain in t.binders))),
         refinements=tuple(r for r in m.refinements if reads_nothing_hidden(*r.mapping.values())),
@@ -63,16 +63,16 @@ def with_dependencies(m: Model, names: Iterable[str]) -> set[str]:
     todo = list(needed)
     while todo:
         name = todo.pop()
-        sources = used(m, m.vars[name].init, *(s for s in assignments if s.var == name))
+        sources = walk_with_definitions(m, m.vars[name].init, *(s for s in assignments if s.var == name))
         ghosts = {x.var for x in sources if isinstance(x, ir.Read) and m.vars[x.var].ghost}
         todo += ghosts - needed
         needed |= ghosts
     return needed
 
 
-def is_hidden(name: str, at: ir.Node) -> BindError:
+def hidden_ghost_error(name: str, at: ir.Node) -> BindError:
     """The error that something reads a hidden ghost."""
     return BindError(f"this reads `{name}`, which the instance hides", at.span, "a ghost that depends on it can be hidden, too")
 
 
-__all__ = ["hiding", "is_hidden", "with_dependencies", "with_toggle"]
+__all__ = ["hidden_ghost_error", "hide_ghosts", "with_dependencies", "with_toggle"]

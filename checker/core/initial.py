@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import product
 
 from spectrace.checker.core import types
-from spectrace.checker.core.instance import Instance, Var, dependent
-from spectrace.checker.core.meaning import Fault, State, World, evaluate, in_order
+from spectrace.checker.core.instance import Instance, Var, sort_by_dependency
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, State, evaluate, sort_elements
 from spectrace.checker.core.traversal import reads
 from spectrace.checker.core.values import Map, Value
 from spectrace.checker.errors import BindError
@@ -19,7 +19,7 @@ class NoInitialValue(BindError):
     """The initial value of a variable has an evaluation error."""
 
 
-class NoRoom(BindError):
+class InitialOverflowError(BindError):
     """An initial value exceeds a room (rooms.py), which is not a mistake in the spec.  `needs`: the required sizes."""
 
     needs: dict[str, int]
@@ -28,7 +28,7 @@ class NoRoom(BindError):
 def initial_states(instance: Instance, pick: Pick | None = None) -> Iterator[State]:
     """Generates the initial states; there may be too many for a list.  `pick(variable, process or None, possible values)` returns
     the values to use (default: all).  Raises BindError if a value faults."""
-    order = dependent(instance.vars.values())
+    order = sort_by_dependency(instance.vars.values())
     cached: dict[str, list[list[Value]]] = {}  # the values of variables that depend on no other
     found: State = {}
     if not order:
@@ -63,19 +63,19 @@ def _values(
 def _cell(instance: Instance, v: Var, me: Value, state: State) -> list[Value]:
     """The possible initial values of a variable, or of its cell for the process `me`."""
     try:
-        found = evaluate(v.init, {} if me is None else {"self": me}, World(instance, state))
-    except Fault as why:
-        raise no_value(instance, v, why.text, why.needs) from None
-    return list(in_order(found)) if v.choice else [found]
+        found = evaluate(v.init, {} if me is None else {"self": me}, EvaluationScope(instance, state))
+    except EvaluationError as why:
+        raise initial_value_error(instance, v, why.text, why.needs) from None
+    return list(sort_elements(found)) if v.choice else [found]
 
 
-def no_value(instance: Instance, v: Var, why: str, needs: dict[str, int] | None = None) -> BindError:
+def initial_value_error(instance: Instance, v: Var, why: str, needs: dict[str, int] | None = None) -> BindError:
     """The error that an initial value faults."""
-    error = (NoRoom if needs else NoInitialValue)(f"`{v.name}` has no initial value here: {why}", v.span)
-    if isinstance(error, NoRoom):
+    error = (InitialOverflowError if needs else NoInitialValue)(f"`{v.name}` has no initial value here: {why}", v.span)
+    if isinstance(error, InitialOverflowError):
         error.needs = needs or {}
     error.source = instance.model.source
     return error
 
 
-__all__ = ["NoInitialValue", "NoRoom", "initial_states", "no_value"]
+__all__ = ["InitialOverflowError", "NoInitialValue", "initial_states", "initial_value_error"]

@@ -54,7 +54,7 @@ def as_filter(e: ir.Expr) -> ir.SetOf | None:
     return e if isinstance(e, ir.SetOf) and isinstance(e.body, ir.Local) and e.body.name == e.name else None
 
 
-def dependent(variables: Iterable[Var]) -> list[Var]:
+def sort_by_dependency(variables: Iterable[Var]) -> list[Var]:
     """The variables in a stable topological order: each comes after those that its initial value reads."""
     known, found = {v.name: v for v in variables}, dict[str, Var]()
 
@@ -83,7 +83,7 @@ def check_finite(t: types.Type, declared: ir.Node) -> None:
 
 
 @dataclass(frozen=True)
-class Message:
+class MessageType:
     """A message type.  `payload` has the declared fields; `full` also has `to` and `from`, in this order, if the network keeps
     them.  `var`: the network variable that holds the messages.  `receiver`: the receiving process if it has no identities."""
 
@@ -112,7 +112,7 @@ class Transition(ir.Node):
 
 
 @dataclass(frozen=True)
-class Refinement(ir.Node):
+class BoundRefinement(ir.Node):
     """A property: every behaviour, seen through `mapping`, is one of the abstract instance.  mapping: for each variable of the
     abstract instance an expression over the state of this one, of the same type."""
 
@@ -130,7 +130,7 @@ class Instance:
     sizes: dict[str, Value]
     names: dict[str, tuple[str, ...]]
     network: str
-    messages: dict[str, Message]
+    messages: dict[str, MessageType]
     vars: dict[str, Var]
     actions: tuple[Transition, ...]
     properties: tuple[Property, ...]
@@ -139,7 +139,7 @@ class Instance:
     expect: Expect | None
     records: dict[str, types.Record] = field(default_factory=dict)
     temporal: tuple[Temporal, ...] = ()
-    refinements: tuple[Refinement, ...] = ()
+    refinements: tuple[BoundRefinement, ...] = ()
     scenarios: tuple[Scenario, ...] = ()
     depths: dict[str, int] = field(default_factory=dict)  # the rooms for the depth of recursive definitions
     view: tuple[ir.Expr, ...] = ()  # if not empty, `check` identifies states by these expressions (view.py)
@@ -158,7 +158,7 @@ class Instance:
     def initial(self) -> tuple[ir.Stmt, ...]:
         """The statements that make an initial state."""
         found: list[ir.Stmt] = []
-        for v in dependent(self.vars.values()):
+        for v in sort_by_dependency(self.vars.values()):
             if v.keyed:
                 assert isinstance(v.type, types.MapOf)
                 for i, k in enumerate(types.values(v.type.key)):

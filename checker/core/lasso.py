@@ -42,7 +42,7 @@ class Lasso:
         return len(self.stem) - 1 + len(self.cycle)
 
 
-class Progress(NamedTuple):
+class CycleProgress(NamedTuple):
     """A path from the start of a cycle: its last state, and what it still lacks to be a counterexample."""
 
     state: int
@@ -77,7 +77,7 @@ def shortest_paths(
                 todo.append(target)
 
 
-def stems(
+def find_stems(
     initial: Iterable[int], begins: Collection[int], stays: Collection[int], ends: Collection[int], steps: Steps
 ) -> Iterator[list[int]]:
     """Shortest paths to each of `ends` that visit a state of `begins` and from there on stay in `stays`."""
@@ -95,9 +95,9 @@ def stems(
         yield [n for i, n in enumerate(states) if i == 0 or n != states[i - 1]]
 
 
-def least(
+def find_shortest_lasso(
     stems: Iterable[list[int]],
-    cycle: Callable[[int], Cycle],
+    cycle: Callable[[int], CycleSearch],
     early_stems: Iterable[list[int]] = (),
     begins: Callable[[int], bool] | None = None,
 ) -> Lasso | None:
@@ -122,7 +122,7 @@ def least(
     return best
 
 
-def _least_greedy(stems: Iterable[list[int]], cycle: Callable[[int], Cycle]) -> Lasso | None:
+def _least_greedy(stems: Iterable[list[int]], cycle: Callable[[int], CycleSearch]) -> Lasso | None:
     best: Lasso | None = None
     steps_examined = 0
     for stem in islice(stems, MAX_GREEDY_STEMS):
@@ -137,7 +137,7 @@ def _least_greedy(stems: Iterable[list[int]], cycle: Callable[[int], Cycle]) -> 
     return best
 
 
-def _path_to(last: Progress, before: dict[Progress, tuple[Progress, frozenset[FairnessCondition]]]) -> Walk:
+def _path_to(last: CycleProgress, before: dict[CycleProgress, tuple[CycleProgress, frozenset[FairnessCondition]]]) -> Walk:
     path: Walk = []
     while last in before:
         previous, conditions = before[last]
@@ -146,7 +146,7 @@ def _path_to(last: Progress, before: dict[Progress, tuple[Progress, frozenset[Fa
     return path[::-1]
 
 
-class Cycle:
+class CycleSearch:
     """Finds a fair cycle within a set of states that a fair behaviour can visit infinitely often.
 
     `inside`: is a state in that set?  `visits`: the cycle must have a state for which this is true.  `targets`: the successors of
@@ -171,10 +171,10 @@ class Cycle:
         """Sets `path` to a shortest fair cycle.  False if none has at most `max_length` steps, or if the search examined
         `max_steps` steps.  `begins`: the cycle must have a state for which this is true, too."""
         lacks_begin = begins is not None and not begins(self.start)
-        first = Progress(self.start, not self.visits(self.start), lacks_begin, self._possible(self.start), frozenset())
+        first = CycleProgress(self.start, not self.visits(self.start), lacks_begin, self._possible(self.start), frozenset())
         if first.is_complete:
             return True
-        before: dict[Progress, tuple[Progress, frozenset[FairnessCondition]]] = {}
+        before: dict[CycleProgress, tuple[CycleProgress, frozenset[FairnessCondition]]] = {}
         level = [first]
         for _ in range(max_length):
             following = []
@@ -193,8 +193,8 @@ class Cycle:
         return False
 
     def _advance(
-        self, here: Progress, begins: Callable[[int], bool] | None
-    ) -> Iterator[tuple[Progress, frozenset[FairnessCondition]]]:
+        self, here: CycleProgress, begins: Callable[[int], bool] | None
+    ) -> Iterator[tuple[CycleProgress, frozenset[FairnessCondition]]]:
         """The progress after each step that stays inside, with the conditions that the step meets."""
         for target, conditions in self.steps(here.state):
             self.steps_examined += 1
@@ -208,7 +208,7 @@ class Cycle:
             owed |= {p for p in enabled if p.strong and p not in taken}
             lacks_visit = here.lacks_visit and not self.visits(target)
             lacks_begin = here.lacks_begin and begins is not None and not begins(target)
-            yield Progress(target, lacks_visit, lacks_begin, frozenset(owed), taken), conditions
+            yield CycleProgress(target, lacks_visit, lacks_begin, frozenset(owed), taken), conditions
 
     def find_greedily(self) -> None:
         """Sets `path` to a fair cycle that always goes to the nearest step that it still needs."""

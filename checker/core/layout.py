@@ -141,7 +141,7 @@ def is_mask(t: Type) -> bool:
     n = card(t.elem)
     if n > MASK_BITS and t.cap is None:
         raise TooWide(f"{show(t)} over {n:,} possible elements")
-    return rankable(t.elem) and (t.cap is None or n <= _slots_bits(t))
+    return is_rankable(t.elem) and (t.cap is None or n <= _slots_bits(t))
 
 
 def _slots_bits(t: Set) -> int:
@@ -155,25 +155,25 @@ def is_number(t: Option) -> bool:
     return is_scalar(t.elem) and card(t) <= 1 << WORD
 
 
-def rankable(t: Type) -> bool:
+def is_rankable(t: Type) -> bool:
     """Can its values be numbered from 0 without gaps, to index a mask or a map?"""
     match t:
-        case Set(e, None) if card(e) <= WORD and rankable(e):
+        case Set(e, None) if card(e) <= WORD and is_rankable(e):
             return True
         case Set() | BagOf():
-            return tabled(t)
+            return is_tabled(t)
         case Option(e):
-            return rankable(e)
+            return is_rankable(e)
         case MapOf(_, v):
-            return rankable(v) and card(t) < 1 << 62
+            return is_rankable(v) and card(t) < 1 << 62
         case Seq(e, _):
-            return rankable(e) and card(t) < 1 << 62
+            return is_rankable(e) and card(t) < 1 << 62
         case Record(_, fs):
-            return all(rankable(f) for _, f in fs)
+            return all(is_rankable(f) for _, f in fs)
         case Tuple(es):
-            return all(map(rankable, es))
+            return all(map(is_rankable, es))
         case Union(vs):
-            return all(map(rankable, vs))
+            return all(map(is_rankable, vs))
     return True
 
 
@@ -181,16 +181,16 @@ TABLE_LIMIT = 1 << 12  # values of a type whose ranks are in a table
 
 
 @memoized_in_tree
-def tabled(t: Type) -> bool:
+def is_tabled(t: Type) -> bool:
     """Are ranks looked up in a table?  There is no formula for sets with a capacity and for bags."""
-    if isinstance(t, Set) and t.cap is None and card(t.elem) <= WORD and rankable(t.elem):
+    if isinstance(t, Set) and t.cap is None and card(t.elem) <= WORD and is_rankable(t.elem):
         return False
     return isinstance(t, Set | BagOf) and card(t) <= TABLE_LIMIT
 
 
 @memoized_in_tree
 @cache
-def table(t: Type) -> tuple[tuple[Value, ...], dict[Value, int]]:
+def rank_table(t: Type) -> tuple[tuple[Value, ...], dict[Value, int]]:
     """The values of a tabled type in rank order, and the rank of each."""
     found = tuple(values(t))
     return found, {v: i for i, v in enumerate(found)}
@@ -207,12 +207,12 @@ def _scalar(n: int) -> Layout:
     return Layout("scalar", bits, 1) if bits <= WORD else Layout("scalar", _round(bits), -(-bits // WORD))
 
 
-def size(t: Type | int) -> tuple[int, int]:
+def packed_size(t: Type | int) -> tuple[int, int]:
     """(bits, words) of a type, of the payload of a union, or of a field of `t` bits."""
     if isinstance(t, int):
         return t, 1
     if isinstance(t, _UnionPayload):
-        sizes = [size(x) for x in t.types]
+        sizes = [packed_size(x) for x in t.types]
         words = max(w for _, w in sizes)
         bits = max(b for b, _ in sizes)
         return (bits, 1) if bits <= WORD else (words * WORD, words)
@@ -220,11 +220,13 @@ def size(t: Type | int) -> tuple[int, int]:
     return inner.bits, inner.words
 
 
-def place(parts: list[Type | int], whole_words: bool = False, last: Container[int] = ()) -> tuple[int, int, tuple[Slot, ...]]:
+def arrange_parts(
+    parts: list[Type | int], whole_words: bool = False, last: Container[int] = ()
+) -> tuple[int, int, tuple[Slot, ...]]:
     """(bits, words, slots) for the parts of a value.  They share one word if they fit.  Otherwise they are placed first-fit, the
     largest first, and no narrow part spans two words.  `whole_words`: they are always placed first-fit.
     `last`: the indices of parts that are placed after all others."""
-    sizes = [size(p) for p in parts]
+    sizes = [packed_size(p) for p in parts]
     if sum(b for b, _ in sizes) <= WORD and not whole_words:
         slots, at = [], 0
         for b, _ in sizes:
@@ -251,12 +253,12 @@ def place(parts: list[Type | int], whole_words: bool = False, last: Container[in
 
 
 def _product(parts: list[Type | int]) -> Layout:
-    bits, words, slots = place(parts)
+    bits, words, slots = arrange_parts(parts)
     return Layout("product", bits, words, slots)
 
 
 def _array(e: Type, n: int, slot: Slot = Slot(0, 0)) -> Array:
-    bits, words = size(e)
+    bits, words = packed_size(e)
     if bits > WORD:
         return Array(slot, n, e, bits, words, 0)
     narrow = slot.shift + bits * n <= WORD
@@ -274,7 +276,7 @@ def _extent(a: Array) -> tuple[int, int]:
 
 def _counted(e: Type, cap: int) -> Layout:
     count = cap.bit_length()
-    bits, _ = size(e)
+    bits, _ = packed_size(e)
     if bits <= WORD and count + bits * cap <= WORD:
         array = _array(e, cap, Slot(0, count))
         return Layout("counted", count + bits * cap, 1, (Slot(0, 0),), array)

@@ -13,7 +13,7 @@ from dataclasses import field
 from spectrace.checker.core.bounds import is_within_bound
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
-from spectrace.checker.core.meaning import Outcome, State, World, evaluate, successors
+from spectrace.checker.core.meaning import ActionOutcome, EvaluationScope, State, evaluate, successors
 from spectrace.checker.core.model import Temporal
 from spectrace.checker.core.values import Value
 from spectrace.checker.fast_dataclass import dataclass
@@ -36,7 +36,7 @@ class FairnessCondition:
         return self.process or "", self.action, repr(self.given)
 
 
-def conditions_met(instance: Instance, a: Transition, step: Outcome) -> frozenset[FairnessCondition]:
+def conditions_met(instance: Instance, a: Transition, step: ActionOutcome) -> frozenset[FairnessCondition]:
     """The fairness conditions that this step satisfies."""
     if not a.fair:
         return frozenset()
@@ -47,7 +47,7 @@ def conditions_met(instance: Instance, a: Transition, step: Outcome) -> frozense
 
 
 @dataclass
-class Graph:
+class ReferenceGraph:
     """The reachable states, and for each its steps to other states: the target (None: outside the bound), the fairness
     conditions that the step meets, and whether it is a step of the protocol and not a fault."""
 
@@ -60,15 +60,15 @@ class Graph:
         return frozenset(p for _, conditions, _ in self.steps[at] for p in conditions)
 
 
-def graph(instance: Instance) -> Graph:
+def build_graph(instance: Instance) -> ReferenceGraph:
     """The state graph of an instance."""
-    found = Graph()
-    for _ in expand(instance, found, initial_states(instance)):
+    found = ReferenceGraph()
+    for _ in expand_graph(instance, found, initial_states(instance)):
         pass
     return found
 
 
-def expand(instance: Instance, found: Graph, initial: Iterable[State]) -> Iterator[int]:
+def expand_graph(instance: Instance, found: ReferenceGraph, initial: Iterable[State]) -> Iterator[int]:
     """Fills a graph that has no steps yet, starting with the states that it has.  Yields the number of
     each state once its steps are known."""
     number = {frozenset(s.items()): at for at, s in enumerate(found.states)}
@@ -98,7 +98,7 @@ def expand(instance: Instance, found: Graph, initial: Iterable[State]) -> Iterat
 # ── temporal properties ──────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def cases(t: Temporal) -> Iterator[Env]:
+def quantifier_cases(t: Temporal) -> Iterator[Env]:
     """All combinations of values of the outer `forall`."""
 
     def from_(n: int, env: Env) -> Iterator[Env]:
@@ -113,7 +113,7 @@ def cases(t: Temporal) -> Iterator[Env]:
 
 
 @dataclass(frozen=True)
-class Shape:
+class LassoShape:
     """The form of a counterexample: from a state with `begins` on, `stays` is true in all states, and `visits` infinitely often.
     Each is a function of the truth values of both parts of the property.  `initially`: it must begin in an initial state."""
 
@@ -133,11 +133,11 @@ def always(_: bool, __: bool) -> bool:
 
 
 SHAPES = {
-    "eventually": Shape(lambda p, _: not p, lambda p, _: not p, always, initially=True),
-    "always eventually": Shape(always, lambda p, _: not p, always),
-    "eventually always": Shape(always, always, lambda p, _: not p),
-    "leads_to": Shape(lambda p, q: p and not q, lambda _, q: not q, always),
-    "leads_to always": Shape(lambda p, _: p, always, lambda _, q: not q),
+    "eventually": LassoShape(lambda p, _: not p, lambda p, _: not p, always, initially=True),
+    "always eventually": LassoShape(always, lambda p, _: not p, always),
+    "eventually always": LassoShape(always, always, lambda p, _: not p),
+    "leads_to": LassoShape(lambda p, q: p and not q, lambda _, q: not q, always),
+    "leads_to always": LassoShape(lambda p, _: p, always, lambda _, q: not q),
 }
 
 
@@ -155,7 +155,7 @@ def reachable_from(start: Iterable[int], following: Callable[[int], Iterable[int
     return found
 
 
-def components(nodes: set[int], graph: Graph) -> Iterator[set[int]]:
+def strong_components(nodes: set[int], graph: ReferenceGraph) -> Iterator[set[int]]:
     """The strongly connected components of the subgraph with these nodes (Kosaraju's algorithm)."""
     before: dict[int, set[int]] = {n: set() for n in nodes}
     after: dict[int, set[int]] = {n: {t for t, _, _ in graph.steps[n] if t in nodes and t is not None} for n in nodes}
@@ -186,11 +186,11 @@ def _postorder(after: dict[int, set[int]]) -> list[int]:
     return finished
 
 
-def fair_components(nodes: set[int], graph: Graph, visits: set[int]) -> Iterator[set[int]]:
+def fair_components(nodes: set[int], graph: ReferenceGraph, visits: set[int]) -> Iterator[set[int]]:
     """Sets of states within `nodes` that a fair behaviour can visit infinitely often, each with a state of `visits`."""
     todo = [nodes]
     while todo:
-        for part in components(todo.pop(), graph):
+        for part in strong_components(todo.pop(), graph):
             if not part & visits:
                 continue
             possible = [graph.possible(n) for n in part]
@@ -204,13 +204,15 @@ def fair_components(nodes: set[int], graph: Graph, visits: set[int]) -> Iterator
                 yield part
 
 
-def violation(instance: Instance, g: Graph, t: Temporal, env: Env) -> tuple[set[int], set[int], set[int], list[set[int]]] | None:
+def find_violation(
+    instance: Instance, g: ReferenceGraph, t: Temporal, env: Env
+) -> tuple[set[int], set[int], set[int], list[set[int]]] | None:
     """The counterexamples to a property for one combination of values: the states in which they can begin, those in which they
     stay, those that they visit infinitely often, and the possible sets of states that they repeat.  None if the property
     holds."""
 
     def truth(e: object, s: State) -> bool:
-        return e is not None and bool(evaluate(e, env, World(instance, s)))  # type: ignore[arg-type]
+        return e is not None and bool(evaluate(e, env, EvaluationScope(instance, s)))  # type: ignore[arg-type]
 
     both = [(truth(t.first, s), truth(t.then, s)) for s in g.states]
     shape = SHAPES[t.kind]
@@ -222,7 +224,7 @@ def violation(instance: Instance, g: Graph, t: Temporal, env: Env) -> tuple[set[
     return (begins, stays, visits, found) if found else None
 
 
-def lost(instance: Instance, g: Graph, t: Temporal) -> list[int]:
+def find_unrecoverable_states(instance: Instance, g: ReferenceGraph, t: Temporal) -> list[int]:
     """The states from which the protocol cannot reach a state in which a `recoverable` property is true.
     The way may lead through a cut step, so a state that can reach one is not lost."""
     back: list[set[int]] = [set() for _ in g.states]
@@ -233,6 +235,6 @@ def lost(instance: Instance, g: Graph, t: Temporal) -> list[int]:
                 back[target].add(n)
             elif own:
                 leaving.append(n)
-    good = [n for n, s in enumerate(g.states) if evaluate(t.first, {}, World(instance, s))]
+    good = [n for n, s in enumerate(g.states) if evaluate(t.first, {}, EvaluationScope(instance, s))]
     can_recover = reachable_from(good + leaving, lambda n: back[n])
     return [n for n in range(len(g.states)) if n not in can_recover]

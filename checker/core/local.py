@@ -1,7 +1,7 @@
 """The local instance, which a cluster runs.
 
 Limits that only exploration needs do not apply: the network is not a variable with a capacity, faults have no budget, and
-parameters may be huge.  Global actions and variables belong to no process, so a spec that has them cannot run (`obstacles`).
+parameters may be huge.  Global actions and variables belong to no process, so a spec that has them cannot run (`find_obstacles`).
 
 For each process P there are two more actions: "start P" gives every variable its initial value; "restart P", after a crash, does
 so for the volatile ones and runs `on restart`.
@@ -11,16 +11,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from spectrace.checker.core.bind import Assembly
+from spectrace.checker.core.bind import InstanceBuilder
 from spectrace.checker.core.binder import Binder
-from spectrace.checker.core.discard import Discard
-from spectrace.checker.core.instance import Instance, Message, Refinement, Transition, hidden_var
+from spectrace.checker.core.discard import DiscardRule
+from spectrace.checker.core.instance import BoundRefinement, Instance, MessageType, Transition, hidden_var
 from spectrace.checker.core.ir import Expr, Node, Read
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.network import Network
-from spectrace.checker.core.recent import Recent
-from spectrace.checker.core.rooms import UNLIMITED_ROOMS
-from spectrace.checker.core.sizes import check_assumptions, declaration, sizes_of
+from spectrace.checker.core.network import NetworkBuilder
+from spectrace.checker.core.recent import RecentCache
+from spectrace.checker.core.rooms import UNLIMITED_CAPACITIES
+from spectrace.checker.core.sizes import check_assumptions, find_declaration, sizes_of
 from spectrace.checker.core.types import Int, Set, Type, Union
 from spectrace.checker.core.values import Value
 from spectrace.checker.errors import BindError
@@ -28,14 +28,14 @@ from spectrace.checker.fast_dataclass import replace
 
 IN_FLIGHT = "in flight"  # the variable for the number of messages, if a property needs it
 IN_FLIGHT_TYPE = Int(0, 1 << 62)
-RECENT_INSTANCES = Recent[Instance]()
+RECENT_INSTANCES = RecentCache[Instance]()
 
 
 class NotRunnable(BindError):
     """No cluster can execute the spec; the text says why, `span` where."""
 
 
-def obstacles(model: Model) -> list[tuple[str, Node]]:
+def find_obstacles(model: Model) -> list[tuple[str, Node]]:
     """The reasons why a spec cannot run on a cluster, in the order of its text."""
     found: list[tuple[str, Node]] = [
         (f"the action `{a.name}` is global: no process executes it", a) for a in model.actions if a.process is None
@@ -54,22 +54,22 @@ def bind_local(model: Model, name: str | None = None, overrides: dict[str, Value
 
 
 def _bind_uncached(model: Model, name: str | None, overrides: dict[str, Value] | None) -> Instance:
-    for text, node in obstacles(model):
+    for text, node in find_obstacles(model):
         raise NotRunnable(text, node.span, "put it into a process, which sends messages to the others")
     if not model.processes:
         raise NotRunnable(f"{model.name} has no process to run")
-    model = replace(model, rooms=UNLIMITED_ROOMS)
-    model = model.carried(declaration(model, name))
-    decl = replace(declaration(model, name), faults=(), bound=None, steps=None, view=())
+    model = replace(model, capacities=UNLIMITED_CAPACITIES)
+    model = model.carried(find_declaration(model, name))
+    decl = replace(find_declaration(model, name), faults=(), bound=None, steps=None, view=())
     binder = LocalBinder(model, sizes_of(model, decl, overrides or {}))
     check_assumptions(binder)
-    return LocalAssembly(binder, decl, bool(overrides)).instance()
+    return LocalInstanceBuilder(binder, decl, bool(overrides)).instance()
 
 
-def discards(instance: Instance) -> list[Discard]:
+def find_discards(instance: Instance) -> list[DiscardRule]:
     """The messages that a checker removes from the network, as the handlers of a local instance say."""
-    decl = replace(declaration(instance.model, instance.name), faults=(), bound=None, steps=None, view=())
-    assembly = LocalAssembly(LocalBinder(instance.model, instance.sizes), decl, True)
+    decl = replace(find_declaration(instance.model, instance.name), faults=(), bound=None, steps=None, view=())
+    assembly = LocalInstanceBuilder(LocalBinder(instance.model, instance.sizes), decl, True)
     assembly.instance()
     return assembly.actions.discards()
 
@@ -89,16 +89,16 @@ class LocalBinder(Binder):
         return Read(IN_FLIGHT_TYPE, IN_FLIGHT)
 
 
-class LocalNetwork(Network):
+class LocalNetwork(NetworkBuilder):
     """A variable for each message type, whatever the number of possible contents."""
 
-    def _shared(self, infos: dict[str, Message], large: list[str], capacity: int | None) -> None:
+    def _shared(self, infos: dict[str, MessageType], large: list[str], capacity: int | None) -> None:
         for name in large:
             t = Set(Union((infos[name].full,)))
             self.variables[infos[name].var] = hidden_var(infos[name].var, t, frozenset(), "network")
 
 
-class LocalAssembly(Assembly):
+class LocalInstanceBuilder(InstanceBuilder):
     """Puts a local instance together."""
 
     def instance(self) -> Instance:
@@ -107,13 +107,13 @@ class LocalAssembly(Assembly):
             return replace(found, vars={**found.vars, IN_FLIGHT: hidden_var(IN_FLIGHT, IN_FLIGHT_TYPE, 0, "network")})
         return found
 
-    def network(self) -> Network:
+    def network(self) -> NetworkBuilder:
         return LocalNetwork(self.binder, self.variables)
 
-    def discards(self) -> list[Discard]:
+    def discards(self) -> list[DiscardRule]:
         return []  # a node discards a message when it arrives: `discard` is the first `require` of the handler
 
-    def refinements(self, fair: bool) -> Iterator[Refinement]:
+    def refinements(self, fair: bool) -> Iterator[BoundRefinement]:
         return iter(())  # only an exploration checks them
 
     def more_actions(self) -> list[Transition]:
@@ -128,4 +128,4 @@ class LocalAssembly(Assembly):
         return Transition(f"restart {process}", params, self.actions.restart(process), process, None, "restart")
 
 
-__all__ = ["IN_FLIGHT", "NotRunnable", "bind_local", "discards", "obstacles"]
+__all__ = ["IN_FLIGHT", "NotRunnable", "bind_local", "find_discards", "find_obstacles"]

@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.certain import Known
-from spectrace.checker.core.instance import Instance, Message, Transition
+from spectrace.checker.core.certain import KnownFacts
+from spectrace.checker.core.instance import Instance, MessageType, Transition
 from spectrace.checker.core.operators import TABLE
-from spectrace.checker.core.operators.table import TRUE, apply, both, fresh, number
-from spectrace.checker.core.program import Predicate, Program, ProgramAction, Site, StepCheck
-from spectrace.checker.core.subtyping import within
+from spectrace.checker.core.operators.table import TRUE, apply, both, fresh_name, number
+from spectrace.checker.core.program import ErrorSite, Program, ProgramAction, StateCheck, StepCheck
+from spectrace.checker.core.subtyping import is_subtype
 from spectrace.checker.core.total import TotalExpressions
-from spectrace.checker.core.traversal import assigned, statements
+from spectrace.checker.core.traversal import assigned_variables, statements
 from spectrace.checker.core.typed import elem, fit
 from spectrace.checker.core.types import BOOL, BagOf, MapOf, Seq, Set, Type, Union, values
 from spectrace.checker.fast_dataclass import replace
@@ -31,10 +31,10 @@ class Lowering(TotalExpressions):
         super().__init__(instance, expand, certain)
         self.filters: dict[ir.Assign, tuple[ir.Stmt, ...]] = {}
 
-    def block(self, body: tuple[ir.Stmt, ...], known: Known | None = None) -> tuple[ir.Stmt, ...]:
+    def block(self, body: tuple[ir.Stmt, ...], known: KnownFacts | None = None) -> tuple[ir.Stmt, ...]:
         """The lowered statements, without the checks that cannot fail at their place.  `known`: facts at the start of the
         block."""
-        known = known or Known()
+        known = known or KnownFacts()
         out: list[ir.Stmt] = []
         for x in (x for s in body for x in self.stmt(s)):
             if isinstance(x, ir.Check) and self.certain and known.implies(x.cond):
@@ -45,9 +45,9 @@ class Lowering(TotalExpressions):
 
     def _written(self, s: ir.Stmt) -> set[str]:
         sent = {self.instance.messages[x.message].var for x in statements((s,)) if isinstance(x, ir.Send)}
-        return sent | assigned((s,))
+        return sent | assigned_variables((s,))
 
-    def _lower_blocks(self, s: ir.IfStmt | ir.ForAll, known: Known) -> ir.Stmt:
+    def _lower_blocks(self, s: ir.IfStmt | ir.ForAll, known: KnownFacts) -> ir.Stmt:
         """The statement with its inner blocks lowered."""
         inner = known.copy()
         if isinstance(s, ir.ForAll):
@@ -58,7 +58,7 @@ class Lowering(TotalExpressions):
         other.learn(s.cond, False)
         return replace(s, then=self.block(s.then, inner), orelse=self.block(s.orelse, other))
 
-    def _update_facts(self, s: ir.Stmt, known: Known) -> None:
+    def _update_facts(self, s: ir.Stmt, known: KnownFacts) -> None:
         """Updates the facts after a statement."""
         match s:
             case ir.Check() | ir.Require():
@@ -131,17 +131,17 @@ class Lowering(TotalExpressions):
         yield from self.checks(message)
         yield from self._add_to_network(s, m, self.total(message))
 
-    def _broadcast(self, s: ir.Send, m: Message) -> Iterator[ir.Stmt]:
+    def _broadcast(self, s: ir.Send, m: MessageType) -> Iterator[ir.Stmt]:
         assert m.to is not None
         for a in s.args:
             yield from self.checks(a)
         if len(list(values(m.to))) == 1:
             yield from self._send(replace(s, to=ir.Const(m.to, next(values(m.to)))))
             return
-        to = ir.Local(m.to, fresh("to"))
+        to = ir.Local(m.to, fresh_name("to"))
         yield ir.ForAll(to.name, apply("all", attr=m.to), tuple(self._send(replace(s, to=to))), span=s.span)
 
-    def _add_to_network(self, s: ir.Send, m: Message, message: ir.Expr) -> Iterator[ir.Stmt]:
+    def _add_to_network(self, s: ir.Send, m: MessageType, message: ir.Expr) -> Iterator[ir.Stmt]:
         net = self.read(m.var)
         t: Type = net.type
         path: tuple[ir.Expr | str, ...] = ()
@@ -162,7 +162,7 @@ class Lowering(TotalExpressions):
         yield from self.checks(assign.value)
         yield replace(assign, value=self.total(assign.value))
 
-    def _inject(self, m: Message, message: ir.Expr, t: Type) -> ir.Expr:
+    def _inject(self, m: MessageType, message: ir.Expr, t: Type) -> ir.Expr:
         return apply("inject", message, attr=t) if isinstance(t, Union) else message
 
     # actions
@@ -185,18 +185,18 @@ class Lowering(TotalExpressions):
         net = self.read(m.var)
         if isinstance(net.type, MapOf):
             return self._receive_from_fifo(a, m, net)
-        x = ir.Local(elem(net), fresh("message"))
+        x = ir.Local(elem(net), fresh_name("message"))
         out: list[ir.Stmt] = [ir.Choose(x.name, x.type, net, TRUE)]
         if isinstance(x.type, Union):
             out.append(ir.Require(apply("is", x, attr=m.name)))
-        message = ir.Local(m.full, fresh(m.name))
+        message = ir.Local(m.full, fresh_name(m.name))
         out.append(ir.LetStmt(message.name, self.as_message(m, x)))
         out += self._bind_fields(a, m, message)
         if isinstance(net.type, BagOf):
             out.append(ir.Assign(m.var, (), apply("bag_remove", net, x), span=a.span))
         return out, message
 
-    def _bind_fields(self, a: Transition, m: Message, message: ir.Expr) -> list[ir.Stmt]:
+    def _bind_fields(self, a: Transition, m: MessageType, message: ir.Expr) -> list[ir.Stmt]:
         """Names for the fields, the sender and the receiver of a message.  Without an addressee the receiver is a choice."""
         assert a.receive
         names = [(n, f) for n, (f, _) in zip(a.receive.fields, m.payload.fields, strict=True)]
@@ -207,14 +207,14 @@ class Lowering(TotalExpressions):
         out: list[ir.Stmt] = [ir.LetStmt(n, apply("field", message, attr=f)) for n, f in names]
         if addressed:
             to = apply("field", message, attr="to")
-            if not within(to.type, params["self"]):  # it may be for a process of another range
+            if not is_subtype(to.type, params["self"]):  # it may be for a process of another range
                 out.append(ir.Require(self.total(ir.Apply(BOOL, "fits", (to,), params["self"]))))
             out.append(ir.LetStmt("self", fit(to, params["self"])))
         return out + [_choose_any(n, t) for n, t in a.params if not (addressed and n == "self")]
 
-    def _receive_from_fifo(self, a: Transition, m: Message, net: ir.Read) -> tuple[list[ir.Stmt], ir.Local]:
+    def _receive_from_fifo(self, a: Transition, m: MessageType, net: ir.Read) -> tuple[list[ir.Stmt], ir.Local]:
         assert isinstance(net.type, MapOf) and isinstance(net.type.val, MapOf)
-        sender = ir.Local(net.type.key, fresh("from"))
+        sender = ir.Local(net.type.key, fresh_name("from"))
         me: ir.Expr = ir.Local(net.type.val.key, "self")
         out: list[ir.Stmt] = [_choose_any(n, t) for n, t in a.params]
         if "self" not in dict(a.params):
@@ -224,7 +224,7 @@ class Lowering(TotalExpressions):
         out.append(ir.Require(apply("lt", number(0), apply("len", queue))))
         first = ir.Apply(elem(queue), "index", (queue, number(0)))
         out.append(ir.Require(apply("is", first, attr=m.name)))
-        message = ir.Local(m.full, fresh(m.name))
+        message = ir.Local(m.full, fresh_name(m.name))
         out.append(ir.LetStmt(message.name, apply("project", first, attr=m.name)))
         out += self._bind_fields(replace(a, params=()), m, message)
         rest = ir.Apply(queue.type, "slice", (queue, number(1), apply("len", queue)))
@@ -262,23 +262,23 @@ def _bound(low: Lowering, instance: Instance) -> ir.Expr | None:
     return inside if defined == TRUE else ir.If(BOOL, defined, inside, TRUE)
 
 
-def _defined(low: Lowering, e: ir.Expr) -> tuple[ir.Expr, Site | None]:
+def _defined(low: Lowering, e: ir.Expr) -> tuple[ir.Expr, ErrorSite | None]:
     """The condition under which an expression has a value, and the first place where it can fault (None: nowhere)."""
     checks = low.uncertain(e)
     defined: ir.Expr = TRUE
     for c in checks:
         defined = c.cond if defined == TRUE else both(defined, c.cond)
-    return defined, Site.of(checks[0]) if checks else None
+    return defined, ErrorSite.of(checks[0]) if checks else None
 
 
-def _predicates(low: Lowering, instance: Instance) -> Iterator[Predicate]:
+def _predicates(low: Lowering, instance: Instance) -> Iterator[StateCheck]:
     """The predicates to evaluate in every state.  The fault predicate of a property comes before the property itself."""
     for p, index in instance.asked():
         kind = "reachable" if p.kind == "reachable" else "invariant"
         defined, site = _defined(low, p.expr)
         if site:
-            yield Predicate("fault", p.name, index, apply("not", defined), site)
+            yield StateCheck("fault", p.name, index, apply("not", defined), site)
         if p.kind not in ("bound", "terminal", "temporal"):
             e = low.total(p.expr)
             is_reported = e if kind == "reachable" else apply("not", e)
-            yield Predicate(kind, p.name, index, is_reported if not site else both(defined, is_reported))
+            yield StateCheck(kind, p.name, index, is_reported if not site else both(defined, is_reported))

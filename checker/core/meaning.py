@@ -12,13 +12,13 @@ from itertools import compress
 from typing import Any
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.instance import Instance, Message, Transition
+from spectrace.checker.core.instance import Instance, MessageType, Transition
 from spectrace.checker.core.ir import Apply, Const, Fit, If, Let, Local, Quant, Read, Sent
 from spectrace.checker.core.meter import active_meter
 from spectrace.checker.core.operators import TABLE, Undefined
-from spectrace.checker.core.operators.logic import least_first
-from spectrace.checker.core.rooms import NO_ROOM, exceeded_rooms
-from spectrace.checker.core.traversal import free
+from spectrace.checker.core.operators.logic import sort_key
+from spectrace.checker.core.rooms import OVERFLOW_TEXT, exceeded_capacities
+from spectrace.checker.core.traversal import free_names
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
 from spectrace.checker.fast_dataclass import dataclass, replace
 
@@ -26,7 +26,7 @@ State = dict[str, Value]
 Env = dict[str, Value]
 
 
-class Fault(Exception):
+class EvaluationError(Exception):
     """A partial operation outside its domain: a spec fault at `node`.  If `needs` is set, the spec is not at fault: a value needs
     these larger rooms (core/rooms.py)."""
 
@@ -46,7 +46,7 @@ class Fault(Exception):
 
 
 @dataclass(frozen=True)
-class World:
+class EvaluationScope:
     """What an expression can read: the instance, the state, and for step properties the state after the step."""
 
     instance: Instance | None
@@ -54,11 +54,11 @@ class World:
     after: State | None = None
 
 
-EMPTY_WORLD = World(None, {})
+EMPTY_SCOPE = EvaluationScope(None, {})
 
 
-def evaluate(e: ir.Expr, env: Env, world: World = EMPTY_WORLD) -> Value:
-    """The value of an expression.  Raises Fault."""
+def evaluate(e: ir.Expr, env: Env, world: EvaluationScope = EMPTY_SCOPE) -> Value:
+    """The value of an expression.  Raises EvaluationError."""
     if type(e) is Local:  # `match` would take twice as long
         return env[e.name]
     if type(e) is Apply:
@@ -72,7 +72,7 @@ def evaluate(e: ir.Expr, env: Env, world: World = EMPTY_WORLD) -> Value:
                 return meaning(e, evaluate(args[0], env, world))
             return meaning(e, *_each(args, env, world)) if args else meaning(e)
         except Undefined as why:
-            raise Fault(e, str(why)) from None
+            raise EvaluationError(e, str(why)) from None
     if type(e) is Const:
         return e.value
     if type(e) is Read:
@@ -95,11 +95,11 @@ def evaluate(e: ir.Expr, env: Env, world: World = EMPTY_WORLD) -> Value:
     return _collected(e, env, world)
 
 
-def _each(args: tuple[ir.Expr, ...], env: Env, world: World) -> list[Value]:
+def _each(args: tuple[ir.Expr, ...], env: Env, world: EvaluationScope) -> list[Value]:
     return [evaluate(a, env, world) for a in args]
 
 
-def _for_each(body: ir.Expr, name: str, elements: Iterable[Value], env: Env, world: World) -> list[Value]:
+def _for_each(body: ir.Expr, name: str, elements: Iterable[Value], env: Env, world: EvaluationScope) -> list[Value]:
     """The value of `body` with each of the elements as `name`."""
     inner, found = env.copy(), []
     meter = active_meter()
@@ -111,7 +111,7 @@ def _for_each(body: ir.Expr, name: str, elements: Iterable[Value], env: Env, wor
     return found
 
 
-def _collected(e: ir.Expr, env: Env, world: World) -> Value:
+def _collected(e: ir.Expr, env: Env, world: EvaluationScope) -> Value:
     """The value of an expression that collects a value for each element of a domain."""
     if type(e) is ir.SetOf:
         return frozenset(_selected(e, evaluate(e.domain, env, world), env, world))
@@ -120,14 +120,14 @@ def _collected(e: ir.Expr, env: Env, world: World) -> Value:
         return _fold(e, _selected(e, sorted(domain) if e.kind == "concat" else domain, env, world))
     if type(e) is ir.Mapping:
         assert isinstance(e.type, types.MapOf)
-        if types.is_vast(e.type) and e.name not in free(e.body):
+        if types.is_sparse(e.type) and e.name not in free_names(e.body):
             return Sparse(evaluate(e.body, env, world))
         keys = types.values(e.type.key)
         return Map(zip(keys, _for_each(e.body, e.name, types.values(e.type.key), env, world), strict=True))
     raise AssertionError(f"not an instance-level expression: {e}")
 
 
-def _selected(e: ir.SetOf | ir.Fold, domain: Iterable[Value], env: Env, world: World) -> list[Value]:
+def _selected(e: ir.SetOf | ir.Fold, domain: Iterable[Value], env: Env, world: EvaluationScope) -> list[Value]:
     """The value of the body for each element that satisfies `where`."""
     kept = compress(domain, _for_each(e.where, e.name, domain, env, world))
     return _for_each(e.body, e.name, kept, env, world)
@@ -141,29 +141,29 @@ def _fold(e: ir.Fold, found: list[Value]) -> Value:
     if e.kind == "concat":
         return tuple(x for s in found for x in s)
     if not found or (e.kind == "only" and len(found) > 1):
-        raise Fault(e, f"{e.kind} of {'several' if found else 'nothing'}")
+        raise EvaluationError(e, f"{e.kind} of {'several' if found else 'nothing'}")
     if e.kind == "only":
         return found[0]
-    found.sort(key=least_first(e.type))
+    found.sort(key=sort_key(e.type))
     return found[0] if e.kind == "min" else found[-1]
 
 
 def fit(node: ir.Node, value: Value, t: types.Type) -> Value:
-    """The value converted to type t.  Raises Fault if it is not a value of t."""
+    """The value converted to type t.  Raises EvaluationError if it is not a value of t."""
     if isinstance(value, frozenset) and not value and isinstance(t, types.BagOf):
         return Bag()
-    if not types.member(value, t):
+    if not types.is_member(value, t):
         what = f" {node.what}" if isinstance(node, ir.Fit) and node.what else ""
-        if needs := exceeded_rooms(value, t):
-            raise Fault(node, f"{NO_ROOM}{what}", needs)
-        raise Fault(node, f"{render(value)} does not fit{what}")
+        if needs := exceeded_capacities(value, t):
+            raise EvaluationError(node, f"{OVERFLOW_TEXT}{what}", needs)
+        raise EvaluationError(node, f"{render(value)} does not fit{what}")
     return value
 
 
 # ── the network ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def in_network(world: World, name: str) -> list[Rec]:
+def messages_in_network(world: EvaluationScope, name: str) -> list[Rec]:
     """The messages of this name that were ever sent (set) or are in flight (bag, fifo)."""
     assert world.instance is not None
     content = world.state[world.instance.messages[name].var]
@@ -172,12 +172,12 @@ def in_network(world: World, name: str) -> list[Rec]:
     return [x for x in content if x.name == name]
 
 
-def _is_sent(e: ir.Sent, env: Env, world: World) -> bool:
+def _is_sent(e: ir.Sent, env: Env, world: EvaluationScope) -> bool:
     """Strict: the arguments may fault even if the network is empty."""
     assert world.instance is not None
     decl = world.instance.messages[e.message]
     asked = e.args + ((e.to,) if decl.to else ()) + ((e.sender,) if decl.sender else ())
-    matching = in_network(World(world.instance, world.after or {}) if e.primed else world, e.message)
+    matching = messages_in_network(EvaluationScope(world.instance, world.after or {}) if e.primed else world, e.message)
     if meter := active_meter():
         meter.spend(3 + len(matching) // 2)
     for i, a in enumerate(asked):
@@ -187,7 +187,7 @@ def _is_sent(e: ir.Sent, env: Env, world: World) -> bool:
     return bool(matching)
 
 
-def _put(s: ir.Send, world: World, m: Message, message: Rec) -> State:
+def _put(s: ir.Send, world: EvaluationScope, m: MessageType, message: Rec) -> State:
     """The state with one more message in the network."""
     assert world.instance is not None
     kind, content, t = world.instance.network, world.state[m.var], world.instance.vars[m.var].type
@@ -200,7 +200,7 @@ def _put(s: ir.Send, world: World, m: Message, message: Rec) -> State:
         grown = new = content | {message} if kind == "set" else content.add(message)
         of = t
     assert isinstance(of, (types.Set, types.Seq, types.BagOf))
-    if (isinstance(of.cap, int) and len(grown) > of.cap) or not types.member(message, of.elem):  # the other messages fit
+    if (isinstance(of.cap, int) and len(grown) > of.cap) or not types.is_member(message, of.elem):  # the other messages fit
         fit(capacity_node(s), new, t)
     return {**world.state, m.var: new}
 
@@ -210,7 +210,7 @@ def capacity_node(s: ir.Stmt) -> ir.Fit:
     return ir.Fit(types.BOOL, ir.Const(types.BOOL, True), ir.NETWORK_CAPACITY, span=s.span)
 
 
-def take(world: World, m: Message, message: Rec) -> State:
+def consume_message(world: EvaluationScope, m: MessageType, message: Rec) -> State:
     """The state after a message is received: without one copy of it, unless the network is a set."""
     assert world.instance is not None
     kind, content = world.instance.network, world.state[m.var]
@@ -226,30 +226,30 @@ def take(world: World, m: Message, message: Rec) -> State:
 
 
 @dataclass(frozen=True)
-class Outcome:
+class ActionOutcome:
     """One outcome of an action: the state after it (None if it faults), the choices, the messages received and sent."""
 
     state: State | None
     choices: tuple[tuple[str, Value], ...] = ()
     received: Rec | None = None
     sent: tuple[Rec, ...] = ()
-    fault: Fault | None = None
+    fault: EvaluationError | None = None
 
 
-def successors(instance: Instance, action: Transition, state: State) -> Iterator[Outcome]:
+def successors(instance: Instance, action: Transition, state: State) -> Iterator[ActionOutcome]:
     """All outcomes of an action in a state: one for each combination of parameters, received message and choices."""
-    world = World(instance, state)
+    world = EvaluationScope(instance, state)
     for env in _assignments(action.params):
         if action.receive is None:
-            yield from _run(action.body, env, world, Outcome(state, tuple(env.items())))
+            yield from _run(action.body, env, world, ActionOutcome(state, tuple(env.items())))
             continue
         m = instance.messages[action.receive.message]
-        for message in deliverable(world, m, env.get("self")):
+        for message in deliverable_messages(world, m, env.get("self")):
             bound = dict(zip(action.receive.fields, message.values, strict=False))
             if action.receive.sender:
                 bound[action.receive.sender] = message.values[-1]
-            taken = World(instance, take(world, m, message))
-            yield from _run(action.body, {**env, **bound}, taken, Outcome(taken.state, tuple(env.items()), message))
+            taken = EvaluationScope(instance, consume_message(world, m, message))
+            yield from _run(action.body, {**env, **bound}, taken, ActionOutcome(taken.state, tuple(env.items()), message))
 
 
 def _assignments(params: tuple[tuple[str, types.Type], ...]) -> Iterator[Env]:
@@ -262,19 +262,19 @@ def _assignments(params: tuple[tuple[str, types.Type], ...]) -> Iterator[Env]:
             yield {**env, name: v}
 
 
-def deliverable(world: World, m: Message, receiver: Value) -> list[Rec]:
+def deliverable_messages(world: EvaluationScope, m: MessageType, receiver: Value) -> list[Rec]:
     """The different messages that this receiver can receive; from a fifo channel only the first."""
     assert world.instance is not None
     if world.instance.network == "fifo":
         queues = [row[receiver if receiver is not None else m.receiver] for row in world.state[m.var].values()]
         return [queue[0] for queue in queues if queue and queue[0].name == m.name]
-    found, at = in_network(world, m.name), len(m.payload.fields)
+    found, at = messages_in_network(world, m.name), len(m.payload.fields)
     if found and m.to and receiver is not None:
         found = [x for x in found if x.values[at] == receiver]
-    return list(in_order(found))
+    return list(sort_elements(found))
 
 
-def _run(body: tuple[ir.Stmt, ...], env: Env, world: World, so_far: Outcome) -> Iterator[Outcome]:
+def _run(body: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope, so_far: ActionOutcome) -> Iterator[ActionOutcome]:
     """Runs statements top to bottom, branching where there is a choice."""
     todo = [iter(body)]  # the rest of each open block, the innermost last
     meter = active_meter()
@@ -291,7 +291,7 @@ def _run(body: tuple[ir.Stmt, ...], env: Env, world: World, so_far: Outcome) -> 
                     if not evaluate(s.cond, env, world):
                         return
                 case ir.Assign():
-                    world = World(world.instance, _assign(s, env, world))
+                    world = EvaluationScope(world.instance, _assign(s, env, world))
                 case ir.LetStmt():
                     env = {**env, s.name: evaluate(s.value, env, world)}
                 case ir.Send():
@@ -306,29 +306,31 @@ def _run(body: tuple[ir.Stmt, ...], env: Env, world: World, so_far: Outcome) -> 
                     return
                 case ir.Check():
                     if not evaluate(s.cond, env, world):
-                        raise Fault(s, s.fault)
+                        raise EvaluationError(s, s.fault)
                 case _:
                     raise AssertionError(s)
-        except Fault as fault:
+        except EvaluationError as fault:
             yield replace(so_far, state=None, fault=fault)
             return
-    yield Outcome(world.state, so_far.choices, so_far.received, so_far.sent)
+    yield ActionOutcome(world.state, so_far.choices, so_far.received, so_far.sent)
 
 
-def _choose(s: ir.Choose, rest: tuple[ir.Stmt, ...], env: Env, world: World, so_far: Outcome) -> Iterator[Outcome]:
+def _choose(
+    s: ir.Choose, rest: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope, so_far: ActionOutcome
+) -> Iterator[ActionOutcome]:
     body = (ir.Require(s.where, span=s.span), *rest)
-    for x in in_order(evaluate(s.domain, env, world)):
+    for x in sort_elements(evaluate(s.domain, env, world)):
         inner = {**env, s.name: x}
-        chosen = Outcome(so_far.state, (*so_far.choices, (s.name, x)), so_far.received, so_far.sent)
+        chosen = ActionOutcome(so_far.state, (*so_far.choices, (s.name, x)), so_far.received, so_far.sent)
         yield from _run(body, inner, world, chosen)
 
 
-def _assign(s: ir.Assign, env: Env, world: World) -> State:
+def _assign(s: ir.Assign, env: Env, world: EvaluationScope) -> State:
     value = evaluate(s.value, env, world)
     return {**world.state, s.var: _updated(s, world.state[s.var], s.path, value, env, world)}
 
 
-def _updated(s: ir.Assign, old: Value, path: tuple[Any, ...], new: Value, env: Env, world: World) -> Value:
+def _updated(s: ir.Assign, old: Value, path: tuple[Any, ...], new: Value, env: Env, world: EvaluationScope) -> Value:
     """`old` with a new value at the end of a path."""
     if not path:
         return new
@@ -340,11 +342,11 @@ def _updated(s: ir.Assign, old: Value, path: tuple[Any, ...], new: Value, env: E
         at = world.instance.records[old.name].index(key)
         return Rec(old.name, (*old.values[:at], _updated(s, old.values[at], path[1:], new, env, world), *old.values[at + 1 :]))
     if not (isinstance(key, int) and 0 <= key < len(old)):
-        raise Fault(s, f"index {key} of a sequence of length {len(old)}")
+        raise EvaluationError(s, f"index {key} of a sequence of length {len(old)}")
     return (*old[:key], _updated(s, old[key], path[1:], new, env, world), *old[key + 1 :])
 
 
-def _send(s: ir.Send, env: Env, world: World, so_far: Outcome) -> tuple[World, Outcome]:
+def _send(s: ir.Send, env: Env, world: EvaluationScope, so_far: ActionOutcome) -> tuple[EvaluationScope, ActionOutcome]:
     assert world.instance is not None
     m = world.instance.messages[s.message]
     fields = [evaluate(a, env, world) for a in s.args]
@@ -354,22 +356,22 @@ def _send(s: ir.Send, env: Env, world: World, so_far: Outcome) -> tuple[World, O
     sender = [evaluate(s.sender, env, world)] if m.sender and s.sender else []
     for r in receivers:
         message = Rec(m.name, (*fields, *([r] if m.to else []), *sender))
-        world = World(world.instance, _put(s, world, m, message))
-        so_far = Outcome(so_far.state, so_far.choices, so_far.received, (*so_far.sent, message))
+        world = EvaluationScope(world.instance, _put(s, world, m, message))
+        so_far = ActionOutcome(so_far.state, so_far.choices, so_far.received, (*so_far.sent, message))
     return world, so_far
 
 
-def _for_all(s: ir.ForAll, env: Env, world: World, so_far: Outcome) -> tuple[World, Outcome]:
+def _for_all(s: ir.ForAll, env: Env, world: EvaluationScope, so_far: ActionOutcome) -> tuple[EvaluationScope, ActionOutcome]:
     for x in evaluate(s.domain, env, world):
         (outcome,) = _run(s.body, {**env, s.name: x}, world, so_far)
         if outcome.fault:
             raise outcome.fault
         assert outcome.state is not None
-        world, so_far = World(world.instance, outcome.state), outcome
+        world, so_far = EvaluationScope(world.instance, outcome.state), outcome
     return world, so_far
 
 
-def in_order(found: Any) -> Any:
+def sort_elements(found: Any) -> Any:
     """The elements of a set in an order that is the same in every run."""
     if meter := active_meter():
         meter.spend(2 + len(found))
@@ -398,4 +400,4 @@ def render(v: Value) -> str:
     return str(v)
 
 
-__all__ = ["Fault", "Outcome", "World", "evaluate", "render", "successors"]
+__all__ = ["ActionOutcome", "EvaluationError", "EvaluationScope", "evaluate", "render", "successors"]

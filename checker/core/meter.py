@@ -10,12 +10,12 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 
 
-class OutOfWork(Exception):
+class WorkLimitExceeded(Exception):
     """The limit of a meter was reached."""
 
 
 class Meter:
-    """The work done so far, and the amount at which `OutOfWork` is raised."""
+    """The work done so far, and the amount at which `WorkLimitExceeded` is raised."""
 
     __slots__ = ("limit", "spent")
 
@@ -26,7 +26,7 @@ class Meter:
     def spend(self, units: int) -> None:
         self.spent += units
         if self.spent > self.limit:
-            raise OutOfWork
+            raise WorkLimitExceeded
 
     @contextmanager
     def running(self) -> Iterator[None]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from spectrace.checker.core.ir import Apply, Expr, If, Let, Quant
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply
-from spectrace.checker.core.traversal import free, rewrite
+from spectrace.checker.core.traversal import free_names, rewrite
 from spectrace.checker.fast_dataclass import replace
 
 DUAL = {"forall": "exists", "exists": "forall"}
@@ -23,18 +23,18 @@ def sink(q: Quant, e: Expr) -> Expr:
     """`q` with the body `e`, moved inward."""
     here = replace(q, body=e)
     match e:
-        case _ if q.name not in free(e):
-            return e if inhabited(q) else here
+        case _ if q.name not in free_names(e):
+            return e if is_inhabited(q) else here
         case Apply(op="not", args=(inner,)):
             return apply("not", sink(replace(q, kind=DUAL[q.kind]), inner))
-        case Let() if q.name not in free(e.value):
+        case Let() if q.name not in free_names(e.value):
             return replace(e, body=sink(q, e.body))
-        case Quant() if e.kind == q.kind and q.name not in free(e.domain):
+        case Quant() if e.kind == q.kind and q.name not in free_names(e.domain):
             inner = sink(q, e.body)
-            return here if stayed(q, inner) else replace(e, body=inner)
-        case If() if q.name not in free(e.cond):
+            return here if is_outermost(q, inner) else replace(e, body=inner)
+        case If() if q.name not in free_names(e.cond):
             return sink_into_branches(q, e)
-        case If() if q.kind == "forall" and e.orelse == TRUE and q.name not in free(e.then):  # implies
+        case If() if q.kind == "forall" and e.orelse == TRUE and q.name not in free_names(e.then):  # implies
             return replace(e, cond=sink(replace(q, kind="exists"), e.cond))
         case If() if distributes(q, e):
             return split(q, e) or here
@@ -43,13 +43,13 @@ def sink(q: Quant, e: Expr) -> Expr:
 
 def sink_into_branches(q: Quant, e: If) -> Expr:
     """Moves `q` into the branches of an `if` whose condition does not depend on it."""
-    then, orelse = (x if x in (TRUE, FALSE) and neutral(q, x) else sink(q, x) for x in (e.then, e.orelse))
+    then, orelse = (x if x in (TRUE, FALSE) and is_neutral(q, x) else sink(q, x) for x in (e.then, e.orelse))
     return replace(e, then=then, orelse=orelse)
 
 
-def neutral(q: Quant, constant: Expr) -> bool:
+def is_neutral(q: Quant, constant: Expr) -> bool:
     """Does quantifying this constant leave it unchanged?  Over an empty domain it may not."""
-    return inhabited(q) or (constant == TRUE) == (q.kind == "forall")
+    return is_inhabited(q) or (constant == TRUE) == (q.kind == "forall")
 
 
 def distributes(q: Quant, e: If) -> bool:
@@ -59,20 +59,20 @@ def distributes(q: Quant, e: If) -> bool:
 
 def split(q: Quant, e: If) -> Expr | None:
     """Quantifies both parts separately, if that moves the quantifier further inward."""
-    if not inhabited(q):
+    if not is_inhabited(q):
         return None
     left, right = sink(q, e.cond), sink(q, e.then if q.kind == "forall" else e.orelse)
-    if stayed(q, left) and stayed(q, right):
+    if is_outermost(q, left) and is_outermost(q, right):
         return None
     return replace(e, cond=left, then=right) if q.kind == "forall" else replace(e, cond=left, orelse=right)
 
 
-def stayed(q: Quant, e: Expr) -> bool:
+def is_outermost(q: Quant, e: Expr) -> bool:
     """Is the quantifier still the outermost node?"""
     return isinstance(e, Quant) and e.name == q.name
 
 
-def inhabited(q: Quant) -> bool:
+def is_inhabited(q: Quant) -> bool:
     """Is the domain certainly not empty?"""
     return isinstance(q.domain, Apply) and q.domain.op == "all"
 

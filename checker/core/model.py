@@ -58,7 +58,7 @@ class MessageDecl(Node):
 
 
 @dataclass(frozen=True)
-class Network(Node):
+class NetworkDecl(Node):
     """kind: "set" | "bag" | "fifo".  `capacity`: of the set, the bag, or each fifo channel."""
 
     kind: str = "set"
@@ -168,7 +168,7 @@ class Assume(Node):
 
 
 @dataclass(frozen=True)
-class Fault(Node):
+class FaultDecl(Node):
     """kind: "crash" | "stop" | "byzantine" (of `target`, a process) | "loss" | "duplication" (of `target`, a message, or None:
     any)."""
 
@@ -202,7 +202,7 @@ class InstanceDecl(Node):
     name: str
     sizes: dict[str, Expr] = field(default_factory=dict)
     names: dict[str, tuple[str, ...]] = field(default_factory=dict)
-    faults: tuple[Fault, ...] = ()
+    faults: tuple[FaultDecl, ...] = ()
     volatile: tuple[str, ...] = ()
     durable: tuple[str, ...] = ()
     bound: Expr | None = None
@@ -224,7 +224,7 @@ class InstanceDecl(Node):
 
 
 @dataclass(frozen=True)
-class Refinement(Node):
+class RefinementDecl(Node):
     """A property: this protocol implements the abstract one that `spec` describes.
 
     written: the name of that spec in this one.  sorts: the type that stands for each sort of `spec`.  params: the values of its
@@ -239,7 +239,7 @@ class Refinement(Node):
 
 
 @dataclass(frozen=True)
-class Event(Node):
+class ScenarioEvent(Node):
     """A line of a scenario.
 
     kind: "anything" (any number of steps), "expect" (`cond` is true here), or the kind of the Transition to take.  name: of the
@@ -265,7 +265,7 @@ class Scenario(Node):
     those in which it is checked."""
 
     name: str
-    events: tuple[Event, ...]
+    events: tuple[ScenarioEvent, ...]
     possible: bool = True
     instances: tuple[str, ...] = ()
 
@@ -291,7 +291,7 @@ class Model:
     sorts: tuple[str, ...]
     params: dict[str, ParamDecl]
     types: dict[str, Type]
-    network: Network
+    network: NetworkDecl
     messages: dict[str, MessageDecl]
     vars: dict[str, VarDecl]
     processes: dict[str, ProcessDecl]
@@ -304,11 +304,16 @@ class Model:
     instances: dict[str, InstanceDecl]
     warnings: tuple[Any, ...] = ()
     temporal: tuple[Temporal, ...] = ()
-    refinements: tuple[Refinement, ...] = ()
+    refinements: tuple[RefinementDecl, ...] = ()
     scenarios: tuple[Scenario, ...] = ()
-    rooms: Mapping[str, int] = field(default_factory=dict)  # for the sizes that the text leaves out (core/rooms.py)
+    capacities: Mapping[str, int] = field(default_factory=dict)  # for the sizes that the text leaves out (core/rooms.py)
     # all other files that were read for it, also those of its modules and abstract specs
     dependencies: tuple[Dependency, ...] = field(default=(), compare=False)
+
+    @property
+    def rooms(self) -> Mapping[str, int]:
+        """The name of `capacities` in release 0.2.0."""
+        return self.capacities
 
     def __repr__(self) -> str:
         return f"<Model {self.name} with the instances {', '.join(self.instances) or '(none)'}>"
@@ -347,7 +352,7 @@ class Model:
 
     def carried(self, d: InstanceDecl) -> Model:
         """The protocol with the kind of network that an instance has."""
-        return self if d.network in (None, self.network.kind) else replace(self, network=Network(d.network, span=d.span))
+        return self if d.network in (None, self.network.kind) else replace(self, network=NetworkDecl(d.network, span=d.span))
 
     @property
     def limited(self) -> bool:

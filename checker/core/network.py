@@ -10,10 +10,10 @@ from functools import cached_property
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.binder import Binder
-from spectrace.checker.core.instance import Message, Var, check_finite, hidden_var
-from spectrace.checker.core.operators.table import fresh
-from spectrace.checker.core.rooms import DEFAULT_KEY, MAX_UNSIZED_SET, UNLIMITED_ROOMS, room
-from spectrace.checker.core.subtyping import max_elements, trim
+from spectrace.checker.core.instance import MessageType, Var, check_finite, hidden_var
+from spectrace.checker.core.operators.table import fresh_name
+from spectrace.checker.core.rooms import DEFAULT_KEY, MAX_UNSIZED_SET, UNLIMITED_CAPACITIES, get_capacity
+from spectrace.checker.core.subtyping import max_elements, trim_capacity
 from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.typed import fit
 from spectrace.checker.core.values import Bag, Map, Value
@@ -24,14 +24,14 @@ MASK_LIMIT = 4096  # a message type with more possible contents gets no bit mask
 NETWORK = "network"  # the name of the network's room, if the spec gives no capacity
 
 
-class Network:
+class NetworkBuilder:
     """Declares the network of an instance.  `variables`: where its variables are added."""
 
     def __init__(self, binder: Binder, variables: dict[str, Var]) -> None:
         self.binder, self.model, self.variables = binder, binder.model, variables
         self.name = "network of messages" if "network" in self.model.vars else "network"
 
-    def declare(self) -> dict[str, Message]:
+    def declare(self) -> dict[str, MessageType]:
         """Adds the variables.  Returns the message types by name."""
         kind, net = self.model.network.kind, self.model.network
         infos = {m.name: self._message(m.name) for m in self.model.messages.values()}
@@ -44,20 +44,20 @@ class Network:
                 own = self.model.messages[m.name].cap
                 cap = self.binder.capacity(own) if own is not None else None
                 if own is None and free:
-                    cap = room(self.model.rooms, m.name)
+                    cap = get_capacity(self.model.capacities, m.name)
                 if cap is not None or types.card(m.full) <= MASK_LIMIT:
-                    t = trim(m.full, cap)
+                    t = trim_capacity(m.full, cap)
                     self.variables[m.var] = hidden_var(m.var, t, frozenset(), "network")
                 else:
                     large.append(m.name)
             self._shared(infos, large, capacity)
         elif infos:
             if capacity is None:
-                capacity = room(self.model.rooms, NETWORK)
+                capacity = get_capacity(self.model.capacities, NETWORK)
             infos = self._bag(infos, capacity) if kind == "bag" else self._channels(infos, capacity)
         return infos
 
-    def _shared(self, infos: dict[str, Message], large: list[str], capacity: int | None) -> None:
+    def _shared(self, infos: dict[str, MessageType], large: list[str], capacity: int | None) -> None:
         """Declares one variable for all message types that are too large for a bit mask.  Limits the
         sum of all variables if their types alone do not keep it within the capacity."""
         if large:
@@ -65,12 +65,12 @@ class Network:
             self.variables[self.name] = hidden_var(self.name, types.Set(u, capacity), frozenset(), "network")
             for name in large:
                 infos[name] = replace(infos[name], var=self.name)
-        if capacity is not None and capacity < UNLIMITED_ROOMS[DEFAULT_KEY]:
+        if capacity is not None and capacity < UNLIMITED_CAPACITIES[DEFAULT_KEY]:
             variables = {m.var for m in infos.values()}
             if sum(max_elements(self.variables[v].type) for v in variables) > capacity:
                 self.binder.message_limit = capacity
 
-    def _message(self, name: str) -> Message:
+    def _message(self, name: str) -> MessageType:
         """The type of a message, with the sender and receiver if the network keeps them."""
         d = self.model.messages[name]
         payload = self.binder.type(d.payload)
@@ -90,7 +90,7 @@ class Network:
         to, sender = self.binder.type(to) if to else None, self.binder.type(sender) if sender else None
         extra = [(n, t) for n, t in (("to", to), ("from", sender)) if t]
         full = types.Record(name, (*payload.fields, *extra))
-        return Message(name, payload, full, to, sender, f"sent {name}", receiver)
+        return MessageType(name, payload, full, to, sender, f"sent {name}", receiver)
 
     def _sender(self, name: str) -> types.Type:
         """The identities of the process that sends a message over fifo channels."""
@@ -114,16 +114,16 @@ class Network:
                     found.setdefault(s.message, set()).add(p)
         return found
 
-    def _bag(self, infos: dict[str, Message], capacity: int) -> dict[str, Message]:
+    def _bag(self, infos: dict[str, MessageType], capacity: int) -> dict[str, MessageType]:
         """Declares one bag for all messages."""
         u = types.Union(tuple(m.full for m in infos.values()))
         self.variables[self.name] = hidden_var(self.name, types.BagOf(u, capacity), Bag(), "network")
         return {n: replace(m, var=self.name) for n, m in infos.items()}
 
-    def _channels(self, infos: dict[str, Message], capacity: int) -> dict[str, Message]:
+    def _channels(self, infos: dict[str, MessageType], capacity: int) -> dict[str, MessageType]:
         """Declares the queues: one variable for each pair of a sending and a receiving process type."""
         # Types do not tell processes apart: two kinds of process can have the same identities.
-        pairs: dict[tuple[str, str], list[Message]] = {}
+        pairs: dict[tuple[str, str], list[MessageType]] = {}
         for m in infos.values():
             sender = min(self.senders.get(m.name, ()), default="")
             receiver = min(self.model.handlers.get(m.name, ()), default="")
@@ -155,7 +155,7 @@ def limit_messages(binder: Binder, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, 
         if isinstance(s, ir.Send):
             allowed = types.Int(0, binder.message_limit)
             count = fit(count_messages(binder), allowed, ir.NETWORK_CAPACITY, s.span)
-            out.append(ir.LetStmt(fresh("messages"), count, span=s.span))
+            out.append(ir.LetStmt(fresh_name("messages"), count, span=s.span))
     return tuple(out)
 
 

@@ -7,7 +7,7 @@ from functools import lru_cache, partial
 from typing import Any
 
 from spectrace.checker.core.bounds import describes_overflow
-from spectrace.checker.core.layout import WORD, Slot, TooWide, is_number, layout, place, table, tabled
+from spectrace.checker.core.layout import WORD, Slot, TooWide, arrange_parts, is_number, is_tabled, layout, rank_table
 from spectrace.checker.core.tree import memoized_in_tree
 from spectrace.checker.core.types import (
     BagOf,
@@ -76,8 +76,8 @@ def _rank(t: Type, v: Value) -> int:
             return sum(card(x) for x in vs[:at]) + rank(vs[at], v)
         case MapOf(k, x):
             return _mixed_radix([x] * card(k), [v[y] for y in values(k)])
-        case _ if tabled(t):
-            return table(t)[1][v]
+        case _ if is_tabled(t):
+            return rank_table(t)[1][v]
         case Seq(e, _):
             return sum(int(card(e) ** i) for i in range(len(v))) + _mixed_radix([e] * len(v), v)
         case Set(e, _):
@@ -203,8 +203,8 @@ def unrank(t: Type, i: int) -> Value:
                 i -= card(x)
         case MapOf(k, x):
             return Map(zip(values(k), _from_mixed_radix([x] * card(k), i), strict=True))
-        case _ if tabled(t):
-            return table(t)[0][i]
+        case _ if is_tabled(t):
+            return rank_table(t)[0][i]
         case Seq(e, int(cap)):
             for length in range(cap + 1):
                 if i < int(card(e) ** length):
@@ -321,5 +321,5 @@ def state_layout(types: dict[str, Type]) -> StateLayout:
     """The layout of a state with these variables.  Raises TooWide."""
     # These must not move the others: searches that were saved without them stay valid.
     last = {i for i, name in enumerate(types) if describes_overflow(name)}
-    _, words, slots = place(list(types.values()), whole_words=True, last=last)
+    _, words, slots = arrange_parts(list(types.values()), whole_words=True, last=last)
     return StateLayout(words, dict(zip(types, slots, strict=True)), dict(types))

@@ -14,27 +14,27 @@ from spectrace.checker.core.layout import is_mask, layout
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply
 from spectrace.checker.core.packing import StateLayout, rank
 from spectrace.checker.core.traversal import parts, subst
-from spectrace.checker.core.types import MapOf, Option, Record, Set, Type, card, member, values
+from spectrace.checker.core.types import MapOf, Option, Record, Set, Type, card, is_member, values
 
 MAX_PIECES = 16
 MAX_ELEMENTS = 1 << 12  # up to this many possible elements, `x in S` depends only on the bits of S that x can select
 
 
-def pieces(e: Expr, most: int = MAX_PIECES) -> list[Expr]:
+def split_disjunction(e: Expr, most: int = MAX_PIECES) -> list[Expr]:
     """At most `most` total expressions whose disjunction is `e`."""
     match e:
         case Apply(op="not", args=(Apply(op="not", args=(inner,)),)):
-            return pieces(inner, most)
+            return split_disjunction(inner, most)
         case Apply(op="not", args=(Quant(kind="forall") as q,)) if _has_small_domain(q, most):
             each = most // card(q.domain.attr)  # type: ignore[attr-defined]
-            return [p for body in _instances(q) for p in pieces(apply("not", body), each)]
+            return [p for body in _instances(q) for p in split_disjunction(apply("not", body), each)]
         case Quant(kind="exists") if _has_small_domain(e, most):
             each = most // card(e.domain.attr)  # type: ignore[attr-defined]
-            return [p for body in _instances(e) for p in pieces(body, each)]
+            return [p for body in _instances(e) for p in split_disjunction(body, each)]
         case Apply(op="not", args=(If(orelse=orelse) as both,)) if orelse == FALSE and most > 1:
-            return [p for x in (both.cond, both.then) for p in pieces(apply("not", x), most // 2)]
+            return [p for x in (both.cond, both.then) for p in split_disjunction(apply("not", x), most // 2)]
         case If(then=then) if then == TRUE and most > 1:
-            return [p for x in (e.cond, e.orelse) for p in pieces(x, most // 2)]
+            return [p for x in (e.cond, e.orelse) for p in split_disjunction(x, most // 2)]
     return [e]
 
 
@@ -58,7 +58,7 @@ def footprint(state: StateLayout, e: Expr) -> tuple[int, ...]:
 
 def _bits_read(state: StateLayout, e: Expr) -> Iterator[tuple[int, int]]:
     match e:
-        case Apply(op="index", args=(Read(type=MapOf() as t) as r, Const() as key)) if member(key.value, t.key):
+        case Apply(op="index", args=(Read(type=MapOf() as t) as r, Const() as key)) if is_member(key.value, t.key):
             array = layout(t).array
             assert array
             cell, slot = array.at(rank(t.key, key.value)), state.slots[r.var]
@@ -84,7 +84,7 @@ def _ranks(t: Type, x: Expr) -> set[int]:
     """The possible ranks in type t of the value of x.  A constant outside t has none."""
     match x, t:
         case (Const(value=v), _) | (Fit(value=Const(value=v)), _):
-            return {rank(t, v)} if member(v, t) else set()
+            return {rank(t, v)} if is_member(v, t) else set()
         case Fit(), Option(e) if x.value.type == e:
             return {1 + i for i in _ranks(e, x.value)}
         case Apply(op="record"), Record(_, fs) if x.type == t:
@@ -96,4 +96,4 @@ def _ranks(t: Type, x: Expr) -> set[int]:
     return set(range(card(t)))
 
 
-__all__ = ["footprint", "pieces"]
+__all__ = ["footprint", "split_disjunction"]

@@ -11,7 +11,7 @@ from spectrace.checker.source import Span
 
 
 @dataclass(frozen=True)
-class Site:
+class ErrorSite:
     """A place where a spec fault can happen."""
 
     text: str
@@ -19,12 +19,12 @@ class Site:
     kind: ir.ErrorKind = ir.ErrorKind.UNDEFINED
 
     @staticmethod
-    def of(check: ir.Check) -> Site:
-        return Site(check.fault, check.span, check.kind)
+    def of(check: ir.Check) -> ErrorSite:
+        return ErrorSite(check.fault, check.span, check.kind)
 
 
 @dataclass(frozen=True)
-class Predicate:
+class StateCheck:
     """A total condition on a state that the search reports when it is true.  kind: "invariant" (`expr` is its negation), "fault"
     (`expr` says that the property `name` faults), "reachable".  `index`: the rank, see Instance.asked."""
 
@@ -32,7 +32,7 @@ class Predicate:
     name: str
     index: int
     expr: ir.Expr
-    site: Site | None = None
+    site: ErrorSite | None = None
 
 
 @dataclass(frozen=True)
@@ -62,7 +62,7 @@ class Program:
     vars: dict[str, Type]
     initial: tuple[ir.Stmt, ...]
     actions: tuple[ProgramAction, ...]
-    predicates: tuple[Predicate, ...]
+    predicates: tuple[StateCheck, ...]
     steps: tuple[StepCheck, ...]
     bound: ir.Expr | None
     terminal: ir.Expr

@@ -10,12 +10,12 @@ from typing import Any
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.subsets import least_size
-from spectrace.checker.core.traversal import free
+from spectrace.checker.core.traversal import free_names
 
 MAX_LISTED_IDENTITIES = 10
 
 
-def counted(binder: Any, e: ir.Expr) -> ir.Expr:
+def count_quorums(binder: Any, e: ir.Expr) -> ir.Expr:
     """An equivalent expression of the model that lists no quorums; `e` itself if there is none."""
     match e:
         case ir.Apply(op="member", args=(members, ir.Call(name=name))):
@@ -57,21 +57,21 @@ def _with_count(e: ir.Expr, quorum: str, sort: types.Sort, size: int) -> ir.Expr
     None unless that is the only use of the quorum, with nothing but `and` and `exists` around it."""
     match e:
         case ir.Quant(kind="forall", domain=ir.Local(name=name)) if name == quorum:
-            if quorum in free(e.body):
+            if quorum in free_names(e.body):
                 return None
             everyone = ir.Apply(types.Set(sort), "all", (), sort)
             count = ir.Fold(types.INT, "sum", e.name, everyone, e.body, ir.Const(types.INT, 1))
             return ir.Apply(types.BOOL, "ge", (count, ir.Const(types.INT, size)), span=e.span)
-        case ir.Quant(kind="exists") if quorum not in free(e.domain):
+        case ir.Quant(kind="exists") if quorum not in free_names(e.domain):
             body = _with_count(e.body, quorum, sort, size)
             return None if body is None else replace(e, body=body)
-        case ir.If(orelse=ir.Const(value=False)) if quorum not in free(e.cond):
+        case ir.If(orelse=ir.Const(value=False)) if quorum not in free_names(e.cond):
             then = _with_count(e.then, quorum, sort, size)
             return None if then is None else replace(e, then=then)
-        case ir.If(orelse=ir.Const(value=False)) if quorum not in free(e.then):
+        case ir.If(orelse=ir.Const(value=False)) if quorum not in free_names(e.then):
             cond = _with_count(e.cond, quorum, sort, size)
             return None if cond is None else replace(e, cond=cond)
     return None
 
 
-__all__ = ["counted", "least_quorum_size"]
+__all__ = ["count_quorums", "least_quorum_size"]

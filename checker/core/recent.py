@@ -12,7 +12,7 @@ T = TypeVar("T")
 CACHE_SIZE = 16
 
 
-class Recent(Generic[T]):
+class RecentCache(Generic[T]):
     """A cache keyed by the identity of a model and the `repr` of the other inputs (`repr` distinguishes 1 from True)."""
 
     def __init__(self) -> None:

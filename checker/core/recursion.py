@@ -16,14 +16,14 @@ from functools import lru_cache
 from typing import Any
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.functions import Function
+from spectrace.checker.core.functions import LazyFunction
 from spectrace.checker.core.model import Def
-from spectrace.checker.core.operators.table import apply, fresh, number
-from spectrace.checker.core.rooms import DEFAULT_KEY, DEPTH, MAX_MAGNITUDE, UNLIMITED_ROOMS, Room, room
-from spectrace.checker.core.sharing import shared
-from spectrace.checker.core.traversal import free, parts, reads, rebuilt
+from spectrace.checker.core.operators.table import apply, fresh_name, number
+from spectrace.checker.core.rooms import DEFAULT_KEY, DEPTH, MAX_MAGNITUDE, UNLIMITED_CAPACITIES, Capacity, get_capacity
+from spectrace.checker.core.sharing import share_calls
+from spectrace.checker.core.traversal import free_names, map_parts, parts, reads
 from spectrace.checker.core.typed import fit
-from spectrace.checker.core.uses import used
+from spectrace.checker.core.uses import walk_with_definitions
 from spectrace.checker.core.values import Value
 from spectrace.checker.errors import BindError
 from spectrace.checker.fast_dataclass import Same, replace
@@ -33,22 +33,22 @@ MAX_CALLS = 1000  # the most calls that are unfolded for one outermost call
 MAX_DEPTH = 100  # the deepest nesting of unfolded calls
 
 
-def calls(e: ir.Expr) -> Iterator[ir.Call]:
+def find_calls(e: ir.Expr) -> Iterator[ir.Call]:
     """The calls in an expression, those in arguments too."""
     if isinstance(e, ir.Call):
         yield e
     for part in e.args if isinstance(e, ir.Call) else parts(e):
-        yield from calls(part)
+        yield from find_calls(part)
 
 
-def recursive(defs: dict[str, Def]) -> frozenset[str]:
+def find_recursive_definitions(defs: dict[str, Def]) -> frozenset[str]:
     """The definitions that call themselves, perhaps through others."""
     return _recursive(Same(defs))
 
 
 @lru_cache(maxsize=16)
 def _recursive(defs: Same[dict[str, Def]]) -> frozenset[str]:
-    called = {name: {c.name for c in calls(d.body)} for name, d in defs.it.items()}
+    called = {name: {c.name for c in find_calls(d.body)} for name, d in defs.it.items()}
     found = set()
     for name in called:
         reached, todo = set[str](), [name]
@@ -61,7 +61,7 @@ def _recursive(defs: Same[dict[str, Def]]) -> frozenset[str]:
     return frozenset(found)
 
 
-def inlined(
+def inline_call(
     params: Sequence[tuple[str, types.Type]], args: Sequence[ir.Expr], body: ir.Expr, span: Span | None = None
 ) -> ir.Expr:
     """The body of a definition, with its parameters bound to the arguments."""
@@ -78,12 +78,12 @@ class Unfolding:
     """Unfolds the calls of recursive definitions for a binder.  `names`: these definitions."""
 
     def __init__(self, binder: Any, defs: dict[str, Def]) -> None:
-        self.binder, self.names = binder, recursive(defs)
+        self.binder, self.names = binder, find_recursive_definitions(defs)
         self.active: dict[str, tuple[int, int | None]] = {}  # for each definition: its current and its greatest possible depth
         self.calls = 0
         self.in_dead_branch = False
-        self.depths: dict[str, Room] = {}  # the depth limits of definitions that cannot be unfolded completely
-        self.room: Room | None = None  # the depth limit of the current outermost call
+        self.depths: dict[str, Capacity] = {}  # the depth limits of definitions that cannot be unfolded completely
+        self.room: Capacity | None = None  # the depth limit of the current outermost call
         self.bodies: dict[str, Any] | None = None  # `Function.bodies` while a Function is being made, else None
 
     @contextmanager
@@ -99,20 +99,20 @@ class Unfolding:
             return self._looked_up(d, args)
         if self.active:
             return self._unfolded(e, d, args)
-        depth = room(self.binder.model.rooms, DEPTH + ir.base_name(d.name))
+        depth = get_capacity(self.binder.model.capacities, DEPTH + ir.base_name(d.name))
         # An earlier attempt may have shown that the call cannot be unfolded completely.
-        too_deep = (d.name in self.depths or depth.name in self.binder.model.rooms) and any(map(free, args))
+        too_deep = (d.name in self.depths or depth.name in self.binder.model.capacities) and any(map(free_names, args))
         if not too_deep and (found := self._try_unfolding(e, d, args, None)) is not None:
             return found
         self.depths[d.name] = depth
-        found = self._function(d, args) if DEFAULT_KEY in self.binder.model.rooms else self._try_unfolding(e, d, args, depth)
+        found = self._function(d, args) if DEFAULT_KEY in self.binder.model.capacities else self._try_unfolding(e, d, args, depth)
         if found is None:
             text = f"`{ir.base_name(d.name)}` calls itself too often here, perhaps without end"
             hint = f"{MAX_CALLS:,} calls can be written out, {MAX_DEPTH} deep; a variable (a ghost) can keep the result instead"
             raise BindError(text, e.span, hint)
         return found
 
-    def _try_unfolding(self, e: ir.Call, d: Def, args: list[ir.Expr], depth: Room | None) -> ir.Expr | None:
+    def _try_unfolding(self, e: ir.Call, d: Def, args: list[ir.Expr], depth: Capacity | None) -> ir.Expr | None:
         """An outermost call, unfolded to `depth` (None: completely); None if that takes too many calls."""
         self.calls, self.room, was_in_dead_branch = 0, depth, self.in_dead_branch
         with suppress(TooManyCalls, RecursionError):
@@ -132,7 +132,7 @@ class Unfolding:
             body = apply("endless", attr=t)
         elif nesting == self.room:
             deeper = ir.Fit(types.Int(0, self.room), number(nesting + 1), f"the calls of `{ir.base_name(d.name)}`", span=e.span)
-            body = ir.Let(t, fresh("depth"), deeper, apply("endless", attr=t))
+            body = ir.Let(t, fresh_name("depth"), deeper, apply("endless", attr=t))
         else:
             self.calls += 1
             if self.calls > MAX_CALLS or nesting > MAX_DEPTH:
@@ -143,17 +143,19 @@ class Unfolding:
             if before is not None:
                 self.active[d.name] = before
             return body
-        return _with_lets(body, [(fresh(ir.base_name(n)), a) for a, (n, _) in zip(args, d.params, strict=True)], e)
+        return _with_lets(body, [(fresh_name(ir.base_name(n)), a) for a, (n, _) in zip(args, d.params, strict=True)], e)
 
     def _body(self, d: Def, args: list[ir.Expr]) -> ir.Expr:
         # An argument that is a local keeps its name: process code recognizes its own variables by `self`.
-        names = [a.name if isinstance(a, ir.Local) else fresh(ir.base_name(n)) for a, (n, _) in zip(args, d.params, strict=True)]
+        names = [
+            a.name if isinstance(a, ir.Local) else fresh_name(ir.base_name(n)) for a, (n, _) in zip(args, d.params, strict=True)
+        ]
         known: dict[str, str | ir.Const] = {}
         for new, a, (n, t) in zip(names, args, d.params, strict=True):
             only = _known_value(a)
             known[n] = new if only is None else ir.Const(t, only)
         body = self.binder.expr(
-            _renamed(shared(d.body, self.names), known), {new: a.type for new, a in zip(names, args, strict=True)}
+            _renamed(share_calls(d.body, self.names), known), {new: a.type for new, a in zip(names, args, strict=True)}
         )
         return _with_lets(body, list(zip(names, args, strict=True)), d)
 
@@ -161,7 +163,7 @@ class Unfolding:
         """The call as a lookup in a Function; None if it uses `sent`, `enabled` or the messages in flight, which a Function
         cannot see."""
         model, variables = self.binder.model, self.binder.vars
-        if any(isinstance(x, ir.Sent | ir.Enabled | ir.InFlight) for x in used(model, d.body)):
+        if any(isinstance(x, ir.Sent | ir.Enabled | ir.InFlight) for x in walk_with_definitions(model, d.body)):
             return None
         bodies = self.bodies = {}
         inner = self._looked_up(d, args)
@@ -171,7 +173,7 @@ class Unfolding:
         own = frozenset(v for v in read if me and v in model.vars and model.vars[v].process == d.process)
         cells = [apply("index", ir.Read(variables[v], v), me) if me and v in own else ir.Read(variables[v], v) for v in read]
         key = apply("tuple", *parts(inner.args[1]), *cells)
-        function = ir.Const(types.MapOf(key.type, inner.type), Function(d.name, bodies, tuple(read), own))
+        function = ir.Const(types.MapOf(key.type, inner.type), LazyFunction(d.name, bodies, tuple(read), own))
         return replace(inner, args=(function, key))
 
     def _looked_up(self, d: Def, args: list[ir.Expr]) -> ir.Apply:
@@ -194,7 +196,7 @@ def _with_unlimited_sizes(t: types.Type) -> types.Type:
         case types.Int(None, None):
             return types.Int(-MAX_MAGNITUDE, MAX_MAGNITUDE - 1)
         case types.Seq(_, None) | types.BagOf(_, None):
-            return replace(t, cap=UNLIMITED_ROOMS[DEFAULT_KEY])
+            return replace(t, cap=UNLIMITED_CAPACITIES[DEFAULT_KEY])
     return t
 
 
@@ -224,7 +226,7 @@ def _narrowed(a: ir.Expr, t: types.Type, name: str) -> ir.Expr:
 def _max_slice_length(part: ir.Apply) -> int | None:
     """How long `s[a:b]` can be, if that is known."""
     s, first = part.args[0].type, part.args[1].type
-    if not isinstance(s, types.Seq) or not isinstance(s.cap, int) or isinstance(s.cap, Room):
+    if not isinstance(s, types.Seq) or not isinstance(s.cap, int) or isinstance(s.cap, Capacity):
         return None  # the recursion depth must not depend on the current rooms
     return max(0, s.cap - max(0, first.lo)) if isinstance(first, types.Int) and isinstance(first.lo, int) else None
 
@@ -273,10 +275,10 @@ def _renamed(e: ir.Expr, known: dict[str, str | ir.Const]) -> ir.Expr:
     if isinstance(e, ir.Call):
         return replace(e, args=tuple(_renamed(a, known) for a in e.args))
     if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Let):
-        name = fresh(ir.base_name(e.name))
+        name = fresh_name(ir.base_name(e.name))
         inner = {**known, e.name: name}
-        return replace(rebuilt(e, lambda x: _renamed(x, inner)), name=name)  # type: ignore[call-arg]
-    return rebuilt(e, lambda x: _renamed(x, known))
+        return replace(map_parts(e, lambda x: _renamed(x, inner)), name=name)  # type: ignore[call-arg]
+    return map_parts(e, lambda x: _renamed(x, known))
 
 
-__all__ = ["Unfolding", "inlined", "recursive"]
+__all__ = ["Unfolding", "find_recursive_definitions", "inline_call"]

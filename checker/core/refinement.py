@@ -12,12 +12,12 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance, Refinement, Transition, Var
-from spectrace.checker.core.liveness import FairnessCondition, Graph, conditions_met, fair_components, graph
-from spectrace.checker.core.meaning import Outcome, State, World, evaluate, successors
+from spectrace.checker.core.instance import BoundRefinement, Instance, Transition, Var
+from spectrace.checker.core.liveness import FairnessCondition, ReferenceGraph, build_graph, conditions_met, fair_components
+from spectrace.checker.core.meaning import ActionOutcome, EvaluationScope, State, evaluate, successors
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.rooms import TooNarrow
-from spectrace.checker.core.traversal import without
+from spectrace.checker.core.rooms import CapacityExceeded
+from spectrace.checker.core.traversal import without_assignments
 from spectrace.checker.core.values import Value
 from spectrace.checker.fast_dataclass import replace
 
@@ -29,7 +29,7 @@ def without_properties(spec: Model) -> Model:
     return replace(
         spec,
         vars={name: v for name, v in spec.vars.items() if not v.ghost},
-        actions=tuple(replace(a, body=without(a.body, ghosts)) for a in spec.actions),
+        actions=tuple(replace(a, body=without_assignments(a.body, ghosts)) for a in spec.actions),
         properties=(),
         terminal=None,
         temporal=(),
@@ -38,20 +38,20 @@ def without_properties(spec: Model) -> Model:
     )
 
 
-def mapped(instance: Instance, r: Refinement, state: State) -> State:
+def map_state(instance: Instance, r: BoundRefinement, state: State) -> State:
     """The abstract state of a state."""
-    world = World(instance, state)
+    world = EvaluationScope(instance, state)
     return {name: evaluate(e, {}, world) for name, e in r.mapping.items()}
 
 
-def allowed(r: Refinement, before: State | None, after: State) -> bool:
-    """Can the abstract protocol go from one state to the other?  `before` None: can it begin there?  Raises TooNarrow."""
+def is_abstract_step(r: BoundRefinement, before: State | None, after: State) -> bool:
+    """Can the abstract protocol go from one state to the other?  `before` None: can it begin there?  Raises CapacityExceeded."""
     if before is None:
         return any(True for _ in initial_states(r.abstract, lambda v, me, found: _restricted(after, v, me, found)))
     return before == after or any(o.state == after for _, o in _outcomes(r, r.abstract.actions, before))
 
 
-def _outcomes(r: Refinement, actions: Iterable[Transition], state: State) -> Iterator[tuple[Transition, Outcome]]:
+def _outcomes(r: BoundRefinement, actions: Iterable[Transition], state: State) -> Iterator[tuple[Transition, ActionOutcome]]:
     """The outcomes of abstract actions.  At the end raises TooNarrow if any exceeded a room, since it may be a valid step."""
     needs: dict[str, int] = {}
     for a in actions:
@@ -59,7 +59,7 @@ def _outcomes(r: Refinement, actions: Iterable[Transition], state: State) -> Ite
             needs |= (o.fault and o.fault.needs) or {}
             yield a, o
     if needs:
-        raise TooNarrow(needs)
+        raise CapacityExceeded(needs)
 
 
 def _restricted(state: State, v: Var, me: Value, found: list[Value]) -> list[Value]:
@@ -68,18 +68,18 @@ def _restricted(state: State, v: Var, me: Value, found: list[Value]) -> list[Val
     return [value] if value in found else []
 
 
-def violation(instance: Instance, r: Refinement) -> list[State] | None:
+def find_violation(instance: Instance, r: BoundRefinement) -> list[State] | None:
     """A shortest behaviour whose last step (or initial state) the abstract protocol does not have; None if there is none."""
-    concrete = graph(instance)
-    images = [mapped(instance, r, s) for s in concrete.states]
+    concrete = build_graph(instance)
+    images = [map_state(instance, r, s) for s in concrete.states]
     parents: dict[int, int | None] = dict.fromkeys(concrete.initial)
     wrong: tuple[int | None, int] | None = None
     for n in concrete.initial:
-        if wrong is None and not allowed(r, None, images[n]):
+        if wrong is None and not is_abstract_step(r, None, images[n]):
             wrong = None, n
     for n, steps in enumerate(concrete.steps):  # breadth first
         for target, _, _ in steps:
-            if wrong is None and target is not None and not allowed(r, images[n], images[target]):
+            if wrong is None and target is not None and not is_abstract_step(r, images[n], images[target]):
                 wrong = n, target
             if target is not None:
                 parents.setdefault(target, n)
@@ -100,13 +100,13 @@ def violation(instance: Instance, r: Refinement) -> list[State] | None:
 class FairnessViolation:
     """A fairness condition of the abstract protocol that a fair behaviour violates.
 
-    The behaviour leads through the `whole` graph to one of `parts` and stays there.  From then on it takes only steps of `graph`,
+    The behaviour leads through the `whole` graph to one of `parts` and stays there.  From then on it takes only steps of `build_graph`,
     which lacks the steps that satisfy the condition, and visits a state of `visits` infinitely often.
     """
 
     condition: FairnessCondition
-    whole: Graph
-    graph: Graph
+    whole: ReferenceGraph
+    graph: ReferenceGraph
     parts: list[set[int]]
     visits: set[int]
 
@@ -114,7 +114,7 @@ class FairnessViolation:
 class AbstractFairness:
     """The fairness conditions of the abstract protocol that its steps meet."""
 
-    def __init__(self, r: Refinement) -> None:
+    def __init__(self, r: BoundRefinement) -> None:
         self.refinement = r
         self._known: dict[frozenset[tuple[str, Value]], list[tuple[State, frozenset[FairnessCondition]]]] = {}
 
@@ -135,28 +135,28 @@ class AbstractFairness:
         return frozenset(p for s, conditions in self.steps(before) if s == after for p in conditions)
 
 
-def broken(instance: Instance, r: Refinement, cycle: list[State]) -> list[FairnessCondition]:
+def find_broken_fairness(instance: Instance, r: BoundRefinement, cycle: list[State]) -> list[FairnessCondition]:
     """The abstract fairness conditions that are violated if this cycle repeats forever.  The last state of the cycle equals the
     first; a single state means stuttering."""
-    fairness, images = AbstractFairness(r), [mapped(instance, r, s) for s in cycle]
+    fairness, images = AbstractFairness(r), [map_state(instance, r, s) for s in cycle]
     possible = [fairness.possible(s) for s in images]
     met = frozenset[FairnessCondition]().union(*(fairness.met(a, b) for a, b in pairwise(images)))
     strong = {p for found in possible for p in found if p.strong}
     return sorted((strong | frozenset.intersection(*possible)) - met, key=lambda p: p.order)
 
 
-def neglected(instance: Instance, r: Refinement) -> FairnessViolation | None:
+def find_fairness_violation(instance: Instance, r: BoundRefinement) -> FairnessViolation | None:
     """A fairness condition of the abstract protocol that some fair behaviour breaks, if there is one."""
-    return next(fairness_violations(instance, r, graph(instance)), None)
+    return next(fairness_violations(instance, r, build_graph(instance)), None)
 
 
-def fairness_violations(instance: Instance, r: Refinement, concrete: Graph) -> Iterator[FairnessViolation]:
+def fairness_violations(instance: Instance, r: BoundRefinement, concrete: ReferenceGraph) -> Iterator[FairnessViolation]:
     """The fairness conditions of the abstract protocol that fair behaviours of this graph break."""
     fairness = AbstractFairness(r)
-    images = [mapped(instance, r, s) for s in concrete.states]
+    images = [map_state(instance, r, s) for s in concrete.states]
     possible = [fairness.possible(s) for s in images]
     for p in sorted(frozenset[FairnessCondition]().union(*possible), key=lambda p: p.order):
-        without = Graph(concrete.states, concrete.initial)
+        without = ReferenceGraph(concrete.states, concrete.initial)
         for n, steps in enumerate(concrete.steps):
             without.steps.append(
                 [

@@ -10,43 +10,43 @@ from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
 Names = Mapping[Id, Id]
 
 
-def renamed(v: Value, names: Names) -> Value:
+def rename_identities(v: Value, names: Names) -> Value:
     """The value with each identity replaced by its new name."""
     match v:
         case Id():
             return names.get(v, v)
         case Rec():
-            return Rec(v.name, tuple(renamed(x, names) for x in v.values))
+            return Rec(v.name, tuple(rename_identities(x, names) for x in v.values))
         case Sparse():
-            return Sparse(renamed(v.rest, names), {k: renamed(x, names) for k, x in v.items()})
+            return Sparse(rename_identities(v.rest, names), {k: rename_identities(x, names) for k, x in v.items()})
         case Map():
-            return Map({renamed(k, names): renamed(x, names) for k, x in v.items()})
+            return Map({rename_identities(k, names): rename_identities(x, names) for k, x in v.items()})
         case Bag():
-            return Bag({renamed(x, names): v[x] for x in v})
+            return Bag({rename_identities(x, names): v[x] for x in v})
         case tuple():
-            return tuple(renamed(x, names) for x in v)
+            return tuple(rename_identities(x, names) for x in v)
         case frozenset():
-            return frozenset(renamed(x, names) for x in v)
+            return frozenset(rename_identities(x, names) for x in v)
     return v
 
 
-def identities(v: Value) -> Iterator[Id]:
+def identities_in(v: Value) -> Iterator[Id]:
     """The identities in a value, in an order that does not depend on how sets are stored."""
     match v:
         case Id():
             yield v
         case Rec():
-            yield from identities(v.values)
+            yield from identities_in(v.values)
         case Map():
-            yield from identities(tuple(sorted(v.items(), key=repr)))
+            yield from identities_in(tuple(sorted(v.items(), key=repr)))
         case Bag() | frozenset():
-            yield from identities(tuple(sorted(v, key=repr)))
+            yield from identities_in(tuple(sorted(v, key=repr)))
         case tuple():
             for x in v:
-                yield from identities(x)
+                yield from identities_in(x)
 
 
-def in_order(sorts: Mapping[str, int], seen: Iterable[Id]) -> dict[Id, Id]:
+def renaming_by_appearance(sorts: Mapping[str, int], seen: Iterable[Id]) -> dict[Id, Id]:
     """A renaming of all identities of these sorts that puts those in `seen` first, in that order."""
     names = dict[Id, Id]()
     seen = list(seen)  # it is read once for each sort
@@ -56,7 +56,9 @@ def in_order(sorts: Mapping[str, int], seen: Iterable[Id]) -> dict[Id, Id]:
     return names
 
 
-def exchanges(values: Iterable[Value], renamings: Sequence[Names], most: float = math.inf) -> tuple[list[Value], list[list[int]]]:
+def close_under_renamings(
+    values: Iterable[Value], renamings: Sequence[Names], most: float = math.inf
+) -> tuple[list[Value], list[list[int]]]:
     """The closure of `values` under the renamings, and for each value the indices of its images.  Stops when more than `most`
     values are known."""
     known = {v: n for n, v in enumerate(values)}
@@ -64,15 +66,15 @@ def exchanges(values: Iterable[Value], renamings: Sequence[Names], most: float =
     for v in found if renamings else ():  # `found` grows during the loop
         if len(found) > most:
             break
-        others = [renamed(v, names) for names in renamings]
+        others = [rename_identities(v, names) for names in renamings]
         found += [x for x in dict.fromkeys(others) if x not in known]
         known.update((x, n) for n, x in enumerate(found[len(known) :], len(known)))
         numbers.append([known[x] for x in others])
     return found, numbers if renamings else [[]] * len(found)
 
 
-def orbits(exchanged: list[list[int]]) -> list[list[int]]:
-    """The orbits, as lists of indices, from the image table that `exchanges` returns."""
+def find_orbits(exchanged: list[list[int]]) -> list[list[int]]:
+    """The orbits, as lists of indices, from the image table that `close_under_renamings` returns."""
     found, seen = [], set[int]()
     for first in range(len(exchanged)):
         if first not in seen:
@@ -86,4 +88,4 @@ def orbits(exchanged: list[list[int]]) -> list[list[int]]:
     return found
 
 
-__all__ = ["exchanges", "identities", "in_order", "orbits", "renamed"]
+__all__ = ["close_under_renamings", "find_orbits", "identities_in", "rename_identities", "renaming_by_appearance"]

@@ -9,42 +9,42 @@ from __future__ import annotations
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.model import InstanceDecl, Model, VarDecl
-from spectrace.checker.core.traversal import assigned
-from spectrace.checker.core.uses import used
+from spectrace.checker.core.traversal import assigned_variables
+from spectrace.checker.core.uses import walk_with_definitions
 from spectrace.checker.fast_dataclass import dataclass, replace
 
 Block = tuple[ir.Stmt, ...]
 
 
 @dataclass(frozen=True)
-class Restart:
+class RestartPlan:
     """`reset`: the variables that get their initial values, in order.  `body`: what runs then."""
 
     reset: tuple[VarDecl, ...]
     body: Block
 
 
-def restart_of(model: Model, decl: InstanceDecl, process: str) -> Restart:
+def restart_of(model: Model, decl: InstanceDecl, process: str) -> RestartPlan:
     """The restart of a process in an instance, as statements of the model."""
     volatile = [v for v in model.beginning if v.process == process and not decl.keeps(v)]
     body = model.processes[process].on_restart
-    changed = assigned(body)
+    changed = assigned_variables(body)
     late: list[VarDecl] = []
     for v in volatile:
         if v.counter and changed.intersection(v.after):
             late.append(v)
             changed.add(v.name)
     if not late:
-        return Restart(tuple(volatile), body)
+        return RestartPlan(tuple(volatile), body)
     # An early value is needed only where it is read: the condition may have no value yet.
-    needed = {x.var for x in used(model, *body) if isinstance(x, ir.Read)}
+    needed = {x.var for x in walk_with_definitions(model, *body) if isinstance(x, ir.Read)}
     needed |= {v.name for v in volatile if v not in late}
     for v in reversed(volatile):
         if v.name in needed:
             needed.update(v.after)
     for v in late:
         body = _assign_last(body, _first_step(model, v))
-    return Restart(tuple(v for v in volatile if v.name in needed), body)
+    return RestartPlan(tuple(v for v in volatile if v.name in needed), body)
 
 
 def _first_step(model: Model, counter: VarDecl) -> ir.Assign:
@@ -57,7 +57,7 @@ def _first_step(model: Model, counter: VarDecl) -> ir.Assign:
 def _assign_last(body: Block, assignment: ir.Assign) -> Block:
     """The block, with the assignment at the end of each path that does not assign its variable."""
     for i, s in enumerate(body):
-        if assignment.var not in assigned((s,)):
+        if assignment.var not in assigned_variables((s,)):
             continue
         if not isinstance(s, ir.IfStmt):
             return body

@@ -1,6 +1,6 @@
 """Sizes that a spec leaves out: the length of `seq[Entry]`, the capacity of `network fifo`, the range of `int`.
 
-In a model such a size is `Open`; in an instance it is a `Room`, a named number that starts small.  A value that exceeds a room is
+In a model such a size is `OpenSize`; in an instance it is a `Capacity`, a named number that starts small.  A value that exceeds a room is
 not a spec fault: the search continues in an instance with a larger room (sizing/widening.py).
 
 Invariant: a search that has exceeded no room has the same result with any larger rooms.  So nothing else may depend on a Room,
@@ -20,28 +20,28 @@ from spectrace.checker.fast_dataclass import dataclass, replace
 DEFAULT_KEY = ""  # the key of the default for all rooms without an entry
 FIRST_ELEMENTS, FIRST_MAGNITUDE = 16, 64  # the initial rooms, enough for a small search: 16 elements, numbers from -64 to 63
 MAX_UNSIZED_SET = 128  # a set of more possible elements may be stored as a list, which needs a size
-UNLIMITED_ROOMS: Mapping[str, int] = {DEFAULT_KEY: 1 << 30}  # practically unlimited rooms, for engines that pack no states
+UNLIMITED_CAPACITIES: Mapping[str, int] = {DEFAULT_KEY: 1 << 30}  # practically unlimited rooms, for engines that pack no states
 MAX_MAGNITUDE = 1 << 62  # the limit of numbers with UNLIMITED_ROOMS
-NO_ROOM = "there is no room for"  # prefix of the message of a fault that only means an exceeded room
+OVERFLOW_TEXT = "there is no room for"  # prefix of the message of a fault that only means an exceeded room
 LOWER_PREFIX, UPPER_PREFIX = "least ", "most "  # prefixes of the room names for the ends of a range
 DEPTH, FIRST_DEPTH = "depth of ", 5  # prefix of the room name for a recursion depth; the initial depth
 
 
 @dataclass(frozen=True)
-class Open(ir.Param):
+class OpenSize(ir.Param):
     """A size that the spec leaves out.  `name` identifies its place in the spec."""
 
     left_out = True  # see types.show
 
 
-class Room(int):
-    """The value of an `Open` size in an instance, with the same `name`."""
+class Capacity(int):
+    """The value of an `OpenSize` size in an instance, with the same `name`."""
 
     left_out = True
 
     name: str
 
-    def __new__(cls, n: int, name: str = "") -> Room:
+    def __new__(cls, n: int, name: str = "") -> Capacity:
         made = super().__new__(cls, n)
         made.name = name
         return made
@@ -52,51 +52,51 @@ class Room(int):
         found[self.name] = worst(n, found.get(self.name, n))
 
 
-def room(rooms: Mapping[str, int], name: str) -> Room:
+def get_capacity(capacities: Mapping[str, int], name: str) -> Capacity:
     """The room for a size that is left out.  `rooms`: the sizes that differ from the initial ones."""
-    if name in rooms:
-        return Room(rooms[name], name)
+    if name in capacities:
+        return Capacity(capacities[name], name)
     if name.startswith(DEPTH):
-        return Room(rooms.get(DEFAULT_KEY, FIRST_DEPTH), name)
-    most, elements = (MAX_MAGNITUDE, rooms[DEFAULT_KEY]) if DEFAULT_KEY in rooms else (FIRST_MAGNITUDE, FIRST_ELEMENTS)
-    return Room(-most if name.startswith(LOWER_PREFIX) else most - 1 if name.startswith(UPPER_PREFIX) else elements, name)
+        return Capacity(capacities.get(DEFAULT_KEY, FIRST_DEPTH), name)
+    most, elements = (MAX_MAGNITUDE, capacities[DEFAULT_KEY]) if DEFAULT_KEY in capacities else (FIRST_MAGNITUDE, FIRST_ELEMENTS)
+    return Capacity(-most if name.startswith(LOWER_PREFIX) else most - 1 if name.startswith(UPPER_PREFIX) else elements, name)
 
 
-def room_for_set(elem: types.Type, t: types.Type, rooms: Mapping[str, int]) -> Room | None:
+def capacity_for_set(elem: types.Type, t: types.Type, capacities: Mapping[str, int]) -> Capacity | None:
     """The room for a model-level set type t without a capacity; None if `elem`, its element type here, is small or infinite."""
     try:
         few = types.card(elem) <= MAX_UNSIZED_SET
     except types.Infinite:
         return None
-    return None if few else room(rooms, types.show(t))
+    return None if few else get_capacity(capacities, types.show(t))
 
 
-def rooms_in(t: types.Type) -> Iterator[Room]:
+def capacities_in(t: types.Type) -> Iterator[Capacity]:
     """The sizes of an instance's type that the spec leaves out."""
     for size in (getattr(t, "cap", None), getattr(t, "lo", None), getattr(t, "hi", None)):
-        if isinstance(size, Room):
+        if isinstance(size, Capacity):
             yield size
     for part in types.children(t):
-        yield from rooms_in(part)
+        yield from capacities_in(part)
 
 
 @memoized_in_tree
-def has_rooms(t: types.Type) -> bool:
-    return any(True for _ in rooms_in(t))
+def has_capacities(t: types.Type) -> bool:
+    return any(True for _ in capacities_in(t))
 
 
-class TooNarrow(Exception):
-    """An instance needs larger rooms, as for a constant or an initial value.  `needs`: see `exceeded_rooms`."""
+class CapacityExceeded(Exception):
+    """An instance needs larger rooms, as for a constant or an initial value.  `needs`: see `exceeded_capacities`."""
 
     def __init__(self, needs: dict[str, int]) -> None:
         super().__init__(", ".join(needs))
         self.needs = needs
 
 
-def wider(rooms: Mapping[str, int], needs: Mapping[str, int], times: float = 1.5) -> dict[str, int]:
+def enlarge_capacities(capacities: Mapping[str, int], needs: Mapping[str, int], times: float = 1.5) -> dict[str, int]:
     """The rooms, with those in `needs` enlarged to about `times` the need (a depth: by a third).  Geometric growth reaches any
     size in few steps."""
-    return {**rooms, **{name: _enlarged(name, n, times) for name, n in needs.items()}}
+    return {**capacities, **{name: _enlarged(name, n, times) for name, n in needs.items()}}
 
 
 def _enlarged(name: str, n: int, times: float) -> int:
@@ -108,41 +108,43 @@ def _enlarged(name: str, n: int, times: float) -> int:
     return max(n + 1, int(n * times))
 
 
-def with_room(t: types.Type, a: types.Type) -> types.Type:
+def with_capacities_of(t: types.Type, a: types.Type) -> types.Type:
     """Type t with its rooms replaced by the sizes of type a.  A value of a that does not fit the result is a real spec fault."""
     match t, a:
         case types.Option(x), types.Option(y):
-            return types.Option(with_room(x, y))
+            return types.Option(with_capacities_of(x, y))
         case types.Option(x), _:
-            return types.Option(with_room(x, a))
+            return types.Option(with_capacities_of(x, a))
         case types.Int(lo, hi), types.Int(least, most):
-            return replace(t, lo=least if isinstance(lo, Room) else lo, hi=most if isinstance(hi, Room) else hi)
+            return replace(t, lo=least if isinstance(lo, Capacity) else lo, hi=most if isinstance(hi, Capacity) else hi)
         case types.Seq(x, cap), types.Seq(y, cap_of_a):
-            return types.Seq(with_room(x, y), cap_of_a if isinstance(cap, Room) else cap)
+            return types.Seq(with_capacities_of(x, y), cap_of_a if isinstance(cap, Capacity) else cap)
         case types.BagOf(x, cap), types.BagOf(y, cap_of_a):
-            return types.BagOf(with_room(x, y), cap_of_a if isinstance(cap, Room) else cap)
+            return types.BagOf(with_capacities_of(x, y), cap_of_a if isinstance(cap, Capacity) else cap)
         case types.Set(x, cap), types.Set(y, cap_of_a):
-            return types.Set(with_room(x, y), cap_of_a if isinstance(cap, Room) else cap)
+            return types.Set(with_capacities_of(x, y), cap_of_a if isinstance(cap, Capacity) else cap)
         case types.MapOf(k, x), types.MapOf(_, y):
-            return types.MapOf(k, with_room(x, y))
+            return types.MapOf(k, with_capacities_of(x, y))
         case types.Tuple(xs), types.Tuple(ys):
-            return types.Tuple(tuple(map(with_room, xs, ys)))
+            return types.Tuple(tuple(map(with_capacities_of, xs, ys)))
         case types.Record(name, fs), types.Record(other, gs) if name == other:
-            return types.Record(name, tuple((f, with_room(x, y)) for (f, x), (_, y) in zip(fs, gs, strict=True)))
+            return types.Record(name, tuple((f, with_capacities_of(x, y)) for (f, x), (_, y) in zip(fs, gs, strict=True)))
         case (types.Union(), types.Union() | types.Record()) | (types.Record(), types.Union()):
             given = {r.name: r for r in variants(a)}
-            new = tuple(with_room(r, given.get(r.name, r)) for r in variants(t))
+            new = tuple(with_capacities_of(r, given.get(r.name, r)) for r in variants(t))
             return types.Union(new) if isinstance(t, types.Union) else new[0]  # type: ignore[arg-type]
     return t
 
 
-def exceeded_rooms(v: Value, t: types.Type) -> dict[str, int]:
+def exceeded_capacities(v: Value, t: types.Type) -> dict[str, int]:
     """The rooms of type t that are too small for v, with the sizes needed.  Empty also if v would not fit with any rooms."""
     found: dict[str, int] = {}
-    rooms = {room.name: int(room) for room in rooms_in(t)}
+    capacities = {room.name: int(room) for room in capacities_in(t)}
     if not record_needs(v, t, found):
         return {}
-    return {name: n for name, n in found.items() if (n < rooms[name] if name.startswith(LOWER_PREFIX) else n > rooms[name])}
+    return {
+        name: n for name, n in found.items() if (n < capacities[name] if name.startswith(LOWER_PREFIX) else n > capacities[name])
+    }
 
 
 def record_needs(v: Value, t: types.Type, found: dict[str, int]) -> bool:
@@ -169,9 +171,9 @@ def record_needs(v: Value, t: types.Type, found: dict[str, int]) -> bool:
 
 
 def _can_fit(n: int, end: types.Bound, inside: bool, found: dict[str, int]) -> bool:
-    if isinstance(end, Room):
+    if isinstance(end, Capacity):
         end.note(found, n)
-    return inside or isinstance(end, Room)
+    return inside or isinstance(end, Capacity)
 
 
 __all__ = [
@@ -180,18 +182,18 @@ __all__ = [
     "FIRST_ELEMENTS",
     "LOWER_PREFIX",
     "MAX_UNSIZED_SET",
-    "NO_ROOM",
-    "UNLIMITED_ROOMS",
+    "OVERFLOW_TEXT",
+    "UNLIMITED_CAPACITIES",
     "UPPER_PREFIX",
-    "Open",
-    "Room",
-    "TooNarrow",
-    "exceeded_rooms",
-    "has_rooms",
+    "Capacity",
+    "CapacityExceeded",
+    "OpenSize",
+    "capacities_in",
+    "capacity_for_set",
+    "enlarge_capacities",
+    "exceeded_capacities",
+    "get_capacity",
+    "has_capacities",
     "record_needs",
-    "room",
-    "room_for_set",
-    "rooms_in",
-    "wider",
-    "with_room",
+    "with_capacities_of",
 ]

@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.bind import expression
+from spectrace.checker.core.bind import bind_expression
 from spectrace.checker.core.instance import Instance, Transition, hidden_var
 from spectrace.checker.core.meaning import State
-from spectrace.checker.core.model import Event, Property, Scenario
+from spectrace.checker.core.model import Property, Scenario, ScenarioEvent
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, either, number
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.symmetry import with_free_parameters
@@ -33,10 +33,10 @@ Cases = list[tuple[ir.Expr, tuple[tuple[str, ir.Expr], ...]]]  # pairs of a case
 
 
 @dataclass(frozen=True)
-class Line:
+class ScenarioLine:
     """A line of a scenario for one instance.  loose: other steps may come before it."""
 
-    event: Event
+    event: ScenarioEvent
     loose: bool
 
 
@@ -63,27 +63,27 @@ class Candidate:
         return replace(self.action, body=(*head, *_require_choices(body, TRUE, self)))
 
 
-def lines(instance: Instance, scenario: Scenario) -> tuple[Line, ...]:
+def bind_lines(instance: Instance, scenario: Scenario) -> tuple[ScenarioLine, ...]:
     """The lines without `...`, with values for this instance.  Raises BindError."""
-    found, loose = list[Line](), False
+    found, loose = list[ScenarioLine](), False
     for e in scenario.events:
         if e.kind == "anything":
             loose = True
             continue
-        found.append(Line(_event(instance, e), loose))
+        found.append(ScenarioLine(_event(instance, e), loose))
         loose = False
     if len(found) > MAX_LINES:
         raise BindError(f"{scenario.name} has {len(found)} steps, and {MAX_LINES} are the most", scenario.span)
     return tuple(found)
 
 
-def following(instance: Instance, found: tuple[Line, ...], start: State | None = None) -> Instance:
+def build_scenario_instance(instance: Instance, found: tuple[ScenarioLine, ...], start: State | None = None) -> Instance:
     """The instance whose invariant GOAL is false where all lines in `found` are followed.  `start`: the state that it begins in
     (None: the initial states)."""
     n = len(found)
     count = ir.Read(types.Int(0, n), LINES)
     loose = [k for k, line in enumerate(found) if line.loose]
-    candidates = [(k, w) for k, line in enumerate(found) for w in ways_of(instance, line.event)]
+    candidates = [(k, w) for k, line in enumerate(found) for w in find_candidates(instance, line.event)]
     actions = [t for i, a in enumerate(instance.actions) if (t := _restricted(i, a, candidates, loose, count))]
     for k, line in enumerate(found):
         if line.event.cond is not None:
@@ -217,7 +217,7 @@ def equal(a: ir.Expr, b: ir.Expr) -> ir.Expr:
 # ── which transitions a line describes ───────────────────────────────────────────────────────────────────────────────
 
 
-def ways_of(instance: Instance, e: Event) -> Iterator[tuple[int, Candidate]]:
+def find_candidates(instance: Instance, e: ScenarioEvent) -> Iterator[tuple[int, Candidate]]:
     """The transitions that a line can mean, each with its index in `instance.actions`."""
     for i, a in enumerate(instance.actions):
         if e.process not in (None, a.process):
@@ -239,13 +239,13 @@ def ways_of(instance: Instance, e: Event) -> Iterator[tuple[int, Candidate]]:
             yield i, found
 
 
-def _candidate(e: Event, a: Transition, conds: tuple[ir.Expr, ...]) -> Candidate:
+def _candidate(e: ScenarioEvent, a: Transition, conds: tuple[ir.Expr, ...]) -> Candidate:
     """The transition with these conditions, and with those that the line puts on its choices."""
     where = []
     wanted = []
     for name in dict.fromkeys(name for name, _ in e.chosen):
         values = tuple(value for other, value in e.chosen if other == name)
-        if not types.member(len(values), COUNTER):
+        if not types.is_member(len(values), COUNTER):
             raise BindError(f"this gives {len(values)} values for `{name}`, and {COUNTER.hi} are the most", e.span)
         choices = [s for s in statements(a.body) if isinstance(s, ir.Choose) and ir.base_name(s.name) == name]
         is_single = len(choices) == len(values) == 1
@@ -257,12 +257,12 @@ def _candidate(e: Event, a: Transition, conds: tuple[ir.Expr, ...]) -> Candidate
     return Candidate(a, conds, tuple(where), tuple(wanted))
 
 
-def _identity_conditions(e: Event, a: Transition) -> tuple[ir.Expr, ...]:
+def _identity_conditions(e: ScenarioEvent, a: Transition) -> tuple[ir.Expr, ...]:
     own = dict(a.params).get("self")
     return (equal(ir.Local(own, "self"), e.identity),) if e.identity is not None and own is not None else ()
 
 
-def _handler(instance: Instance, e: Event, a: Transition) -> Candidate:
+def _handler(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
     assert a.receive
     m, receive = instance.messages[e.name], a.receive
     fields = [ir.Local(t, n) for n, (_, t) in zip(receive.fields, m.payload.fields, strict=True)]
@@ -273,7 +273,7 @@ def _handler(instance: Instance, e: Event, a: Transition) -> Candidate:
     return _candidate(e, replace(a, receive=receive), tuple(conds))
 
 
-def _forged(instance: Instance, e: Event, a: Transition) -> Candidate:
+def _forged(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
     """A message of a Byzantine process.  Its fields are the last parameters (core/faults.py)."""
     m = instance.messages[e.name]
     params = [ir.Local(t, n) for n, t in a.params]
@@ -285,7 +285,7 @@ def _forged(instance: Instance, e: Event, a: Transition) -> Candidate:
     return _candidate(e, a, tuple(conds))
 
 
-def _network_fault(instance: Instance, e: Event, a: Transition) -> Candidate | None:
+def _network_fault(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate | None:
     """A message that the network loses or duplicates."""
     m = instance.messages[e.name]
     chosen = {ir.base_name(s.name): s for s in statements(a.body) if isinstance(s, ir.Choose)}
@@ -313,7 +313,7 @@ def _network_fault(instance: Instance, e: Event, a: Transition) -> Candidate | N
 # ── values ───────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def _event(instance: Instance, e: Event) -> Event:
+def _event(instance: Instance, e: ScenarioEvent) -> ScenarioEvent:
     """The line with values of this instance."""
     if e.sender is not None and not e.forged and instance.messages[e.name].sender is None:
         is_single = isinstance(e.sender, ir.Const) and e.sender.value in instance.model.processes
@@ -323,7 +323,7 @@ def _event(instance: Instance, e: Event) -> Event:
     def value(x: ir.Expr | None) -> ir.Expr | None:
         if x is None:
             return None
-        found = expression(instance, x, {})
+        found = bind_expression(instance, x, {})
         for c in _constants(found):
             if missing := next((i for i in _ids(c.value) if i.index >= instance.sizes.get(i.sort, 0)), None):
                 n = instance.sizes.get(missing.sort, 0)
@@ -361,7 +361,7 @@ def _ids(v: Value) -> Iterator[Value]:
             yield from _ids(x)
 
 
-def _named_sorts(e: Event) -> set[str]:
+def _named_sorts(e: ScenarioEvent) -> set[str]:
     """The sorts of which a line names an identity."""
     values = [e.identity, e.to, e.sender, e.cond, *(v for _, v in (*e.given, *e.chosen))]
     return {s.name for v in values if v is not None for c in _constants(v) for s in types.sorts_in(c.type)}

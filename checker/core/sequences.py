@@ -1,7 +1,7 @@
 """The common prefix of two sequences, without comparing all items.  Logs grow at their end, and the cost of a step should
 depend only on the number of new items.
 
-`record_prefix` records that a new sequence starts with items of an old one.  `common` uses these records, and caches its latest
+`record_prefix` records that a new sequence starts with items of an old one.  `common_prefix_length` uses these records, and caches its latest
 answers.  Both refer to sequences by identity, so the sequences are kept alive as long as the records.
 """
 
@@ -13,7 +13,7 @@ from typing import Any
 Items = tuple[Any, ...]
 
 MIN_TRACKED_LENGTH = 32  # shorter sequences are compared each time
-MAX_ANSWERS = 16  # cached results of `common`
+MAX_ANSWERS = 16  # cached results of `common_prefix_length`
 MAX_RECORDS = 512  # the most records that `record_prefix` keeps
 MAX_ITEMS = 1 << 20  # about the most items in all recorded sequences
 
@@ -32,7 +32,7 @@ def record_prefix(new: Items, old: Items, keep: int) -> None:
             PREFIX_RECORDS[id(new)] = new, old, keep
 
 
-def common(a: Items, b: Items) -> int:
+def common_prefix_length(a: Items, b: Items) -> int:
     """The length of the common prefix."""
     if (known := PREFIX_RECORDS.get(id(b))) and known[1] is a and known[2] == min(len(a), len(b)):
         return known[2]
@@ -71,4 +71,4 @@ def _common(a: Items, b: Items, low: int) -> int:
     return low
 
 
-__all__ = ["common", "record_prefix"]
+__all__ = ["common_prefix_length", "record_prefix"]

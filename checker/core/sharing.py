@@ -8,18 +8,18 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.operators.table import fresh
-from spectrace.checker.core.traversal import parts, rebuilt
+from spectrace.checker.core.operators.table import fresh_name
+from spectrace.checker.core.traversal import map_parts, parts
 from spectrace.checker.fast_dataclass import replace
 
 
-def shared(e: ir.Expr, names: Collection[str]) -> ir.Expr:
+def share_calls(e: ir.Expr, names: Collection[str]) -> ir.Expr:
     """The expression with equal calls of these definitions bound by one Let, if at least one of them is always evaluated."""
     for call in _unconditional_calls(e):
         if call.name in names and _count(e, call) > 1:
-            result = ir.Local(call.type, fresh("result"), span=call.span)
-            return ir.Let(e.type, result.name, call, shared(_with_call_replaced(e, call, result), names), span=e.span)
-    return _map_parts(e, lambda x: shared(x, names))
+            result = ir.Local(call.type, fresh_name("result"), span=call.span)
+            return ir.Let(e.type, result.name, call, share_calls(_with_call_replaced(e, call, result), names), span=e.span)
+    return _map_parts(e, lambda x: share_calls(x, names))
 
 
 def _unconditional_calls(e: ir.Expr) -> Iterator[ir.Call]:
@@ -43,7 +43,7 @@ def _with_call_replaced(e: ir.Expr, call: ir.Call, result: ir.Local) -> ir.Expr:
 
 
 def _map_parts(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
-    return replace(e, args=tuple(map(change, e.args))) if isinstance(e, ir.Call) else rebuilt(e, change)
+    return replace(e, args=tuple(map(change, e.args))) if isinstance(e, ir.Call) else map_parts(e, change)
 
 
-__all__ = ["shared"]
+__all__ = ["share_calls"]

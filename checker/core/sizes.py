@@ -14,7 +14,7 @@ from spectrace.checker.errors import AssumptionFails, BindError
 from spectrace.checker.source import Span
 
 
-def declaration(model: Model, name: str | None) -> InstanceDecl:
+def find_declaration(model: Model, name: str | None) -> InstanceDecl:
     """The declaration of an instance; without a name the first.  Raises BindError."""
     if name is None or (name == "default" and not model.instances):  # a spec without instances has this one
         return next(iter(model.instances.values()), InstanceDecl("default"))
@@ -32,7 +32,7 @@ def declaration(model: Model, name: str | None) -> InstanceDecl:
 def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> dict[str, Value]:
     """The value of every sort and parameter.  Raises BindError."""
     sizes: dict[str, Value] = {}
-    overrides = {n: v for n, v in overrides.items() if n not in superfluous(model)}
+    overrides = {n: v for n, v in overrides.items() if n not in removed_sizes(model)}
     for n in overrides:
         if n not in model.sorts and n not in model.params:
             raise BindError(
@@ -47,7 +47,7 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
         sizes[n] = v
     pending = {n: e for n, e in given.items() if n not in sizes}
     while pending:  # a size may depend on other sizes
-        ready = {n: e for n, e in pending.items() if uses(e) <= sizes.keys()}
+        ready = {n: e for n, e in pending.items() if used_sizes(e) <= sizes.keys()}
         if not ready:
             raise BindError(
                 f"the sizes {', '.join(pending)} depend on one another or on one that is open", next(iter(pending.values())).span
@@ -79,21 +79,21 @@ REMOVED_PARAMS = {
 }
 
 
-def superfluous(model: Model) -> tuple[str, ...]:
+def removed_sizes(model: Model) -> tuple[str, ...]:
     """The names of sizes that a spec no longer has."""
     return tuple(n for n in REMOVED_PARAMS.get(model.name, ()) if n not in model.params)
 
 
-def uses(e: Any) -> set[str]:
+def used_sizes(e: Any) -> set[str]:
     """The parameters and sorts that a closed expression depends on."""
     if isinstance(e, ir.Param):
         return {e.name}
     if isinstance(e, ir.Size):
         return {e.sort}
     if isinstance(e, ir.Node | types.Type):
-        return set().union(*(uses(getattr(e, f)) for f in e.__dataclass_fields__ if f != "span"), set())
+        return set().union(*(used_sizes(getattr(e, f)) for f in e.__dataclass_fields__ if f != "span"), set())
     if isinstance(e, tuple):
-        return set().union(*(uses(x) for x in e), set())
+        return set().union(*(used_sizes(x) for x in e), set())
     return set()
 
 

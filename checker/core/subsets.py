@@ -10,9 +10,9 @@ from itertools import chain, combinations
 from math import comb
 
 from spectrace.checker.core.ir import Apply, Const, Expr, If, Local, Read, Sent, SetOf
-from spectrace.checker.core.meaning import Fault, evaluate
-from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh
-from spectrace.checker.core.subtyping import trim
+from spectrace.checker.core.meaning import EvaluationError, evaluate
+from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh_name
+from spectrace.checker.core.subtyping import trim_capacity
 from spectrace.checker.core.traversal import parts
 from spectrace.checker.core.typed import elem
 from spectrace.checker.core.types import Set, card, values
@@ -36,10 +36,12 @@ def sized_subsets(domain: Expr, name: str, condition: Expr) -> Expr:
         if total > MAX_LISTED:
             return domain
     items = sorted(whole.value, key=repr) if isinstance(whole, Const) else list(values(t.elem))
-    listed = Const(trim(t, total), frozenset(map(frozenset, chain(*(combinations(items, k) for k in sizes)))), span=domain.span)
+    listed = Const(
+        trim_capacity(t, total), frozenset(map(frozenset, chain(*(combinations(items, k) for k in sizes)))), span=domain.span
+    )
     if isinstance(whole, Const) or (isinstance(whole, Apply) and whole.op == "all"):
         return listed
-    s = Local(t, fresh("s"))
+    s = Local(t, fresh_name("s"))
     return SetOf(listed.type, s.name, listed, apply("subset", s, whole), s, span=domain.span) if total else domain
 
 
@@ -56,7 +58,7 @@ def least_size(condition: Expr, name: str, most: int) -> int | None:
         return None
     try:
         allowed = [k for k in range(most + 1) if evaluate(condition, {name: range(k)})]
-    except Fault:
+    except EvaluationError:
         return None
     return min(allowed, default=None)
 
@@ -72,7 +74,7 @@ def _sizes(condition: Expr, name: str, most: int) -> Iterator[int]:
         try:
             if all(evaluate(c, {name: range(k)}) for c in about_size):
                 yield k
-        except Fault:
+        except EvaluationError:
             yield k
 
 

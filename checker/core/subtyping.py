@@ -77,16 +77,16 @@ def variants(t: types.Type) -> tuple[types.Record, ...]:
 
 
 @memoized_in_tree
-def shapes(t: types.Type) -> frozenset[frozenset[str]]:
+def union_shapes(t: types.Type) -> frozenset[frozenset[str]]:
     """The names of the records in each `A or B` of a type."""
     own = [frozenset(r.name for r in t.variants)] if isinstance(t, types.Union) else []
-    return frozenset(own).union(*map(shapes, types.children(t)))
+    return frozenset(own).union(*map(union_shapes, types.children(t)))
 
 
-def comparable(a: types.Type, b: types.Type) -> types.Type:
+def comparison_type(a: types.Type, b: types.Type) -> types.Type:
     """The common type of two values that are compared.  Raises TypeMismatch, also for two records of different names."""
     t = join(a, b)
-    if shapes(t) - shapes(a) - shapes(b):
+    if union_shapes(t) - union_shapes(a) - union_shapes(b):
         raise TypeMismatch(f"{types.show(a)} and {types.show(b)} have nothing in common")
     return t
 
@@ -96,7 +96,7 @@ def _joined_sets(a: types.Type, b: types.Type, elem: types.Type) -> types.Type:
     assert isinstance(a, types.Set) and isinstance(b, types.Set)
     if (a.cap is None) == (b.cap is None) and (a.cap is not None or elem in (a.elem, b.elem)):
         return types.Set(elem, _max_bound(a.cap, b.cap))
-    return loose(elem, _max_bound(max_elements(a), max_elements(b)))
+    return result_set_type(elem, _max_bound(max_elements(a), max_elements(b)))
 
 
 def _min_bound(a: Any, b: Any) -> Any:
@@ -143,21 +143,21 @@ def _common_variants(a: types.Type, b: types.Type) -> list[tuple[types.Record, t
     return [(r, into[r.name]) for r in variants(a) if r.name in into]
 
 
-def ordered(t: types.Type) -> bool:
+def is_ordered(t: types.Type) -> bool:
     """Do its values have an order (for < and <=)?"""
     match t:
         case types.Int() | types.Enum() | types.Bool() | types.Unknown():
             return not isinstance(t, types.Bool)
         case types.Option(e):
-            return ordered(e)
+            return is_ordered(e)
         case types.Tuple(es):
-            return all(map(ordered, es))
+            return all(map(is_ordered, es))
         case types.Record(_, fs):
-            return all(ordered(f) for _, f in fs)
+            return all(is_ordered(f) for _, f in fs)
     return False
 
 
-def trim(elem: types.Type, cap: Any) -> types.Set:
+def trim_capacity(elem: types.Type, cap: Any) -> types.Set:
     """set[elem, cap], without the capacity if no set can exceed it."""
     try:
         if isinstance(cap, int) and cap >= types.card(elem):
@@ -180,12 +180,12 @@ def max_elements(t: types.Type) -> Any:
 MAX_UNCAPPED_SET = 4096  # sets of up to this many possible elements need no capacity
 
 
-def loose(elem: types.Type, cap: Any) -> types.Set:
+def result_set_type(elem: types.Type, cap: Any) -> types.Set:
     """The type of a set that an operator returns, with a capacity only if there are many possible elements."""
     try:
-        return types.Set(elem) if types.card(elem) <= MAX_UNCAPPED_SET else trim(elem, cap)
+        return types.Set(elem) if types.card(elem) <= MAX_UNCAPPED_SET else trim_capacity(elem, cap)
     except types.Infinite:
-        return trim(elem, cap)
+        return trim_capacity(elem, cap)
 
 
 def with_sizes_from(a: types.Type, t: types.Type) -> types.Type:
@@ -209,7 +209,7 @@ def with_sizes_from(a: types.Type, t: types.Type) -> types.Type:
             return types.Option(with_sizes_from(x, y))
         case types.Set(x, _), types.Set(y, cap):
             inner = with_sizes_from(x, y)
-            return t if inner == y else loose(inner, max_elements(a) if cap is None else cap)
+            return t if inner == y else result_set_type(inner, max_elements(a) if cap is None else cap)
         case (types.Seq(x, c), types.Seq(y, cap)) | (types.BagOf(x, c), types.BagOf(y, cap)):
             return type(t)(with_sizes_from(x, y), c if cap is None else cap)  # type: ignore[call-arg]
         case types.Tuple(xs), types.Tuple(ys) if len(xs) == len(ys):
@@ -226,7 +226,7 @@ def card_of(t: types.Type) -> int:
         raise TypeMismatch(f"a set of {types.show(t)}, which has no bounds here") from None
 
 
-def within(a: types.Type, b: types.Type) -> bool:
+def is_subtype(a: types.Type, b: types.Type) -> bool:
     """Is every value of finite type a a value of b (so that a Fit cannot fail)?"""
     match a, b:
         case _ if a == b:
@@ -236,25 +236,25 @@ def within(a: types.Type, b: types.Type) -> bool:
         case types.Int(int(l1), int(h1)), types.Int(int(l2), int(h2)):
             return l2 <= l1 and h1 <= h2
         case types.Option(x), types.Option(y):
-            return within(x, y)
+            return is_subtype(x, y)
         case _, types.Option(y):
-            return within(a, y)
+            return is_subtype(a, y)
         case (
             (types.Set(x, c1), types.Set(y, c2)) | (types.Seq(x, c1), types.Seq(y, c2)) | (types.BagOf(x, c1), types.BagOf(y, c2))
         ):
             room = c2 is None or (c1 is not None and c1 <= c2) or (isinstance(a, types.Set) and _size_at_most(a, c2))  # type: ignore[operator]
-            return room and within(x, y)
+            return room and is_subtype(x, y)
         case types.Set(types.Unknown(), _), types.BagOf():
             return True
         case types.Tuple(xs), types.Tuple(ys):
-            return all(map(within, xs, ys))
+            return all(map(is_subtype, xs, ys))
         case types.MapOf(k1, v1), types.MapOf(k2, v2):
-            return k1 == k2 and within(v1, v2)
+            return k1 == k2 and is_subtype(v1, v2)
         case types.Record(), types.Record():
-            return same_declaration(a, b) and all(map(within, types.children(a), types.children(b)))
+            return same_declaration(a, b) and all(map(is_subtype, types.children(a), types.children(b)))
         case (types.Union(), types.Union() | types.Record()) | (types.Record(), types.Union()):
             into = {r.name: r for r in variants(b)}
-            return all(r.name in into and within(r, into[r.name]) for r in variants(a))
+            return all(r.name in into and is_subtype(r, into[r.name]) for r in variants(a))
     return False
 
 
@@ -279,7 +279,7 @@ def check_keys(a: types.Type, b: types.Type, span: Span | None) -> None:
 
 def _same_keys(a: types.Type, b: types.Type) -> bool:
     """Do the types have the same values in the same order?  Engines store a map by position."""
-    return within(a, b) and within(b, a) and _variant_order(a) == _variant_order(b)
+    return is_subtype(a, b) and is_subtype(b, a) and _variant_order(a) == _variant_order(b)
 
 
 def _variant_order(t: types.Type) -> list[str]:

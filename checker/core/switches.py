@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 
-from spectrace.checker.core.certain import Known
+from spectrace.checker.core.certain import KnownFacts
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Expr, ForAll, If, IfStmt, Param, Require, Send, Stmt
 from spectrace.checker.core.operators.table import FALSE, apply
@@ -14,7 +14,7 @@ from spectrace.checker.source import Span
 Conditions = Mapping[Span | None, Expr]  # the conditions of a model, by source span
 
 
-def switched_off(instance: Instance, never: Collection[str]) -> dict[str, tuple[str, ...]]:
+def find_disabled_actions(instance: Instance, never: Collection[str]) -> dict[str, tuple[str, ...]]:
     """The actions that the parameters of this instance disable, each with the responsible parameters.  `never`: the names of the
     actions to consider, such as those that a search has never taken.
 
@@ -72,7 +72,7 @@ def _falsifying_params(bound: Expr, written: Expr | None) -> tuple[str, ...]:
     found = (
         named
         for part, text in zip(parts_, texts, strict=True)
-        if (named := _params_in(text)) and Known().implies(apply("not", part))
+        if (named := _params_in(text)) and KnownFacts().implies(apply("not", part))
     )
     return next(found, ())
 
@@ -88,4 +88,4 @@ def _params_in(e: Expr) -> tuple[str, ...]:
     return tuple(dict.fromkeys([e.name, *below] if isinstance(e, Param) else below))
 
 
-__all__ = ["switched_off"]
+__all__ = ["find_disabled_actions"]

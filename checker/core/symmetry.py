@@ -16,8 +16,8 @@ from typing import TypeVar
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance, Var
-from spectrace.checker.core.operators.table import TRUE, apply, both, fresh
-from spectrace.checker.core.renaming import identities, in_order, renamed
+from spectrace.checker.core.operators.table import TRUE, apply, both, fresh_name
+from spectrace.checker.core.renaming import identities_in, rename_identities, renaming_by_appearance
 from spectrace.checker.core.values import Id, Value
 
 T = TypeVar("T")
@@ -42,7 +42,7 @@ def skip_symmetric(instance: Instance, items: Iterable[T], key: Callable[[T], Va
     seen = set[Value]()
     for item in items:
         value = key(item)
-        normal_form = renamed(value, in_order(instance.sorts, [*fixed, *identities(value)]))
+        normal_form = rename_identities(value, renaming_by_appearance(instance.sorts, [*fixed, *identities_in(value)]))
         if normal_form not in seen:
             seen.add(normal_form)
             yield item
@@ -53,7 +53,7 @@ def display_names(instance: Instance, state: Mapping[str, Value], mentioned: Ite
     others in the order of `mentioned`."""
     fixed = fixed_identities(instance)
     parameters = sorted(fixed, key=lambda name: fixed[name].index)
-    return in_order(instance.sorts, [*(state[name] for name in parameters), *mentioned])
+    return renaming_by_appearance(instance.sorts, [*(state[name] for name in parameters), *mentioned])
 
 
 def with_free_parameters(instance: Instance) -> Instance:
@@ -65,7 +65,7 @@ def with_free_parameters(instance: Instance) -> Instance:
 
 def _free_parameter(instance: Instance, name: str) -> Var:
     var = instance.vars[name]
-    candidate = ir.Local(var.type, fresh(name))
+    candidate = ir.Local(var.type, fresh_name(name))
     is_unused: ir.Expr = TRUE
     for earlier in instance.model.vars[name].after:
         is_unused = both(is_unused, apply("ne", candidate, ir.Read(var.type, earlier)))

@@ -8,13 +8,13 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.certain import Known
-from spectrace.checker.core.instance import Instance, Message
+from spectrace.checker.core.certain import KnownFacts
+from spectrace.checker.core.instance import Instance, MessageType
 from spectrace.checker.core.operators import TABLE
-from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, fresh, naming
-from spectrace.checker.core.rooms import NO_ROOM, has_rooms, with_room
-from spectrace.checker.core.subtyping import within
-from spectrace.checker.core.traversal import LEAVES, rebuilt
+from spectrace.checker.core.operators.table import FALSE, TRUE, apply, both, fresh_name, with_named_arguments
+from spectrace.checker.core.rooms import OVERFLOW_TEXT, has_capacities, with_capacities_of
+from spectrace.checker.core.subtyping import is_subtype
+from spectrace.checker.core.traversal import LEAVES, map_parts
 from spectrace.checker.core.typed import build, elem
 from spectrace.checker.core.types import BOOL, MapOf, Record, Set, Type
 from spectrace.checker.fast_dataclass import replace
@@ -47,10 +47,10 @@ class TotalExpressions:
     def _total(self, e: ir.Expr) -> ir.Expr:
         if isinstance(e, ir.Sent):
             return self.total(self.sent(e))
-        e = rebuilt(e, self.total)
+        e = map_parts(e, self.total)
         if not isinstance(e, ir.Apply) or not self.expand or (expand := TABLE[e.op].expand) is None:
             return e
-        return self.total(naming(e.args, lambda *xs: _with_span_of(expand(replace(e, args=xs)), e)))
+        return self.total(with_named_arguments(e.args, lambda *xs: _with_span_of(expand(replace(e, args=xs)), e)))
 
     def checks(self, e: ir.Expr) -> list[ir.Check]:
         """The conditions under which the expression has a value, in the order of evaluation.  Each is total if the earlier ones
@@ -95,19 +95,19 @@ class TotalExpressions:
 
     def _fit_checks(self, e: ir.Fit) -> list[ir.Check]:
         """The checks that the value fits its type.  The last one is for the rooms (rooms.py); exports do not need it."""
-        errors = {with_room(e.type, e.value.type): ("the value does not fit", e.error_kind)}
-        if self.expand and has_rooms(e.type):
-            errors.setdefault(e.type, (NO_ROOM, ir.ErrorKind.OVERFLOW))  # with equal types, the spec fault takes precedence
+        errors = {with_capacities_of(e.type, e.value.type): ("the value does not fit", e.error_kind)}
+        if self.expand and has_capacities(e.type):
+            errors.setdefault(e.type, (OVERFLOW_TEXT, ir.ErrorKind.OVERFLOW))  # with equal types, the spec fault takes precedence
         checks = []
         for t, (text, kind) in errors.items():
-            if not within(e.value.type, t):
+            if not is_subtype(e.value.type, t):
                 fits = ir.Apply(BOOL, "fits", (self.total(e.value),), t)
                 checks.append(ir.Check(fits, f"{text} {e.what}".rstrip(), kind, span=e.span))
         return checks
 
     def uncertain(self, e: ir.Expr) -> tuple[ir.Check, ...]:
         """The checks of a condition, without those that cannot fail."""
-        known, out = Known(), []
+        known, out = KnownFacts(), []
         for c in self.checks(e):
             if not (self.certain and known.implies(c.cond)):
                 known.learn(c.cond)
@@ -121,7 +121,7 @@ class TotalExpressions:
             return []
         args = tuple(self.total(a) for a in e.args)
         defined = row.defined
-        cond = self.total(naming(args, lambda *xs: defined(replace(e, args=xs))))
+        cond = self.total(with_named_arguments(args, lambda *xs: defined(replace(e, args=xs))))
         return [] if _is_trivially_true(cond) else [ir.Check(cond, row.fault, span=e.span)]
 
     def _binder_checks(self, name: str, domain: ir.Expr, where: ir.Expr, inner: list[ir.Check]) -> list[ir.Check]:
@@ -160,17 +160,17 @@ class TotalExpressions:
     def read(self, var: str) -> ir.Read:
         return ir.Read(self.instance.vars[var].type, var)
 
-    def _by_content(self, m: Message, net: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
+    def _by_content(self, m: MessageType, net: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
         """Membership of the message in a set, with a quantifier for each field that may have any value."""
         binders: list[tuple[str, Type]] = []
         fields: list[ir.Expr] = []
         guards: list[ir.Expr] = []
         for w, (name, t) in zip(wanted, m.full.fields, strict=True):
             if w is None:
-                binders.append((fresh(name), t))
+                binders.append((fresh_name(name), t))
                 fields.append(ir.Local(t, binders[-1][0]))
             else:
-                if not within(w.type, t):
+                if not is_subtype(w.type, t):
                     guards.append(ir.Apply(BOOL, "fits", (w,), t))
                 fields.append(ir.Fit(t, w) if w.type != t else w)
         out: ir.Expr = apply("in_set", ir.Apply(m.full, "record", tuple(fields), m.full), net)
@@ -180,7 +180,7 @@ class TotalExpressions:
             out = ir.If(BOOL, g, out, FALSE)
         return out
 
-    def _by_search(self, m: Message, net: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
+    def _by_search(self, m: MessageType, net: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
         """A quantifier over the messages in the network."""
 
         def matches(x: ir.Expr) -> ir.Expr:
@@ -194,21 +194,21 @@ class TotalExpressions:
 
         if isinstance(net.type, MapOf):
             return self._in_channels(net, matches)
-        x = ir.Local(elem(net), fresh("m"))
+        x = ir.Local(elem(net), fresh_name("m"))
         return ir.Quant(BOOL, "exists", x.name, net, matches(x))
 
     def _in_channels(self, net: ir.Expr, matches: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
         assert isinstance(net.type, MapOf) and isinstance(net.type.val, MapOf)
-        s, r = ir.Local(net.type.key, fresh("s")), ir.Local(net.type.val.key, fresh("r"))
+        s, r = ir.Local(net.type.key, fresh_name("s")), ir.Local(net.type.val.key, fresh_name("r"))
         queue = apply("index", apply("index", net, s), r)
         domain = self.total(apply("indices", queue))
-        i = ir.Local(elem(domain), fresh("i"))
+        i = ir.Local(elem(domain), fresh_name("i"))
         out: ir.Expr = ir.Quant(BOOL, "exists", i.name, domain, matches(ir.Apply(elem(queue), "index", (queue, i))))
         for b in (r, s):
             out = ir.Quant(BOOL, "exists", b.name, apply("all", attr=b.type), out)
         return out
 
-    def as_message(self, m: Message, x: ir.Expr) -> ir.Expr:
+    def as_message(self, m: MessageType, x: ir.Expr) -> ir.Expr:
         return x if x.type == m.full else apply("project", x, attr=m.name)
 
 

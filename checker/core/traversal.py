@@ -25,12 +25,12 @@ def statements(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
                 yield from statements(inner)
 
 
-def assigned(body: Iterable[ir.Stmt]) -> set[str]:
+def assigned_variables(body: Iterable[ir.Stmt]) -> set[str]:
     """The variables that the statements assign."""
     return {s.var for s in statements(tuple(body)) if isinstance(s, ir.Assign)}
 
 
-def without(body: Iterable[ir.Stmt], variables: set[str]) -> tuple[ir.Stmt, ...]:
+def without_assignments(body: Iterable[ir.Stmt], variables: set[str]) -> tuple[ir.Stmt, ...]:
     """The statements without the assignments to these variables."""
     out: list[ir.Stmt] = []
     for st in body:
@@ -38,9 +38,11 @@ def without(body: Iterable[ir.Stmt], variables: set[str]) -> tuple[ir.Stmt, ...]
             case ir.Assign() if st.var in variables:
                 continue
             case ir.IfStmt():
-                out.append(replace(st, then=without(st.then, variables), orelse=without(st.orelse, variables)))
+                out.append(
+                    replace(st, then=without_assignments(st.then, variables), orelse=without_assignments(st.orelse, variables))
+                )
             case ir.ForAll():
-                out.append(replace(st, body=without(st.body, variables)))
+                out.append(replace(st, body=without_assignments(st.body, variables)))
             case _:
                 out.append(st)
     return tuple(out)
@@ -72,7 +74,7 @@ def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
     return ()
 
 
-def free(e: ir.Expr) -> frozenset[str]:
+def free_names(e: ir.Expr) -> frozenset[str]:
     """The names of the free locals of an expression, and also "" if it reads the state."""
     found = e._free
     if found is None:
@@ -85,7 +87,7 @@ def _free(e: ir.Expr) -> frozenset[str]:
         return frozenset((e.name,))
     inner = NO_NAMES
     for part in parts(e):
-        names = free(part)
+        names = free_names(part)
         if not names <= inner:  # most nodes share the set of a part
             inner = inner | names if inner else names
     match e:
@@ -94,9 +96,9 @@ def _free(e: ir.Expr) -> frozenset[str]:
         case ir.Read() | ir.Sent():
             return inner | {""}
         case ir.Quant() | ir.Fold() | ir.SetOf():
-            return free(e.domain) | (inner - {e.name})
+            return free_names(e.domain) | (inner - {e.name})
         case ir.Let():
-            return free(e.value) | (inner - {e.name})
+            return free_names(e.value) | (inner - {e.name})
         case ir.Mapping():
             return inner - {e.name}
     return inner
@@ -119,7 +121,7 @@ def _substituted(env: Env, e: ir.Expr) -> ir.Expr:
         return env.get(e.name, e) if type(e) is ir.Local else e
     go = partial(_substituted, env)  # a recursive closure would be a reference cycle
     if not isinstance(e, BINDERS) or e.name not in env:
-        return rebuilt(e, go)
+        return map_parts(e, go)
     rest = {name: value for name, value in env.items() if name != e.name}
     outside, inside = (tuple(n for n in names if hasattr(e, n)) for names in (("value", "domain"), ("where", "body")))
     return _with(_with(e, go, *outside), partial(_substituted, rest), *inside)
@@ -136,10 +138,10 @@ def rewrite(e: ir.Expr, f: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
 
 
 def _rewritten(f: Callable[[ir.Expr], ir.Expr], e: ir.Expr) -> ir.Expr:
-    return f(e if type(e) in LEAVES else rebuilt(e, partial(_rewritten, f)))
+    return f(e if type(e) in LEAVES else map_parts(e, partial(_rewritten, f)))
 
 
-def rebuilt(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
+def map_parts(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
     """Applies `go` to the direct parts, in order.  Returns the same object if none changes."""
     if type(e) is ir.Apply:
         new = tuple(map(go, e.args))

@@ -10,7 +10,7 @@ from typing import Any
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.operators.table import FALSE, number, types_of
-from spectrace.checker.core.subtyping import TypeMismatch, check_keys, fits, join, with_sizes_from, within
+from spectrace.checker.core.subtyping import TypeMismatch, check_keys, fits, is_subtype, join, with_sizes_from
 from spectrace.checker.core.values import Bag, Value
 from spectrace.checker.source import Span
 
@@ -62,7 +62,7 @@ def _element_op(op: str, args: tuple[ir.Expr, ...], span: Span | None) -> ir.Exp
     of = elem_type(c.type)
     if isinstance(of, types.Unknown):
         return FALSE if op in ("member", "in_set") else number(0) if op == "count" else args[0]
-    if x.type == of or (isinstance(x.type, types.Int) and isinstance(of, types.Int)) or within(x.type, of):
+    if x.type == of or (isinstance(x.type, types.Int) and isinstance(of, types.Int)) or is_subtype(x.type, of):
         if not isinstance(of, types.Int):
             x = fit(x, of)
         new = (x, c) if at == 0 else (c, x)
@@ -98,4 +98,4 @@ def _constant_fits(v: Value, a: types.Type, b: types.Type) -> bool:
     """Is a constant of type a also a value of b?"""
     if isinstance(b, types.BagOf) and isinstance(v, frozenset):
         return not v
-    return types.member(v, b)
+    return types.is_member(v, b)

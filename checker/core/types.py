@@ -121,7 +121,7 @@ class MapOf(Type):
     val: Type
 
 
-def is_vast(t: MapOf) -> bool:
+def is_sparse(t: MapOf) -> bool:
     """Are the values of this map type `Sparse`, because it has too many keys?"""
     return (
         isinstance(t.key, Int)
@@ -353,7 +353,7 @@ def _product(ts: Any) -> Iterator[tuple[Value, ...]]:
         yield tuple(reversed(reverse))
 
 
-def member(v: Value, t: Type) -> bool:
+def is_member(v: Value, t: Type) -> bool:
     """Is `v` a value of the finite type `t`?  Only ranges and capacities are checked: inference has checked the rest."""
     if v is None:
         return type(t) is Option
@@ -362,29 +362,29 @@ def member(v: Value, t: Type) -> bool:
     if type(t) in (Bool, Enum, Sort):
         return True
     if type(t) is Option:
-        return member(v, t.elem)
+        return is_member(v, t.elem)
     if type(t) is Record:
-        return v.name == t.name and all(map(member, v.values, map(itemgetter(1), t.fields)))
+        return v.name == t.name and all(map(is_member, v.values, map(itemgetter(1), t.fields)))
     if type(t) is Union:
         for r in t.variants:
             if v.name == r.name:
-                return member(v, r)
+                return is_member(v, r)
         return False
     return _has_valid_parts(v, t)
 
 
 def _has_valid_parts(v: Value, t: Type) -> bool:
     if type(t) is MapOf:
-        return all(map(member, v.image() if isinstance(v, Sparse) else v.values(), repeat(t.val)))
+        return all(map(is_member, v.image() if isinstance(v, Sparse) else v.values(), repeat(t.val)))
     if type(t) is Tuple:
-        return all(member(x, e) for x, e in zip(v, t.elems, strict=True))
+        return all(is_member(x, e) for x, e in zip(v, t.elems, strict=True))
     if not isinstance(t, (Seq, Set, BagOf)) or not v:
         return True
     if t.cap is not None and len(v) > t.cap:  # type: ignore[operator]
         return False
     if type(t.elem) is Int and None not in v:  # a fast path for long sequences
-        return member(min(v), t.elem) and member(max(v), t.elem)
-    return all(map(member, v, repeat(t.elem)))
+        return is_member(min(v), t.elem) and is_member(max(v), t.elem)
+    return all(map(is_member, v, repeat(t.elem)))
 
 
 def show(t: Type) -> str:

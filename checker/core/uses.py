@@ -8,7 +8,7 @@ from spectrace.checker.core import ir
 from spectrace.checker.core.model import Model
 
 
-def used(model: Model, *nodes: ir.Node) -> Iterator[ir.Node]:
+def walk_with_definitions(model: Model, *nodes: ir.Node) -> Iterator[ir.Node]:
     """These expressions or statements, all their parts, and those of the definitions that they call."""
     todo, called = list(reversed(nodes)), set[str]()
     while todo:
@@ -20,4 +20,4 @@ def used(model: Model, *nodes: ir.Node) -> Iterator[ir.Node]:
         todo += [x for x in reversed(inner) if isinstance(x, ir.Expr | ir.Stmt)]
 
 
-__all__ = ["used"]
+__all__ = ["walk_with_definitions"]

@@ -14,7 +14,7 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.program import Program
-from spectrace.checker.core.subtyping import TypeMismatch, fits, within
+from spectrace.checker.core.subtyping import TypeMismatch, fits, is_subtype
 from spectrace.checker.core.typed import elem_type
 
 Env = dict[str, types.Type]
@@ -93,7 +93,7 @@ class Verifier:
 
     def fits(self, e: ir.Expr, t: types.Type, node: Any) -> None:
         """Fails unless values of the expression can be stored as type t without a conversion."""
-        if e.type != t and not (isinstance(t, types.Int) and isinstance(e.type, types.Int) and within(e.type, t)):
+        if e.type != t and not (isinstance(t, types.Int) and isinstance(e.type, types.Int) and is_subtype(e.type, t)):
             self.fail(node, f"{types.show(e.type)} where {types.show(t)} is stored")
 
     # expressions
@@ -113,7 +113,7 @@ class Verifier:
             self.fail(e, f"{type(e).__name__} does not belong here")
         match e:
             case ir.Const():
-                if not _has_unknown(e.type) and not types.member(e.value, e.type):
+                if not _has_unknown(e.type) and not types.is_member(e.value, e.type):
                     self.fail(e, f"no value of {types.show(e.type)}")
             case ir.Local():
                 if env.get(e.name) != e.type:

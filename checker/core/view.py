@@ -18,20 +18,20 @@ from spectrace.checker.core.types import BOOL
 NAME = "the view"  # in the message of a spec fault
 
 
-def seen(instance: Instance) -> list[ir.Expr]:
+def view_expressions(instance: Instance) -> list[ir.Expr]:
     """The expressions that identify a state: those of the view, then the variables that every view includes."""
     declared = instance.model.vars
     always = [v for v in instance.vars.values() if v.hidden or declared[v.name].constant]
     return [*instance.view, *(ir.Read(v.type, v.name) for v in always)]
 
 
-def unseen(instance: Instance) -> list[str]:
+def ignored_variables(instance: Instance) -> list[str]:
     """The variables that the view does not read at all."""
-    read = {name for e in seen(instance) for name in reads(e)}
+    read = {name for e in view_expressions(instance) for name in reads(e)}
     return [name for name in instance.vars if name not in read]
 
 
-def defined(instance: Instance) -> ir.Expr:
+def view_is_defined(instance: Instance) -> ir.Expr:
     """True, but a spec fault in the states in which the view has no value."""
     found: ir.Expr = TRUE
     for i, e in reversed(list(enumerate(instance.view))):
@@ -39,9 +39,9 @@ def defined(instance: Instance) -> ir.Expr:
     return found
 
 
-def watched(instance: Instance) -> Instance:
+def with_view_check(instance: Instance) -> Instance:
     """The instance with an extra invariant that faults where the view is undefined."""
-    return replace(instance, properties=(*instance.properties, Property("invariant", NAME, defined(instance))))
+    return replace(instance, properties=(*instance.properties, Property("invariant", NAME, view_is_defined(instance))))
 
 
-__all__ = ["defined", "seen", "unseen", "watched"]
+__all__ = ["ignored_variables", "view_expressions", "view_is_defined", "with_view_check"]

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from spectrace.checker.core import types
 from spectrace.checker.core.layout import TooWide, layout
-from spectrace.checker.core.rooms import Room
+from spectrace.checker.core.rooms import Capacity
 from spectrace.checker.fast_dataclass import replace
 
 MIN_HEADROOM = 1.25  # a room that is rounded down stays above this multiple of the need
@@ -17,11 +17,13 @@ MIN_HEADROOM = 1.25  # a room that is rounded down stays above this multiple of 
 Listed = types.Set | types.Seq | types.BagOf
 
 
-def rounded_rooms(rooms: Mapping[str, int], needs: Mapping[str, int], variables: Iterable[types.Type]) -> dict[str, int]:
+def round_capacities(capacities: Mapping[str, int], needs: Mapping[str, int], variables: Iterable[types.Type]) -> dict[str, int]:
     """The rooms, with those of the lists in `needs` rounded to whole words.  `variables`: the state's types with the old
     rooms."""
-    lists = {t.cap.name: t for variable in variables for t in _lists(variable) if isinstance(t.cap, Room)}
-    return {name: _rounded(lists[name], n, needs[name]) if name in needs and name in lists else n for name, n in rooms.items()}
+    lists = {t.cap.name: t for variable in variables for t in _lists(variable) if isinstance(t.cap, Capacity)}
+    return {
+        name: _rounded(lists[name], n, needs[name]) if name in needs and name in lists else n for name, n in capacities.items()
+    }
 
 
 def _lists(t: types.Type) -> Iterator[Listed]:
@@ -44,4 +46,4 @@ def _rounded(t: Listed, room: int, need: int) -> int:
     return fewer if fewer > need * MIN_HEADROOM else max(n for n in near if words[n] <= how.words)
 
 
-__all__ = ["rounded_rooms"]
+__all__ = ["round_capacities"]

@@ -7,7 +7,7 @@ import sys
 from importlib import import_module
 
 from spectrace.checker.distributed.cluster import RAY_MISSING, without_reports
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 
 
 def main() -> None:
@@ -17,7 +17,7 @@ def main() -> None:
             import_module("ray.scripts.scripts").main()
     except ImportError:
         sys.exit(f"error: {RAY_MISSING.text}\n  hint: {RAY_MISSING.hint}")
-    except Mistake as why:
+    except UsageError as why:
         sys.exit(f"error: {why.text}\n  hint: {why.hint}")
 
 

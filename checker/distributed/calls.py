@@ -8,14 +8,14 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.checker.distributed.cluster import Cluster
+from spectrace.checker.distributed.cluster import RayCluster
 
 GRACE_SECONDS = 60.0  # extra seconds after a call's time limit, since its process may have to start first
 POLL_SECONDS = 0.5  # between checks of the time limits
 
 
 @dataclass(frozen=True)
-class Call:
+class RemoteCall:
     """A module-level function, its arguments (which may be Ray object references), and its time limit in seconds.  `key`
     identifies the call among the results."""
 
@@ -26,7 +26,7 @@ class Call:
 
 
 @dataclass(frozen=True)
-class Failure:
+class CallFailure:
     """A call that gave no result.  late: it overran its time limit."""
 
     seconds: float
@@ -35,14 +35,14 @@ class Failure:
 
 
 @dataclass
-class Calls:
+class CallPool:
     """The calls in progress.  most: the maximum number of concurrent calls."""
 
-    cluster: Cluster
+    cluster: RayCluster
     most: int
-    running: dict[Any, tuple[Call, float]] = field(default_factory=dict)
+    running: dict[Any, tuple[RemoteCall, float]] = field(default_factory=dict)
 
-    def results(self, calls: Iterable[Call]) -> Iterator[tuple[Any, Any]]:
+    def results(self, calls: Iterable[RemoteCall]) -> Iterator[tuple[Any, Any]]:
         """Yields the key of each call with its result or Failure, in order of completion."""
         ray, waiting = self.cluster.ray, deque(calls)
         remote = ray.remote(num_cpus=1, max_retries=0, scheduling_strategy="SPREAD")(_called)
@@ -58,7 +58,7 @@ class Calls:
                 for ref, (call, since) in list(self.running.items()):
                     if call.limit is not None and time.monotonic() - since > call.limit * 1.1 + GRACE_SECONDS:
                         self._end(ref)
-                        yield call.key, Failure(time.monotonic() - since, True, "it did not end at the time limit")
+                        yield call.key, CallFailure(time.monotonic() - since, True, "it did not end at the time limit")
         finally:
             for ref in list(self.running):
                 self._end(ref)
@@ -71,7 +71,7 @@ class Calls:
             raise why.cause from None
         except ray.exceptions.RayError as why:
             lines = str(why).splitlines() or [type(why).__name__]
-            return Failure(time.monotonic() - since, False, f"its process ended: {lines[0]}")
+            return CallFailure(time.monotonic() - since, False, f"its process ended: {lines[0]}")
 
     def _end(self, ref: Any) -> None:
         del self.running[ref]
@@ -82,4 +82,4 @@ def _called(function: Callable[..., Any], *args: Any) -> Any:
     return function(*args)
 
 
-__all__ = ["Call", "Calls", "Failure"]
+__all__ = ["CallFailure", "CallPool", "RemoteCall"]

@@ -13,9 +13,9 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from spectrace.checker.distributed.share import reopened, split_by_owner
-from spectrace.checker.engines.native.searching.checkpoint import Folder
-from spectrace.checker.engines.native.searching.levels import Levels
+from spectrace.checker.distributed.share import reopen_levels, split_by_owner
+from spectrace.checker.engines.native.searching.checkpoint import SearchFolder
+from spectrace.checker.engines.native.searching.levels import DiskLevels
 from spectrace.checker.engines.native.searching.partition import Rows
 from spectrace.checker.files import flush, replace
 
@@ -24,7 +24,7 @@ MANIFEST = "checkpoint.json"  # records how much of the append-only files is val
 BLOCKS_PER_READ = 512  # blocks that are read at once
 
 
-class Copy:
+class ShareCopy:
     """The copy of share `me` out of `owners`, in a subfolder of `folder`."""
 
     def __init__(self, folder: Path, me: int, owners: int) -> None:
@@ -47,7 +47,7 @@ class Copy:
 
     def verify(self, words: int, places: str, count: int) -> None:
         """Raises Unusable, naming the file of the copy, if its first `count` levels are damaged."""
-        reopened(_folder(self.path), words, places, count).close()
+        reopen_levels(_folder(self.path), words, places, count).close()
 
     def fetch(self, target: Path) -> None:
         """Copies all files to `target`.  Raises OSError."""
@@ -55,12 +55,10 @@ class Copy:
             shutil.copyfile(self.path / name, target / name)
 
 
-def repartitioned(
-    folder: Path, before: int, words: int, places: str, count: int, me: int, owners: int
-) -> Iterator[Iterator[Rows]]:
+def repartition(folder: Path, before: int, words: int, places: str, count: int, me: int, owners: int) -> Iterator[Iterator[Rows]]:
     """Repartitions copies saved by `before` shares: for each of the first `count` levels, the states that now belong to share
     `me` out of `owners`.  `words`, `places`: the size of a state, and the hash of its layout.  Raises Unusable, OSError."""
-    old = [reopened(_folder(folder / f"{k}-of-{before}"), words, places, count) for k in range(before)]
+    old = [reopen_levels(_folder(folder / f"{k}-of-{before}"), words, places, count) for k in range(before)]
     try:
         for level in range(count):
             yield _owned_rows(old, level, me, owners)
@@ -69,18 +67,18 @@ def repartitioned(
             levels.close()
 
 
-def _folder(path: Path) -> Folder:
-    return Folder(path, True, {}, {}, "")
+def _folder(path: Path) -> SearchFolder:
+    return SearchFolder(path, True, {}, {}, "")
 
 
-def _owned_rows(old: list[Levels], level: int, me: int, owners: int) -> Iterator[Rows]:
+def _owned_rows(old: list[DiskLevels], level: int, me: int, owners: int) -> Iterator[Rows]:
     for levels in old:
         index = levels.level(level)
         for i in range(0, len(index), BLOCKS_PER_READ):
             yield split_by_owner(levels.file.rows(index[i : i + BLOCKS_PER_READ]), owners)[me].copy()
 
 
-def tidy(folder: Path, owners: int | None = None) -> None:
+def remove_stale_copies(folder: Path, owners: int | None = None) -> None:
     """Removes all copies except those made for `owners` shares."""
     for path in folder.glob("*-of-*"):
         if (found := re.fullmatch(r"\d+-of-(\d+)", path.name)) and int(found[1]) != owners:
@@ -90,4 +88,4 @@ def tidy(folder: Path, owners: int | None = None) -> None:
                 path.rmdir()
 
 
-__all__ = ["Copy", "repartitioned", "tidy"]
+__all__ = ["ShareCopy", "remove_stale_copies", "repartition"]

@@ -11,45 +11,45 @@ from typing import Any
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr
-from spectrace.checker.distributed.cluster import Cluster
-from spectrace.checker.distributed.copies import tidy
-from spectrace.checker.distributed.search import Lost, Spread
-from spectrace.checker.distributed.worker import StatesLost, Task, Workers
+from spectrace.checker.distributed.cluster import RayCluster
+from spectrace.checker.distributed.copies import remove_stale_copies
+from spectrace.checker.distributed.search import DistributedSearch, ShareLost
+from spectrace.checker.distributed.worker import StatesLost, Workers, WorkerTask
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.native.searching.checkpoint import SHARED, Folder
-from spectrace.checker.engines.native.searching.external import Clock
-from spectrace.checker.engines.native.searching.findings import Known
-from spectrace.checker.engines.native.searching.search import Outcome, Search
-from spectrace.checker.errors import Mistake
+from spectrace.checker.engines.native.searching.checkpoint import SHARED, SearchFolder
+from spectrace.checker.engines.native.searching.external import SearchClock
+from spectrace.checker.engines.native.searching.findings import SearchCounters
+from spectrace.checker.engines.native.searching.search import MemorySearch, SearchOutcome
+from spectrace.checker.errors import UsageError
 from spectrace.checker.limits import Limits, Progress
 from spectrace.checker.verdict import Result, Verdict
 
 LOCAL_STATES = 1 << 20  # states found locally before the workers take over
 
 
-class Distributed(Exploration):
+class DistributedExploration(Exploration):
     """An exploration that may use a cluster."""
 
-    def __init__(self, instance: Instance, cluster: Cluster, symmetry: bool = True, deadlock: bool = True) -> None:
+    def __init__(self, instance: Instance, cluster: RayCluster, symmetry: bool = True, deadlock: bool = True) -> None:
         super().__init__(instance, symmetry, deadlock)
         self.cluster = cluster
 
     @property
     def in_memory(self) -> bool:  # type: ignore[override]
-        return not isinstance(self.search, Spread)
+        return not isinstance(self.search, DistributedSearch)
 
     def _searched(
-        self, limits: Limits, threads: int, progress: Callable[[Progress], None] | None, folder: Folder | None, *_: Any
-    ) -> Outcome:
+        self, limits: Limits, threads: int, progress: Callable[[Progress], None] | None, folder: SearchFolder | None, *_: Any
+    ) -> SearchOutcome:
         if folder:
             self._held.callback(folder.hold())
         saved = folder.read(self._layout_hash()) if folder else None
-        clock = Clock(time.perf_counter(), time.process_time(), self.end)
+        clock = SearchClock(time.perf_counter(), time.process_time(), self.end)
         if saved:
             initial = self._local_search(limits, threads, None)
             return self._on_cluster(limits, progress, folder, clock, initial, saved[1])
         if folder:
-            tidy(folder.path)
+            remove_stale_copies(folder.path)
         stays_local = limits.max_states is not None and limits.max_states <= LOCAL_STATES
         first = self._local_search(limits if stays_local else replace(limits, max_states=LOCAL_STATES), threads, progress)
         outcome = first.run()
@@ -61,49 +61,51 @@ class Distributed(Exploration):
                 return outcome
         return self._on_cluster(limits, progress, folder, clock, first)
 
-    def _local_search(self, limits: Limits, threads: int, progress: Callable[[Progress], None] | None) -> Search:
+    def _local_search(self, limits: Limits, threads: int, progress: Callable[[Progress], None] | None) -> MemorySearch:
         """A search on this machine."""
-        self.search = search = Search(self._kernel(), limits, threads, progress, (self.compiled.worthwhile, self._improved))
+        self.search = search = MemorySearch(
+            self._kernel(), limits, threads, progress, (self.compiled.break_even_seconds, self._improved)
+        )
         return search
 
     def _on_cluster(
         self,
         limits: Limits,
         progress: Callable[[Progress], None] | None,
-        folder: Folder | None,
-        clock: Clock,
-        first: Search,
+        folder: SearchFolder | None,
+        clock: SearchClock,
+        first: MemorySearch,
         saved: dict[str, Any] | None = None,
-    ) -> Outcome:
+    ) -> SearchOutcome:
         """Continues on the cluster, from the levels of the local search or from a checkpoint."""
         count, sizes = len(self.cluster.places), saved["sizes"] if saved else []
-        known = Known(**{name: saved[name] for name in Known.__dataclass_fields__}) if saved else first.known()
+        known = SearchCounters(**{name: saved[name] for name in SearchCounters.__dataclass_fields__}) if saved else first.known()
         rows = first.initial_states() if saved else next(first.states())
         assert rows is not None
-        task = Task.of(self, rows[0].copy(), count, limits.max_memory, folder.path.resolve() if folder else None)
+        task = WorkerTask.of(self, rows[0].copy(), count, limits.max_memory, folder.path.resolve() if folder else None)
         keep = partial(self._write_checkpoint, folder) if folder else None
         try:
             self.workers = Workers(self.cluster, task, len(sizes), saved["owners"] if saved else 0)
-            search = Spread(first.kernel, limits, self.workers, known, clock, progress, sizes, keep)
+            search = DistributedSearch(first.kernel, limits, self.workers, known, clock, progress, sizes, keep)
             self.search = search
             outcome = search.run(() if saved else first.hand_over())
-        except Lost as why:
+        except ShareLost as why:
             said = str(why) or "a worker ended before it had saved anything"
             raise StatesLost(said, "if their memory was full: --max-memory SIZE is for each worker") from None
         if search.recorded and folder:
             self._saved = folder.path
         return outcome
 
-    def _write_checkpoint(self, folder: Folder, sizes: list[int], known: Known) -> None:
+    def _write_checkpoint(self, folder: SearchFolder, sizes: list[int], known: SearchCounters) -> None:
         """Writes the checkpoint metadata needed to resume."""
         owners = len(self.cluster.places)
         for me, place in enumerate(self.cluster.places):
             if not (folder.path / f"{me}-of-{owners}").exists():
-                raise Mistake(f"{place.name} does not reach {folder.path.resolve()}", "--save needs a folder that all share")
+                raise UsageError(f"{place.name} does not reach {folder.path.resolve()}", "--save needs a folder that all share")
         folder.write(SHARED, self._layout_hash(), {"sizes": sizes, "owners": owners, **vars(known)})
-        tidy(folder.path, owners)
+        remove_stale_copies(folder.path, owners)
 
-    def _result(self, o: Outcome) -> Result:
+    def _result(self, o: SearchOutcome) -> Result:
         found, name = super()._result(o), self._graph_property
         if self.in_memory or name is None or found.verdict is not Verdict.HOLDS:
             return found
@@ -121,4 +123,4 @@ class Distributed(Exploration):
         return int(reduce(or_, self.workers.ask("true_antecedents")))
 
 
-__all__ = ["Distributed"]
+__all__ = ["DistributedExploration"]

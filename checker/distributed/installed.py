@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 
-def installed() -> tuple[str, str]:
+def installed_version() -> tuple[str, str]:
     """The version of spectrace, and a hash of its code; both are empty if it is missing."""
     from importlib import import_module
 
@@ -13,4 +13,4 @@ def installed() -> tuple[str, str]:
         return "", ""
 
 
-__all__ = ["installed"]
+__all__ = ["installed_version"]

@@ -16,15 +16,15 @@ from typing import Any, Protocol
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.checker.distributed.share import Found, Load, split_by_owner
+from spectrace.checker.distributed.share import LevelFindings, ShareLoad, split_by_owner
 from spectrace.checker.engines.native.kernels import fields as k
-from spectrace.checker.engines.native.searching.blockfile import packed, sort
-from spectrace.checker.engines.native.searching.external import Clock
-from spectrace.checker.engines.native.searching.findings import Findings, Known
+from spectrace.checker.engines.native.searching.blockfile import pack_rows, sort
+from spectrace.checker.engines.native.searching.external import SearchClock
+from spectrace.checker.engines.native.searching.findings import Findings, SearchCounters
 from spectrace.checker.engines.native.searching.partition import Cells, Kernel, Rows
 from spectrace.checker.engines.native.searching.sampling import sample_rows
-from spectrace.checker.engines.native.searching.search import PROGRESS_SECONDS, Outcome, memory_of, path_backwards
-from spectrace.checker.engines.native.searching.states import States
+from spectrace.checker.engines.native.searching.search import PROGRESS_SECONDS, SearchOutcome, memory_budget, path_backwards
+from spectrace.checker.engines.native.searching.states import StateStore
 from spectrace.checker.limits import Limits, Progress
 
 OWN_MEMORY = 64 << 20  # bytes for the kernels that the coordinator calls; it stores no states
@@ -32,11 +32,11 @@ ATTEMPTS = 3  # retries of a level in which shares are lost
 CHECKPOINT_SHARE = 0.08  # fraction of the time that may be spent on checkpoints
 
 
-class Lost(Exception):
+class ShareLost(Exception):
     """A share has died, and its unsaved states are lost."""
 
 
-class Stopped(Exception):
+class DistributedLimitReached(Exception):
     """A limit was reached."""
 
 
@@ -47,10 +47,10 @@ class Shares(Protocol):
     def count(self) -> int: ...
 
     def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
-        """Calls a method on all shares in parallel, and returns the results.  Raises Lost."""
+        """Calls a method on all shares in parallel, and returns the results.  Raises ShareLost."""
 
     def one(self, owner: int, step: str, *args: Any) -> Any:
-        """Calls a method on one share.  Raises Lost."""
+        """Calls a method on one share.  Raises ShareLost."""
 
     def restore(self, levels: int) -> None:
         """Replaces the lost shares, and rolls all back to their first `levels` levels."""
@@ -70,7 +70,7 @@ class Rollback:
     witnesses: dict[int, tuple[int, int]] = field(default_factory=dict)
 
 
-class Spread(States):
+class DistributedSearch(StateStore):
     """The search.  Call `run` once; then the states can be read until `close`."""
 
     def __init__(
@@ -78,11 +78,11 @@ class Spread(States):
         kernel: Kernel,
         limits: Limits,
         shares: Shares,
-        known: Known,
-        clock: Clock,
+        known: SearchCounters,
+        clock: SearchClock,
         progress: Callable[[Progress], None] | None = None,
         sizes: Iterable[int] = (),
-        record: Callable[[list[int], Known], None] | None = None,
+        record: Callable[[list[int], SearchCounters], None] | None = None,
     ) -> None:
         """sizes: the sizes of the levels that the shares already have.  record: called after a checkpoint with the level sizes
         and counters, to store what is needed to resume."""
@@ -96,7 +96,7 @@ class Spread(States):
         self._now = Rollback(list(sizes), known.transitions, known.cut, known.outside, np.array(known.stats, np.int64), witnesses)
         self._saved = copy.deepcopy(self._now)
         self._exhausted = False
-        self._loads: list[Load] = []
+        self._loads: list[ShareLoad] = []
         self._reported = self._last_saved = time.perf_counter()
         self._save_interval = 0.0
         self.record, self.recorded = record, False
@@ -105,16 +105,16 @@ class Spread(States):
 
     # -- running
 
-    def run(self, first: Iterable[Iterable[Rows]]) -> Outcome:
+    def run(self, first: Iterable[Iterable[Rows]]) -> SearchOutcome:
         """Explores.  first: levels to begin with; their rows may be sorted in place."""
         try:
             for level in first:
                 self._distribute(level)
             self._save()
             stopped = self._levels()
-        except Stopped as limit:
+        except DistributedLimitReached as limit:
             stopped = str(limit)
-            with suppress(Lost, OSError):  # what was saved before is still valid
+            with suppress(ShareLost, OSError):  # what was saved before is still valid
                 if self._now.sizes:
                     self._collect_events(self.shares.all("noted"), len(self._now.sizes) - 1)
                 self._save()
@@ -130,7 +130,7 @@ class Spread(States):
             sort(rows)
             for owner, owned in enumerate(split_by_owner(rows, self.shares.count)):
                 if len(owned):
-                    self.shares.one(owner, "receive", packed(owned))
+                    self.shares.one(owner, "receive", pack_rows(owned))
         self._now.sizes.append(sum(found.new for found in self._each("end_level")))
 
     def _levels(self) -> str:
@@ -139,7 +139,7 @@ class Spread(States):
                 stopped = self._limit() or self._level()
                 if stopped or time.perf_counter() - self._last_saved > self._save_interval:
                     self._save()
-            except Lost:
+            except ShareLost:
                 self._roll_back()
             else:
                 if stopped:
@@ -154,7 +154,7 @@ class Spread(States):
         """Explores a level.  Returns the reason to stop, or None."""
         self._each("expand", self._found.want)
         self._each("exchange")
-        found: list[Found] = self._each("end_level")
+        found: list[LevelFindings] = self._each("end_level")
         now, level = self._now, len(self._now.sizes) - 1
         now.transitions += sum(one.transitions for one in found)
         now.cut += sum(one.cut for one in found)
@@ -168,17 +168,17 @@ class Spread(States):
         return "event" if self._found.events else "done" if self._exhausted else None
 
     def _each(self, step: str, *args: Any) -> list[Any]:
-        """Calls a method of all shares, with the seconds left as its last argument.  Raises Stopped if a limit ends any call."""
+        """Calls a method of all shares, with the seconds left as its last argument.  Raises DistributedLimitReached if a limit ends any call."""
         left = None if self._end is None else self._end - time.perf_counter()
         if left is not None and left <= 0:
-            raise Stopped("time")
+            raise DistributedLimitReached("time")
         found = self.shares.all(step, *args, left, meanwhile=self._report)
-        whys = [one.stopped if isinstance(one, Found) else one for one in found]
+        whys = [one.stopped if isinstance(one, LevelFindings) else one for one in found]
         if any(whys):
-            raise Stopped(next(filter(None, whys)))
+            raise DistributedLimitReached(next(filter(None, whys)))
         return found
 
-    def _collect_events(self, found: list[Found], level: int) -> None:
+    def _collect_events(self, found: list[LevelFindings], level: int) -> None:
         """Turns what the shares recorded in this level into events and witnesses."""
         for place in sorted({place for one in found for place in one.events}):
             row = min(one.events[place] for one in found if place in one.events)
@@ -201,18 +201,18 @@ class Spread(States):
         self._last_saved = time.perf_counter()
         self._save_interval = (self._last_saved - began) / CHECKPOINT_SHARE
 
-    def _known(self) -> Known:
+    def _known(self) -> SearchCounters:
         now = self._now
         witnesses = {which: ([int(w) for w in self._rows_by_id[i][0]], depth) for which, (i, depth) in now.witnesses.items()}
-        return Known(now.transitions, [int(n) for n in now.stats], now.cut, now.outside, witnesses)
+        return SearchCounters(now.transitions, [int(n) for n in now.stats], now.cut, now.outside, witnesses)
 
     def _roll_back(self) -> None:
-        """Rolls back to the last saved level.  Raises Lost if this level has failed too often."""
+        """Rolls back to the last saved level.  Raises ShareLost if this level has failed too often."""
         self.lost += 1
         level = len(self._now.sizes)
         self._losses = [*self._losses[-ATTEMPTS:], level]
         if self._losses.count(level) > ATTEMPTS:
-            raise Lost(f"workers end again and again in level {level}")
+            raise ShareLost(f"workers end again and again in level {level}")
         self._now = copy.deepcopy(self._saved)
         self._found, self._exhausted = Findings(self.kernel.stop, self.kernel.watch), False
         self._found.restore(self._now.witnesses)
@@ -220,11 +220,11 @@ class Spread(States):
 
     # -- what was found
 
-    def _outcome(self, stopped: str) -> Outcome:
+    def _outcome(self, stopped: str) -> SearchOutcome:
         now, distinct, most = self._now, self._distinct, self.limits.max_states
         if stopped != "interrupt":
             self._loads = self._query("load")
-        return Outcome(
+        return SearchOutcome(
             distinct=distinct if most is None else min(distinct, most),
             transitions=now.transitions,
             cut=now.cut,
@@ -276,7 +276,7 @@ class Spread(States):
             return min(found, key=tuple)
 
         self._halt.clear()
-        return path_backwards(self.kernel, memory_of(self.limits), self.level_sizes, *self._rows_by_id[state_id], least)
+        return path_backwards(self.kernel, memory_budget(self.limits), self.level_sizes, *self._rows_by_id[state_id], least)
 
     def row(self, state_id: int) -> Rows:
         return self._rows_by_id[state_id][0]
@@ -286,7 +286,7 @@ class Spread(States):
         while True:
             try:
                 return self.shares.all(question, *args)
-            except Lost:
+            except ShareLost:
                 self.shares.restore(len(self._now.sizes))
 
     def find(self, row: Rows) -> int | None:
@@ -312,4 +312,4 @@ class Spread(States):
         super().close()
 
 
-__all__ = ["Lost", "Shares", "Spread"]
+__all__ = ["DistributedSearch", "ShareLost", "Shares"]

@@ -6,17 +6,17 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from spectrace.checker.model_cache import pickled, unpickled
+from spectrace.checker.model_cache import pickle_spec, unpickle_spec
 
 
-def packed(thing: Any) -> bytes:
+def serialize(thing: Any) -> bytes:
     """Pickles a model or an instance: only its dataclass fields, without cached attributes."""
-    return pickled(replace(thing))
+    return pickle_spec(replace(thing))
 
 
 @lru_cache(maxsize=16)
-def unpacked(data: bytes) -> Any:
-    return unpickled(data)
+def deserialize(data: bytes) -> Any:
+    return unpickle_spec(data)
 
 
-__all__ = ["packed", "unpacked"]
+__all__ = ["deserialize", "serialize"]

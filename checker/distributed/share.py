@@ -15,11 +15,11 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.checker.engines.native.searching.blockfile import BlockFile, Index, merged, packed
-from spectrace.checker.engines.native.searching.checkpoint import Folder
-from spectrace.checker.engines.native.searching.external import Clock, External, InFile, InMemory, Stopped
-from spectrace.checker.engines.native.searching.findings import Known
-from spectrace.checker.engines.native.searching.levels import Levels
+from spectrace.checker.engines.native.searching.blockfile import BlockFile, Index, merge_rows, pack_rows
+from spectrace.checker.engines.native.searching.checkpoint import SearchFolder
+from spectrace.checker.engines.native.searching.external import DiskSearch, FileRun, LimitReached, MemoryRun, SearchClock
+from spectrace.checker.engines.native.searching.findings import SearchCounters
+from spectrace.checker.engines.native.searching.levels import DiskLevels
 from spectrace.checker.engines.native.searching.partition import FIRST_BITS, Cells, Kernel, Rows
 from spectrace.checker.limits import Limits
 
@@ -45,17 +45,17 @@ def split_by_owner(rows: Rows, owners: int) -> list[Rows]:
     return np.split(rows[np.argsort(owner, kind="stable")], ends[:-1])
 
 
-def reopened(folder: Folder, words: int, places: str, count: int) -> Levels:
+def reopen_levels(folder: SearchFolder, words: int, places: str, count: int) -> DiskLevels:
     """The first `count` levels that a share has saved in a folder.  `words`, `places`: the size of a state, and the hash of its
     layout.  Raises Unusable, OSError."""
     saved = replace(folder, resumes=True).read(places)
     assert saved
     known = {**saved[1], "sizes": saved[1]["sizes"][:count], "blocks": saved[1]["blocks"][:count]}
-    return Levels(folder, words, places, known)
+    return DiskLevels(folder, words, places, known)
 
 
 @dataclass
-class Found:
+class LevelFindings:
     """What a share found in a level.  events: the least state for each entry of EVENT_STATES (kernels/fields.py)."""
 
     stopped: str | None = None
@@ -67,7 +67,7 @@ class Found:
 
 
 @dataclass(frozen=True)
-class Load:
+class ShareLoad:
     """A share's progress in the current phase, and its resource usage.  left: states still to be expanded."""
 
     left: int
@@ -78,7 +78,7 @@ class Load:
     cpu_seconds: float
 
 
-class Share(External):
+class Share(DiskSearch):
     """Share `me` out of `owners`.  known: one state that was found already, such as an initial one; the caches of recent states
     are filled with it at first."""
 
@@ -87,15 +87,15 @@ class Share(External):
         kernel: Kernel,
         threads: int,
         memory: int,
-        levels: Levels,
+        levels: DiskLevels,
         me: int,
         owners: int,
         known: Rows,
         send: Send,
         better: tuple[float, Callable[[], Kernel]] | None = None,
     ) -> None:
-        nothing = Known(stats=[0] * max(1, kernel.actions))
-        clock = Clock(time.perf_counter(), time.process_time(), None)
+        nothing = SearchCounters(stats=[0] * max(1, kernel.actions))
+        clock = SearchClock(time.perf_counter(), time.process_time(), None)
         super().__init__(kernel, Limits(), threads, memory, levels, nothing, clock, better=better)
         self.me, self.owners, self.send = me, owners, send
         self._received = BlockFile(levels.folder.path / "received", kernel.words, 0, levels.folder.spare)
@@ -114,7 +114,7 @@ class Share(External):
         with self._halt(None if seconds is None else time.perf_counter() + seconds):
             try:
                 work()
-            except Stopped as limit:
+            except LimitReached as limit:
                 return limit.why
             except OSError:
                 return "disk"
@@ -142,19 +142,19 @@ class Share(External):
 
     def _send_range(self, pieces: tuple[Callable[[], Rows], ...]) -> None:
         self._check_halt()
-        rows = merged((read() for read in pieces), self.kernel.words)
+        rows = merge_rows((read() for read in pieces), self.kernel.words)
         for owner, owned in enumerate(split_by_owner(rows, self.owners)):
             if len(owned):
-                self.send(owner, packed(owned))
+                self.send(owner, pack_rows(owned))
 
     def receive(self, packet: Packet) -> None:
         """Accepts states from any share, including this one.  Thread-safe."""
         self._arrived.append(self._received.add(*packet))
 
-    def end_level(self, seconds: float | None) -> Found:
+    def end_level(self, seconds: float | None) -> LevelFindings:
         """Keeps the states that are new, as a level."""
-        lists: list[InMemory | InFile] = [InMemory(np.empty((0, self.kernel.words), np.uint64))]
-        lists += [InFile(self._received, one) for one in self._arrived]
+        lists: list[MemoryRun | FileRun] = [MemoryRun(np.empty((0, self.kernel.words), np.uint64))]
+        lists += [FileRun(self._received, one) for one in self._arrived]
         self._arrived = []
         index: list[Index] = []
         stopped = self._within(seconds, lambda: index.append(self._merge(lists)))
@@ -165,24 +165,24 @@ class Share(External):
         events, self._event_rows, self._counted = self._event_rows, {}, now
         transitions, cut, *_ = (int(n) for n in now - before)
         new = 0 if stopped else self.levels.sizes[-1]
-        return Found(stopped, new, transitions, cut, (now - before)[2:], events)
+        return LevelFindings(stopped, new, transitions, cut, (now - before)[2:], events)
 
-    def noted(self) -> Found:
+    def noted(self) -> LevelFindings:
         """The events found so far in a level that a limit interrupted."""
         for part in self._parts:
             self._take_events(part)
-        return Found(events=self._event_rows)
+        return LevelFindings(events=self._event_rows)
 
     def save(self) -> None:
         """Commits all levels to a checkpoint.  Raises OSError."""
-        self.levels.commit(vars(Known()))
+        self.levels.commit(vars(SearchCounters()))
 
-    def load(self) -> Load:
+    def load(self) -> ShareLoad:
         """Progress and resource usage.  Thread-safe."""
         new, transitions = self._merged, int((self._counters() - self._counted)[0])
         used = self._runs.size + self._received.size + self.levels.used_bytes
         self._note_peak()
-        return Load(self._left, new, transitions, self._peak, used, time.process_time() - self._cpu)
+        return ShareLoad(self._left, new, transitions, self._peak, used, time.process_time() - self._cpu)
 
     # -- questions about the states
 
@@ -209,4 +209,4 @@ class Share(External):
         super().close()
 
 
-__all__ = ["Found", "Load", "Packet", "Send", "Share", "reopened", "split_by_owner"]
+__all__ = ["LevelFindings", "Packet", "Send", "Share", "ShareLoad", "reopen_levels", "split_by_owner"]

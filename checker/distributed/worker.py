@@ -13,18 +13,18 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.distributed.cluster import READY_SECONDS, Cluster, Place
-from spectrace.checker.distributed.copies import Copy, repartitioned
-from spectrace.checker.distributed.search import Lost
-from spectrace.checker.distributed.sent import packed, unpacked
-from spectrace.checker.distributed.share import Packet, Send, Share, reopened
+from spectrace.checker.distributed.cluster import READY_SECONDS, RayCluster, WorkerPlacement
+from spectrace.checker.distributed.copies import ShareCopy, repartition
+from spectrace.checker.distributed.search import ShareLost
+from spectrace.checker.distributed.sent import deserialize, serialize
+from spectrace.checker.distributed.share import Packet, Send, Share, reopen_levels
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.native.searching.checkpoint import Folder, Unusable
-from spectrace.checker.engines.native.searching.levels import Levels
+from spectrace.checker.engines.native.searching.checkpoint import CheckpointError, SearchFolder
+from spectrace.checker.engines.native.searching.levels import DiskLevels
 from spectrace.checker.engines.native.searching.memory import available_memory
 from spectrace.checker.engines.native.searching.partition import Rows
-from spectrace.checker.engines.native.searching.temporary import beside_the_cache
-from spectrace.checker.errors import Error, Mistake
+from spectrace.checker.engines.native.searching.temporary import make_temporary_folder
+from spectrace.checker.errors import Error, UsageError
 from spectrace.checker.thread_stack import with_deep_stack
 
 MEMORY_SHARE = 0.85  # the fraction of a machine's available memory that its workers use, if no limit is given
@@ -38,7 +38,7 @@ POST, WATCH = "post", "watch"  # concurrency groups for calls that must not wait
 
 
 @dataclass(frozen=True)
-class Task:
+class WorkerTask:
     """The configuration of the workers.  instance: the pickled Instance.  known: one state that was found already (see Share).
     owners: the number of shares.  name: of the spec.  copies: the shared folder for copies of checkpoints."""
 
@@ -52,13 +52,15 @@ class Task:
     copies: Path | None
 
     @staticmethod
-    def of(exploration: Exploration, known: Rows, owners: int, max_memory: int | None = None, copies: Path | None = None) -> Task:
-        instance = packed(exploration.instance)
+    def of(
+        exploration: Exploration, known: Rows, owners: int, max_memory: int | None = None, copies: Path | None = None
+    ) -> WorkerTask:
+        instance = serialize(exploration.instance)
         name = exploration.instance.model.name
-        return Task(instance, exploration.symmetry, exploration.deadlock, known, owners, name, max_memory, copies)
+        return WorkerTask(instance, exploration.symmetry, exploration.deadlock, known, owners, name, max_memory, copies)
 
 
-class Part(Exploration):
+class ShareExploration(Exploration):
     """An exploration whose states are one share."""
 
     @property
@@ -66,33 +68,33 @@ class Part(Exploration):
         """A hash of the state layout."""
         return self._layout_hash()
 
-    def share(self, folder: Folder, levels: int, worker: Worker, send: Send) -> Share:
-        """Opens the share with the first `levels` levels in the folder.  Raises Unusable, OSError."""
-        words, places, better = self.compiled.layout.words, self.places, (self.compiled.worthwhile, self._improved)
-        found = reopened(folder, words, places, levels) if levels else Levels(folder, words, places)
+    def share(self, folder: SearchFolder, levels: int, worker: ShareWorker, send: Send) -> Share:
+        """Opens the share with the first `levels` levels in the folder.  Raises CheckpointError, OSError."""
+        words, places, better = self.compiled.layout.words, self.places, (self.compiled.break_even_seconds, self._improved)
+        found = reopen_levels(folder, words, places, levels) if levels else DiskLevels(folder, words, places)
         task = worker.task
         settings = worker.threads, worker.memory, found, worker.me, task.owners, task.known, send, better
         self.search = search = Share(self._kernel(), *settings)
         return search
 
 
-class Worker:
+class ShareWorker:
     """An actor.  `open` makes its share."""
 
     @with_deep_stack
-    def __init__(self, task: Task, me: int, place: Place) -> None:
+    def __init__(self, task: WorkerTask, me: int, place: WorkerPlacement) -> None:
         import ray
 
         self.ray: Any = ray
         self.task, self.me = task, me
-        instance: Instance = unpacked(task.instance)
-        self.exploration = Part(instance, task.symmetry, task.deadlock)
+        instance: Instance = deserialize(task.instance)
+        self.exploration = ShareExploration(instance, task.symmetry, task.deadlock)
         self.threads = place.threads
         free = available_memory() - place.store
         self.memory = task.max_memory or max(MIN_MEMORY, int(free * MEMORY_SHARE / place.sharing))
         self.share: Share | None = None
-        self.folder: Folder | None = None
-        self.copy: Copy | None = None
+        self.folder: SearchFolder | None = None
+        self.copy: ShareCopy | None = None
         self.held = ExitStack()
         self.peers: list[Any] = []
         self.epoch = 0
@@ -101,24 +103,24 @@ class Worker:
     @with_deep_stack
     def open(self, path: str | None, levels: int, before: int) -> str:
         """Opens the share with the first `levels` levels in `path` or, if that is gone, in the copies saved by `before`
-        shares.  Returns the path of its folder.  Raises Unusable, OSError."""
+        shares.  Returns the path of its folder.  Raises CheckpointError, OSError."""
         if self.share:
             self.share.close()
         task, there = self.task, path is not None and Path(path).exists()
-        self.copy = Copy(task.copies, self.me, task.owners) if task.copies else None
+        self.copy = ShareCopy(task.copies, self.me, task.owners) if task.copies else None
         if self.folder is None:
-            known = Folder(Path(path or ""), False, {}, {}, "", made=True)
-            self.folder = known if there else beside_the_cache(task.name, {}, {}, "")
+            known = SearchFolder(Path(path or ""), False, {}, {}, "", made=True)
+            self.folder = known if there else make_temporary_folder(task.name, {}, {}, "")
             self.held.callback(self.folder.hold())
             if levels and not there:
                 return self._fetch(self.folder, path, levels, before)
         self.share = self.exploration.share(self.folder, levels, self, self._send)
         return str(self.folder.path)
 
-    def _fetch(self, folder: Folder, path: str | None, levels: int, before: int) -> str:
+    def _fetch(self, folder: SearchFolder, path: str | None, levels: int, before: int) -> str:
         """Takes the levels from the copies."""
         if not self.copy or not self.task.copies:
-            raise Unusable(f"there is no folder {path}")
+            raise CheckpointError(f"there is no folder {path}")
         words, places = self.exploration.compiled.layout.words, self.exploration.places
         if before == self.task.owners:
             self.copy.verify(words, places, levels)
@@ -126,8 +128,8 @@ class Worker:
             self.share = self.exploration.share(folder, levels, self, self._send)
             return str(folder.path)
         self.share = self.exploration.share(folder, 0, self, self._send)
-        if stopped := self.share.take(repartitioned(self.task.copies, before, words, places, levels, self.me, self.task.owners)):
-            raise Unusable(f"the levels in {self.task.copies} could not be read: {stopped}")
+        if stopped := self.share.take(repartition(self.task.copies, before, words, places, levels, self.me, self.task.owners)):
+            raise CheckpointError(f"the levels in {self.task.copies} could not be read: {stopped}")
         return str(folder.path)
 
     def set_peers(self, peers: list[Any], epoch: int) -> None:
@@ -191,8 +193,8 @@ class StatesLost(Error):
 class Workers:
     """All workers of a search, as `search.Shares`."""
 
-    cluster: Cluster
-    task: Task
+    cluster: RayCluster
+    task: WorkerTask
     levels: int = 0  # levels to resume from, in copies saved by `before` shares
     before: int = 0
     actors: list[Any] = field(default_factory=list)
@@ -213,23 +215,23 @@ class Workers:
         """Starts worker `me` on its machine, or elsewhere if that machine is lost."""
         place = self.cluster.places[me]
         settings = {"num_cpus": cores, "max_restarts": 0, "concurrency_groups": {POST: 4, WATCH: 1}}
-        made = self.cluster.ray.remote(**settings, **self.cluster.at(place, soft=True))(Worker)
+        made = self.cluster.ray.remote(**settings, **self.cluster.at(place, soft=True))(ShareWorker)
         return made.remote(self.task, me, place)
 
     def _check_started(self) -> None:
-        """Raises Mistake if a machine is busy with other work."""
+        """Raises UsageError if a machine is busy with other work."""
         ray, asked = self.cluster.ray, {actor.load.remote(): n for n, actor in enumerate(self.actors)}
         _, waiting = ray.wait(list(asked), num_returns=len(asked), timeout=READY_SECONDS)
         if waiting:
             name = self.cluster.places[asked[waiting[0]]].name
-            raise Mistake(f"{name} has not started a worker within a minute", "`ray status` shows what uses its processors")
+            raise UsageError(f"{name} has not started a worker within a minute", "`ray status` shows what uses its processors")
 
     def _start_epoch(self) -> None:
         self.epochs += 1
         self._answers([actor.set_peers.remote(self.actors, self.epochs) for actor in self.actors])
 
     def _answers(self, asked: list[Any], meanwhile: Callable[[], None] | None = None) -> list[Any]:
-        """Waits for the results of remote calls.  Raises Lost as soon as a worker has died."""
+        """Waits for the results of remote calls.  Raises ShareLost as soon as a worker has died."""
         ray, waiting = self.cluster.ray, list(asked)
         try:
             while waiting:
@@ -240,10 +242,10 @@ class Workers:
             return list(ray.get(asked))
         except ray.exceptions.RayTaskError as why:
             if isinstance(why.cause, _loss_errors(ray)):
-                raise Lost from None
+                raise ShareLost from None
             raise why.cause from None
         except _loss_errors(ray):
-            raise Lost from None
+            raise ShareLost from None
 
     def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
         if step == "load":
@@ -270,10 +272,10 @@ class Workers:
         for _ in range(ATTEMPTS):
             try:
                 return str(self._answers([self.actors[me].open.remote(path, levels, self.count)])[0])
-            except Lost:
+            except ShareLost:
                 self.cluster.ray.kill(self.actors[me])
                 self.actors[me] = self._start_actor(me, 0)
-            except (Unusable, OSError) as why:
+            except (CheckpointError, OSError) as why:
                 raise StatesLost(f"the states that {name} had are lost: {why}", SAVE_HINT) from None
         raise StatesLost(f"no worker stays alive in place of the one on {name}")
 
@@ -292,4 +294,4 @@ def _loss_errors(ray: Any) -> tuple[type[Exception], ...]:
     return ray.exceptions.RayActorError, ray.exceptions.ObjectLostError, ray.exceptions.NodeDiedError
 
 
-__all__ = ["StatesLost", "Task", "Worker", "Workers"]
+__all__ = ["ShareWorker", "StatesLost", "WorkerTask", "Workers"]

@@ -153,9 +153,9 @@ def complete(document: Document, place: Place) -> list[Item]:
     if last == "network":
         return [Item(n, "keyword") for n in NETWORKS]
     if first == last == "import":
-        return [Item(name, "spec") for name in library.modules()]
+        return [Item(name, "spec") for name in library.shipped_modules()]
     if first == "refines" and last == "refines":
-        return [Item(name, "spec") for name in library.shipped() if "/" not in name]
+        return [Item(name, "spec") for name in library.shipped_specs() if "/" not in name]
     if (first == "instance" or at.block == "instance") and last in ("view", "bound"):
         return list(_values(document, at))
     if first == "instance" or (at.block == "instance" and first != "view"):

@@ -9,7 +9,7 @@ from dataclasses import dataclass, fields
 from functools import cached_property
 
 from spectrace.checker.core.model import Model
-from spectrace.checker.editor.places import Place, Places
+from spectrace.checker.editor.places import Place, PositionConverter
 from spectrace.checker.errors import Diagnostic, SpecErrors
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.imports import Read, read_file
@@ -40,7 +40,7 @@ class Document:
         self, path: str, text: str, encoding: str = "utf-16", load: Load | None = load_file, module: Read = read_file
     ) -> None:
         self.path, self.text = path, text
-        self.places = Places(text, encoding)
+        self.places = PositionConverter(text, encoding)
         self.reading: Reading | None = None
         self.problems: list[Diagnostic] = []
         try:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from textwrap import dedent
 
-from spectrace.checker.core.operators import TABLE, Row
+from spectrace.checker.core.operators import TABLE, OperatorRow
 from spectrace.checker.core.types import Type
 from spectrace.checker.editor.document import Document, nodes
 from spectrace.checker.editor.places import Place
@@ -74,7 +74,7 @@ def declared_type(document: Document, declared: Span) -> Type | None:
     return next((t for n, t in names.params.items() if names.symbols[n].span == declared), None)
 
 
-def _operator(document: Document, at: Span, text: str) -> Row | None:
+def _operator(document: Document, at: Span, text: str) -> OperatorRow | None:
     """The binary operator at a span, if there is one.  Overloads are resolved by the types of the operands."""
     assert document.reading is not None
     types = document.reading.names.uses.types

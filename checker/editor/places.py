@@ -71,7 +71,7 @@ def _tabs(text: str) -> Iterator[tuple[int, int, str]]:
             yield found.start(), found.end(), " " * width
 
 
-class Places:
+class PositionConverter:
     """Converts positions in one text.  `read`: the text as the parser sees it."""
 
     def __init__(self, text: str, encoding: str = "utf-16") -> None:

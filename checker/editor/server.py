@@ -24,10 +24,10 @@ from spectrace.checker.editor.document import Declared, Document
 from spectrace.checker.editor.places import Place
 from spectrace.checker.editor.specs import Specs
 from spectrace.checker.editor.verdicts import Verdicts
-from spectrace.checker.errors import Diagnostic, Mistake, SpecErrors
+from spectrace.checker.errors import Diagnostic, SpecErrors, UsageError
 from spectrace.checker.language import format_text
 from spectrace.checker.language import syntax as s
-from spectrace.checker.language.fixes import fixes
+from spectrace.checker.language.fixes import suggest_fixes
 from spectrace.checker.source import Source, Span
 
 DEBOUNCE_SECONDS = 0.1  # seconds without typing before diagnostics are published
@@ -67,7 +67,7 @@ COMPLETION_KINDS = {
 }  # the others are classes
 
 
-class Server(LanguageServer):
+class SpecServer(LanguageServer):
     """The server for one editor.  seconds: the time limit of a check."""
 
     def __init__(self, seconds: float) -> None:
@@ -106,7 +106,7 @@ class Server(LanguageServer):
     def document(self, uri: str) -> Document:
         try:
             return self.specs.document(self.path(uri))
-        except Mistake as why:  # drop its hint, which is for the command line
+        except UsageError as why:  # drop its hint, which is for the command line
             raise JsonRpcInvalidParams(why.text) from None
 
     def changed(self, uri: str, text: str) -> None:
@@ -168,7 +168,7 @@ def span_range(document: Document, span: Span) -> lsp.Range:
     return lsp.Range(*map(position, document.places.range(span)))
 
 
-def diagnostics(server: Server, document: Document) -> list[lsp.Diagnostic]:
+def diagnostics(server: SpecServer, document: Document) -> list[lsp.Diagnostic]:
     """The errors and warnings of a text.  Those in another file are shown at the first `refines` line, or else at the start of
     the text."""
     found = []
@@ -231,7 +231,7 @@ def formatted(document: Document) -> list[lsp.TextEdit]:
 
 def serve(seconds: float) -> int:
     """Answers an editor on stdin and stdout until it ends.  Returns the exit code."""
-    server = Server(seconds)
+    server = SpecServer(seconds)
     register(server)
     logging.getLogger("pygls.protocol.json_rpc").addFilter(is_worth_logging)
     answers = os.fdopen(os.dup(1), "wb")
@@ -245,7 +245,7 @@ def is_worth_logging(record: logging.LogRecord) -> bool:
     return not (isinstance(record.exc_info, tuple) and isinstance(record.exc_info[1], JsonRpcInvalidParams | BrokenPipeError))
 
 
-def register(server: Server) -> None:
+def register(server: SpecServer) -> None:
     """Registers the request handlers."""
     feature, specs = server.feature, server.specs
 
@@ -355,7 +355,7 @@ def register(server: Server) -> None:
                 is_preferred=True,
                 edit=lsp.WorkspaceEdit({params.text_document.uri: [lsp.TextEdit(span_range(document, d.span), text)]}),
             )
-            for d, text in zip(here, fixes(here), strict=True)
+            for d, text in zip(here, suggest_fixes(here), strict=True)
             if text is not None
         ]
 
@@ -421,11 +421,11 @@ def mistakes_as_responses() -> Iterator[None]:
     """Turns a Mistake into an LSP error response."""
     try:
         yield
-    except Mistake as why:
+    except UsageError as why:
         raise JsonRpcInvalidParams(f"{why.text}: {why.hint}" if why.hint else why.text) from None
 
 
-def lenses(server: Server, uri: str) -> list[lsp.CodeLens]:
+def lenses(server: SpecServer, uri: str) -> list[lsp.CodeLens]:
     """The code lenses above each instance: its verdict and the available commands."""
     document = server.document(uri)
     found = []

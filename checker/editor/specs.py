@@ -11,7 +11,7 @@ from pathlib import Path
 from spectrace.checker import library
 from spectrace.checker.core.model import Model
 from spectrace.checker.editor.document import Document
-from spectrace.checker.errors import Mistake, SpecErrors
+from spectrace.checker.errors import SpecErrors, UsageError
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.load import read_text
 from spectrace.checker.language.uses import ExternalDecl
@@ -53,11 +53,11 @@ class Specs:
         self.models = {key: model for key, model in self.models.items() if not model.refinements}
 
     def text(self, path: str) -> str:
-        """The text of a file.  Raises Mistake."""
+        """The text of a file.  Raises UsageError."""
         return self.texts[path] if path in self.texts else library.read(path).text
 
     def document(self, path: str) -> Document:
-        """The analysed document of a file, cached.  Raises Mistake."""
+        """The analysed document of a file, cached.  Raises UsageError."""
         text = self.text(path)
         known = self.documents.get(path)
         if known is None or known.text != text:
@@ -65,7 +65,7 @@ class Specs:
         return known
 
     def load(self, path: Path, above: tuple[Path, ...]) -> Model:
-        """The model of an abstract spec.  above: the chain of specs that refine it.  Raises Mistake or SpecErrors."""
+        """The model of an abstract spec.  above: the chain of specs that refine it.  Raises UsageError or SpecErrors."""
         name = str(path.resolve())
         text = self.text(name)
         if (name, text) not in self.models:
@@ -76,7 +76,7 @@ class Specs:
         return self.models[name, text]
 
     def module(self, path: Path) -> Source:
-        """The text of an imported module.  Raises Mistake."""
+        """The text of an imported module.  Raises UsageError."""
         return Source(str(path), self.text(str(path.resolve())))
 
     # ── refinements ──
@@ -88,7 +88,7 @@ class Specs:
     def _dependencies(self, path: str, text: str) -> Iterator[tuple[Path, str]]:
         for found in REFINES.finditer(text):
             written = found[1] or found[2]
-            if file := library.abstract_spec(path, written):
+            if file := library.find_abstract_spec(path, written):
                 yield file.resolve(), written
 
     def refining(self, path: str) -> list[Document]:
@@ -97,7 +97,7 @@ class Specs:
         for name in self._nearby(path):
             try:
                 text = self.text(name)
-            except Mistake:
+            except UsageError:
                 continue
             if ("refines" in text or "import" in text) and any(file == wanted for file, _ in self._dependencies(name, text)):
                 found.append(self.document(name))
@@ -118,7 +118,7 @@ class Specs:
         for _ in range(MAX_SEARCHED):
             if isinstance(found, Span):
                 return document, found
-            file = library.abstract_spec(document.path, found.spec)
+            file = library.find_abstract_spec(document.path, found.spec)
             if file is None:
                 return None
             document = self.document(str(file.resolve()))

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from spectrace.checker.editor.specs import Specs
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 
 WORKER = """
 import os, sys
@@ -24,7 +24,7 @@ Key = tuple[str, str]  # the path of a spec, and an instance
 
 
 @dataclass(frozen=True)
-class Verdict:
+class InstanceVerdict:
     """A check's result, with the texts of the spec and its abstract specs that it was computed from."""
 
     texts: tuple[str, ...]
@@ -49,7 +49,7 @@ class Verdicts:
 
     def __init__(self, specs: Specs, seconds: float, changed: Callable[[], None]) -> None:
         self.specs, self.seconds, self.changed = specs, seconds, changed
-        self.known: dict[Key, Verdict] = {}
+        self.known: dict[Key, InstanceVerdict] = {}
         self.running: dict[Key, asyncio.Task[None]] = {}
         self.one_at_a_time = asyncio.Semaphore(1)
 
@@ -58,7 +58,7 @@ class Verdicts:
         found, todo = dict[str, str](), [path]
         while todo:
             name = todo.pop()
-            with contextlib.suppress(Mistake):
+            with contextlib.suppress(UsageError):
                 if name not in found:
                     found[name] = self.specs.text(name)
                     todo += map(str, self.specs.abstract(self.specs.document(name)))
@@ -98,7 +98,7 @@ class Verdicts:
         try:
             async with self.one_at_a_time:
                 found = await self.ask(key)
-            self.known[key] = Verdict(texts, found)
+            self.known[key] = InstanceVerdict(texts, found)
         finally:
             if self.running.get(key) is asyncio.current_task():
                 del self.running[key]

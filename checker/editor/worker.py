@@ -10,7 +10,7 @@ import sys
 from typing import Any
 
 from spectrace.checker.checking.api import check
-from spectrace.checker.checking.testing import case
+from spectrace.checker.checking.testing import run_case
 from spectrace.checker.editor.specs import Specs
 from spectrace.checker.thread_stack import with_deep_stack
 from spectrace.checker.verdict import Limits
@@ -39,7 +39,7 @@ def answer(request: dict[str, Any]) -> dict[str, Any]:
         result = check(model, request["instance"], time_limit=request["seconds"], max_memory=MAX_MEMORY)
         return {"page": result.html()}
     limits = Limits(None, None, MAX_MEMORY, request["seconds"])
-    return case(model, model.instances[request["instance"]], slow=True, limits=limits).data()
+    return run_case(model, model.instances[request["instance"]], slow=True, limits=limits).data()
 
 
 __all__ = ["answer", "main"]

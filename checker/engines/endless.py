@@ -10,7 +10,7 @@ from spectrace.checker.core.lasso import Lasso
 from spectrace.checker.core.liveness import FairnessCondition, conditions_met
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.model import Temporal
-from spectrace.checker.engines.replay import Disagreement, as_step, as_text, outcomes
+from spectrace.checker.engines.replay import Disagreement, as_step, format_state, outcomes
 from spectrace.checker.verdict import Limits, Result, Step, Trace, Verdict
 
 MIN_TIME_LIMIT = 0.001  # seconds
@@ -24,18 +24,18 @@ def remaining_limits(result: Result, limits: Limits | None) -> Limits:
     return replace(limits, time_limit=max(limits.time_limit - result.seconds.get("total", 0.0), MIN_TIME_LIMIT))
 
 
-def unfinished(result: Result, stopped_by: str | None) -> Result:
+def mark_unfinished(result: Result, stopped_by: str | None) -> Result:
     """The result when a limit prevented the liveness check from finishing."""
     return result.with_(verdict=Verdict.UNKNOWN, stopped_by=stopped_by, exhaustive=False)
 
 
-def violated(result: Result, t: Temporal, trace: Trace) -> Result:
+def report_liveness_violation(result: Result, t: Temporal, trace: Trace) -> Result:
     """Updates a result without violations with this liveness counterexample."""
     message = "there is no way back" if t.kind == "recoverable" else ""
     return result.with_(verdict=Verdict.VIOLATED, property=t.name, message=message, trace=trace, stopped_by="event")
 
 
-def behaviour(instance: Instance, lasso: Lasso, state: Callable[[int], State]) -> Trace:
+def replay_lasso(instance: Instance, lasso: Lasso, state: Callable[[int], State]) -> Trace:
     """A lasso as a trace, replayed by the definition.  state: gives the state for a number in the lasso.  Raises Disagreement."""
     start, states = state(lasso.stem[0]), [state(n) for n in lasso.stem[1:]]
     steps = replay_path(instance, start, [(s, frozenset()) for s in states])
@@ -60,14 +60,14 @@ def replay_path(instance: Instance, state: State, way: Iterable[tuple[State, fro
             None,
         )
         if found is None:
-            raise Disagreement(f"no such step leads from {as_text(state)} to {as_text(after)}")
+            raise Disagreement(f"no such step leads from {format_state(state)} to {format_state(after)}")
         steps.append(found)
         state = after
     return steps
 
 
-def settled(result: Result) -> Result:
+def conclude_liveness(result: Result) -> Result:
     """The result when no liveness violation was found: unknown if the bound cut steps, as a violation may lie beyond it."""
     if not (result.cut or result.excluded):
         return result
-    return unfinished(result, "bound")
+    return mark_unfinished(result, "bound")

@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 
 from spectrace.checker.core.bounds import is_within_bound
-from spectrace.checker.core.instance import Instance, Refinement
+from spectrace.checker.core.instance import BoundRefinement, Instance
 from spectrace.checker.core.ir import ErrorKind
-from spectrace.checker.core.refinement import allowed, mapped
-from spectrace.checker.core.rooms import NO_ROOM, TooNarrow
-from spectrace.checker.deadline import Full, Late
-from spectrace.checker.engines.endless import unfinished
+from spectrace.checker.core.refinement import is_abstract_step, map_state
+from spectrace.checker.core.rooms import OVERFLOW_TEXT, CapacityExceeded
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.checker.engines.endless import mark_unfinished
 from spectrace.checker.engines.replay import Disagreement, as_step, outcomes
 from spectrace.checker.verdict import Result, Trace, Verdict
 
 
-def due(instance: Instance, result: Result) -> tuple[Refinement, ...]:
+def refinements_to_check(instance: Instance, result: Result) -> tuple[BoundRefinement, ...]:
     """The refinements to check after a search: all if it found nothing wrong and ended, or reached the limit of states or depth;
     after a violation or deadlock those that the instance asks for; else none."""
     if result.verdict is Verdict.HOLDS or result.stopped_by in ("states", "depth"):
@@ -31,41 +31,41 @@ def comes_first(trace: Trace, result: Result) -> bool:
     return result.trace is None or len(trace) <= len(result.trace)
 
 
-def checked(refinements: Iterable[Refinement], result: Result, check: Callable[[], Result]) -> Result:
+def run_refinement_check(refinements: Iterable[BoundRefinement], result: Result, check: Callable[[], Result]) -> Result:
     """The result after the refinements were checked; if a limit comes first, `holds` becomes `unknown`."""
     try:
         return check()
-    except TooNarrow as narrow:  # see checker/sizing/widening.py
+    except CapacityExceeded as narrow:  # see checker/sizing/widening.py
         return result.with_(
             verdict=Verdict.SPEC_FAULT,
-            message=f"{NO_ROOM} a step of the abstract spec",
+            message=f"{OVERFLOW_TEXT} a step of the abstract spec",
             error_kind=ErrorKind.OVERFLOW,
             growing=narrow.needs,
         )
-    except Late:
+    except TimeLimitExceeded:
         why = "time"
-    except Full:
+    except MemoryLimitExceeded:
         why = "memory"
     except KeyboardInterrupt:
         why = "interrupt"
     if result.verdict is not Verdict.HOLDS:
         return result
     names = ", ".join(r.name for r in refinements)
-    return unfinished(result, why).with_(message=f"while {names} was checked")
+    return mark_unfinished(result, why).with_(message=f"while {names} was checked")
 
 
-def violated(result: Result, r: Refinement, trace: Trace) -> Result:
+def report_refinement_violation(result: Result, r: BoundRefinement, trace: Trace) -> Result:
     """Updates the result with this counterexample to a refinement."""
     return result.with_(verdict=Verdict.VIOLATED, property=r.name, trace=trace, stopped_by="event", exhaustive=False)
 
 
-def wrong_step(instance: Instance, r: Refinement, way: Trace) -> Trace:
+def append_wrong_step(instance: Instance, r: BoundRefinement, way: Trace) -> Trace:
     """Extends the trace by a step that the abstract spec does not allow.  Raises Disagreement."""
     before = way.states[-1]
-    image = mapped(instance, r, before)
+    image = map_state(instance, r, before)
     for action, outcome in outcomes(instance, before):
         if outcome.state is None or not is_within_bound(instance, outcome.state):
             continue
-        if not allowed(r, image, mapped(instance, r, outcome.state)):
+        if not is_abstract_step(r, image, map_state(instance, r, outcome.state)):
             return Trace(way.initial, (*way.steps, as_step(action, outcome)))
     raise Disagreement(f"every step is one of {r.name}")

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from spectrace.checker.core.bounds import restore_oversized
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
-from spectrace.checker.core.meaning import Fault, Outcome, World, evaluate, render, successors
+from spectrace.checker.core.meaning import ActionOutcome, EvaluationError, EvaluationScope, evaluate, render, successors
 from spectrace.checker.core.model import Property
 from spectrace.checker.verdict import LocatedError, State, Step, Trace
 
@@ -19,73 +19,86 @@ class Disagreement(AssertionError):
     """An engine and the definition disagree: a bug in one of them."""
 
 
-def outcomes(instance: Instance, state: State) -> Iterator[tuple[Transition, Outcome]]:
+def outcomes(instance: Instance, state: State) -> Iterator[tuple[Transition, ActionOutcome]]:
     """Every outcome of every action in a state."""
     for action in instance.actions:
         for outcome in successors(instance, action, state):
             yield action, outcome
 
 
-def as_step(action: Transition, outcome: Outcome) -> Step:
+def as_step(action: Transition, outcome: ActionOutcome) -> Step:
     assert outcome.state is not None
     state = restore_oversized(outcome.state)
     return Step(action.name, action.kind, action.process, outcome.choices, outcome.received, outcome.sent, state)
 
 
-def step(instance: Instance, before: State, after: State, action: int | None = None) -> Step:
+def replay_step(instance: Instance, before: State, after: State, action: int | None = None) -> Step:
     """The step between two states (of this action, if given).  Raises Disagreement."""
     tried = instance.actions if action is None else [instance.actions[action]]
     for a in tried:
         for outcome in successors(instance, a, before):
             if outcome.state == after:
                 return as_step(a, outcome)
-    raise Disagreement(f"no step of {', '.join(a.name for a in tried)} leads from {as_text(before)} to {as_text(after)}")
+    raise Disagreement(
+        f"no step of {', '.join(a.name for a in tried)} leads from {format_state(before)} to {format_state(after)}"
+    )
 
 
-def behaviour(instance: Instance, states: Sequence[State], actions: Sequence[int | None] = ()) -> Trace:
+def replay_trace(instance: Instance, states: Sequence[State], actions: Sequence[int | None] = ()) -> Trace:
     """The behaviour through these states.  Raises Disagreement."""
     if not any(s == states[0] for s in initial_states(instance)):
-        raise Disagreement(f"the instance does not start in {as_text(states[0])}")
-    return steps(instance, states, actions)
+        raise Disagreement(f"the instance does not start in {format_state(states[0])}")
+    return replay_steps(instance, states, actions)
 
 
-def steps(instance: Instance, states: Sequence[State], actions: Sequence[int | None] = ()) -> Trace:
+def replay_steps(instance: Instance, states: Sequence[State], actions: Sequence[int | None] = ()) -> Trace:
     """The steps through these states; the first need not be an initial one.  Raises Disagreement."""
     asked = actions or [None] * (len(states) - 1)
-    found = [step(instance, a, b, c) for a, b, c in zip(states, states[1:], asked, strict=False)]
+    found = [replay_step(instance, a, b, c) for a, b, c in zip(states, states[1:], asked, strict=False)]
     return Trace(states[0], tuple(found))
 
 
-def as_text(state: State) -> str:
+def format_state(state: State) -> str:
     return ", ".join(f"{n} = {render(v)}" for n, v in state.items())
 
 
 # ── violations ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def judged(instance: Instance, prop: Property, state: State, after: State | None = None) -> bool | Fault:
+def evaluate_property(instance: Instance, prop: Property, state: State, after: State | None = None) -> bool | EvaluationError:
     """The value of a property in a state or on a step, or the fault that evaluating it raises."""
     try:
-        return bool(evaluate(prop.expr, {}, World(instance, state, after)))
-    except Fault as fault:
+        return bool(evaluate(prop.expr, {}, EvaluationScope(instance, state, after)))
+    except EvaluationError as fault:
         return fault
 
 
-def faults(instance: Instance, state: State, prop: Property | None = None) -> list[LocatedError]:
+def find_errors(instance: Instance, state: State, prop: Property | None = None) -> list[LocatedError]:
     """The spec faults in a state: of a property, or of the actions."""
     if prop is None:
         found = [(o.fault.text, o.fault) for _, o in outcomes(instance, state) if o.fault]
     else:
         after = [o.state for _, o in outcomes(instance, state) if o.state is not None] if prop.kind == "step" else [None]
-        asked = (judged(instance, prop, state, s) for s in after)
-        found = [(f"{prop.name}: {x.text}", x) for x in asked if isinstance(x, Fault)]
+        asked = (evaluate_property(instance, prop, state, s) for s in after)
+        found = [(f"{prop.name}: {x.text}", x) for x in asked if isinstance(x, EvaluationError)]
     return [LocatedError(text, instance.model.place(x.node), x.kind) for text, x in found]
 
 
-def is_stuck(instance: Instance, state: State) -> bool:
+def is_deadlock(instance: Instance, state: State) -> bool:
     """Is this a deadlock?"""
     enabled = any(True for _ in outcomes(instance, state))
-    return not enabled and not evaluate(instance.terminal, {}, World(instance, state))
+    return not enabled and not evaluate(instance.terminal, {}, EvaluationScope(instance, state))
 
 
-__all__ = ["Disagreement", "as_step", "as_text", "behaviour", "faults", "is_stuck", "judged", "outcomes", "step", "steps"]
+__all__ = [
+    "Disagreement",
+    "as_step",
+    "evaluate_property",
+    "find_errors",
+    "format_state",
+    "is_deadlock",
+    "outcomes",
+    "replay_step",
+    "replay_steps",
+    "replay_trace",
+]

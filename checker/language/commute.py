@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.traversal import without
+from spectrace.checker.core.traversal import without_assignments
 from spectrace.checker.core.types import Int, MapOf, Set
 from spectrace.checker.language.flow import children, expressions, statements
 from spectrace.checker.language.names import Names
@@ -41,7 +41,7 @@ class Commute:
                     out.append(_if(st, self.checked(st.then), self.checked(st.orelse)))
                 case ir.ForAll():
                     sums = self._commutes(st)
-                    inner = self.checked(without(st.body, set(sums)) if sums else st.body)
+                    inner = self.checked(without_assignments(st.body, set(sums)) if sums else st.body)
                     out += [x for before in sums.values() for x in before]
                     out.append(st if inner is st.body else ir.ForAll(st.name, st.domain, inner, span=st.span))
                 case _:

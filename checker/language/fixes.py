@@ -22,12 +22,12 @@ DELETE_HINT = "end the line here"  # this hint means: delete the span
 MAX_FIXES = 20  # per text, because each fix is verified by loading the text again
 
 
-def fixes(found: Iterable[Diagnostic]) -> Iterator[str | None]:
+def suggest_fixes(found: Iterable[Diagnostic]) -> Iterator[str | None]:
     """For each diagnostic, the replacement for its span, or None."""
     all_, tried, errors = list(found), 0, dict[str, list[Diagnostic]]()  # by file
     tabs = any(d.code == "E101" for d in all_)  # tabs were expanded, so spans do not match the file
     for d in all_:
-        text = None if tabs or tried >= MAX_FIXES else proposed(d)
+        text = None if tabs or tried >= MAX_FIXES else proposed_replacement(d)
         if text is not None:
             tried += 1
             before = errors.get(d.source.name) or errors.setdefault(d.source.name, _errors(d.source))
@@ -35,7 +35,7 @@ def fixes(found: Iterable[Diagnostic]) -> Iterator[str | None]:
         yield text
 
 
-def proposed(d: Diagnostic) -> str | None:
+def proposed_replacement(d: Diagnostic) -> str | None:
     """The replacement that the hint names, if any."""
     if d.hint and d.hint.startswith(DELETE_HINT):
         return ""
@@ -55,7 +55,7 @@ def _joined(a: str, b: str) -> bool:
 
 def _removes_error(d: Diagnostic, text: str, before: list[Diagnostic]) -> bool:
     """Does this replacement remove the error without causing a new one?"""
-    after = _errors(Source(d.source.name, corrected(d.source.text, d.span, text)))
+    after = _errors(Source(d.source.name, apply_replacement(d.source.text, d.span, text)))
     if d.code.startswith("E1"):  # a syntax error may hide other errors
         end = d.span.column + len(text)
         known = {x.message for x in before} - {d.message}
@@ -71,7 +71,7 @@ def _errors(source: Source) -> list[Diagnostic]:
         return why.diagnostics
 
 
-def corrected(text: str, span: Span, new: str) -> str:
+def apply_replacement(text: str, span: Span, new: str) -> str:
     """The text with a single-line span replaced by `new`."""
     lines = text.split("\n")
     line = lines[span.line - 1]
@@ -79,4 +79,4 @@ def corrected(text: str, span: Span, new: str) -> str:
     return "\n".join(lines)
 
 
-__all__ = ["corrected", "fixes"]
+__all__ = ["apply_replacement", "suggest_fixes"]

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.parse import not_too_deep, parse
-from spectrace.checker.language.pasted import normalized
+from spectrace.checker.language.pasted import normalize
 from spectrace.checker.language.pretty import INDENT, WIDTH, Break, Doc, Group, IfBroken, Line, Nest, Text, lay_out
 from spectrace.checker.language.unparse import (
     NO_WITH,
@@ -67,7 +67,7 @@ def comments_of(text: str) -> list[Comment]:
 
 def format_text(source: Source) -> str:
     """The text in canonical format.  Raises SpecErrors if it does not parse."""
-    source = normalized(source)
+    source = normalize(source)
     with not_too_deep(source):
         return Formatter(parse(source), source).text()
 

@@ -10,11 +10,11 @@ from contextlib import contextmanager
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
-from spectrace.checker.core.operators.table import simple
-from spectrace.checker.core.subtyping import ordered
+from spectrace.checker.core.operators.table import is_simple
+from spectrace.checker.core.subtyping import is_ordered
 from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.language import syntax as s
-from spectrace.checker.language.lookup import Lookup
+from spectrace.checker.language.lookup import NameLookup
 from spectrace.checker.language.scope import TRUE, element
 from spectrace.checker.language.wording import describe, kind_of, value_of_type
 from spectrace.checker.source import Span
@@ -24,8 +24,8 @@ RANGES = ("range", "span", "indices")  # operators whose sets of numbers are ite
 
 
 @dataclass
-class Loop:
-    """A typed `for`: the bound name and its domain.  `ordered`: the iteration order is defined.
+class ComprehensionLoop:
+    """A typed `for`: the bound name and its domain.  `is_ordered`: the iteration order is defined.
 
     In a loop over a sequence, `named` is that sequence.  Unless it is a simple expression, the domain refers to it by the name
     `sequence`, and `around` wraps an expression in the `let` that binds this name."""
@@ -62,7 +62,7 @@ def _bound(e: ir.Expr) -> int | ir.Expr:
     return int(e.value) if isinstance(e, ir.Const) else e
 
 
-class Gathering(Lookup):
+class Gathering(NameLookup):
     """Rules for comprehensions."""
 
     def set_of_all(self, generators: list[s.Generator], body: s.Expr, at: Span) -> ir.Expr:
@@ -81,7 +81,7 @@ class Gathering(Lookup):
         g, *rest = generators
         with self._generator_scope(g) as loop:
             if not loop.ordered:
-                sortable = ordered(element(loop.domain.type))
+                sortable = is_ordered(element(loop.domain.type))
                 hint = f"in ascending order it is `sorted({self.text(g.domain)})`" if sortable else "a set is `{… for …}`"
                 self.report.error("E306", "a set has no order", g.domain.span, "a sequence, or a range of numbers", hint)
             where = self._where(g)
@@ -115,7 +115,7 @@ class Gathering(Lookup):
         t = found.type
         if kind == "sum" and not isinstance(t, types.Int | types.Unknown):
             self.report.error("E302", f"`sum` does not take {kind_of(t)}", body.span, "a number")
-        if kind != "sum" and not ordered(t):
+        if kind != "sum" and not is_ordered(t):
             self.report.error(
                 "E304",
                 f"values of type `{describe(t)}` have no order",
@@ -128,7 +128,7 @@ class Gathering(Lookup):
         return self.boolean(g.where, "the condition") if g.where else TRUE
 
     @contextmanager
-    def _generator_scope(self, g: s.Generator) -> Iterator[Loop]:
+    def _generator_scope(self, g: s.Generator) -> Iterator[ComprehensionLoop]:
         """Binds the names of a `for` within the `with` block."""
         loop, x = self._loop(g.domain, g.names[0])
         outer = dict(self.scope.locals)
@@ -136,21 +136,23 @@ class Gathering(Lookup):
         yield loop
         self.scope.locals = outer
 
-    def _loop(self, items: s.Expr, first: s.Ident) -> tuple[Loop, ir.Expr]:
+    def _loop(self, items: s.Expr, first: s.Ident) -> tuple[ComprehensionLoop, ir.Expr]:
         """A loop over a set or sequence, and its element."""
         found = self.expr(items)
         if isinstance(found.type, types.Seq):
-            named = found if simple(found) else ir.Local(found.type, self.names.fresh("s"), span=found.span)
+            named = found if is_simple(found) else ir.Local(found.type, self.names.fresh("s"), span=found.span)
             domain: ir.Expr = ir.Apply(types.Set(types.INT), "indices", (named,), span=found.span)
             i = ir.Local(types.INT, self.names.fresh("i"), span=first.span)
-            loop = Loop(i.name, domain, True, named.name if isinstance(named, ir.Local) and named is not found else "", found)
+            loop = ComprehensionLoop(
+                i.name, domain, True, named.name if isinstance(named, ir.Local) and named is not found else "", found
+            )
             return loop, ir.Apply(found.type.elem, "index", (named, i), span=first.span)
         domain = self.set_domain(found, items)
         ordered = isinstance(domain, ir.Apply) and (
             domain.op in RANGES or (domain.op == "all" and isinstance(domain.attr, types.Int))
         )
         x = ir.Local(element(domain.type), self.names.fresh(first.name), span=first.span)
-        return Loop(x.name, domain, ordered or isinstance(domain.type, types.Unknown)), x
+        return ComprehensionLoop(x.name, domain, ordered or isinstance(domain.type, types.Unknown)), x
 
     def _bind(self, g: s.Generator, value: ir.Expr) -> None:
         """Binds one name to the element, or several names to the components of a tuple."""

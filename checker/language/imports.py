@@ -13,7 +13,7 @@ from typing import Any
 
 from spectrace.checker import library
 from spectrace.checker.core.model import Dependency
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 from spectrace.checker.fast_dataclass import replace
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.names import Report, nearest
@@ -31,7 +31,7 @@ Read = Callable[[Path], Source]
 
 
 def read_file(path: Path) -> Source:
-    """The text of a module.  Raises Mistake."""
+    """The text of a module.  Raises UsageError."""
     return library.read(str(path))
 
 
@@ -132,9 +132,12 @@ class Imports:
     def _text(self, d: s.ImportDecl, file: str, above: tuple[Path, ...]) -> Source | None:
         if self.known:
             return self.known.pop(0)
-        path, at = library.module(file, d.written), d.spec.span
+        path, at = library.find_module(file, d.written), d.spec.span
         if path is None:
-            known = [*library.modules(), *(p.stem for p in library.specs_in(Path(file).parent) if p.resolve() not in above)]
+            known = [
+                *library.shipped_modules(),
+                *(p.stem for p in library.specs_in(Path(file).parent) if p.resolve() not in above),
+            ]
             expected = 'the name of a spec beside this one or of a shipped module, or a path: `"../queue.spec"`'
             self._error("E701", f"there is no module `{d.written}`", at, expected, nearest(d.written, known))
             return None
@@ -143,7 +146,7 @@ class Imports:
             return None
         try:
             return self.read(path)
-        except Mistake as why:
+        except UsageError as why:
             self._error("E701", why.text, at, None, why.hint)
             return None
 

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from typing import Any
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.subtyping import TypeMismatch, comparable, join, ordered
+from spectrace.checker.core.subtyping import TypeMismatch, comparison_type, is_ordered, join
 from spectrace.checker.fast_dataclass import replace
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.calls import Calls
@@ -132,7 +132,7 @@ class Infer(Calls):
     def _comparison(self, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
         left, right = retype_empty(left, right.type), retype_empty(right, left.type)
         t = self.joined(left, right, e.at, f"`{e.op}` between", e)
-        if t is not None and e.op not in ("==", "!=") and not ordered(t):
+        if t is not None and e.op not in ("==", "!=") and not is_ordered(t):
             hint = self._order_hint(t)
             self.report.error(
                 "E304",
@@ -158,7 +158,7 @@ class Infer(Calls):
         """The common type of two values.  Reports an error and returns None if there is none.  e: the comparison, if the
         values are only compared.  what: the start of the error message."""
         try:
-            return comparable(left.type, right.type) if e else join(left.type, right.type)
+            return comparison_type(left.type, right.type) if e else join(left.type, right.type)
         except TypeMismatch:
             a, b = describe(left.type), describe(right.type)
             self.report.error(
@@ -189,7 +189,7 @@ class Infer(Calls):
                 right = retype_empty(right, types.Set(left.type))
                 t = types.Set(element(right.type))
             try:
-                comparable(left.type, t.elem)
+                comparison_type(left.type, t.elem)
             except TypeMismatch:
                 self.report.error(
                     "E303",

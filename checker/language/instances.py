@@ -176,7 +176,7 @@ class Instances:
 
     # ── faults and bounds ──
 
-    def _fault(self, item: s.FaultItem, before: list[m.Fault]) -> list[m.Fault]:
+    def _fault(self, item: s.FaultItem, before: list[m.FaultDecl]) -> list[m.FaultDecl]:
         kind, target = item.kind.name, item.target
         if kind not in FAULTS:
             self.report.unknown(
@@ -201,7 +201,7 @@ class Instances:
         value = literal(item.budget)
         if value is not None and value < 0:
             self.report.error("E504", "a budget cannot be negative", item.budget.span, "a number from 0")
-        return [m.Fault(kind, target.name if target else None, budget, span=item.span)]
+        return [m.FaultDecl(kind, target.name if target else None, budget, span=item.span)]
 
     def _reset(self, item: s.ResetItem) -> list[str]:
         if item.process and item.process.name not in self.names.processes:

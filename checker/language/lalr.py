@@ -18,7 +18,7 @@ from lark.grammar import NonTerminal, Rule
 from spectrace.checker.caching import cache
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.building import Builder
-from spectrace.checker.language.layout import Layout
+from spectrace.checker.language.layout import IndentationLayout
 from spectrace.checker.language.lexer import Lexer
 
 GRAMMAR = Path(__file__).with_name("grammar")
@@ -70,7 +70,7 @@ class _Reduction:
 @lru_cache(maxsize=1)
 def parser() -> Lark:
     """The shared parser."""
-    made = Lark.__new__(Lark)._load(io.BytesIO(tables()), postlex=Layout(), _plugins={"ContextualLexer": Lexer})
+    made = Lark.__new__(Lark)._load(io.BytesIO(tables()), postlex=IndentationLayout(), _plugins={"ContextualLexer": Lexer})
     conf: Any = made.parse_interactive("", START[0]).parser_state.parse_conf
     reductions = {rule: _Reduction(rule) for rule in conf.callbacks}
     conf.callbacks.clear()
@@ -86,7 +86,9 @@ def tables() -> bytes:
     name = f"grammar {lark.__version__} {sys.version_info[:2]} {text}"
     if (kept := cache.read(name)) is not None:
         return kept
-    made = Lark(text, parser="lalr", start=list(START), keep_all_tokens=True, maybe_placeholders=False, postlex=Layout())
+    made = Lark(
+        text, parser="lalr", start=list(START), keep_all_tokens=True, maybe_placeholders=False, postlex=IndentationLayout()
+    )
     made.save(saved := io.BytesIO(), {"postlex"})
     cache.write(name, saved.getvalue())
     return saved.getvalue()

@@ -33,7 +33,7 @@ class BadIndent(Exception):
         self.span, self.wanted = span, wanted
 
 
-class Layout(PostLex):
+class IndentationLayout(PostLex):
     """Turns the line breaks of one text into _NL, _INDENT and _DEDENT."""
 
     always_accept = ("_NL",)

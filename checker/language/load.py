@@ -25,7 +25,7 @@ from spectrace.checker.language.network import Network
 from spectrace.checker.language.parse import Parsed, not_too_deep, read_once
 from spectrace.checker.language.refinement import Load, Refinements
 from spectrace.checker.language.resolve import Resolver, each
-from spectrace.checker.language.scenarios import IdentityNames, Scenarios
+from spectrace.checker.language.scenarios import IdentityNames, ScenarioReader
 from spectrace.checker.language.scope import TRUE, LocalName, Scope, element
 from spectrace.checker.language.statements import Statements
 from spectrace.checker.language.steps import desugar_awaits, desugar_steps, steps_by_span
@@ -139,7 +139,7 @@ class Loader:
         defaults = {n for n, p in params.items() if p.default is not None}
         reader = Instances(names, self.types, sorts, defaults, kinds, [a.name for a in self.actions if not a.receive])
         instances = {d.name.name: reader.read(d) for d in each(self.tree, s.InstanceDecl)}
-        scenarios = Scenarios(names, self.types, self.actions, self.restarts, messages, instances)
+        scenarios = ScenarioReader(names, self.types, self.actions, self.restarts, messages, instances)
         declared_scenarios = tuple(scenarios.read(d) for d in each(self.tree, s.ScenarioDecl))
         network = self._network()
         warn_unused(names)
@@ -178,7 +178,7 @@ class Loader:
             dependencies=tuple(self._dependencies(refined)),
         )
 
-    def _dependencies(self, refinements: tuple[m.Refinement, ...]) -> Iterator[m.Dependency]:
+    def _dependencies(self, refinements: tuple[m.RefinementDecl, ...]) -> Iterator[m.Dependency]:
         yield from self.imports.dependencies
         for r in refinements:
             yield m.Dependency("refines", self.source.name, r.written, r.spec.source)
@@ -196,12 +196,12 @@ class Loader:
                 found[name] = m.ParamDecl(name, t, default, span=d.span)
         return found
 
-    def _network(self) -> m.Network:
+    def _network(self) -> m.NetworkDecl:
         decl = next(iter(each(self.tree, s.NetworkDecl)), None)
         if decl is None or decl.capacity is None:
-            return m.Network(self.names.network, span=decl.span if decl else None)
+            return m.NetworkDecl(self.names.network, span=decl.span if decl else None)
         cap = self.types.capacity(decl.capacity)
-        return m.Network(
+        return m.NetworkDecl(
             self.names.network, ir.Const(INT, cap, span=decl.capacity.span) if isinstance(cap, int) else cap, span=decl.span
         )
 
@@ -481,7 +481,7 @@ def parse_steps(model: m.Model, text: str, given: IdentityNames, name: str = "<s
         tree, problems, unparsed_names = recover(part)
         loader = Loader(read_once(model.source).tree, model.source, Report(model.source))
         report = loader.names.report = loader.types.report = Report(whole, unparsed_names)
-        reader = Scenarios(loader.names, loader.types, model.actions, _restarts(model), model.messages, model.instances)
+        reader = ScenarioReader(loader.names, loader.types, model.actions, _restarts(model), model.messages, model.instances)
         reader.given = given
         reader.networks = {model.network.kind}
         events = tuple(reader.event(e) for d in tree.decls if isinstance(d, s.ScenarioDecl) for e in d.events)

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators import CALLS
-from spectrace.checker.core.traversal import rebuilt
+from spectrace.checker.core.traversal import map_parts
 from spectrace.checker.core.types import BOOL, INT, Int, Option, Record, Set, Type, Union, Unknown
 from spectrace.checker.fast_dataclass import replace
 from spectrace.checker.language import syntax as s
@@ -22,7 +22,7 @@ from spectrace.checker.source import Span
 IN_FLIGHT = "in_flight"  # how many messages are in the network
 
 
-class Lookup(Typing):
+class NameLookup(Typing):
     """Rules for names, variables and primes."""
 
     def name(self, e: s.Name) -> ir.Expr:
@@ -297,7 +297,7 @@ class Lookup(Typing):
             x = replace(x, primed=True)
         if isinstance(x, ir.Call):
             return replace(x, args=tuple(self._primed(a, e) for a in x.args))
-        return rebuilt(x, lambda part: self._primed(part, e))
+        return map_parts(x, lambda part: self._primed(part, e))
 
     def _is_variable(self, e: s.Expr) -> bool:
         if self.qualified(e):

@@ -9,12 +9,12 @@ from functools import lru_cache
 
 from lark.exceptions import UnexpectedInput
 
-from spectrace.checker.core.depth import READ_DEPTH, at_most
+from spectrace.checker.core.depth import READ_DEPTH, limit_call_depth
 from spectrace.checker.errors import Diagnostic, SpecErrors
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.lalr import run
 from spectrace.checker.language.layout import BadIndent
-from spectrace.checker.language.pasted import normalized, without_tabs
+from spectrace.checker.language.pasted import normalize, without_tabs
 from spectrace.checker.source import Source, Span
 
 
@@ -31,7 +31,7 @@ def parse(source: Source) -> s.File:
 def not_too_deep(source: Source, place: Callable[[], Span | None] = lambda: None) -> Iterator[None]:
     """Turns RecursionError into SpecErrors, located at the span that `place` returns, or else at the longest line."""
     try:
-        with at_most(READ_DEPTH):
+        with limit_call_depth(READ_DEPTH):
             yield
     except RecursionError:
         number = max(range(len(source.lines)), key=lambda i: len(source.lines[i])) + 1
@@ -67,7 +67,7 @@ def _parse_cleanly(text: str) -> CleanParse | None:
 
 def parse_all(source: Source, parse_cleanly: Callable[[str], CleanParse | None] = _parse_cleanly) -> Parsed:
     """Reads a text, or as much of it as can be read."""
-    cleaned, tab_errors = without_tabs(normalized(source))
+    cleaned, tab_errors = without_tabs(normalize(source))
     if found := parse_cleanly(cleaned.text):
         warnings = tuple(Diagnostic("W606", text, at, cleaned, None, hint) for text, at, hint in found[1])
         return Parsed(found[0], tab_errors, frozenset(), cleaned, warnings)
@@ -90,7 +90,7 @@ def parse_expression(source: Source) -> s.Expr:
     """One expression on its own.  Raises SpecErrors."""
     from spectrace.checker.language.recover import diagnose_expression
 
-    source = normalized(source)
+    source = normalize(source)
     try:
         tree, _ = run(source.text, "expr")
     except Exception as e:

@@ -13,7 +13,7 @@ from spectrace.checker.language import syntax as s
 from spectrace.checker.language.lalr import run
 from spectrace.checker.language.layout import BadIndent
 from spectrace.checker.language.parse import Parsed, parse_all
-from spectrace.checker.language.pasted import normalized, without_tabs
+from spectrace.checker.language.pasted import normalize, without_tabs
 from spectrace.checker.language.recover import Chunk, chunks
 from spectrace.checker.source import Source, Span
 
@@ -23,7 +23,7 @@ MAX_BROKEN = 5  # with this many broken declarations, parse the text as a whole
 
 def parse_parts(source: Source) -> Parsed:
     """Like `parse_all`, but with a cache of declarations."""
-    cleaned, tab_errors = without_tabs(normalized(source))
+    cleaned, tab_errors = without_tabs(normalize(source))
     decls, notes, problems, unparsed_names, broken = list[s.Decl](), list[Diagnostic](), list[Diagnostic](), set[str](), 0
     for start, lines in chunks(cleaned.text):
         found = _part(start, "\n".join(lines))

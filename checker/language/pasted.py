@@ -27,7 +27,7 @@ SIGNS = {
 }  # fmt: skip
 
 
-def normalized(source: Source) -> Source:
+def normalize(source: Source) -> Source:
     """The normalized text; the same object if nothing changes."""
     text = source.text
     if text.isascii() and "\r" not in text and "\x0b" not in text and "\x0c" not in text:

@@ -14,10 +14,10 @@ from typing import Any
 from spectrace.checker import library
 from spectrace.checker.core import ir, types
 from spectrace.checker.core import model as m
-from spectrace.checker.core.rooms import Open
+from spectrace.checker.core.rooms import OpenSize
 from spectrace.checker.core.traversal import rewrite
 from spectrace.checker.core.types import INT, Enum, Type
-from spectrace.checker.errors import Mistake, SpecErrors
+from spectrace.checker.errors import SpecErrors, UsageError
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.conversion import CannotConvert, Converter, find_clash
 from spectrace.checker.language.imports import nodes
@@ -40,7 +40,7 @@ class Refinements:
         self.here = Path(names.source.name)
         self.above = (*above, self.here.resolve())
 
-    def read(self, d: s.RefinesDecl) -> m.Refinement | None:
+    def read(self, d: s.RefinesDecl) -> m.RefinementDecl | None:
         """The refinement; None if the abstract spec cannot be loaded."""
         self.report.at = d.span
         spec = self._spec(d)
@@ -58,7 +58,7 @@ class Refinements:
             return None
         try:
             found = self.load(path, self.above)
-        except Mistake as why:
+        except UsageError as why:
             self.report.error("E701", why.text, at, "the name of a shipped protocol, or the path of a spec", why.hint)
             return None
         except SpecErrors as inner:
@@ -72,14 +72,14 @@ class Refinements:
 
     def _find(self, d: s.RefinesDecl) -> Path | None:
         """The file of the abstract spec."""
-        found = library.abstract_spec(self.names.source.name, d.written)
+        found = library.find_abstract_spec(self.names.source.name, d.written)
         if found is None and library.is_named_spec(Path(d.written)):
             path = self.here.parent / d.written
             expected, known = "a path that begins in the folder of this spec", [p.name for p in library.specs_in(path.parent)]
             self.report.error("E701", f"there is no file {path}", d.spec.span, expected, nearest(path.name, known))
         elif found is None:
             expected = 'the name of a spec beside this one or of a shipped protocol, or a path: `"../lock/lock.spec"`'
-            known = [*library.shipped(), *(p.stem for p in library.specs_in(self.here.parent))]
+            known = [*library.shipped_specs(), *(p.stem for p in library.specs_in(self.here.parent))]
             self.report.unknown("E701", "spec", s.Ident(d.spec.span, d.written), known, expected)
         return found
 
@@ -94,7 +94,7 @@ class Mapping:
         self.sorts: dict[str, Type] = {}
         self.params: dict[str, ir.Expr] = {}
 
-    def read(self) -> m.Refinement:
+    def read(self) -> m.RefinementDecl:
         spec = self.spec
         variables = {name: v for name, v in spec.vars.items() if not v.ghost}
         known, uses = [*spec.sorts, *spec.params, *variables], self.names.uses
@@ -115,7 +115,7 @@ class Mapping:
         self._check_complete()
         uses.mark_external(self.d.written, self.report.source)
         uses.refer(self.d.spec.span, ExternalDecl(self.d.written, ""))
-        return m.Refinement(self.d.name.name, self.d.written, spec, self.sorts, self.params, mapping, span=self.d.span)
+        return m.RefinementDecl(self.d.name.name, self.d.written, spec, self.sorts, self.params, mapping, span=self.d.span)
 
     def _check_complete(self) -> None:
         if self.unmapped and not any(n in self.report.unparsed_names for n in self.unmapped):
@@ -186,7 +186,7 @@ class Mapping:
 
     def _constant(self, e: ir.Expr) -> ir.Expr:
         """A parameter or size of the abstract spec, in terms of the refining spec."""
-        if isinstance(e, Open):  # a size that the abstract spec leaves out stays open
+        if isinstance(e, OpenSize):  # a size that the abstract spec leaves out stays open
             return e
         if isinstance(e, ir.Param):
             return self.params.get(e.name) or self.spec.params[e.name].default or ir.Const(INT, 0)

@@ -70,7 +70,7 @@ class ScenarioTyping(Infer):
         return None
 
 
-class Scenarios:
+class ScenarioReader:
     """Reads the scenarios of one file, once everything else is known."""
 
     def __init__(
@@ -106,9 +106,9 @@ class Scenarios:
         found.given = self.given
         return found
 
-    def event(self, e: s.Event) -> m.Event:
+    def event(self, e: s.Event) -> m.ScenarioEvent:
         """A line of a scenario."""
-        made = partial(m.Event, span=e.span)
+        made = partial(m.ScenarioEvent, span=e.span)
         match e.kind:
             case "anything":
                 return made(e.kind)
@@ -176,7 +176,7 @@ class Scenarios:
 
     # ── actions ──
 
-    def _action(self, e: s.Event) -> m.Event:
+    def _action(self, e: s.Event) -> m.ScenarioEvent:
         assert e.name
         named = [a for a in self.actions if not a.receive and a.name == e.name.name]
         process, identity = self._who(e.who, {a.process for a in named})
@@ -184,7 +184,7 @@ class Scenarios:
         if not found:
             self._no_action(e, e.name, process, named)
             self._check_arguments(e)
-            return m.Event(e.kind, e.name.name, span=e.span)
+            return m.ScenarioEvent(e.kind, e.name.name, span=e.span)
         if len(found) > 1:
             of = [a.process or "no process" for a in found]
             whose = [self.names.processes[a.process] for a in found if a.process]
@@ -196,7 +196,7 @@ class Scenarios:
         params = [(ir.base_name(n), t) for n, t in a.params]
         given = self._given(e, e.name, params)
         chosen = self._chosen(e, _choices(a.body))
-        return m.Event(e.kind, a.name, a.process, identity, given, chosen=chosen, span=e.span)
+        return m.ScenarioEvent(e.kind, a.name, a.process, identity, given, chosen=chosen, span=e.span)
 
     def _no_action(self, e: s.Event, name: s.Ident, process: str | None, named: list[m.Action]) -> None:
         if name.name in self.names.messages:
@@ -224,7 +224,7 @@ class Scenarios:
 
     # ── messages ──
 
-    def _message(self, e: s.Event) -> m.Event:
+    def _message(self, e: s.Event) -> m.ScenarioEvent:
         assert e.name
         name, known = e.name.name, self.names.messages.get(e.name.name)
         senders = self._senders(name)
@@ -237,7 +237,7 @@ class Scenarios:
             else:
                 self.report.unknown("E207", "message", e.name, self.names.messages, "a message")
             self._check_arguments(e)
-            return m.Event("handler", name, span=e.span)
+            return m.ScenarioEvent("handler", name, span=e.span)
         self.names.uses.refer(e.name.span, known.decl.name.span)
         handlers = [a for a in self.actions if a.receive and a.receive.message == name and process in (None, a.process)]
         if e.kind == "handler" and not handlers:
@@ -251,7 +251,7 @@ class Scenarios:
         if e.sender and not e.forged and sender is not None and self.networks != {"fifo"} and self._sender(name) is None:
             text = f"in this network nobody can tell who has sent `{name}`"
             self.report.error("E413", text, e.sender.span, "the message without `from`")
-        return m.Event(e.kind, name, process, identity, given, to, sender, e.forged, chosen, span=e.span)
+        return m.ScenarioEvent(e.kind, name, process, identity, given, to, sender, e.forged, chosen, span=e.span)
 
     def _sender(self, name: str) -> Type | None:
         return self.messages[name].sender if name in self.messages else None

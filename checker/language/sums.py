@@ -12,7 +12,7 @@ from typing import Any
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators.table import TRUE
-from spectrace.checker.core.traversal import rebuilt
+from spectrace.checker.core.traversal import map_parts
 from spectrace.checker.core.tree import Tree
 from spectrace.checker.core.types import BOOL, INT, Int, MapOf, Set, Type
 from spectrace.checker.fast_dataclass import replace
@@ -203,7 +203,7 @@ ZERO = ir.Const(INT, 0)
 
 
 def _rebuilt(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
-    return replace(e, args=tuple(map(go, e.args))) if isinstance(e, ir.Call) else rebuilt(e, go)
+    return replace(e, args=tuple(map(go, e.args))) if isinstance(e, ir.Call) else map_parts(e, go)
 
 
 def _refit(value: ir.Expr, old: ir.Expr, total: ir.Expr) -> ir.Expr:

@@ -1,6 +1,6 @@
 """Resolves type expressions: looks up names, and turns bounds and capacities into expressions over parameters and sizes.
 
-In a stored type, the omitted bounds of `int`, `seq[T]` and `bag[T]` become `Open` sizes, which grow on demand.  A type that is
+In a stored type, the omitted bounds of `int`, `seq[T]` and `bag[T]` become `OpenSize` sizes, which grow on demand.  A type that is
 enumerated (`forall x: T`) must omit none.  Declared types are resolved lazily, so their order does not matter; a recursive type
 is an error.
 """
@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
-from spectrace.checker.core.rooms import LOWER_PREFIX, UPPER_PREFIX, Open
+from spectrace.checker.core.rooms import LOWER_PREFIX, UPPER_PREFIX, OpenSize
 from spectrace.checker.core.subtyping import variants
 from spectrace.checker.fast_dataclass import replace
 from spectrace.checker.language import syntax as s
@@ -30,7 +30,7 @@ class TypeReader:
 
     def read(self, t: s.TypeExpr, stored: bool = True) -> types.Type:
         """The type; Unknown after an error.  stored: it is that of a variable, field or declared type, so omitted sizes become
-        `Open`."""
+        `OpenSize`."""
         before, self.stored = self.stored, stored
         found = self._read(t)
         self.stored = before
@@ -121,9 +121,9 @@ class TypeReader:
             self.report.error("E313", f"a capacity of {found} holds nothing", e.span, "a number from 1")
         return found
 
-    def _open(self, t: s.TypeExpr, which: str = "") -> Open:
+    def _open(self, t: s.TypeExpr, which: str = "") -> OpenSize:
         """The size that a type leaves out.  `which`: a prefix that tells the lower bound of an `int` from its upper bound."""
-        return Open(types.INT, f"{which}{self.names.source.name}:{t.span.line}:{t.span.column}", span=t.span)
+        return OpenSize(types.INT, f"{which}{self.names.source.name}:{t.span.line}:{t.span.column}", span=t.span)
 
     def _named(self, t: s.Named) -> types.Type:
         if t.name == "bool":
@@ -249,7 +249,7 @@ class TypeReader:
 def has_open(t: types.Type) -> bool:
     """Is a size left out?"""
     sizes = (getattr(t, name, None) for name in ("cap", "lo", "hi"))
-    return any(isinstance(size, Open) for size in sizes) or any(map(has_open, types.children(t)))
+    return any(isinstance(size, OpenSize) for size in sizes) or any(map(has_open, types.children(t)))
 
 
 def type_parts(t: s.TypeExpr) -> list[s.TypeExpr]:

@@ -21,7 +21,7 @@ from spectrace.checker.core.lower import lower
 from spectrace.checker.core.model import InstanceDecl
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import Infinite, Int
-from spectrace.checker.deadline import within
+from spectrace.checker.deadline import cap_timeout
 from spectrace.checker.engines.smt.cti import find
 from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.plan import NO_START, POSSIBLE, START, STEP_BOUND, Answered, Query, distinct
@@ -35,7 +35,7 @@ from spectrace.checker.proving.induction import (
     Settings,
     ask_all,
     counterexample,
-    judge,
+    examine_counterexample,
     stages,
     start_timeout,
     widen_for_initial_values,
@@ -115,7 +115,7 @@ def _find_initial_error(proof: Proof) -> None:
 
 def _check_initial_values(instance: Instance, settings: Settings) -> None:
     with suppress(TooLarge):
-        widen_for_initial_values(instance, within(settings.end, SMALL_TIMEOUT))
+        widen_for_initial_values(instance, cap_timeout(settings.end, SMALL_TIMEOUT))
 
 
 def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
@@ -124,11 +124,11 @@ def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
         return
     for small, q, induction, finite in _refuted(proof, encoded):
         if proof.cti is None:
-            proof.cti = find(induction, finite, within(proof.settings.end, SMALL_TIMEOUT) or SMALL_TIMEOUT)
+            proof.cti = find(induction, finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT) or SMALL_TIMEOUT)
             if proof.cti is None:
                 continue
             proof.shown, proof.confirmed = small, {q}
-            judge(proof)
+            examine_counterexample(proof)
             if proof.found is None:
                 _explore(proof)
         proof.confirmed.add(q)
@@ -172,7 +172,7 @@ def _refuted(proof: Proof, encoded: Unbounded) -> Iterator[tuple[Instance, Query
             if time.perf_counter() > end:
                 return
             finite = _finite_query(q, encoded, induction)
-            status = induction.ask(finite, within(proof.settings.end, SMALL_TIMEOUT)).status if finite else "proved"
+            status = induction.ask(finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT)).status if finite else "proved"
             decided &= status == "proved"
             if finite and status == "refuted":
                 yield small, q, induction, finite

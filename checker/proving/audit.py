@@ -18,15 +18,15 @@ from spectrace.checker.auditing.reference import Path, ReferenceSearch, Refuted
 from spectrace.checker.core.initial import NoInitialValue
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import ErrorKind
-from spectrace.checker.core.meaning import Fault
-from spectrace.checker.core.meter import Meter, OutOfWork
+from spectrace.checker.core.meaning import EvaluationError
+from spectrace.checker.core.meter import Meter, WorkLimitExceeded
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.rooms import UNLIMITED_ROOMS
-from spectrace.checker.deadline import Full, Late, limited, memory_limit
+from spectrace.checker.core.rooms import UNLIMITED_CAPACITIES
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
 from spectrace.checker.engines.smt.plan import STEP_BOUND
 from spectrace.checker.proving.sizes import LEVELS, Sizes, open_sizes, small_instances
-from spectrace.checker.report.text import count
-from spectrace.checker.sizing.widening import unlimited
+from spectrace.checker.report.text import format_count
+from spectrace.checker.sizing.widening import with_unlimited_capacities
 from spectrace.checker.verdict import AuditSummary
 
 # The duration of a proof is estimated from its counts, so that the audit is the same in every run.
@@ -72,15 +72,15 @@ class ProofAudit(AuditSummary):
         limit = f"; stopped by the {self.stopped_by} limit" if self.stopped_by else ""
         if not self.states:
             return f"not audited: no state fits into the budget, which --audit raises{limit}"
-        covered = count(self.states, "state")
+        covered = format_count(self.states, "state")
         if self.complete:
             covered = "the only state" if self.states == 1 else f"all {covered}"
         if self.max_depth is not None:
-            covered += f" within {count(self.max_depth, 'step')}"
+            covered += f" within {format_count(self.max_depth, 'step')}"
         if len(self.sizes) > 1:
             covered += f" of {len(self.sizes)} small instances"
         if not self.complete:
-            walks = f", {count(self.walks, 'random walk')}" if self.walks else ""
+            walks = f", {format_count(self.walks, 'random walk')}" if self.walks else ""
             covered += f" (breadth first{walks})"
         return f"audited: the reference interpreter agrees on {covered}{limit}"
 
@@ -91,11 +91,11 @@ def audit_claim(claim: Claim, budget: Budget, end: float | None, max_memory: int
     searches: list[ClaimSearch] = []
     stopped_by = None
     try:
-        with limited(deadline(units, end), memory_limit(max_memory)):
+        with enforce_limits(deadline(units, end), memory_limit(max_memory)):
             for search in _plan_searches(claim, units):
                 searches.append(search)
                 search.run()
-    except (Late, Full) as limit:
+    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         stopped_by = limit.kind
     except Refuted as refuted:
         raise disagreement(searches[-1].instance, refuted, "the proof") from None
@@ -124,7 +124,7 @@ class ClaimSearch(ReferenceSearch):
     def run(self) -> None:
         """Ends when the instance is explored or the budget is spent.  Raises Refuted."""
         random = Random(SEED)
-        with suppress(OutOfWork), self.meter.running():
+        with suppress(WorkLimitExceeded), self.meter.running():
             self.search(pause_at=BREADTH_FIRST_SHARE * self.meter.limit)
             max_steps = max(MIN_WALK_STEPS, 2 * self.depth)
             has_faults = any(action.kind not in OWN_STEPS for action in self.instance.actions)
@@ -151,7 +151,7 @@ class ClaimSearch(ReferenceSearch):
             ]
             path = random.choice(choices) if choices else None
 
-    def on_error(self, path: Path, action: Transition, error: Fault) -> None:
+    def on_error(self, path: Path, action: Transition, error: EvaluationError) -> None:
         # A proof for any size says that it ignores the capacity of the network.
         if not (self.claim.any_size and error.kind is ErrorKind.NETWORK_FULL):
             super().on_error(path, action, error)
@@ -160,7 +160,7 @@ class ClaimSearch(ReferenceSearch):
 def _plan_searches(claim: Claim, units: float) -> Iterator[ClaimSearch]:
     """The searches of an audit.  Each must have run before the next is taken, which gets what is left."""
     if not claim.any_size:
-        yield ClaimSearch(replace(unlimited(claim.instance), refinements=()), claim, units)
+        yield ClaimSearch(replace(with_unlimited_capacities(claim.instance), refinements=()), claim, units)
         return
     instances = small_instances(_claimed_model(claim), claim.instance)
     for number, instance in enumerate(islice(instances, MAX_INSTANCES), 1):
@@ -191,5 +191,5 @@ def _claimed_model(claim: Claim) -> Model:
         temporal=tuple(prop for prop in model.temporal if prop.name not in claim.unread),
         terminal=None if "terminal" in claim.unread else model.terminal,
         refinements=(),
-        rooms=UNLIMITED_ROOMS,
+        capacities=UNLIMITED_CAPACITIES,
     )

@@ -8,11 +8,11 @@ from __future__ import annotations
 import time
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.renaming import renamed
+from spectrace.checker.core.renaming import rename_identities
 from spectrace.checker.core.symmetry import display_names, fixed_identities
-from spectrace.checker.deadline import Late, left, until
+from spectrace.checker.deadline import TimeLimitExceeded, enforce_deadline, seconds_left
 from spectrace.checker.engines.smt.lock import using_z3
-from spectrace.checker.errors import Unable
+from spectrace.checker.errors import UnsupportedError
 from spectrace.checker.report import text as report
 from spectrace.checker.report.crosscheck import CrossCheck
 from spectrace.checker.sizing.exploring import explore_with
@@ -36,33 +36,33 @@ def _crosscheck(instance: Instance) -> CrossCheck:
     found = CrossCheck()
     end = started + SECONDS
     try:
-        with until(end):
+        with enforce_deadline(end):
             _compare(instance, found, end)
-    except Late:
+    except TimeLimitExceeded:
         if not found.states:
-            found.why_not = f"{report.seconds(SECONDS)} were not enough to write it for the solver and to judge one state"
+            found.why_not = f"{report.format_seconds(SECONDS)} were not enough to write it for the solver and to judge one state"
     except TooLarge as why:
         found.why_not = f"the solver cannot represent this instance: {why}"
-    except Unable as why:
+    except UnsupportedError as why:
         found.why_not = str(why)
     found.seconds = time.perf_counter() - started
     return found
 
 
 def _compare(instance: Instance, found: CrossCheck, end: float) -> None:
-    from spectrace.checker.engines.native.judge import Judge as Native
-    from spectrace.checker.engines.native.judge import sample
-    from spectrace.checker.engines.smt.judge import Judge as Solver
+    from spectrace.checker.engines.native.judge import NativeEvaluator as Native
+    from spectrace.checker.engines.native.judge import sample_states
     from spectrace.checker.engines.smt.judge import NotAState
+    from spectrace.checker.engines.smt.judge import SymbolicEvaluator as Solver
 
     solver = Solver(instance, time.perf_counter() + ENCODING_SECONDS)
     program, actions = solver.template.program, solver.actions
     found.properties = len({p.name for p in program.predicates[: solver.predicates]})
     found.actions, found.left_out = actions, solver.predicates < len(program.predicates) or actions < len(program.actions)
     if found.left_out and not (found.properties or actions):
-        raise Late
-    with explore_with(instance, Limits(max_states=EXPLORED, time_limit=left(end)), False) as (exploration, result):
-        states = list(sample(exploration, result.distinct_states, SAMPLE))
+        raise TimeLimitExceeded
+    with explore_with(instance, Limits(max_states=EXPLORED, time_limit=seconds_left(end)), False) as (exploration, result):
+        states = list(sample_states(exploration, result.distinct_states, SAMPLE))
         found.chosen = len(states)
         if not states and result.stopped_by:
             found.why_not = "there was no time, or no memory, to explore it"
@@ -91,7 +91,7 @@ def _with_fixed_parameters(instance: Instance, state: State) -> State:
     if not fixed_identities(instance):
         return state
     names = display_names(instance, state)
-    return {variable: renamed(value, names) for variable, value in state.items()}
+    return {variable: rename_identities(value, names) for variable, value in state.items()}
 
 
 def _note(found: CrossCheck, what: str, native: bool, solver: bool, state: State) -> None:

@@ -15,26 +15,33 @@ from dataclasses import dataclass, field, replace
 from multiprocessing import get_all_start_methods, get_context
 from typing import Any
 
-from spectrace.checker.core.initial import NoRoom
+from spectrace.checker.core.initial import InitialOverflowError
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import ErrorKind
 from spectrace.checker.core.lower import lower
-from spectrace.checker.core.switches import switched_off
+from spectrace.checker.core.switches import find_disabled_actions
 from spectrace.checker.core.types import Bool, Enum
-from spectrace.checker.deadline import Full, Late, left, paused, until, within
-from spectrace.checker.engines.replay import judged
+from spectrace.checker.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    cap_timeout,
+    enforce_deadline,
+    seconds_left,
+    suspend_limits,
+)
+from spectrace.checker.engines.replay import evaluate_property
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.bmc import check as bmc
 from spectrace.checker.engines.smt.cti import Cti, find, named
 from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.initial import check_initial_values
-from spectrace.checker.engines.smt.plan import Answered, Plan, Query
+from spectrace.checker.engines.smt.plan import Answered, ProofPlan, Query
 from spectrace.checker.engines.smt.solve import Ask, answers, ends_with
 from spectrace.checker.engines.smt.timeouts import MAX_FACTOR
-from spectrace.checker.errors import Unable
-from spectrace.checker.report.answer import Report
+from spectrace.checker.errors import UnsupportedError
+from spectrace.checker.report.answer import CheckReport
 from spectrace.checker.sizing.exploring import explore_with
-from spectrace.checker.sizing.widening import widened
+from spectrace.checker.sizing.widening import widen
 from spectrace.checker.verdict import Limits, LocatedError, Result, Trace, Verdict
 
 CTI_SECONDS = 10.0
@@ -75,13 +82,13 @@ class Proof:
 
     instance: Instance
     settings: Settings
-    plan: Plan
+    plan: ProofPlan
     actions: list[str]
     answered: list[Answered]
     cti: Cti | None = None
     label: Label | None = None
-    found: Report | None = None  # a real counterexample, from an initial state
-    step: Report | None = None  # the counterexample to induction, explained
+    found: CheckReport | None = None  # a real counterexample, from an initial state
+    step: CheckReport | None = None  # the counterexample to induction, explained
     scope: tuple[str, ...] | None = None  # in a proof for any size, the description of its scope; None: one instance
     shown: Instance | None = None  # the instance of the counterexample to induction, if it is another one
     confirmed: set[Query] = field(default_factory=set)  # in a proof for any size, the queries refuted at a small size
@@ -135,7 +142,7 @@ class Proof:
         """The actions that cannot happen where the lemmas and invariants hold, although no parameter switches them off."""
         none = [a.query.action for a in self.answered if a.query.kind == p.POSSIBLE and a.status == "proved"]
         names = [self.actions[i] for i in none if i is not None]
-        off = switched_off(self.instance, names) if names else {}
+        off = find_disabled_actions(self.instance, names) if names else {}
         return [name for name in names if name not in off]
 
 
@@ -154,9 +161,9 @@ class Attempt:
         """Answers the queries within the time limit.  False if there was no time to encode them.  Raises TooLarge."""
         started = time.perf_counter()
         try:
-            with until(self.settings.end):
+            with enforce_deadline(self.settings.end):
                 self.encode()
-        except Late:
+        except TimeLimitExceeded:
             return False
         self.asked = True
         self.proof.seconds = {"encode": time.perf_counter() - started, "solve": 0.0, "explain": 0.0}
@@ -170,7 +177,7 @@ class Attempt:
         return self._explained()
 
     def finish(self, end: float | None) -> Proof:
-        """Answers the remaining queries, then examines counterexamples.  Raises Unable, and Disagreement (a bug)."""
+        """Answers the remaining queries, then examines counterexamples.  Raises UnsupportedError, and Disagreement (a bug)."""
         if not self.asked:
             self.settings = replace(self.settings, end=end)
             if not self.ask():
@@ -192,7 +199,7 @@ class Attempt:
         query = Query(p.START)
         settings = self.proof.settings
         if self.proof.plan.start and all(a.query != query for a in self.proof.answered):
-            _record(self.proof, ask(query, within(settings.end, settings.timeout)), self.progress)
+            _record(self.proof, ask(query, cap_timeout(settings.end, settings.timeout)), self.progress)
 
     # stages of the proof of an instance; AttemptAny overrides them
 
@@ -205,7 +212,7 @@ class Attempt:
         self.ask_start(self.induction.ask)
         if not self.induction.may_start(start_timeout(settings)):
             self.proof.vacuous = p.NO_START
-        elif not self.induction.may_start_in_bound(within(settings.end, settings.timeout)):
+        elif not self.induction.may_start_in_bound(cap_timeout(settings.end, settings.timeout)):
             self.proof.vacuous = p.NO_START_IN_BOUND
         else:
             ask_all(self.proof, self.induction.ask, self.progress)
@@ -224,7 +231,7 @@ def prove(instance: Instance, settings: Settings, progress: Callable[[Answered],
 
 def start_timeout(settings: Settings) -> float:
     """The seconds for asking whether there is an initial state.  They are few, as a proof does not need the answer."""
-    return min(FIRST_TIMEOUT, settings.timeout or FIRST_TIMEOUT, left(settings.end) * START_SHARE)
+    return min(FIRST_TIMEOUT, settings.timeout or FIRST_TIMEOUT, seconds_left(settings.end) * START_SHARE)
 
 
 def widen_for_initial_values(instance: Instance, timeout: float | None) -> Instance:
@@ -232,51 +239,51 @@ def widen_for_initial_values(instance: Instance, timeout: float | None) -> Insta
     while True:
         try:
             check_initial_values(lower(instance), timeout)
-        except NoRoom as overflow:
-            instance = widened(instance, overflow.needs)
+        except InitialOverflowError as overflow:
+            instance = widen(instance, overflow.needs)
         else:
             return instance
 
 
-def has_room(proof: Proof) -> bool:
+def capacities_suffice(proof: Proof) -> bool:
     """Do the proved properties imply that the sizes which the spec leaves out are large enough?"""
     settings = proof.settings
     try:
-        with until(settings.end):
-            return Induction(proof.instance, settings.k, False).has_room(within(settings.end, settings.timeout))
-    except Late:
+        with enforce_deadline(settings.end):
+            return Induction(proof.instance, settings.k, False).has_room(cap_timeout(settings.end, settings.timeout))
+    except TimeLimitExceeded:
         return False
 
 
 @contextmanager
 def encoding(settings: Settings) -> Iterator[None]:
-    """A context for encoding queries.  Raises Unable at the time limit."""
+    """A context for encoding queries.  Raises UnsupportedError at the time limit."""
     try:
-        with until(settings.end):
+        with enforce_deadline(settings.end):
             yield
-    except Late as why:
+    except TimeLimitExceeded as why:
         if settings.end is None:
             raise
         raise no_time() from why
 
 
-def no_time() -> Unable:
-    return Unable("the time was over before the questions were written", "a longer --time-limit")
+def no_time() -> UnsupportedError:
+    return UnsupportedError("the time was over before the questions were written", "a longer --time-limit")
 
 
 def stages(proof: Proof, **works: Callable[[], None]) -> None:
     """Runs and times the stages of a proof.  At the time limit, unanswered queries become unknown."""
     try:
-        with until(proof.settings.end):
+        with enforce_deadline(proof.settings.end):
             for name, work in works.items():
                 started = time.perf_counter()
                 try:
                     work()
                 finally:
                     proof.seconds[name] = proof.seconds.get(name, 0.0) + time.perf_counter() - started
-    except Full:
+    except MemoryLimitExceeded:
         proof.cut_short()
-    except Late:
+    except TimeLimitExceeded:
         if proof.settings.end is None:
             raise
         proof.cut_short()
@@ -288,15 +295,15 @@ def ask_all(proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None 
     known = {a.query for a in proof.answered}
     asked = {q.target for q in known if q.kind == p.IMPLIED}
     for name in (n for n in plan.invariants if n not in asked):
-        _record(proof, ask(plan.implied(name, proof.implied), within(settings.end, settings.timeout)), progress)
+        _record(proof, ask(plan.implied(name, proof.implied), cap_timeout(settings.end, settings.timeout)), progress)
     queries = plan.rest(proof.implied)
     todo = [q for q in queries if q not in known]
     for seconds in _rounds(settings.timeout):
 
         def in_time(q: Query, _: float | None, seconds: float | None = seconds) -> Answered:
             try:
-                return ask(q, within(settings.end, seconds))
-            except Late:
+                return ask(q, cap_timeout(settings.end, seconds))
+            except TimeLimitExceeded:
                 return Answered(q, "unknown", 0.0)
 
         limit = None if seconds is None else seconds * late * MAX_FACTOR
@@ -320,7 +327,7 @@ def _rounds(timeout: float | None) -> list[float | None]:
     return [timeout] if timeout is not None and timeout <= FIRST_TIMEOUT else [FIRST_TIMEOUT, timeout]
 
 
-def questions_of(proof: Proof) -> list[Query]:
+def proof_obligations(proof: Proof) -> list[Query]:
     """The queries that a complete proof needs."""
     asked = [a.query for a in proof.answered if a.query.kind != p.POSSIBLE]
     return [q for q in asked if q.kind != p.IMPLIED or q.target in proof.implied]
@@ -336,8 +343,8 @@ def _find_counterexample(proof: Proof, induction: Induction) -> None:
     """Examines the first refuted query.  For k-induction also checks the first k states."""
     settings = proof.settings
     if settings.k > 1:
-        rest = within(settings.end, None)
-        with paused():
+        rest = cap_timeout(settings.end, None)
+        with suspend_limits():
             base = bmc(proof.instance, settings.k - 1, settings.deadlock, rest)
         if base.trace is not None:
             proof.found = _explained(proof, base)
@@ -347,12 +354,12 @@ def _find_counterexample(proof: Proof, induction: Induction) -> None:
     refuted = proof.status("refuted")
     if not refuted:
         return
-    proof.cti = find(induction, refuted[0].query, within(settings.end, settings.timeout or CTI_SECONDS) or CTI_SECONDS)
+    proof.cti = find(induction, refuted[0].query, cap_timeout(settings.end, settings.timeout or CTI_SECONDS) or CTI_SECONDS)
     if proof.cti is not None:
-        judge(proof)
+        examine_counterexample(proof)
 
 
-def judge(proof: Proof) -> None:
+def examine_counterexample(proof: Proof) -> None:
     """Explains a counterexample to induction, and looks for its first state among the reachable ones."""
     assert proof.cti
     settings = proof.settings
@@ -377,19 +384,19 @@ def _result(instance: Instance, cti: Cti) -> Result:
     prop = named(instance, cti.query.target)
     if prop:
         states = [cti.trace.initial, *(s.state for s in cti.trace.steps)]
-        said = judged(instance, prop, *(states[-2:] if prop.kind == "step" else states[-1:]))
+        said = evaluate_property(instance, prop, *(states[-2:] if prop.kind == "step" else states[-1:]))
         if isinstance(said, bool):
             return Result(Verdict.VIOLATED, prop.name, engine="smt", trace=cti.trace)
         error = LocatedError(f"{prop.name}: {said.text}", instance.model.place(said.node), said.kind)
     return Result(Verdict.SPEC_FAULT, engine="smt").with_error(error, cti.trace)
 
 
-def _explained(proof: Proof, result: Result) -> Report:
-    return Report(proof.where, result, proof.settings.deadlock).explain()
+def _explained(proof: Proof, result: Result) -> CheckReport:
+    return CheckReport(proof.where, result, proof.settings.deadlock).explain()
 
 
 def precompile(instance: Instance, settings: Settings) -> None:
-    """If little time is left, compiles an instance in a process that can be killed, to fill the cache.  Raises Late."""
+    """If little time is left, compiles an instance in a process that can be killed, to fill the cache.  Raises TimeLimitExceeded."""
     if settings.end is None or settings.end - time.perf_counter() > KILLABLE_FROM or "fork" not in get_all_start_methods():
         return
     if any(not t.daemon and t is not threading.current_thread() for t in threading.enumerate()):
@@ -397,36 +404,36 @@ def precompile(instance: Instance, settings: Settings) -> None:
     import spectrace.checker.engines.native.run  # noqa: F401  imported once, not in every child
 
     child = get_context("fork").Process(target=_compile, args=(instance, settings.deadlock, os.getpid()), daemon=True)
-    with paused():
+    with suspend_limits():
         child.start()
         child.join(max(0.0, settings.end - time.perf_counter()))
         late = child.is_alive()
         child.kill()
         child.join()
     if late:
-        raise Late
+        raise TimeLimitExceeded
 
 
 def _compile(instance: Instance, deadlock: bool, parent: int) -> None:
     ends_with(parent)
-    with suppress(Unable, KeyboardInterrupt), explore_with(instance, Limits(max_states=1), deadlock):
+    with suppress(UnsupportedError, KeyboardInterrupt), explore_with(instance, Limits(max_states=1), deadlock):
         pass
 
 
-def counterexample(instance: Instance, settings: Settings) -> Report | None:
+def counterexample(instance: Instance, settings: Settings) -> CheckReport | None:
     """A counterexample in an instance, by native search."""
     try:
         precompile(instance, settings)
         with explore_with(instance, _limits(settings), settings.deadlock) as (_, r):
             if r.trace is None:
                 return None
-            return Report(instance, r, settings.deadlock).explain()
-    except Unable:
+            return CheckReport(instance, r, settings.deadlock).explain()
+    except UnsupportedError:
         return None
 
 
 def _limits(settings: Settings) -> Limits:
-    return Limits(max_states=settings.max_states, max_memory=settings.memory, time_limit=within(settings.end, None))
+    return Limits(max_states=settings.max_states, max_memory=settings.memory, time_limit=cap_timeout(settings.end, None))
 
 
 def _label(instance: Instance, cti: Cti, settings: Settings, within_bound: bool) -> tuple[Label, Result | None]:
@@ -437,7 +444,7 @@ def _label(instance: Instance, cti: Cti, settings: Settings, within_bound: bool)
         with explore_with(instance, _limits(settings), settings.deadlock) as (search, r):
             if not r.distinct_states and r.stopped_by:
                 return Label(None, why_not="there was no time, or no memory, for that"), None
-            way = search.way_through([cti.trace.initial, *(s.state for s in cti.trace.steps)])
+            way = search.trace_through([cti.trace.initial, *(s.state for s in cti.trace.steps)])
             everything = r.stopped_by is None and (within_bound or not r.cut)
             reachable = True if way is not None else False if everything else None
             label = Label(reachable, r.distinct_states, r.depth, r.symmetry, r.cut > 0)
@@ -445,5 +452,5 @@ def _label(instance: Instance, cti: Cti, settings: Settings, within_bound: bool)
                 return label, r if r.trace is not None else None
             whole = Cti(cti.query, Trace(way.initial, way.steps, cti.trace.fault), False, cti.fault)
             return label, _result(instance, whole)
-    except Unable as why:
+    except UnsupportedError as why:
         return Label(None, why_not=str(why)), None

@@ -8,14 +8,14 @@ from typing import Any
 from rich.text import Text
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import World, in_network
+from spectrace.checker.core.meaning import EvaluationScope, messages_in_network
 from spectrace.checker.core.values import Bag
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.plan import Answered
 from spectrace.checker.proving.induction import Label, Proof
 from spectrace.checker.report import endless
 from spectrace.checker.report import text as report
-from spectrace.checker.report.trace import Plain
+from spectrace.checker.report.trace import JsonEncoder
 from spectrace.checker.verdict import State, Verdict
 
 COPIES_HINT = (
@@ -33,9 +33,9 @@ def lines(proof: Proof, total: float, audited: Sequence[str] = ()) -> report.Lin
     out = [_title(proof), Text.assemble((f"{word}:", COLOURS.get(proof.verdict, report.BAD)), " " + claim(proof))]
     out += [Text("  " + line) for line in (*_scope(proof), _cost(proof, total), *audited)]
     out += [] if proof.vacuous else [Text(""), *_table(proof)]
-    out += report.warnings(f"action {a} cannot happen where the lemmas and invariants hold" for a in proof.impossible)
+    out += report.format_warnings(f"action {a} cannot happen where the lemmas and invariants hold" for a in proof.impossible)
     if proof.found and proof.found.result.trace is not None:
-        return [*out, Text(""), *report.trace(proof.found.instance, proof.found.result.trace), *proof.found.why()]
+        return [*out, Text(""), *report.format_trace(proof.found.instance, proof.found.result.trace), *proof.found.why()]
     return out + _cti(proof)
 
 
@@ -43,7 +43,7 @@ def claim(proof: Proof) -> str:
     """The verdict in words."""
     match proof.verdict:
         case Verdict.HOLDS:
-            under = report.under(proof.instance)
+            under = report.format_conditions(proof.instance)
             where = "of this instance" + (f", {under}" if under else "") if proof.scope is None else "whatever the sizes"
             return f"{_proved_text(proof)} — by {method(proof)}, in every reachable state {where}"
         case Verdict.UNKNOWN if proof.assumed:
@@ -60,15 +60,15 @@ def claim(proof: Proof) -> str:
             return f"{proof.vacuous}, so nothing is proved"
         case Verdict.UNKNOWN:
             n = len(proof.status("unknown"))
-            return f"the solver left {report.count(n, 'query', 'queries')} of {len(_asked(proof))} undecided"
+            return f"the solver left {report.format_count(n, 'query', 'queries')} of {len(_asked(proof))} undecided"
     assert proof.found
     where = f", at {_sizes(proof, proof.found.instance)}" if proof.scope is not None else ""
-    return report.claim(proof.found.instance, proof.found.result, report.Scope(proof.settings.deadlock)) + where
+    return report.format_claim(proof.found.instance, proof.found.result, report.VerdictScope(proof.settings.deadlock)) + where
 
 
 def _title(proof: Proof) -> Text:
     if proof.scope is None:
-        return report.title(proof.instance)
+        return report.format_title(proof.instance)
     text = "; ".join([f"{proof.instance.model.name}, any sizes", *(f"{n} = {_text(v)}" for n, v in proof.switches.items())])
     return Text(text, style=report.BOLD)
 
@@ -85,7 +85,7 @@ def _sizes(proof: Proof, instance: Instance) -> str:
 def method(proof: Proof) -> str:
     name = "induction" if proof.settings.k == 1 else f"{proof.settings.k}-induction"
     n = len(proof.plan.lemmas)
-    return name + (f" with {report.count(n, 'lemma')}" if n else "")
+    return name + (f" with {report.format_count(n, 'lemma')}" if n else "")
 
 
 def _proved_text(proof: Proof) -> str:
@@ -115,8 +115,8 @@ def _scope(proof: Proof) -> list[str]:
 
 
 def _cost(proof: Proof, total: float) -> str:
-    s = {k: report.seconds(v) for k, v in proof.seconds.items()}
-    return f"{report.seconds(total)}: encoded in {s['encode']}, {len(proof.answered)} queries in {s['solve']}"
+    s = {k: report.format_seconds(v) for k, v in proof.seconds.items()}
+    return f"{report.format_seconds(total)}: encoded in {s['encode']}, {len(proof.answered)} queries in {s['solve']}"
 
 
 # ── the table ────────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -157,7 +157,9 @@ def _table(proof: Proof) -> Iterator[Text]:
 
 def _row(name: str, width: int, status: str, text: str, seconds: float) -> Text:
     colour = {"proved": report.GOOD, "refuted": report.BAD}.get(status, report.DOUBT)
-    return Text.assemble(f"  {name:<{width}}  ", (f"{status:<7}", colour), f"  {report.seconds(seconds):>8}  {text}".rstrip())
+    return Text.assemble(
+        f"  {name:<{width}}  ", (f"{status:<7}", colour), f"  {report.format_seconds(seconds):>8}  {text}".rstrip()
+    )
 
 
 def _worst(found: list[Answered]) -> str:
@@ -167,7 +169,7 @@ def _worst(found: list[Answered]) -> str:
 
 def _summary(proof: Proof, found: list[Answered]) -> str:
     good = sum(a.status == "proved" for a in found)
-    parts = [f"{good} of {len(found)}" if good < len(found) else report.count(good, "query", "queries")]
+    parts = [f"{good} of {len(found)}" if good < len(found) else report.format_count(good, "query", "queries")]
     for status in ("refuted", "unknown"):
         where = [_where(proof, a) for a in found if a.status == status] if len(found) > 1 else []
         parts += [f"{status}: {', '.join(dict.fromkeys(where))}"] if where else []
@@ -189,7 +191,7 @@ def _cti(proof: Proof) -> report.Lines:
     assert trace is not None
     size = "the smallest" if proof.cti.minimal else "a"
     head = f"{size} state in which all lemmas and invariants hold"
-    out = [Text(""), *report.trace(proof.where, trace, head), *proof.step.why()]
+    out = [Text(""), *report.format_trace(proof.where, trace, head), *proof.step.why()]
     out[1:1] = [Text(f"at {_sizes(proof, proof.shown)}")] if proof.shown else []
     out += [Text(""), Text(_reachable(proof.label), report.BOLD)]
     return [*out, Text(COPIES_HINT)] if _repeated(proof.where, trace.initial) else out
@@ -197,8 +199,8 @@ def _cti(proof: Proof) -> report.Lines:
 
 def _repeated(instance: Instance, state: State) -> bool:
     """Does the network hold several copies of a message?"""
-    world = World(instance, state)
-    found = [m for name in instance.messages for m in in_network(world, name)]
+    world = EvaluationScope(instance, state)
+    found = [m for name in instance.messages for m in messages_in_network(world, name)]
     bags = [content for m in instance.messages.values() if isinstance(content := state[m.var], Bag)]
     return len(set(found)) < len(found) or any(b[x] > 1 for b in bags for x in b)
 
@@ -206,7 +208,7 @@ def _repeated(instance: Instance, state: State) -> bool:
 def _reachable(label: Label) -> str:
     if label.why_not:
         return f"whether the first state is reachable was not looked at: {label.why_not}"
-    states = report.count(label.states, "state") + (" up to symmetry" if label.symmetry else "")
+    states = report.format_count(label.states, "state") + (" up to symmetry" if label.symmetry else "")
     within = " within the bound" if label.cut else ""
     if label.reachable is False:
         all_ = f"it is none of all {states}" if label.states > 1 else "there is only the initial one"
@@ -245,7 +247,7 @@ def data(proof: Proof, total: float) -> dict[str, Any]:
         "seconds": {**proof.seconds, "total": total},
         "cti": _cti_data(proof),
         "trace_sizes": _sizes_data(found.instance) if found else None,
-        "trace": Plain(found.instance).trace(found.result.trace) if found else None,
+        "trace": JsonEncoder(found.instance).trace(found.result.trace) if found else None,
         "reason": found.reason_data() if found else None,
     }
 
@@ -256,14 +258,14 @@ def _query(proof: Proof, a: Answered) -> dict[str, Any]:
 
 
 def _sizes_data(instance: Instance) -> dict[str, Any]:
-    plain = Plain(instance)
+    plain = JsonEncoder(instance)
     return {n: plain.value(v) for n, v in instance.sizes.items()}
 
 
 def _cti_data(proof: Proof) -> dict[str, Any] | None:
     if proof.step is None or proof.cti is None or proof.label is None:
         return None
-    plain = Plain(proof.where)
+    plain = JsonEncoder(proof.where)
     return {
         "kind": proof.cti.query.kind,
         "property": proof.cti.query.target,

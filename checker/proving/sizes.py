@@ -12,10 +12,10 @@ from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.initial import NoInitialValue
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.sizes import uses
+from spectrace.checker.core.sizes import used_sizes
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import Infinite, Int
-from spectrace.checker.core.uses import used
+from spectrace.checker.core.uses import walk_with_definitions
 from spectrace.checker.core.values import Value
 from spectrace.checker.errors import BindError
 
@@ -86,8 +86,8 @@ def _bind_if_valid(model: Model, given: Instance, sizes: Sizes) -> Iterator[Inst
 def _candidates(given: Instance, name: str) -> list[int]:
     """Values for one size: small ones, then those next to the numbers that restrict it."""
     model = given.model
-    assumptions = [a.expr for a in model.assumes if name in uses(a.expr)]
-    limits = {x.value for x in used(model, *assumptions) if _is_number(x)}  # type: ignore[attr-defined]
+    assumptions = [a.expr for a in model.assumes if name in used_sizes(a.expr)]
+    limits = {x.value for x in walk_with_definitions(model, *assumptions) if _is_number(x)}  # type: ignore[attr-defined]
     declared = model.params[name].type if name in model.params else Int(1, MAX_SORT_SIZE)
     assert isinstance(declared, Int)
     allowed = None
@@ -96,7 +96,7 @@ def _candidates(given: Instance, name: str) -> list[int]:
         limits.add(declared.lo + 1)
     small = NUMBERS if name in model.params else SORT_SIZES
     beside_limits = sorted({limit + step for limit in limits for step in (-1, 0, 1)}, key=abs)
-    own = [expr for expr in assumptions if uses(expr) == {name}]
+    own = [expr for expr in assumptions if used_sizes(expr) == {name}]
     values = [
         value
         for value in (*small, *beside_limits)

@@ -1,4 +1,4 @@
-"""Computes the reduction (a `Forgetting`) of an instance."""
+"""Computes the reduction (a `Reduction`) of an instance."""
 
 from __future__ import annotations
 
@@ -6,13 +6,13 @@ from collections.abc import Collection, Hashable, Iterator
 from dataclasses import dataclass
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.forgetting import Forgetting, Local, ProcessReduction
+from spectrace.checker.core.forgetting import Local, ProcessReduction, Reduction
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.traversal import assigned, statements
+from spectrace.checker.core.traversal import assigned_variables, statements
 from spectrace.checker.core.values import Rec
-from spectrace.checker.reduction.classes import Classes
-from spectrace.checker.reduction.graph import TooMany, explored
-from spectrace.checker.reduction.local import OWN_KINDS, Obstacle, Process, process, surroundings
+from spectrace.checker.reduction.classes import BisimulationClasses
+from spectrace.checker.reduction.graph import TooManyLocalStates, explore_processes
+from spectrace.checker.reduction.local import OWN_KINDS, IsolatedProcess, NotIsolated, isolate_process, surroundings
 from spectrace.checker.reduction.renaming import exchange
 from spectrace.checker.reduction.representatives import representatives
 
@@ -23,40 +23,40 @@ class Analysis:
     `kinds`: the kinds of messages that are dropped once no process can use them.  `obstacles`: reasons that prevent further
     reduction."""
 
-    classes: list[Classes]
+    classes: list[BisimulationClasses]
     chosen: list[dict[int, Local]]
     kinds: frozenset[str]
     obstacles: list[str]
 
 
-def forgetting(instance: Instance, strict: bool = False) -> tuple[Forgetting, list[str]]:
+def build_reduction(instance: Instance, strict: bool = False) -> tuple[Reduction, list[str]]:
     """The reduction, and the reasons that prevent more.  `strict`: keep stuttering steps, so that deadlocks are preserved."""
     strict = strict or instance.network != "set"
-    found = analysed(instance, strict)
+    found = analyse(instance, strict)
     processes = tuple(p for c, chosen in zip(found.classes, found.chosen, strict=True) for p in _reductions(c, chosen))
     networks = frozenset(instance.messages[n].var for n in found.kinds)
-    return Forgetting(processes, found.kinds, strict, networks), found.obstacles
+    return Reduction(processes, found.kinds, strict, networks), found.obstacles
 
 
-def analysed(instance: Instance, strict: bool = False) -> Analysis:
+def analyse(instance: Instance, strict: bool = False) -> Analysis:
     """Explores the processes, and finds their classes."""
     around, why = surroundings(instance, strict), []
     if not instance.model.processes:
         why.append("its actions belong to no process")
-    isolated: dict[str, Process] = {}
+    isolated: dict[str, IsolatedProcess] = {}
     for name in instance.model.processes:
         try:
-            isolated[name] = process(instance, name, around)
-        except Obstacle as o:
+            isolated[name] = isolate_process(instance, name, around)
+        except NotIsolated as o:
             why.append(str(o))
     graphs = None
     while graphs is None:
         try:
-            graphs = explored(instance, list(isolated.values()), _foreign_kinds(instance, isolated.keys()))
-        except TooMany as o:
+            graphs = explore_processes(instance, list(isolated.values()), _foreign_kinds(instance, isolated.keys()))
+        except TooManyLocalStates as o:
             why.append(str(o))
             del isolated[o.process]
-    removed = assigned(s for a in instance.actions for s in a.body)
+    removed = assigned_variables(s for a in instance.actions for s in a.body)
     lasting = frozenset(n for n, m in instance.messages.items() if instance.network == "set" and m.var not in removed)
     kinds = frozenset(
         n
@@ -66,7 +66,7 @@ def analysed(instance: Instance, strict: bool = False) -> Analysis:
         and m.var not in around.visible
         and all(a.process in isolated for a in instance.actions if a.receive and a.receive.message == n)
     )
-    classes = [Classes(g, strict, lasting) for g in graphs]
+    classes = [BisimulationClasses(g, strict, lasting) for g in graphs]
     return Analysis(classes, _refine_to_fixpoint(instance, classes, kinds), kinds, why)
 
 
@@ -81,7 +81,7 @@ def _foreign_kinds(instance: Instance, isolated: Collection[str]) -> set[str]:
     return {s.message for body in bodies for s in statements(body) if isinstance(s, ir.Send)}
 
 
-def _refine_to_fixpoint(instance: Instance, graphs: list[Classes], kinds: frozenset[str]) -> list[dict[int, Local]]:
+def _refine_to_fixpoint(instance: Instance, graphs: list[BisimulationClasses], kinds: frozenset[str]) -> list[dict[int, Local]]:
     """Refines the classes of each graph to a fixpoint, and returns their representatives.  `kinds`: the kinds of messages that
     are dropped once no process can use them.
 
@@ -103,7 +103,7 @@ def _refine_to_fixpoint(instance: Instance, graphs: list[Classes], kinds: frozen
             g.split([n if c not in some else None for n, c in enumerate(g.of)], dead)
 
 
-def _discarded(instance: Instance, graphs: list[Classes], kinds: frozenset[str]) -> list[list[Hashable]]:
+def _discarded(instance: Instance, graphs: list[BisimulationClasses], kinds: frozenset[str]) -> list[list[Hashable]]:
     """For each local state, the discards that other processes can observe.
 
     A message of `kinds` that the state cannot use is dropped anyway, so discarding it is unobservable.  The exception is a kind
@@ -123,7 +123,7 @@ def _discarded(instance: Instance, graphs: list[Classes], kinds: frozenset[str])
     return [[seen(found, g.useful[c]) for c, found in zip(g.of, g.graph.discarded, strict=True)] for g in graphs]
 
 
-def _reductions(c: Classes, chosen: dict[int, Local]) -> Iterator[ProcessReduction]:
+def _reductions(c: BisimulationClasses, chosen: dict[int, Local]) -> Iterator[ProcessReduction]:
     """The reduction for the graph's process, and by renaming for its symmetric copies.  `chosen`: class → representative."""
     g, (me, *others) = c.graph, c.graph.identities
     states = {s: (chosen[n], c.useful[n]) for s, n in zip(g.states, c.of, strict=True)}

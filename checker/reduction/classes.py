@@ -12,19 +12,19 @@ from collections.abc import Hashable, Iterable, Iterator
 from spectrace.checker.core import ir
 from spectrace.checker.core.traversal import reads
 from spectrace.checker.core.values import Rec, Value
-from spectrace.checker.reduction.graph import Graph
+from spectrace.checker.reduction.graph import LocalGraph
 from spectrace.checker.reduction.renaming import exchange
-from spectrace.checker.reduction.residue import residue, roles, whole
+from spectrace.checker.reduction.residue import residue, roles, wholly_read
 
 Messages = int  # a set of messages of one graph: bit i stands for message i
 Step = tuple[int, Messages, Messages, int]  # index of its label, messages received and sent, next state (-1: a spec fault)
 
 
-class Classes:
+class BisimulationClasses:
     """The current partition of one graph's states.  `of`: the class of each state; `useful`: the messages that each class can
     still use.  `strict`: stuttering steps count too.  `lasting`: kinds of messages that are never removed from the network."""
 
-    def __init__(self, graph: Graph, strict: bool, lasting: frozenset[str]) -> None:
+    def __init__(self, graph: LocalGraph, strict: bool, lasting: frozenset[str]) -> None:
         self.graph, self.strict = graph, strict
         self.bits: dict[Rec, Messages] = {}
         names: dict[Hashable, int] = {}
@@ -123,7 +123,7 @@ def _numbers(keys: Iterable[Hashable]) -> list[int]:
     return [numbers.setdefault(k, len(numbers)) for k in keys]
 
 
-def observations(graph: Graph) -> list[Hashable]:
+def observations(graph: LocalGraph) -> list[Hashable]:
     """What other processes and properties can observe of each local state."""
     p, me = graph.process, graph.me
     mine = frozenset(p.variables)
@@ -131,7 +131,7 @@ def observations(graph: Graph) -> list[Hashable]:
     asked: list[tuple[str | None, ir.Expr]] = []
     for e in p.conditions:
         if p.keyed:
-            visible |= set(whole(e, mine))
+            visible |= set(wholly_read(e, mine))
             asked += roles(e, mine)
         else:
             asked.append((None, e))

@@ -7,44 +7,44 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.deadline import Full, Late, left, limited, memory_limit
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit, seconds_left
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.native.searching.checkpoint import Folder
+from spectrace.checker.engines.native.searching.checkpoint import SearchFolder
 from spectrace.checker.limits import Limits, Progress
-from spectrace.checker.reduction.build import forgetting
+from spectrace.checker.reduction.build import build_reduction
 from spectrace.checker.verdict import Result, Verdict
 
 ADVICE_SECONDS = 3.0
 SAMPLE = 100_000  # states merged to estimate the gain
 
 
-def advice(exploration: Exploration) -> str:
+def estimate_gain(exploration: Exploration) -> str:
     """What `reduce` would save; empty if that is little."""
     instance, search = exploration.instance, exploration.search
     if search is None or instance.temporal or instance.refinements:
         return ""
     try:
-        with limited(time.perf_counter() + ADVICE_SECONDS, None):
-            found, _ = forgetting(instance)
+        with enforce_limits(time.perf_counter() + ADVICE_SECONDS, None):
+            found, _ = build_reduction(instance)
             other = Exploration(instance, exploration.symmetry, False, forgetting=found)
             rows = next(search.states())[:SAMPLE]
             left = other.count_canonical(rows)
-    except (Late, Full):
+    except (TimeLimitExceeded, MemoryLimitExceeded):
         return ""
     times = len(rows) / max(1, left)
     return f"--reduce would look at {times:.0f} times fewer states, or still fewer" if times >= 2 else ""
 
 
-def explored(
+def explore_reduced(
     instance: Instance,
     limits: Limits,
     symmetry: bool,
     deadlock: bool,
     threads: int,
     progress: Callable[[Progress], None] | None,
-    disk: Callable[[], Folder] | None = None,
+    disk: Callable[[], SearchFolder] | None = None,
 ) -> tuple[Exploration, Result]:
-    """The exploration, which the caller must close, and its result.  disk: as for `Exploration.run`.  Raises Late, Full.
+    """The exploration, which the caller must close, and its result.  disk: as for `Exploration.run`.  Raises TimeLimitExceeded, MemoryLimitExceeded.
 
     Liveness and refinement need the full state space, so they are not reduced.  The first search also drops stuttering steps.  If
     those could affect the result, a second search keeps them.
@@ -56,19 +56,19 @@ def explored(
         return exploration, exploration.run(limits, threads, progress).with_(obstacles=[why])
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     for exact in (False, True):
-        with limited(end, memory_limit(limits.max_memory)):
-            found, obstacles = forgetting(instance, exact)
+        with enforce_limits(end, memory_limit(limits.max_memory)):
+            found, obstacles = build_reduction(instance, exact)
         exploration = Exploration(instance, symmetry, deadlock, forgetting=found)
-        rest = limits if end is None else replace(limits, time_limit=left(end))
+        rest = limits if end is None else replace(limits, time_limit=seconds_left(end))
         result = exploration.run(rest, threads, progress, None, disk)
         depth = len(result.trace.steps) if result.trace else None
         result = result.with_(reduced=True, obstacles=obstacles)
         if exact or not exploration.search or result.stopped_by == "interrupt":
             break
         try:
-            if not exploration.needs_idle_steps(depth):
+            if not exploration.needs_stuttering_steps(depth):
                 break
-        except Late:
+        except TimeLimitExceeded:
             return exploration, result.with_(verdict=Verdict.UNKNOWN, stopped_by="time")
         exploration.close()
     return exploration, result

@@ -14,15 +14,15 @@ from typing import Any
 from spectrace.checker.core.forgetting import Local
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import Fault, State
-from spectrace.checker.core.rooms import Room
+from spectrace.checker.core.meaning import EvaluationError, State
+from spectrace.checker.core.rooms import Capacity
 from spectrace.checker.core.symmetry import with_free_parameters
 from spectrace.checker.core.traversal import reads
 from spectrace.checker.core.types import Sort, Type, card, children, values
 from spectrace.checker.core.values import Bag, Map, Rec, Sparse, Value
-from spectrace.checker.engines.python.compiled import Compiled, Step
+from spectrace.checker.engines.python.compiled import CompiledAction, CompiledInstance
 from spectrace.checker.reduction.effects import effect
-from spectrace.checker.reduction.local import Process
+from spectrace.checker.reduction.local import IsolatedProcess
 from spectrace.checker.reduction.renaming import exchange
 
 Found = tuple[tuple[Any, ...], Rec | None, Sequence[Rec], State | None]
@@ -30,7 +30,7 @@ MAX_LOCAL, MAX_CONTENTS, MAX_STEPS = 20_000, 4096, 150_000
 
 
 @dataclass(frozen=True)
-class Edge:
+class LocalStep:
     """A step.  `what`: the action and its choices; `sent`: the messages, including notes for ghost updates (see local.py)."""
 
     what: tuple[Any, ...]
@@ -46,13 +46,13 @@ class Edge:
 
 
 @dataclass
-class Graph:
+class LocalGraph:
     """`discarded`: for each state, the messages that its handlers discard (True) or whose discard condition faults (False)."""
 
-    process: Process
+    process: IsolatedProcess
     identities: list[Value]  # of the process and its symmetric copies
     states: list[Local] = field(default_factory=list)
-    edges: list[list[Edge]] = field(default_factory=list)
+    edges: list[list[LocalStep]] = field(default_factory=list)
     discarded: list[dict[Rec, bool]] = field(default_factory=list)
     starts: int = 0  # the number of initial states, which come first in `states`
 
@@ -67,7 +67,7 @@ class Graph:
         return mine.union(*(map(exchange(self.me, x), mine) for x in self.identities[1:]))
 
 
-class TooMany(Exception):
+class TooManyLocalStates(Exception):
     """A process exceeds the limit on local states, steps or message contents."""
 
     def __init__(self, process: str, why: str) -> None:
@@ -75,8 +75,8 @@ class TooMany(Exception):
         self.process = process
 
 
-def explored(instance: Instance, processes: list[Process], unknown: set[str]) -> list[Graph]:
-    """The graphs of these processes.  `unknown`: kinds of messages that may arrive with any content.  Raises TooMany."""
+def explore_processes(instance: Instance, processes: list[IsolatedProcess], unknown: set[str]) -> list[LocalGraph]:
+    """The graphs of these processes.  `unknown`: kinds of messages that may arrive with any content.  Raises TooManyLocalStates."""
     first = next(initial_states(instance), None)
     if first is None:
         return []
@@ -107,29 +107,31 @@ def _without_faults(instance: Instance, s: State) -> State:
 
 
 def _contents(instance: Instance, kind: str, receiver: str) -> Iterator[Rec]:
-    """All messages of a kind.  Raises TooMany."""
+    """All messages of a kind.  Raises TooManyLocalStates."""
     full = instance.messages[kind].full
     if card(full) > MAX_CONTENTS:
-        raise TooMany(receiver, f"{receiver} can receive {kind} with any of {card(full):,} contents")
+        raise TooManyLocalStates(receiver, f"{receiver} can receive {kind} with any of {card(full):,} contents")
     return (Rec(kind, x) for x in product(*(list(values(t)) for _, t in full.fields)))
 
 
-def _explorers(instance: Instance, p: Process, base: State) -> Iterator[_ProcessExplorer]:
+def _explorers(instance: Instance, p: IsolatedProcess, base: State) -> Iterator[_ProcessExplorer]:
     """One explorer for each process of this kind; symmetric processes share one."""
     messages = {**instance.messages, **p.notes}
     actions = (*p.actions, *p.discards)
-    compiled = Compiled(replace(instance, actions=actions, properties=(), temporal=(), bound=None, messages=messages), log=True)
+    compiled = CompiledInstance(
+        replace(instance, actions=actions, properties=(), temporal=(), bound=None, messages=messages), log=True
+    )
     starts = _starts(instance, p)
     if p.identity is None:
-        yield _ProcessExplorer(instance, Graph(p, [None]), compiled, base, starts)
+        yield _ProcessExplorer(instance, LocalGraph(p, [None]), compiled, base, starts)
         return
     every = list(values(p.identity))
     for identities in [every] if isinstance(p.identity, Sort) else [[x] for x in every]:
-        yield _ProcessExplorer(instance, Graph(p, identities), compiled, base, starts)
+        yield _ProcessExplorer(instance, LocalGraph(p, identities), compiled, base, starts)
 
 
-def _starts(instance: Instance, p: Process) -> list[State]:
-    """The initial values of the variables of a process.  Raises TooMany."""
+def _starts(instance: Instance, p: IsolatedProcess) -> list[State]:
+    """The initial values of the variables of a process.  Raises TooManyLocalStates."""
     instance = with_free_parameters(instance)  # one process stands for all, and any may be a parameter
     names, todo = set[str](), list(p.variables)
     while todo:
@@ -139,14 +141,14 @@ def _starts(instance: Instance, p: Process) -> list[State]:
     some = replace(instance, vars={n: v for n, v in instance.vars.items() if n in names})
     found = list(islice(initial_states(some), MAX_LOCAL + 1))
     if len(found) > MAX_LOCAL:
-        raise TooMany(p.name, f"{p.name} has more than {MAX_LOCAL:,} initial states")
+        raise TooManyLocalStates(p.name, f"{p.name} has more than {MAX_LOCAL:,} initial states")
     return found
 
 
 def _grows(t: Type) -> bool:
     """Does the type contain a collection whose size the spec leaves out?  In isolation it may grow without end, as only the other
     processes keep it small, and steps cost more as it grows."""
-    return isinstance(getattr(t, "cap", None), Room) or any(map(_grows, children(t)))
+    return isinstance(getattr(t, "cap", None), Capacity) or any(map(_grows, children(t)))
 
 
 def _elements(v: Value) -> int:
@@ -160,7 +162,9 @@ def _elements(v: Value) -> int:
 class _ProcessExplorer:
     """One process while it is explored."""
 
-    def __init__(self, instance: Instance, graph: Graph, compiled: Compiled, base: State, starts: list[State]) -> None:
+    def __init__(
+        self, instance: Instance, graph: LocalGraph, compiled: CompiledInstance, base: State, starts: list[State]
+    ) -> None:
         self.instance, self.graph, self.compiled, self.base = instance, graph, compiled, base
         self.own = () if graph.me is None else (graph.me,)
         self.handled = {a.receive.message for a in graph.process.actions if a.receive}
@@ -187,7 +191,7 @@ class _ProcessExplorer:
         at = self.number.setdefault(x, len(g.states))
         if at == len(g.states):
             if at == MAX_LOCAL:
-                raise TooMany(g.process.name, f"{g.process.name} has more than {MAX_LOCAL:,} local states")
+                raise TooManyLocalStates(g.process.name, f"{g.process.name} has more than {MAX_LOCAL:,} local states")
             g.states.append(x)
             g.edges.append([])
             g.discarded.append({})
@@ -218,10 +222,10 @@ class _ProcessExplorer:
             for x in received:
                 if x.name in self.tests and (answer := self._discards(s, x)) is not None:
                     g.discarded[n][x] = answer
-            found = dict[Edge, None]()
+            found = dict[LocalStep, None]()
             for what, message, sent, after in self._steps(s, received, first < 0):
                 target = -1 if after is None else self._add(self._local(after))
-                found[Edge(what, message, frozenset(sent), effect(self.instance, sent), target)] = None
+                found[LocalStep(what, message, frozenset(sent), effect(self.instance, sent), target)] = None
             g.edges[n] += found
             fresh = {m for e in found for m in e.sent if m.name in self.instance.messages}
             send(fresh)
@@ -235,17 +239,19 @@ class _ProcessExplorer:
             name = self.graph.process.name
             if self.weight > 1:
                 names = ", ".join(f"`{v}`" for v in self.growing)
-                raise TooMany(name, f"too much can get into {names} if {name} receives messages in any order and again")
-            raise TooMany(name, f"{name} has more than {MAX_STEPS:,} steps")
+                raise TooManyLocalStates(
+                    name, f"too much can get into {names} if {name} receives messages in any order and again"
+                )
+            raise TooManyLocalStates(name, f"{name} has more than {MAX_STEPS:,} steps")
 
     def _discards(self, s: State, x: Rec) -> bool | None:
         """True if the message is discarded, None if it is not, False if the condition faults."""
         try:
             return None if isinstance(self._run(self.tests[x.name], s, x), int) else True
-        except Fault:
+        except EvaluationError:
             return False
 
-    def _run(self, step: Step, s: State, x: Rec | None) -> Any:
+    def _run(self, step: CompiledAction, s: State, x: Rec | None) -> Any:
         receive = step.action.receive
         if receive is None or x is None:
             return step.run(s, self.own, (), None, None)
@@ -267,7 +273,7 @@ class _ProcessExplorer:
                     continue
                 try:
                     result = self._run(step, s, x)
-                except Fault:
+                except EvaluationError:
                     yield (a.name,), x, (), None
                 else:
                     if not isinstance(result, int):

@@ -11,19 +11,19 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.bind import expression
-from spectrace.checker.core.instance import Instance, Message, Transition, Var
-from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh
+from spectrace.checker.core.bind import bind_expression
+from spectrace.checker.core.instance import Instance, MessageType, Transition, Var
+from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh_name
 from spectrace.checker.core.total import TotalExpressions
-from spectrace.checker.core.traversal import assigned, free, parts, reads, statements
+from spectrace.checker.core.traversal import assigned_variables, free_names, parts, reads, statements
 from spectrace.checker.core.types import BOOL
-from spectrace.checker.reduction.residue import plain
+from spectrace.checker.reduction.residue import inline_lets
 
 OWN_KINDS = ("action", "handler", "crash")
 
 
 @dataclass(frozen=True)
-class Process:
+class IsolatedProcess:
     """A process that can be analysed in isolation.  `discards`: the discard conditions of its handlers, as guarded actions.
     `visible`: its variables that are fully observable.  `conditions`: the state predicates that read its variables."""
 
@@ -32,7 +32,7 @@ class Process:
     identity: types.Type | None  # the type of `self`
     actions: tuple[Transition, ...]
     discards: tuple[Transition, ...]
-    notes: dict[str, Message]
+    notes: dict[str, MessageType]
     visible: frozenset[str]
     conditions: tuple[ir.Expr, ...]
 
@@ -41,7 +41,7 @@ class Process:
         return self.identity is not None
 
 
-class Obstacle(Exception):
+class NotIsolated(Exception):
     """A process cannot be analysed in isolation; the message says why."""
 
 
@@ -56,19 +56,19 @@ def expressions(s: ir.Stmt) -> Iterator[ir.Expr]:
     yield from (e for e in (*getattr(s, "path", ()), *getattr(s, "args", ())) if isinstance(e, ir.Expr))
 
 
-def within(e: ir.Expr) -> Iterator[ir.Expr]:
+def subexpressions(e: ir.Expr) -> Iterator[ir.Expr]:
     """The expression and all its parts."""
     yield e
     for p in parts(e):
-        yield from within(p)
+        yield from subexpressions(p)
 
 
-def asked(e: ir.Expr) -> set[str]:
+def queried_messages(e: ir.Expr) -> set[str]:
     """The kinds of messages that the expression queries with `sent`."""
-    return {x.message for x in within(e) if isinstance(x, ir.Sent)}
+    return {x.message for x in subexpressions(e) if isinstance(x, ir.Sent)}
 
 
-class Reader:
+class ReadClassifier:
     """Separates reads of a process's own variables from reads of other variables."""
 
     def __init__(self, instance: Instance, process: str | None) -> None:
@@ -109,7 +109,7 @@ class Reader:
 @dataclass(frozen=True)
 class Surroundings:
     """What properties and other processes observe.  `visible`: fully observable variables; `conditions`: the state predicates;
-    `asked`: kinds of messages queried with `sent`."""
+    `queried_messages`: kinds of messages queried with `sent`."""
 
     visible: frozenset[str]
     conditions: tuple[ir.Expr, ...]
@@ -120,24 +120,24 @@ def surroundings(instance: Instance, forged: bool) -> Surroundings:
     """What is observed of the processes.  `forged`: include the `sent` queries of Byzantine actions, which forge only messages
     that were not sent yet."""
     steps = [p.expr for p in instance.properties if p.kind == "step"]
-    conditions = tuple(plain(p.expr) for p, _ in instance.asked())
+    conditions = tuple(inline_lets(p.expr) for p, _ in instance.asked())
     visible = {v for e in steps for v in reads(e)}
     visible |= {v for e in conditions for v in reads(e) if instance.vars[v].hidden == "network"}  # `in_flight`
-    wanted = {m for e in (*steps, *conditions) for m in asked(e)}
+    wanted = {m for e in (*steps, *conditions) for m in queried_messages(e)}
     for a in instance.actions:
-        reader = Reader(instance, a.process)
-        if (useless := discard(instance, a)) is not None:
+        reader = ReadClassifier(instance, a.process)
+        if (useless := discard_condition(instance, a)) is not None:
             visible |= reader.others(useless)
         for s in statements(a.body):
             if isinstance(s, ir.Assign) and instance.network == "set" and instance.vars[s.var].hidden == "network":
                 continue  # removes what handlers discard
             for e in expressions(s):
                 visible |= reader.others(e)
-                wanted |= asked(e) if forged or a.kind != "byzantine" else set()
+                wanted |= queried_messages(e) if forged or a.kind != "byzantine" else set()
     return Surroundings(frozenset(visible), conditions, frozenset(wanted))
 
 
-def discard(instance: Instance, a: Transition) -> ir.Expr | None:
+def discard_condition(instance: Instance, a: Transition) -> ir.Expr | None:
     """The condition under which messages are removed because this handler discards them (see core/discard.py)."""
     if not a.receive or a.receive.discard is None or len(instance.model.handlers[a.receive.message]) > 1:
         return None
@@ -145,25 +145,25 @@ def discard(instance: Instance, a: Transition) -> ir.Expr | None:
     env = {**dict(a.params), **{local: t for local, (_, t) in zip(a.receive.fields, m.payload.fields, strict=True)}}
     if a.receive.sender and m.sender:
         env[a.receive.sender] = m.sender
-    return expression(instance, a.receive.discard, env)
+    return bind_expression(instance, a.receive.discard, env)
 
 
-def process(instance: Instance, name: str, around: Surroundings) -> Process:
-    """A process of an instance.  Raises Obstacle."""
-    reader, notes = Reader(instance, name), dict[str, Message]()
+def isolate_process(instance: Instance, name: str, around: Surroundings) -> IsolatedProcess:
+    """A process of an instance.  Raises NotIsolated."""
+    reader, notes = ReadClassifier(instance, name), dict[str, MessageType]()
     mine = [v for v in instance.vars.values() if v.process == name and not v.ghost and not v.hidden]
     for a in instance.actions:
-        if a.process != name and any(v.name in assigned(a.body) for v in mine):
-            raise Obstacle(f"{a.name} changes variables of {name}")
+        if a.process != name and any(v.name in assigned_variables(a.body) for v in mine):
+            raise NotIsolated(f"{a.name} changes variables of {name}")
     own = [a for a in instance.actions if a.process == name and a.kind in OWN_KINDS]
     actions = tuple(replace(a, body=_Body(reader, a, notes).block(a.body)) for a in own)
-    tests = [(a, e) for a in actions if (e := discard(instance, a)) is not None and e != FALSE]
+    tests = [(a, e) for a in actions if (e := discard_condition(instance, a)) is not None and e != FALSE]
     discards = tuple(replace(a, body=(ir.Require(e),)) for a, e in tests)
     names = frozenset(v.name for v in mine)
     conditions = tuple(e for e in around.conditions if reads(e) & names)
     visible = names & around.visible
     identity = _identity_type(mine, own)
-    return Process(name, tuple(v.name for v in mine), identity, actions, discards, notes, visible, conditions)
+    return IsolatedProcess(name, tuple(v.name for v in mine), identity, actions, discards, notes, visible, conditions)
 
 
 def _identity_type(variables: list[Var], actions: list[Transition]) -> types.Type | None:
@@ -177,7 +177,7 @@ def _identity_type(variables: list[Var], actions: list[Transition]) -> types.Typ
 class _Body:
     """Rewrites an action's body without network updates, and with notes in place of updates that the process cannot see."""
 
-    def __init__(self, reader: Reader, action: Transition, notes: dict[str, Message]) -> None:
+    def __init__(self, reader: ReadClassifier, action: Transition, notes: dict[str, MessageType]) -> None:
         self.reader, self.action, self.notes, self.total = reader, action, notes, TotalExpressions(reader.instance)
         self.may_have_faulted = ""  # an earlier statement whose fault the process in isolation would not see
         conditions = [s.cond for s in statements(action.body) if isinstance(s, ir.IfStmt)]
@@ -201,9 +201,9 @@ class _Body:
         if isinstance(s, ir.Require | ir.Assign):  # the guards and counters of faults: no step is lost without faults so far
             seen = {v for v in seen if variables[v].hidden != "fault"}
         if seen:
-            raise Obstacle(f"{name} reads `{min(seen)}`")
-        if kinds := sorted(m for e in expressions(s) for m in asked(e)):
-            raise Obstacle(f"{name} asks for `sent {kinds[0]}`")
+            raise NotIsolated(f"{name} reads `{min(seen)}`")
+        if kinds := sorted(m for e in expressions(s) for m in queried_messages(e)):
+            raise NotIsolated(f"{name} asks for `sent {kinds[0]}`")
         match s:
             case ir.IfStmt():
                 yield replace(s, then=self.block(s.then), orelse=self.block(s.orelse))
@@ -228,8 +228,8 @@ class _Body:
         note = self._note(s)
         yield note
         for value in note.args:
-            yield ir.Choose(fresh("read"), value.type, apply("set", value), TRUE)
-        either = ir.Local(BOOL, fresh("inside"))
+            yield ir.Choose(fresh_name("read"), value.type, apply("set", value), TRUE)
+        either = ir.Local(BOOL, fresh_name("inside"))
         yield ir.Choose(either.name, BOOL, apply("all", attr=BOOL), TRUE)
         yield ir.IfStmt(either, self.block(s.then), self.block(s.orelse), span=s.span)
 
@@ -237,7 +237,7 @@ class _Body:
         """Refuses a guard after a statement that may fault unseen: the real action would fault before the guard can disable
         it."""
         if self.may_have_faulted and isinstance(s, ir.Require | ir.Choose):
-            raise Obstacle(f"{self.action.name} has a `require` or `choose` after {self.may_have_faulted}")
+            raise NotIsolated(f"{self.action.name} has a `require` or `choose` after {self.may_have_faulted}")
 
     def _note(self, s: ir.Stmt) -> ir.Send:
         """A note with the local values that the statement reads, not counting nested statements."""
@@ -245,12 +245,12 @@ class _Body:
             self.may_have_faulted = "an assignment to a ghost that may fault"
         found = dict.fromkeys(x for e in expressions(s) for x in self.reader.owned(e))
         for e in expressions(s):
-            names = free(e) - {"", "self"}
-            found |= dict.fromkeys(x for x in within(e) if isinstance(x, ir.Local) and x.name in names)
+            names = free_names(e) - {"", "self"}
+            found |= dict.fromkeys(x for x in subexpressions(e) if isinstance(x, ir.Local) and x.name in names)
         values = tuple(found)
         name = f"ghost {len(self.notes)}"
         record = types.Record(name, tuple((str(i), e.type) for i, e in enumerate(values)))
-        self.notes[name] = Message(name, record, record, None, None, "")
+        self.notes[name] = MessageType(name, record, record, None, None, "")
         return ir.Send(name, values, span=s.span)
 
     def _may_index_sequence(self, s: ir.Stmt) -> bool:
@@ -266,7 +266,7 @@ class _Body:
 
 
 def _reads_network(instance: Instance, e: ir.Expr) -> bool:
-    return bool(asked(e)) or any(instance.vars[v].hidden == "network" for v in reads(e))
+    return bool(queried_messages(e)) or any(instance.vars[v].hidden == "network" for v in reads(e))
 
 
-__all__ = ["Obstacle", "Process", "Surroundings", "process", "surroundings"]
+__all__ = ["IsolatedProcess", "NotIsolated", "Surroundings", "isolate_process", "surroundings"]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import combinations, permutations, product
 
-from spectrace.checker.core.renaming import renamed
+from spectrace.checker.core.renaming import rename_identities
 from spectrace.checker.core.values import Id, Value
 
 Permutation = dict[Id, Id]
@@ -21,7 +21,7 @@ class Renaming:
         if isinstance(v, bool | int | str | None):
             return v
         if v not in self.known:
-            self.known[v] = renamed(v, self.to)
+            self.known[v] = rename_identities(v, self.to)
         return self.known[v]
 
 
@@ -29,13 +29,13 @@ def exchange(a: Id, b: Id) -> Renaming:
     return Renaming({a: b, b: a})
 
 
-def exchanges(sorts: dict[str, int], fixed: Value) -> list[Renaming]:
+def transpositions(sorts: dict[str, int], fixed: Value) -> list[Renaming]:
     """All transpositions of two identities other than `fixed`."""
     found = (list(_others(s, n, fixed)) for s, n in sorts.items())
     return [exchange(a, b) for ids in found for a, b in combinations(ids, 2)]
 
 
-def every(sorts: dict[str, int], fixed: Value) -> list[Renaming]:
+def all_renamings(sorts: dict[str, int], fixed: Value) -> list[Renaming]:
     """All permutations that do not move `fixed`."""
     groups = []
     for s, n in sorts.items():

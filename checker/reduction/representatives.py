@@ -10,7 +10,7 @@ from math import factorial, prod
 
 from spectrace.checker.core.forgetting import Local
 from spectrace.checker.core.values import Value
-from spectrace.checker.reduction.renaming import every, exchanges
+from spectrace.checker.reduction.renaming import all_renamings, transpositions
 
 MAX_RENAMED = 200_000  # above this many renamed states, only transpositions are tried
 
@@ -22,7 +22,7 @@ def representatives(states: list[Local], of: list[int], sorts: dict[str, int], m
         members.setdefault(c, []).append(s)
     number = dict(zip(states, of, strict=True))
     large = prod(factorial(n) for n in sorts.values()) * len(states) > MAX_RENAMED
-    renamings = exchanges(sorts, me) if large else every(sorts, me)
+    renamings = transpositions(sorts, me) if large else all_renamings(sorts, me)
     found = {c: mine[0] for c, mine in members.items() if len(mine) == 1}
     for c, mine in members.items():
         if c not in found:

@@ -10,8 +10,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.meaning import Fault, evaluate
-from spectrace.checker.core.traversal import free, parts, rewrite, subst
+from spectrace.checker.core.meaning import EvaluationError, evaluate
+from spectrace.checker.core.traversal import free_names, parts, rewrite, subst
 from spectrace.checker.core.values import Value
 
 BINDERS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping)
@@ -25,7 +25,7 @@ def cell(e: ir.Expr) -> tuple[str, str] | None:
     return None
 
 
-def plain(e: ir.Expr) -> ir.Expr:
+def inline_lets(e: ir.Expr) -> ir.Expr:
     """Inlines each `let` that binds a name or a constant."""
 
     def inlined(x: ir.Expr) -> ir.Expr:
@@ -36,7 +36,7 @@ def plain(e: ir.Expr) -> ir.Expr:
     return rewrite(e, inlined)
 
 
-def whole(e: ir.Expr, mine: frozenset[str], bound: frozenset[str] = frozenset()) -> Iterator[str]:
+def wholly_read(e: ir.Expr, mine: frozenset[str], bound: frozenset[str] = frozenset()) -> Iterator[str]:
     """The variables in `mine` that are read other than as `variable[name]` with a quantified name."""
     found = cell(e)
     if found and found[1] in bound:
@@ -45,7 +45,7 @@ def whole(e: ir.Expr, mine: frozenset[str], bound: frozenset[str] = frozenset())
         yield e.var
     inner = bound | {e.name} if isinstance(e, BINDERS) else bound
     for p in parts(e):
-        yield from whole(p, mine, inner)
+        yield from wholly_read(p, mine, inner)
 
 
 def roles(e: ir.Expr, mine: frozenset[str]) -> Iterator[tuple[str, ir.Expr]]:
@@ -80,10 +80,10 @@ def residue(e: ir.Expr, role: str | None, me: Value, values: dict[str, Value]) -
     def named(x: ir.Expr) -> ir.Expr:
         return ir.Const(x.type, me) if isinstance(x, ir.Local) and x.name == role else x
 
-    return rewrite(rewrite(rewrite(e, known), named), folded)
+    return rewrite(rewrite(rewrite(e, known), named), fold_constants)
 
 
-def folded(e: ir.Expr) -> ir.Expr:
+def fold_constants(e: ir.Expr) -> ir.Expr:
     """Constant folding of one node, including an `if` with a constant condition."""
     if isinstance(e, ir.Const | ir.Read | ir.Local | ir.Sent):
         return e
@@ -91,10 +91,10 @@ def folded(e: ir.Expr) -> ir.Expr:
         return e.then if e.cond.value else e.orelse
     if isinstance(e, ir.Let) and isinstance(e.value, ir.Const):
         name, value = e.name, e.value
-        return rewrite(rewrite(e.body, lambda x: value if isinstance(x, ir.Local) and x.name == name else x), folded)
-    if free(e):
+        return rewrite(rewrite(e.body, lambda x: value if isinstance(x, ir.Local) and x.name == name else x), fold_constants)
+    if free_names(e):
         return e
     try:
         return ir.Const(e.type, evaluate(e, {}))
-    except Fault:
+    except EvaluationError:
         return e

@@ -5,13 +5,13 @@ from __future__ import annotations
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import ErrorKind
 from spectrace.checker.library import as_argument
-from spectrace.checker.report.needed import endless
+from spectrace.checker.report.needed import unbounded_growth_hint
 from spectrace.checker.verdict import Result, Verdict
 
 LIMITS = ("states", "depth", "memory", "time")
 
 
-def next_step(instance: Instance, r: Result) -> str | None:
+def suggest_next_step(instance: Instance, r: Result) -> str | None:
     """A hint for a deadlock, for a full network, and for a search that a limit ended."""
     model = instance.model
     match r.verdict:
@@ -22,7 +22,7 @@ def next_step(instance: Instance, r: Result) -> str | None:
         case Verdict.SPEC_FAULT if r.error_kind is ErrorKind.NETWORK_FULL:
             place = f" (line {model.network.span.line})" if model.network.span else ""
             return f"raise the capacity{place}, or let the instance end earlier, with `bound EXPR`"
-        case Verdict.UNKNOWN if r.growing and (hint := endless(instance, r.growing)):
+        case Verdict.UNKNOWN if r.growing and (hint := unbounded_growth_hint(instance, r.growing)):
             return hint
         case Verdict.UNKNOWN if r.stopped_by in LIMITS and not r.advice:
             spec = as_argument(model.source)
@@ -30,4 +30,4 @@ def next_step(instance: Instance, r: Result) -> str | None:
     return None
 
 
-__all__ = ["next_step"]
+__all__ = ["suggest_next_step"]

@@ -9,35 +9,35 @@ from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
 
-from spectrace.checker.answer import Answer, styled
+from spectrace.checker.answer import CommandResult, to_lines
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Expect
-from spectrace.checker.deadline import Late, until
+from spectrace.checker.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.checker.exits import VERDICTS, Exit
 from spectrace.checker.report import endless
 from spectrace.checker.report import text as report
-from spectrace.checker.report.advice import next_step
+from spectrace.checker.report.advice import suggest_next_step
 from spectrace.checker.report.audit import audit_line
 from spectrace.checker.report.crosscheck import CrossCheck
-from spectrace.checker.report.expectations import problems
+from spectrace.checker.report.expectations import find_mismatches
 from spectrace.checker.report.explain import Explainer, Reason
-from spectrace.checker.report.named_values import unnamed
-from spectrace.checker.report.needed import reached
-from spectrace.checker.report.refinement import Impossible, broken_fairness, impossible
-from spectrace.checker.report.stuck import Blocked, FaultReport, Stuck
-from spectrace.checker.report.trace import Plain
-from spectrace.checker.report.watch import Watched
+from spectrace.checker.report.named_values import strip_names
+from spectrace.checker.report.needed import needed_sizes_data
+from spectrace.checker.report.refinement import RefinementMismatch, broken_fairness, find_refinement_mismatch
+from spectrace.checker.report.stuck import BlockedAction, FaultReport, StuckStateExplainer
+from spectrace.checker.report.trace import JsonEncoder
+from spectrace.checker.report.watch import WatchedExpressions
 from spectrace.checker.source import LINES_PER_MODULE
 from spectrace.checker.verdict import Limits, Result, Verdict
 
 if TYPE_CHECKING:
-    from spectrace.checker.report.pictures.behaviour import Behaviour
+    from spectrace.checker.report.pictures.behaviour import Diagram
 
 EXPLAIN_SECONDS = 2.0  # seconds for the explanation, even after the time limit
 
 
 @dataclass
-class Report(Answer):
+class CheckReport(CommandResult):
     """What `spectrace check` prints: a result and its explanation.
 
     deadlock, threads, limits, witnesses: the arguments of the check.  end: its deadline.  watched: expressions to show along
@@ -52,18 +52,18 @@ class Report(Answer):
     witnesses: tuple[str, ...] = ()
     end: float | None = None
     cross: CrossCheck | None = None
-    watched: Watched | None = None
+    watched: WatchedExpressions | None = None
     reason: Reason | None = None
-    stuck: list[Blocked] = field(default_factory=list)
+    stuck: list[BlockedAction] = field(default_factory=list)
     fault: FaultReport | None = None
-    impossible: Impossible | None = None
+    impossible: RefinementMismatch | None = None
     explained: bool = False
 
     def __post_init__(self) -> None:
         r = self.result
         if r.trace is not None or r.witness_traces:
-            witnessed = {name: unnamed(t) for name, t in r.witness_traces.items()}
-            self.result = r.with_(trace=None if r.trace is None else unnamed(r.trace), witness_traces=witnessed)
+            witnessed = {name: strip_names(t) for name, t in r.witness_traces.items()}
+            self.result = r.with_(trace=None if r.trace is None else strip_names(r.trace), witness_traces=witnessed)
 
     @property
     def exit(self) -> int:
@@ -78,20 +78,23 @@ class Report(Answer):
         """Is a liveness property, or the fairness of an abstract spec, violated?"""
         r = self.result
         return r.verdict is Verdict.VIOLATED and (
-            r.property in endless.scope(self.instance) or (r.trace is not None and r.trace.loop is not None)
+            r.property in endless.temporal_property_names(self.instance) or (r.trace is not None and r.trace.loop is not None)
         )
 
     @property
     def problems(self) -> list[str]:
         """The differences from what the spec expects."""
         expect = self.instance.expect
-        return problems(expect, self.result) if expect and self.result.verdict is not Verdict.UNKNOWN else []
+        return find_mismatches(expect, self.result) if expect and self.result.verdict is not Verdict.UNKNOWN else []
 
-    def explain(self) -> Report:
+    def explain(self) -> CheckReport:
         """Finds out why a property is violated, why there is a deadlock, or which values led to a fault."""
         if not self.explained:
             self.explained = True
-            with suppress(Late), until(None if self.end is None else max(self.end, time.perf_counter() + EXPLAIN_SECONDS)):
+            with (
+                suppress(TimeLimitExceeded),
+                enforce_deadline(None if self.end is None else max(self.end, time.perf_counter() + EXPLAIN_SECONDS)),
+            ):
                 self._explain()
         return self
 
@@ -103,68 +106,68 @@ class Report(Answer):
         match r.verdict:
             case Verdict.VIOLATED if r.property:
                 self.reason = Explainer(instance).property(r.property, r.trace)
-                self.impossible = impossible(instance, r.property, r.trace)
+                self.impossible = find_refinement_mismatch(instance, r.property, r.trace)
             case Verdict.DEADLOCK:
-                self.stuck = Stuck(instance).blocked(last)
+                self.stuck = StuckStateExplainer(instance).blocked(last)
             case Verdict.SPEC_FAULT:
-                self.fault = Stuck(instance).fault(last, r.message, r.place)
+                self.fault = StuckStateExplainer(instance).fault(last, r.message, r.place)
 
     # text
 
     def lines(self) -> list[str]:
         self.explain()
         r, model = self.result, self.instance.model
-        scope = report.Scope(self.deadlock, self.total)
-        lines = report.verdict(self.instance, r, scope)
+        scope = report.VerdictScope(self.deadlock, self.total)
+        lines = report.format_verdict(self.instance, r, scope)
         lines += [Text("  " + audit_line(self.instance, r.audit))] if r.audit else []
-        lines += report.witnesses(r)
+        lines += report.format_witnesses(r)
         if r.verdict is not Verdict.UNKNOWN:
-            lines += report.expectation(self.instance.expect, self.problems, r)
-        lines += report.switched_off(self.instance, r)
-        lines += report.warnings([*(_warning_text(w) for w in model.warnings), *r.warnings])
+            lines += report.format_expectation(self.instance.expect, self.problems, r)
+        lines += report.format_disabled_actions(self.instance, r)
+        lines += report.format_warnings([*(_warning_text(w) for w in model.warnings), *r.warnings])
         lines += self._others()
         lines += self.cross.lines(self.instance) if self.cross else []
         if r.trace is not None:
             lines += [Text(""), *self.behaviour()]
-        hint = next_step(self.instance, r)
+        hint = suggest_next_step(self.instance, r)
         lines += [*self.why(), *self._witnessed(), *([Text(""), Text(f"hint: {hint}")] if hint else [])]
         for other in self._reports():
-            claim = report.verdict(other.instance, other.result, scope)[1]
+            claim = report.format_verdict(other.instance, other.result, scope)[1]
             lines += [Text(""), claim, Text(""), *other.behaviour(), *other.why()]
-        return styled(lines)
+        return to_lines(lines)
 
     def behaviour(self) -> report.Lines:
         """The counterexample."""
         t = self.result.trace
-        return [] if t is None else report.trace(self.instance, t, watched=self.watched)
+        return [] if t is None else report.format_trace(self.instance, t, watched=self.watched)
 
-    def _reports(self) -> list[Report]:
+    def _reports(self) -> list[CheckReport]:
         """The reports of the further violations, if the check was asked to find all."""
         made = (r.reporter(r) for r in self.result.others if r.reporter and r.trace is not None)
-        return [r.explain() for r in made if isinstance(r, Report)]
+        return [r.explain() for r in made if isinstance(r, CheckReport)]
 
     def _others(self) -> report.Lines:
         """The further violations, one line each."""
-        scope = report.Scope(self.deadlock)
-        return [Text("  also ") + report.verdict(self.instance, r, scope)[1] for r in self.result.others]
+        scope = report.VerdictScope(self.deadlock)
+        return [Text("  also ") + report.format_verdict(self.instance, r, scope)[1] for r in self.result.others]
 
     def why(self) -> report.Lines:
         """The explanation, if there is one, after an empty line."""
         if self._endless:
-            lines = ["", *endless.explained(self.instance, self.result)]
+            lines = ["", *endless.explain_lasso(self.instance, self.result)]
             if (r := self.result).property in {x.name for x in self.instance.refinements} and r.trace:
                 lines.insert(1, broken_fairness(self.instance, str(r.property), r.trace))
             return [Text(line) for line in lines]
         if self.result.property in {s.name for s in self.instance.scenarios}:
             return [Text(""), Text(self.result.message)]
         if self.reason:
-            return [Text(""), *report.reason(self.reason)]
+            return [Text(""), *report.format_reason(self.reason)]
         if self.impossible:
-            return [Text(""), *report.impossible(self.instance, self.impossible, len(self.result.trace or ()))]
+            return [Text(""), *report.format_refinement_mismatch(self.instance, self.impossible, len(self.result.trace or ()))]
         if self.stuck:
-            return [Text(""), *report.blocked(self.stuck)]
+            return [Text(""), *report.format_blocked(self.stuck)]
         if self.fault:
-            return [Text(""), *report.fault(self.instance, self.fault, self.result.message)]
+            return [Text(""), *report.format_fault(self.instance, self.fault, self.result.message)]
         return []
 
     def _witnessed(self) -> report.Lines:
@@ -174,29 +177,29 @@ class Report(Answer):
             if found is None:
                 out += [Text(""), Text(f"{name} was not reached")]
             else:
-                head = Text(f"{name} is reached after {report.count(len(found), 'step')}:", report.BOLD)
-                out += [Text(""), head, *report.trace(self.instance, found, watched=self.watched)]
+                head = Text(f"{name} is reached after {report.format_count(len(found), 'step')}:", report.BOLD)
+                out += [Text(""), head, *report.format_trace(self.instance, found, watched=self.watched)]
         return out
 
     # picture
 
     def draw(self, form: str = "html") -> str:
-        from spectrace.checker.report.pictures.formats import drawn
+        from spectrace.checker.report.pictures.formats import render_diagram
 
-        return drawn(self.picture(), form)
+        return render_diagram(self.picture(), form)
 
     def pictured(self) -> bool:
         r = self.result
         return (r.stopped_by == "event" and r.trace is not None) or any(n in r.witness_traces for n in self.witnesses)
 
-    def picture(self) -> Behaviour:
+    def picture(self) -> Diagram:
         """The counterexample as lanes; without one, the first witness that was asked for."""
-        from spectrace.checker.report.pictures.behaviour import Behaviour, of_trace
+        from spectrace.checker.report.pictures.behaviour import Diagram, diagram_from_trace
 
         self.explain()
         r, instance = self.result, self.instance
-        _, claim, *facts = (line.plain.strip() for line in report.verdict(instance, r, report.Scope(self.deadlock)))
-        facts = [report.sizes(instance), *facts[:-1]]  # drop the line with time and memory
+        _, claim, *facts = (line.plain.strip() for line in report.format_verdict(instance, r, report.VerdictScope(self.deadlock)))
+        facts = [report.format_sizes(instance), *facts[:-1]]  # drop the line with time and memory
         heading: dict[str, Any] = {
             "title": f"{instance.model.name} · {instance.name}",
             "claim": claim,
@@ -204,17 +207,17 @@ class Report(Answer):
         }
         witness = next((n for n in self.witnesses if n in r.witness_traces), None)
         if r.trace is not None and r.stopped_by == "event":
-            return of_trace(instance, r.trace, **heading, wrong=True, why=[line.plain for line in self.why()[1:]])
+            return diagram_from_trace(instance, r.trace, **heading, wrong=True, why=[line.plain for line in self.why()[1:]])
         if witness is None:
-            return Behaviour(**heading, wrong=r.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN))
-        heading["facts"].append(f"{witness} is reached after {report.count(len(r.witness_traces[witness]), 'step')}:")
-        return of_trace(instance, r.witness_traces[witness], **heading)
+            return Diagram(**heading, wrong=r.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN))
+        heading["facts"].append(f"{witness} is reached after {report.format_count(len(r.witness_traces[witness]), 'step')}:")
+        return diagram_from_trace(instance, r.witness_traces[witness], **heading)
 
     # JSON
 
     def data(self) -> dict[str, Any]:
         self.explain()
-        r, i, plain = self.result, self.instance, Plain(self.instance)
+        r, i, plain = self.result, self.instance, JsonEncoder(self.instance)
         explore = r.seconds.get("explore", 0.0)
         return {
             "spec": i.model.name,
@@ -232,16 +235,16 @@ class Report(Answer):
             "cut": r.cut,
             "excluded": r.excluded,
             "beyond_bound": "not checked" if r.cut or r.excluded else None,
-            "bound": report.bound(i),
-            "view": report.view(i) if r.viewed else None,
-            "needed": reached(i, r.needed),
-            "faults": report.faults(i),
+            "bound": report.format_bound(i),
+            "view": report.format_view(i) if r.viewed else None,
+            "needed": needed_sizes_data(i, r.needed),
+            "faults": report.format_faults(i),
             "symmetry": r.symmetry,
-            "symmetric_sorts": report.symmetric(i) if r.symmetry else [],
+            "symmetric_sorts": report.symmetric_sorts(i) if r.symmetry else [],
             "reduced": r.reduced,
             "obstacles": r.obstacles,
             "advice": r.advice,
-            "hint": next_step(self.instance, r),
+            "hint": suggest_next_step(self.instance, r),
             "deadlock_checked": self.deadlock,
             "stopped_by": None if r.stopped_by == "event" else r.stopped_by,
             "limits": _limits(self.limits),
@@ -256,12 +259,12 @@ class Report(Answer):
             "warnings": [*(_warning_text(w) for w in i.model.warnings), *r.warnings],
             "switched_off": r.switched_off,
             "witnesses": r.witnesses,
-            "expected": expected(i.expect),
+            "expected": expectation_data(i.expect),
             "as_expected": None if i.expect is None or r.verdict is Verdict.UNKNOWN else not self.problems,
             "problems": self.problems,
             "trace": plain.trace(r.trace),
             "loop": r.trace.loop if r.trace else None,
-            "fairness": endless.why_fair(i, r.trace) if r.trace else [],
+            "fairness": endless.explain_fairness(i, r.trace) if r.trace else [],
             "witness": plain.trace(r.witness_traces.get(self.witnesses[0]) if self.witnesses else None),
             "reason": self.reason_data(),
             "others": [r.data() for r in self.result.others],
@@ -286,15 +289,15 @@ class Report(Answer):
         return None
 
 
-def impossible_data(instance: Instance, found: Impossible) -> dict[str, Any]:
+def impossible_data(instance: Instance, found: RefinementMismatch) -> dict[str, Any]:
     """A step that the abstract protocol does not have, as data."""
-    plain = Plain(next(r.abstract for r in instance.refinements if r.name == found.name))
+    plain = JsonEncoder(next(r.abstract for r in instance.refinements if r.name == found.name))
     before = None if found.before is None else plain.state(found.before)
     actions = [{"action": label, "why": why} for label, why in found.actions]
     return {"refines": found.name, "before": before, "after": plain.state(found.after), "actions": actions}
 
 
-def expected(e: Expect | None) -> dict[str, Any] | None:
+def expectation_data(e: Expect | None) -> dict[str, Any] | None:
     """The `expect` of an instance as data."""
     if e is None:
         return None

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.report.text import count
+from spectrace.checker.report.text import format_count
 from spectrace.checker.verdict import AuditSummary
 
 
@@ -19,10 +19,10 @@ def _coverage(audit: AuditSummary) -> str:
         return "the only state" if audit.states == 1 else f"all {audit.states:,} states"
     sources = ["breadth first"]
     if audit.walks:
-        sources.append(count(audit.walks, "random walk"))
+        sources.append(format_count(audit.walks, "random walk"))
     if audit.sampled:
-        sources.append(f"from {count(audit.sampled, 'stored state')}")
-    return f"{count(audit.states, 'state')} ({', '.join(sources)})"
+        sources.append(f"from {format_count(audit.sampled, 'stored state')}")
+    return f"{format_count(audit.states, 'state')} ({', '.join(sources)})"
 
 
 def _liveness(instance: Instance, audit: AuditSummary) -> str:

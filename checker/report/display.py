@@ -13,7 +13,7 @@ from itertools import islice
 
 from spectrace.checker.core.instance import Instance, Transition, Var
 from spectrace.checker.core.ir import Choose, Send, base_name
-from spectrace.checker.core.meaning import World, in_network
+from spectrace.checker.core.meaning import EvaluationScope, messages_in_network
 from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.types import Int, MapOf, Option, Record, Tuple, Type, show, values
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
@@ -25,7 +25,7 @@ MAX_WHOLE = 100  # characters; longer changes of a set or sequence are shown as 
 
 
 @dataclass(frozen=True)
-class Change:
+class StateChange:
     """One changed location of the state.  `path`: as the user would write it."""
 
     path: str
@@ -65,14 +65,16 @@ class Display:
         if isinstance(v, Rec):
             return self.message(v) if v.name in self.instance.messages else self._record(v)
         if isinstance(v, frozenset):
-            return "{" + ", ".join(sorted((self.value(x, inside) for x in v), key=natural)) + "}"
+            return "{" + ", ".join(sorted((self.value(x, inside) for x in v), key=natural_sort_key)) + "}"
         if isinstance(v, Map):
             key, val = (t.key, t.val) if isinstance(t, MapOf) else (None, None)
             rest = [f"else: {self.value(v.rest, val)}"] if isinstance(v, Sparse) else []
             return "{" + ", ".join([*(f"{self.value(k, key)}: {self.value(x, val)}" for k, x in v.items()), *rest]) + "}"
         if isinstance(v, Bag):
             return (
-                "{" + ", ".join(sorted((self.value(k, inside) + (f" ×{v[k]}" if v[k] > 1 else "") for k in v), key=natural)) + "}"
+                "{"
+                + ", ".join(sorted((self.value(k, inside) + (f" ×{v[k]}" if v[k] > 1 else "") for k in v), key=natural_sort_key))
+                + "}"
             )
         if isinstance(v, tuple):
             parts = t.elems if isinstance(t, Tuple) else (inside,) * len(v)
@@ -112,7 +114,9 @@ class Display:
         receivers: dict[str, list[str]] = {}
         for m in messages:
             receivers.setdefault(self.message(m, ends=False), []).append(self._to(m).removeprefix(" to "))
-        texts = [text + (f" to {', '.join(sorted(to, key=natural))}" if any(to) else "") for text, to in receivers.items()]
+        texts = [
+            text + (f" to {', '.join(sorted(to, key=natural_sort_key))}" if any(to) else "") for text, to in receivers.items()
+        ]
         return texts if sum(map(len, texts)) > MAX_WHOLE else [", ".join(texts)] if texts else []
 
     def receiver(self, m: Rec) -> str | None:
@@ -289,8 +293,10 @@ class Display:
             queues = [q for row in channels for q in row.values()]
             found = [self.message(m) for q in queues for m in q if m.name in wanted]
         else:
-            world = World(self.instance, state)
-            found = sorted((self._copies(m, state) for name in wanted for m in in_network(world, name)), key=natural)
+            world = EvaluationScope(self.instance, state)
+            found = sorted(
+                (self._copies(m, state) for name in wanted for m in messages_in_network(world, name)), key=natural_sort_key
+            )
         return ", ".join(found) or "nothing"
 
     def _copies(self, m: Rec, state: State) -> str:
@@ -311,7 +317,7 @@ class Display:
         key = declared.type.key if declared is not None and isinstance(declared.type, MapOf) else None
         return key.name if isinstance(key, Int) and key.name else show(t.key)
 
-    def changes(self, old: State, new: State) -> list[Change]:
+    def changes(self, old: State, new: State) -> list[StateChange]:
         """The differences between two states, as detailed as possible."""
         return [c for v in self.visible for c in self._changes(v.name, old[v.name], new[v.name], v.type)]
 
@@ -329,7 +335,7 @@ class Display:
         else:
             yield path, self.value(v, t)
 
-    def _changes(self, path: str, old: Value, new: Value, t: Type | None) -> Iterator[Change]:
+    def _changes(self, path: str, old: Value, new: Value, t: Type | None) -> Iterator[StateChange]:
         """The differences between two values.  Only maps, and records with several fields, are compared by entry."""
         if old == new:
             return
@@ -341,14 +347,16 @@ class Display:
                 yield from self._changes(f"{path}.{name}", a, b, inner)
         else:
             was, now = self.value(old, t), self.value(new, t)
-            yield Change(path, was, now, self._difference(old, new, t) if len(was) + len(now) > MAX_WHOLE else None)
+            yield StateChange(path, was, now, self._difference(old, new, t) if len(was) + len(now) > MAX_WHOLE else None)
 
     def _difference(self, old: Value, new: Value, t: Type | None) -> str | None:
         """For sets: what was removed and added; for sequences: what was appended."""
         inside = getattr(t, "elem", None)
         if isinstance(old, frozenset) and isinstance(new, frozenset):
             parts = [(word, a - b) for word, a, b in (("loses", old, new), ("gains", new, old)) if a - b]
-            return ", ".join(f"{word} " + ", ".join(sorted((self.value(x, inside) for x in d), key=natural)) for word, d in parts)
+            return ", ".join(
+                f"{word} " + ", ".join(sorted((self.value(x, inside) for x in d), key=natural_sort_key)) for word, d in parts
+            )
         if type(old) is tuple and type(new) is tuple and new[: len(old)] == old and not isinstance(t, Tuple):
             return "appends " + ", ".join(self.value(x, inside) for x in new[len(old) :])
         return None
@@ -359,6 +367,6 @@ def _variable_name(v: Var) -> str:
     return "byzantine({})".format(v.name.removeprefix("byzantine ")) if v.hidden else v.name
 
 
-def natural(text: str) -> tuple[tuple[int, int, str], ...]:
+def natural_sort_key(text: str) -> tuple[tuple[int, int, str], ...]:
     """A sort key that puts RM10 after RM9."""
     return tuple((0, int(p), "") if p.isdigit() else (1, 0, p) for p in re.split(r"(\d+)", text) if p)

@@ -7,12 +7,12 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from spectrace.checker.answer import Answer, Line
-from spectrace.checker.report.output import emit, save, say
+from spectrace.checker.answer import CommandResult, StyledLine
+from spectrace.checker.report.output import print_json, print_lines, write_output
 
 
 @dataclass
-class Document(Answer):
+class TextDocument(CommandResult):
     """A text that a command makes.
 
     details: what `--json` prints beside the verdict.  message: the lines that the command prints instead of the text, usually
@@ -32,9 +32,9 @@ class Document(Answer):
         return {"verdict": self.verdict, **self.details}
 
 
-def of_lines(lines: Sequence[str], details: dict[str, Any]) -> Document:
+def document_from_lines(lines: Sequence[str], details: dict[str, Any]) -> TextDocument:
     """A text for people.  The lines keep their colours, and a terminal wraps them."""
-    return Document("".join(f"{line}\n" for line in lines), details, lines)
+    return TextDocument("".join(f"{line}\n" for line in lines), details, lines)
 
 
 def file_of(output: str | Path | None) -> Path | None:
@@ -42,12 +42,12 @@ def file_of(output: str | Path | None) -> Path | None:
     return None if output is None or str(output) == "-" else Path(output)
 
 
-def printed(document: Document, json: bool) -> int:
+def print_document(document: TextDocument, json: bool) -> int:
     """Prints a document, and returns the exit code.  Its text is printed with the bytes that a file would have."""
     if json:
-        emit(document.data())
+        print_json(document.data())
     elif document.message is None:
-        save(None, document.text)
+        write_output(None, document.text)
     else:
-        say([line.styled if isinstance(line, Line) else line for line in document.message])
+        print_lines([line.styled if isinstance(line, StyledLine) else line for line in document.message])
     return int(document.exit)

@@ -17,7 +17,7 @@ from spectrace.checker.report.fairness_hint import ActionName, can_be_fairer, he
 from spectrace.checker.verdict import Result, Trace
 
 
-def scope(instance: Instance) -> list[str]:
+def temporal_property_names(instance: Instance) -> list[str]:
     """The names of the temporal properties that the instance checks."""
     return [t.name for t in instance.temporal]
 
@@ -27,14 +27,17 @@ def skipped_lines(instance: Instance) -> list[str]:
     skip."""
     m = instance.model
     here = m.instances.get(instance.name, InstanceDecl(instance.name))
-    names, refined = ", ".join(scope(instance)), ", ".join(r.name for r in m.refinements if m.checks(r.name, here))
+    names, refined = (
+        ", ".join(temporal_property_names(instance)),
+        ", ".join(r.name for r in m.refinements if m.checks(r.name, here)),
+    )
     lines = [f"not looked at: {names} (`spectrace check` looks at endless behaviours)"] if names else []
     lines += [f"not looked at: {refined} (`spectrace check` looks at refinements)"] if refined else []
     scenarios = ", ".join(s.name for s in instance.scenarios)
     return lines + ([f"not looked at: {scenarios} (`spectrace check` looks at scenarios)"] if scenarios else [])
 
 
-def by(t: Trace) -> str:
+def describe_lasso(t: Trace) -> str:
     """The shape of a liveness counterexample in words: a cycle, stuttering, or a state without recovery."""
     if t.loop is None:
         return f"there is no way back after {_steps(len(t))}"
@@ -49,7 +52,7 @@ def _steps(n: int) -> str:
     return f"{n} step{'s' * (n != 1)}"
 
 
-def why_fair(instance: Instance, t: Trace) -> list[str]:
+def explain_fairness(instance: Instance, t: Trace) -> list[str]:
     """For each fairness condition, why the behaviour satisfies it."""
     d, lines = Display(instance), []
     for condition, why, at in t.fair:
@@ -101,12 +104,12 @@ def condition_text(instance: Instance, d: Display, p: FairnessCondition) -> str:
     return f"{actor}: {text}" if actor else text
 
 
-def explained(instance: Instance, r: Result) -> Iterator[str]:
+def explain_lasso(instance: Instance, r: Result) -> Iterator[str]:
     """The lines after a liveness counterexample: why it is fair, and which fairness would exclude it."""
     t = r.trace
     if t is None or t.loop is None:
         return
-    fair = why_fair(instance, t)
+    fair = explain_fairness(instance, t)
     yield "This behaviour is fair:" if fair else "No fairness forbids this behaviour."
     yield from (f"    {line}" for line in fair)
     excluding = excluding_fairness(instance, t)

@@ -8,7 +8,7 @@ from typing import Any
 
 from rich.text import Text
 
-from spectrace.checker.answer import Answer, styled
+from spectrace.checker.answer import CommandResult, to_lines
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.engines.smt.unbounded.epr import CHANGES, Edge, cycles, edges
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded
@@ -18,7 +18,7 @@ MAX_SHOWN = 4  # causes that are printed for one edge
 
 
 @dataclass
-class Epr(Answer):
+class EprReport(CommandResult):
     """The graph of one model."""
 
     instance: Instance
@@ -38,14 +38,14 @@ class Epr(Answer):
             out.append(Text("  numbers are whole numbers, with + and -: outside of EPR, whatever the graph"))
         if not found:
             said = "no cycle" + ("" if self.arithmetic else ": the solver decides every query (EPR)")
-            return styled([*out, Text(""), Text(said, report.GOOD)])
+            return to_lines([*out, Text(""), Text(said, report.GOOD)])
         for cycle in found:
             out += [Text(""), Text("cycle: " + " → ".join(cycle), report.DOUBT)]
             for pair in pairwise(cycle):
                 out += [Text(f"  {pair[0]} → {pair[1]}"), *self._causes(pair, "      ")]
                 out += [Text(f"      to break it here: {x}") for x in self._changes([pair])]
         end = "on a cycle the solver may make new things for ever; it need not: `spectrace prove` tries"
-        return styled([*out, Text(""), Text(end)])
+        return to_lines([*out, Text(""), Text(end)])
 
     def data(self) -> dict[str, Any]:
         """The graph as data."""
@@ -70,6 +70,6 @@ class Epr(Answer):
         return out + ([Text(f"{pad}and {len(mine) - MAX_SHOWN} more")] if len(mine) > MAX_SHOWN else [])
 
 
-def epr(instance: Instance, encoded: Unbounded) -> Epr:
+def build_epr_report(instance: Instance, encoded: Unbounded) -> EprReport:
     """The graph of a model that has been encoded."""
-    return Epr(instance, edges(encoded), encoded.numbers)
+    return EprReport(instance, edges(encoded), encoded.numbers)

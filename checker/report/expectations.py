@@ -16,13 +16,13 @@ VERDICT_BY_WORD = {
 }
 
 
-def problems(e: Expect, r: Result) -> list[str]:
+def find_mismatches(e: Expect, r: Result) -> list[str]:
     """The differences between a result and what is expected.  Counts that this run does not have are ignored."""
     found = verdict_of(r)
     wanted = f"{e.verdict} {e.property}" if e.property else e.verdict
     out = [f"it expects `{wanted}`, and this is `{found}`"] if found != wanted else []
     if r.verdict is not Verdict.UNKNOWN:
-        out += [t for n, c in e.counts.items() for t in _differs(n, c, counted(n, r))]
+        out += [t for n, c in e.counts.items() for t in _differs(n, c, get_count(n, r))]
     return out
 
 
@@ -39,7 +39,7 @@ def verdict_of(r: Result) -> str:
     return f"{name} {r.property}" if r.verdict is Verdict.VIOLATED else name
 
 
-def counted(name: str, r: Result) -> int | None:
+def get_count(name: str, r: Result) -> int | None:
     """The value of a count in `expect`, None if this run does not have it."""
     if name == "length":
         return len(r.trace) if r.trace is not None else None

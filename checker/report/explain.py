@@ -14,12 +14,12 @@ from typing import Any
 from spectrace.checker.core import ir
 from spectrace.checker.core.bounds import describes_cut
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import Env, Fault, World, evaluate
+from spectrace.checker.core.meaning import Env, EvaluationError, EvaluationScope, evaluate
 from spectrace.checker.core.operators.table import FALSE, TRUE
-from spectrace.checker.core.traversal import free, parts, reads
+from spectrace.checker.core.traversal import free_names, parts, reads
 from spectrace.checker.core.values import Value
 from spectrace.checker.fast_dataclass import dataclass, replace
-from spectrace.checker.report.display import Display, natural
+from spectrace.checker.report.display import Display, natural_sort_key
 from spectrace.checker.source import Source, Span
 from spectrace.checker.verdict import Trace
 
@@ -58,14 +58,14 @@ def snippet(source: Source, span: Span | None) -> str:
 
 
 @dataclass(frozen=True)
-class Scene:
+class EvaluationContext:
     """The context of a condition: the values of names, the state, and the (name, value) pairs that were already shown.
 
     `whole`: calls and quantifiers are quoted as a whole.  `inside`: this is the inside of one that
     is, so its bound names mean nothing to the reader."""
 
     env: Env
-    world: World
+    world: EvaluationScope
     shown: frozenset[tuple[str, str]] = frozenset()
     whole: bool = False
     inside: bool = False
@@ -73,10 +73,10 @@ class Scene:
     def value(self, e: ir.Expr) -> Value:
         return evaluate(e, self.env, self.world)
 
-    def with_name(self, name: str, value: Value) -> Scene:
+    def with_name(self, name: str, value: Value) -> EvaluationContext:
         return replace(self, env={**self.env, name: value})
 
-    def with_shown(self, pair: tuple[str, str]) -> Scene:
+    def with_shown(self, pair: tuple[str, str]) -> EvaluationContext:
         return replace(self, shown=self.shown | {pair})
 
 
@@ -93,23 +93,23 @@ class Explainer:
         if prop is None or prop.kind == "reachable":
             return None
         states = [trace.initial, *(s.state for s in trace.steps)]
-        before = World(self.instance, states[-2], states[-1]) if prop.kind == "step" else None
+        before = EvaluationScope(self.instance, states[-2], states[-1]) if prop.kind == "step" else None
         reason = Reason(name, False, prop.span.line if prop.span else None)
-        self.why(prop.expr, Scene({}, before or World(self.instance, states[-1])), False, reason)
+        self.why(prop.expr, EvaluationContext({}, before or EvaluationScope(self.instance, states[-1])), False, reason)
         return reason
 
-    def condition(self, e: ir.Expr, env: Env, world: World) -> Reason:
+    def condition(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Reason:
         """Why a condition is false.  Its leaves and their values can be listed side by side: no text
         stands for two things, as a parameter would in two calls of its definition."""
         reason = Reason(snippet(self.source, e.span), False)
-        self.why(e, Scene(env, world), False, reason)
+        self.why(e, EvaluationContext(env, world), False, reason)
         outer = [(ir.base_name(name), self.display.value(value)) for name, value in env.items()]
         if _is_ambiguous(reason, outer) or _mentions(reason, _rebound(e, env)):
             reason = Reason(reason.text, False)
-            self.why(e, Scene(env, world, whole=True), False, reason)
+            self.why(e, EvaluationContext(env, world, whole=True), False, reason)
         return reason
 
-    def why(self, e: ir.Expr, scene: Scene, truth: bool, out: Reason) -> None:
+    def why(self, e: ir.Expr, scene: EvaluationContext, truth: bool, out: Reason) -> None:
         """Adds the parts that give `e` the value `truth`."""
         match e:
             case ir.Let() | ir.Quant() if scene.whole and e.span:
@@ -132,7 +132,7 @@ class Explainer:
             case _:
                 out.parts.append(self._leaf(e, scene, truth))
 
-    def _definition(self, e: ir.Let, scene: Scene, truth: bool, out: Reason) -> None:
+    def _definition(self, e: ir.Let, scene: EvaluationContext, truth: bool, out: Reason) -> None:
         """An inlined definition: nested Lets, one for each argument, with the span of the call."""
         inner = Reason(snippet(self.source, e.span), truth, e.span.line if e.span else None)
         body: ir.Expr = e
@@ -143,33 +143,33 @@ class Explainer:
         self.why(body, replace(scene, env=env), truth, inner)
         out.parts.append(inner)
 
-    def _element(self, e: ir.Quant, scene: Scene, truth: bool, out: Reason) -> None:
+    def _element(self, e: ir.Quant, scene: EvaluationContext, truth: bool, out: Reason) -> None:
         """Explains a quantifier by its first witness or counterexample."""
-        elements = sorted(scene.value(e.domain), key=lambda x: natural(self.display.value(x)))
+        elements = sorted(scene.value(e.domain), key=lambda x: natural_sort_key(self.display.value(x)))
         found = next(x for x in elements if bool(scene.with_name(e.name, x).value(e.body)) == truth)
         pair = ir.base_name(e.name), self.display.value(found, getattr(e.domain.type, "elem", None))
         out.bindings.append(pair)
         self.why(e.body, scene.with_name(e.name, found).with_shown(pair), truth, out)
 
-    def _whole(self, e: ir.Expr, scene: Scene, truth: bool) -> Reason:
+    def _whole(self, e: ir.Expr, scene: EvaluationContext, truth: bool) -> Reason:
         """A call or a quantifier as one leaf, with its free names and the state that decides it."""
         inner = Reason("", truth)
         self.why(e, replace(scene, whole=False, inside=True), truth, inner)
-        names = (x for x in _names(e, free(e)) if x.name != "self")
+        names = (x for x in _names(e, free_names(e)) if x.name != "self")
         values = [pair for x in names for pair in self.value(x, scene.env, scene.world)]
         values += [pair for leaf in inner.leaves() for pair in leaf.values]
         return Reason(self._quote(e), truth, e.span.line if e.span else None, tuple(dict.fromkeys(values)))
 
-    def _leaf(self, e: ir.Expr, scene: Scene, truth: bool) -> Reason:
+    def _leaf(self, e: ir.Expr, scene: EvaluationContext, truth: bool) -> Reason:
         pairs = self._state_values(e, scene) if scene.inside else self.values(e, scene.env, scene.world)
         values = tuple(pair for pair in pairs if pair not in scene.shown)
         return Reason(self._quote(e), truth, e.span.line if e.span else None, values)
 
-    def _state_values(self, e: ir.Expr, scene: Scene) -> Iterable[tuple[str, str]]:
+    def _state_values(self, e: ir.Expr, scene: EvaluationContext) -> Iterable[tuple[str, str]]:
         """The values of those operands that can be written without bound names."""
         for operand in operands(e):
-            for x in leaves(operand) or [operand]:
-                if free(x) - {""}:
+            for x in leaf_operands(operand) or [operand]:
+                if free_names(x) - {""}:
                     yield from self.place(x, scene.env, scene.world)
                 else:
                     yield from self.value(x, scene.env, scene.world)
@@ -181,7 +181,7 @@ class Explainer:
             return text
         return f"{text}'" if text.isidentifier() else f"({text})'"
 
-    def place(self, e: ir.Expr, env: Env, world: World) -> Iterator[tuple[str, str]]:
+    def place(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Iterator[tuple[str, str]]:
         """A variable, or a cell of one, and its value."""
         root, keys = e, list[str]()
         while isinstance(root, ir.Apply) and root.op == "index":
@@ -190,16 +190,16 @@ class Explainer:
         if isinstance(root, ir.Read):
             yield root.var + "".join(keys), self.display.value(evaluate(e, env, world), e.type)
 
-    def values(self, node: Any, env: Env, world: World) -> Pairs:
+    def values(self, node: Any, env: Env, world: EvaluationScope) -> Pairs:
         """The operands of a node as (text, value), without those whose text is already the value."""
         return tuple(dict(pair for e in operands(node) for pair in self.value(e, env, world)).items())
 
-    def value(self, e: ir.Expr, env: Env, world: World) -> Iterator[tuple[str, str]]:
+    def value(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Iterator[tuple[str, str]]:
         """An expression and its value, unless the text is already the value."""
         text = ir.base_name(e.name) if isinstance(e, ir.Local) else self._quote(e)
         try:
             found = evaluate(e, env, world)
-        except (Fault, KeyError):
+        except (EvaluationError, KeyError):
             return
         value = self.display.value(found, e.type)
         if text and text != value and not (isinstance(found, frozenset) and _words(text) == _words(value)):
@@ -285,7 +285,7 @@ def operands(node: Any) -> list[ir.Expr]:
         case ir.Assign():
             return [x for x in node.path if isinstance(x, ir.Expr)]
         case ir.Quant() | ir.SetOf() | ir.Fold():
-            return list(_names(node, free(node)))
+            return list(_names(node, free_names(node)))
     return []
 
 
@@ -304,10 +304,10 @@ def _names(e: Any, wanted: frozenset[str]) -> Iterator[ir.Local]:
     yield from found.values()
 
 
-def leaves(e: ir.Expr) -> list[ir.Expr]:
+def leaf_operands(e: ir.Expr) -> list[ir.Expr]:
     """The innermost operands of nested arithmetic, set or sequence operators; empty for any other expression."""
     if isinstance(e, ir.Apply) and e.op in ("add", "sub", "mul", "div", "mod", "neg", "union", "diff", "inter", "concat"):
-        return [x for a in e.args for x in (leaves(_without_fit(a)) or [_without_fit(a)])]
+        return [x for a in e.args for x in (leaf_operands(_without_fit(a)) or [_without_fit(a)])]
     return []
 
 

@@ -18,11 +18,11 @@ from spectrace.checker.core import liveness
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import base_name
-from spectrace.checker.core.liveness import FairnessCondition, Graph
-from spectrace.checker.core.meter import Meter, OutOfWork
+from spectrace.checker.core.liveness import FairnessCondition, ReferenceGraph
+from spectrace.checker.core.meter import Meter, WorkLimitExceeded
 from spectrace.checker.core.model import Fairness
 from spectrace.checker.core.refinement import fairness_violations
-from spectrace.checker.core.rooms import TooNarrow
+from spectrace.checker.core.rooms import CapacityExceeded
 from spectrace.checker.verdict import Trace
 
 MAX_STATES = 1_000  # of the graph on which fairness is tried
@@ -36,7 +36,7 @@ FAILURE = re.compile(
 REACTION = re.compile(r"detect|handle|notice|suspect|report|recover|repair|heal|restart|over|end")
 
 ActionName = tuple[str | None, str]  # the process, and the action
-Cycles = tuple[Graph, list[set[int]], set[int]]  # a graph, its fair components, the states to visit
+Cycles = tuple[ReferenceGraph, list[set[int]], set[int]]  # a graph, its fair components, the states to visit
 
 
 def is_failure(action: Transition) -> bool:
@@ -76,14 +76,14 @@ class _Experiment:
         actions = [replace(a, fair=(*a.fair, strong)) if can_be_fairer(a) else a for a in instance.actions]
         self.graph = _neighbourhood(replace(instance, actions=tuple(actions)), trace)
         self.cycles: list[Cycles] = []
-        with suppress(OutOfWork, TooNarrow), Meter(MAX_WORK).running():
+        with suppress(WorkLimitExceeded, CapacityExceeded), Meter(MAX_WORK).running():
             self.cycles.extend(self._violating_cycles(name))
 
     def _violating_cycles(self, name: str) -> Iterator[Cycles]:
         declared = replace(self.graph, steps=[self._steps(self.graph, n, ()) for n in range(len(self.graph.steps))])
         for t in self.instance.temporal:
-            for env in liveness.cases(t) if t.name == name else ():
-                if violation := liveness.violation(self.instance, declared, t, env):
+            for env in liveness.quantifier_cases(t) if t.name == name else ():
+                if violation := liveness.find_violation(self.instance, declared, t, env):
                     _, _, visits, parts = violation
                     yield declared, parts, visits
         for r in self.instance.refinements:
@@ -91,7 +91,7 @@ class _Experiment:
                 yield broken.graph, broken.parts, broken.visits
 
     def _steps(
-        self, graph: Graph, state: int, fair: Collection[ActionName]
+        self, graph: ReferenceGraph, state: int, fair: Collection[ActionName]
     ) -> list[tuple[int | None, frozenset[FairnessCondition], bool]]:
         """The steps of `graph` from a state, with the declared fairness and that of the actions in `fair`."""
 
@@ -114,21 +114,21 @@ class _Experiment:
         return True
 
 
-def _neighbourhood(instance: Instance, trace: Trace) -> Graph:
+def _neighbourhood(instance: Instance, trace: Trace) -> ReferenceGraph:
     """The state graph, or as much of it as the limits allow, breadth first from the trace.  Steps to
     other states count as cut, so every counterexample in it is one of the instance."""
     initial = [trace.initial]
-    with suppress(OutOfWork), Meter(MAX_WORK).running():
+    with suppress(WorkLimitExceeded), Meter(MAX_WORK).running():
         initial.extend(islice(initial_states(instance), MAX_STATES))
     on_trace = {frozenset(s.items()): s for s in (trace.initial, *(step.state for step in trace.steps))}
-    graph = Graph(states=list(on_trace.values()))
-    with suppress(OutOfWork), Meter(MAX_WORK).running():
-        for state in liveness.expand(instance, graph, initial):
+    graph = ReferenceGraph(states=list(on_trace.values()))
+    with suppress(WorkLimitExceeded), Meter(MAX_WORK).running():
+        for state in liveness.expand_graph(instance, graph, initial):
             if state >= len(on_trace) + MAX_STATES:
                 break
     known = range(len(graph.steps))
     steps = [[(t if t is not None and t in known else None, met, own) for t, met, own in row] for row in graph.steps]
-    return Graph(graph.states[: len(known)], [n for n in graph.initial if n in known], steps)
+    return ReferenceGraph(graph.states[: len(known)], [n for n in graph.initial if n in known], steps)
 
 
 __all__ = ["ActionName", "can_be_fairer", "helpful_actions"]

@@ -39,15 +39,15 @@ class Forecast:
 
     @property
     def _needed(self) -> str:
-        return f"; they would take {size(self.left * self.bytes_per_state)}" if self.left and self.bytes_per_state else ""
+        return f"; they would take {format_size(self.left * self.bytes_per_state)}" if self.left and self.bytes_per_state else ""
 
     @property
     def short(self) -> str:
         """For the line of progress."""
         if self.left is None:
             return f"levels ×{self.growth:.1f}, end unknown"
-        needed = f" ({size(self.left * self.bytes_per_state)})" if self.bytes_per_state else ""
-        return f"{'about' if self.growth >= 1 else '<'} {rounded(self.left):,} to come{needed}"
+        needed = f" ({format_size(self.left * self.bytes_per_state)})" if self.bytes_per_state else ""
+        return f"{'about' if self.growth >= 1 else '<'} {round_estimate(self.left):,} to come{needed}"
 
 
 def forecast(levels: Sequence[int], bytes_per_state: float = 0.0) -> Forecast | None:
@@ -56,10 +56,10 @@ def forecast(levels: Sequence[int], bytes_per_state: float = 0.0) -> Forecast | 
         return None
     growth = (levels[-1] / levels[-3]) ** 0.5
     if growth < 0.95:
-        return Forecast(growth, rounded(levels[-1] * growth / (1 - growth)), bytes_per_state)
+        return Forecast(growth, round_estimate(levels[-1] * growth / (1 - growth)), bytes_per_state)
     now, before = _fitted(levels), _fitted(levels[:-1])
     agree = now is not None and before is not None and 0.5 < (now + levels[-1]) / before < 2
-    return Forecast(max(growth, 1.0), rounded(now) if agree and now else None, bytes_per_state)
+    return Forecast(max(growth, 1.0), round_estimate(now) if agree and now else None, bytes_per_state)
 
 
 def _fitted(levels: Sequence[int]) -> float | None:
@@ -80,13 +80,13 @@ def _fitted(levels: Sequence[int]) -> float | None:
     return left
 
 
-def rounded(n: float) -> int:
+def round_estimate(n: float) -> int:
     """Rounded to two significant digits: more would look exact."""
     digits = max(0, len(str(int(n))) - 2)
     return int(round(n, -digits))
 
 
-def size(n: float) -> str:
+def format_size(n: float) -> str:
     """`310 MB`, `4.2 GB`"""
     return f"{n / 1e9:.1f} GB" if n >= 1e9 else f"{max(1, round(n / 1e6))} MB"
 

@@ -17,18 +17,18 @@ from spectrace.checker.core.bounds import is_within_bound
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Expr, Sent
-from spectrace.checker.core.meaning import Fault, Outcome, State, World, evaluate
+from spectrace.checker.core.meaning import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate
 from spectrace.checker.core.operators.table import TRUE
 from spectrace.checker.core.traversal import parts, reads
-from spectrace.checker.deadline import Late, until
+from spectrace.checker.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.python.compiled import Compiled
-from spectrace.checker.engines.python.explore import Key, as_step, key
-from spectrace.checker.errors import Unable
+from spectrace.checker.engines.python.compiled import CompiledInstance
+from spectrace.checker.engines.python.explore import Key, as_step, state_key
+from spectrace.checker.errors import UnsupportedError
 from spectrace.checker.report.display import Display
-from spectrace.checker.settings import Mistake
-from spectrace.checker.sizing.exploring import representable
-from spectrace.checker.sizing.widening import unlimited
+from spectrace.checker.settings import UsageError
+from spectrace.checker.sizing.exploring import reporting_unsupported
+from spectrace.checker.sizing.widening import with_unlimited_capacities
 from spectrace.checker.verdict import Limits
 
 MAX_STATES = 20_000
@@ -38,12 +38,12 @@ SECONDS = 10.0  # time limit for checking properties
 RED = ", color=red, fontcolor=red"
 
 
-class Graph:
-    """All states and steps of an instance.  Raises Mistake if there are more than `most` states, or at a spec fault."""
+class InstanceGraph:
+    """All states and steps of an instance.  Raises UsageError if there are more than `most` states, or at a spec fault."""
 
     def __init__(self, instance: Instance, most: int = MAX_STATES) -> None:
         self.original, self.most = instance, most
-        self.instance = instance = unlimited(instance)
+        self.instance = instance = with_unlimited_capacities(instance)
         self.display = Display(instance)
         self.states: dict[Key, State] = {}
         self.ids: dict[Key, int] = {}
@@ -56,15 +56,15 @@ class Graph:
         try:
             self._explore()
             self._check()
-        except Fault as fault:
+        except EvaluationError as fault:
             hint = "`spectrace check` shows how it comes about"
-            raise Mistake(f"{instance.model.place(fault.node)}: a spec fault: {fault.text}", hint) from None
+            raise UsageError(f"{instance.model.place(fault.node)}: a spec fault: {fault.text}", hint) from None
 
     def _explore(self) -> None:
         frontier = [s for s in initial_states(self.instance) if self._add(s)]
-        self.initial, compiled = len(frontier), Compiled(self.instance)
+        self.initial, compiled = len(frontier), CompiledInstance(self.instance)
         for state in frontier:
-            n, stuck = self.ids[key(state)], True
+            n, stuck = self.ids[state_key(state)], True
             for action in self.instance.actions:
                 for o in compiled.successors(action, state):
                     if o.fault:
@@ -75,12 +75,12 @@ class Graph:
                         frontier.append(o.state)
                         if len(frontier) == COUNTED_FROM and self._has_more():
                             raise self._too_many()
-                        self.parents[self.ids[key(o.state)]] = n
-                    if (to := self.ids.get(key(o.state))) is not None:
+                        self.parents[self.ids[state_key(o.state)]] = n
+                    if (to := self.ids.get(state_key(o.state))) is not None:
                         self.edges.setdefault((n, to), {})[self._label(action, o, state)] = None
             self.stuck += [n] if stuck else []
 
-    def _label(self, action: Transition, o: Outcome, before: State) -> str:
+    def _label(self, action: Transition, o: ActionOutcome, before: State) -> str:
         """The label of a step.  Cached, since most steps occur in many states."""
         if action.kind in ("loss", "duplication"):
             return self.display.label(as_step(action, o), before)
@@ -92,17 +92,17 @@ class Graph:
     def _check(self) -> None:
         """Checks all states and steps, within SECONDS."""
         states = list(self.states.values())
-        with suppress(Late), until(time.perf_counter() + SECONDS):
+        with suppress(TimeLimitExceeded), enforce_deadline(time.perf_counter() + SECONDS):
             for n, state in enumerate(states):
-                world = World(self.instance, state)
+                world = EvaluationScope(self.instance, state)
                 self._check_properties((n,), world, ("invariant", "lemma"))
                 if n in self.stuck and not evaluate(self.instance.terminal, {}, world):
                     self.wrong.setdefault((n,), "deadlock")
             for a, b in self.edges:
-                self._check_properties((a, b), World(self.instance, states[a], states[b]), ("step",))
+                self._check_properties((a, b), EvaluationScope(self.instance, states[a], states[b]), ("step",))
             self.checked = True
 
-    def _check_properties(self, place: tuple[int, ...], world: World, kinds: tuple[str, ...]) -> None:
+    def _check_properties(self, place: tuple[int, ...], world: EvaluationScope, kinds: tuple[str, ...]) -> None:
         broken = [p.name for p in self.instance.properties if p.kind in kinds and not evaluate(p.expr, {}, world)]
         if broken:
             self.wrong[place] = f"breaks {', '.join(broken)}"
@@ -121,7 +121,7 @@ class Graph:
 
     def _add(self, state: State) -> bool:
         """Adds a state.  True if it is new and within the bound."""
-        k = key(state)
+        k = state_key(state)
         if k in self.states or not is_within_bound(self.instance, state):
             return False
         if len(self.states) == self.most:
@@ -133,7 +133,7 @@ class Graph:
     def _has_more(self) -> bool:
         """Does the instance have more than `most` states?"""
         bare = replace(self.original, properties=(), temporal=(), refinements=(), scenarios=(), terminal=TRUE)
-        with suppress(Unable), representable():
+        with suppress(UnsupportedError), reporting_unsupported():
             exploration = Exploration(bare, symmetry=False, deadlock=False)
             try:
                 return exploration.run(Limits(max_states=self.most + 1)).distinct_states > self.most
@@ -141,12 +141,12 @@ class Graph:
                 exploration.close()
         return False
 
-    def _too_many(self) -> Mistake:
+    def _too_many(self) -> UsageError:
         name = f"{self.instance.model.name} · {self.instance.name}"
         hint = "take a smaller instance (-i), or smaller sizes (-D)"
-        return Mistake(f"{name} has more than {self.most:,} states, too many to draw", hint)
+        return UsageError(f"{name} has more than {self.most:,} states, too many to draw", hint)
 
-    def drawing(self, whole: bool = False) -> Drawing:
+    def drawing(self, whole: bool = False) -> GraphDrawing:
         """The graph as it is drawn.  whole: with every state, also if there are many."""
         states, path = list(self.states.values()), self._path_to_violation()
         merged = not whole and len(states) > MAX_DRAWN and bool(self._read)
@@ -158,17 +158,17 @@ class Graph:
         for ids in members.values():
             wrong = dict.fromkeys(self.wrong[n,] for n in ids if (n,) in self.wrong)
             lines = self._lines_of(ids[0], states[0], states[ids[0]], merged)
-            nodes.append(Node(lines, ids[0] < self.initial, ", ".join(wrong), len(ids)))
-        edges: dict[tuple[int, int], Edge] = {}
+            nodes.append(GraphNode(lines, ids[0] < self.initial, ", ".join(wrong), len(ids)))
+        edges: dict[tuple[int, int], GraphEdge] = {}
         for (a, b), labels in self.edges.items():
             wrong_step = self.wrong.get((a, b), "")
             if merged and group[a] == group[b] and not wrong_step:
                 continue  # it changes nothing that is shown
-            e = edges.setdefault((group[a], group[b]), Edge(group[a], group[b]))
+            e = edges.setdefault((group[a], group[b]), GraphEdge(group[a], group[b]))
             e.labels |= labels
             e.wrong, e.marked = e.wrong or wrong_step, e.marked or (a, b) in path
         name = f"{self.instance.model.name} · {self.instance.name}"
-        return Drawing(name, nodes, list(edges.values()), len(states) if merged else 0, self.checked)
+        return GraphDrawing(name, nodes, list(edges.values()), len(states) if merged else 0, self.checked)
 
     def _groups(self, states: list[State]) -> list[int]:
         """For each state the number of its group: the states that agree in what the properties read."""
@@ -208,7 +208,7 @@ def _messages(e: Expr) -> Iterator[str]:
 
 
 @dataclass(frozen=True)
-class Node:
+class GraphNode:
     """A state, or `count` merged states.  wrong: the violation in it, if any."""
 
     lines: tuple[str, ...]
@@ -218,7 +218,7 @@ class Node:
 
 
 @dataclass
-class Edge:
+class GraphEdge:
     """The steps from one node to another.  marked: on a shortest path to a violation."""
 
     source: int
@@ -229,12 +229,12 @@ class Edge:
 
 
 @dataclass(frozen=True)
-class Drawing:
+class GraphDrawing:
     """Nodes and edges.  merged: the number of states if they were merged, else 0.  checked: checking the properties finished."""
 
     name: str
-    nodes: list[Node]
-    edges: list[Edge]
+    nodes: list[GraphNode]
+    edges: list[GraphEdge]
     merged: int = 0
     checked: bool = True
 
@@ -263,7 +263,7 @@ class Drawing:
         return "\n".join([*lines, "}"]) + "\n"
 
 
-def node_lines(node: Node) -> list[str]:
+def node_lines(node: GraphNode) -> list[str]:
     """All lines of a node."""
     several = [f"({node.count:,} states)"] if node.count > 1 else []
     return [*node.lines, *several, *([node.wrong] if node.wrong else [])]

@@ -2,7 +2,7 @@
 
 Engines know an identity only as the pair of its sort and number.  A named identity is equal to that pair too, but it has the hash
 of its name, so a hash lookup of the pair misses it.  Therefore collections of named values fall back to a linear search, and
-engines get only `unnamed` traces.
+engines get only `strip_names` traces.
 """
 
 from __future__ import annotations
@@ -59,7 +59,7 @@ class NamedSet(frozenset[Value]):
         return super().__hash__()
 
     def __eq__(self, other: object) -> bool:
-        return super().__eq__(other) is True or bool(Copier().value(self) == other)
+        return super().__eq__(other) is True or bool(TraceCopier().value(self) == other)
 
     def __ne__(self, other: object) -> bool:
         return not self == other
@@ -86,7 +86,7 @@ class NamedMap(Map):
         return super().__hash__()
 
     def __eq__(self, other: object) -> bool:
-        return super().__eq__(other) or Map.__eq__(Copier().value(self), other)
+        return super().__eq__(other) or Map.__eq__(TraceCopier().value(self), other)
 
     def __reduce__(self) -> tuple[Any, ...]:
         return NamedMap, (dict(self),)
@@ -109,7 +109,7 @@ class NamedBag(Bag):
     def __eq__(self, other: object) -> bool:
         """It is also equal to a dict of the counts."""
         bag = Bag(other) if isinstance(other, dict) and all(isinstance(n, int) for n in other.values()) else other
-        return super().__eq__(bag) or Bag.__eq__(Copier().value(self), bag)
+        return super().__eq__(bag) or Bag.__eq__(TraceCopier().value(self), bag)
 
 
 def _is_called(value: Value, name: object) -> bool:
@@ -121,7 +121,7 @@ def _is_called(value: Value, name: object) -> bool:
     return bool(value == name)
 
 
-class Copier:
+class TraceCopier:
     """Copies values and traces, without names.  Values that several states share are copied once."""
 
     set_type: type[frozenset[Value]] = frozenset
@@ -168,6 +168,6 @@ class Copier:
         return replace(t, initial=self.state(t.initial), steps=tuple(map(self.step, t.steps)))
 
 
-def unnamed(t: Trace) -> Trace:
+def strip_names(t: Trace) -> Trace:
     """A trace with the values of the engines.  Only a trace with named values has a drawer."""
-    return replace(Copier(getattr(t.drawer, "plain", frozenset())).copy(t), drawer=None) if t.drawer else t
+    return replace(TraceCopier(getattr(t.drawer, "plain", frozenset())).copy(t), drawer=None) if t.drawer else t

@@ -13,32 +13,34 @@ from spectrace.checker.core import types
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.values import Id, Rec, Value
 from spectrace.checker.report.display import Display
-from spectrace.checker.report.named_values import Copier, NamedBag, NamedId, NamedMap, NamedRec, NamedSet
+from spectrace.checker.report.named_values import NamedBag, NamedId, NamedMap, NamedRec, NamedSet, TraceCopier
 from spectrace.checker.verdict import Step, Trace
 
 
 @dataclass(frozen=True)
-class Drawer:
+class TraceDrawer:
     """Draws the traces of one instance.  plain: its variables without identities and records."""
 
     instance: Instance
     plain: frozenset[str]
 
     def __call__(self, t: Trace, form: str) -> str:
-        from spectrace.checker.report.pictures.behaviour import of_trace
-        from spectrace.checker.report.pictures.formats import drawn
+        from spectrace.checker.report.pictures.behaviour import diagram_from_trace
+        from spectrace.checker.report.pictures.formats import render_diagram
 
-        return drawn(of_trace(self.instance, t, title=f"{self.instance.model.name} · {self.instance.name}"), form)
+        return render_diagram(
+            diagram_from_trace(self.instance, t, title=f"{self.instance.model.name} · {self.instance.name}"), form
+        )
 
 
-class Namer(Copier):
+class TraceNamer(TraceCopier):
     """Copies the traces of one instance, with names."""
 
     set_type, map_type, bag_type = NamedSet, NamedMap, NamedBag
 
     def __init__(self, instance: Instance) -> None:
         super().__init__(frozenset(n for n, v in instance.vars.items() if not _has_names(v.type)))
-        self.instance, self.drawer = instance, Drawer(instance, self.kept)
+        self.instance, self.drawer = instance, TraceDrawer(instance, self.kept)
 
     @cached_property
     def display(self) -> Display:
@@ -70,4 +72,4 @@ def _has_names(t: types.Type) -> bool:
     return isinstance(t, types.Sort | types.Record) or any(map(_has_names, types.children(t)))
 
 
-__all__ = ["Namer"]
+__all__ = ["TraceNamer"]

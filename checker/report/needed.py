@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 
 from spectrace.checker.core import types
 from spectrace.checker.core.instance import Instance, Var
-from spectrace.checker.core.rooms import LOWER_PREFIX, Room
+from spectrace.checker.core.rooms import LOWER_PREFIX, Capacity
 from spectrace.checker.fast_dataclass import dataclass
 
 MESSAGES = {"bag": "messages in the network", "fifo": "messages in a channel"}
@@ -16,7 +16,7 @@ MAX_SHOWN = 6  # sizes that are printed
 
 
 @dataclass(frozen=True)
-class Owner:
+class SizedValue:
     """A value with an open size.  ends: the names of its Rooms: two for the range of a number, one for a length.  bound: the
     start of a condition that would limit it, such as `len(log) <= `; empty if there is no short one."""
 
@@ -29,9 +29,9 @@ class Owner:
         return f"{self.name} {'..'.join(str(found[end]) for end in self.ends if end in found)}"
 
 
-def owners(instance: Instance) -> dict[str, Owner]:
+def capacity_owners(instance: Instance) -> dict[str, SizedValue]:
     """The owner of each Room, by the Room's name."""
-    found: dict[str, Owner] = {}
+    found: dict[str, SizedValue] = {}
     for v in instance.vars.values():
         for owner in _of_variable(instance, v):
             for end in owner.ends:
@@ -39,7 +39,7 @@ def owners(instance: Instance) -> dict[str, Owner]:
     return found
 
 
-def _of_variable(instance: Instance, v: Var) -> Iterator[Owner]:
+def _of_variable(instance: Instance, v: Var) -> Iterator[SizedValue]:
     if v.hidden == "network":
         held = next(m.name for m in instance.messages.values() if m.var == v.name)
         yield from _sizes(MESSAGES.get(instance.network, f"{held} messages"), "in_flight", v.type, "")
@@ -49,16 +49,16 @@ def _of_variable(instance: Instance, v: Var) -> Iterator[Owner]:
     yield from _sizes(v.name, v.name + ("[p]" if v.keyed else ""), of, around)
 
 
-def _sizes(name: str, value: str, t: types.Type, around: str) -> Iterator[Owner]:
+def _sizes(name: str, value: str, t: types.Type, around: str) -> Iterator[SizedValue]:
     """The owners of the open sizes in type t.  value: the expression for the value; empty inside collections and records.
     around: the quantifier that must precede a condition on it."""
     match t:
-        case types.Int(lo, hi) if isinstance(lo, Room) and isinstance(hi, Room):
-            yield Owner(name, (lo.name, hi.name), f"{around}{value} <= " if value else "")
+        case types.Int(lo, hi) if isinstance(lo, Capacity) and isinstance(hi, Capacity):
+            yield SizedValue(name, (lo.name, hi.name), f"{around}{value} <= " if value else "")
             return
-        case types.Set(_, cap) | types.Seq(_, cap) | types.BagOf(_, cap) if isinstance(cap, Room):
+        case types.Set(_, cap) | types.Seq(_, cap) | types.BagOf(_, cap) if isinstance(cap, Capacity):
             length = value if value == "in_flight" else f"len({value})"
-            yield Owner(name, (cap.name,), f"{around}{length} <= " if value else "")
+            yield SizedValue(name, (cap.name,), f"{around}{length} <= " if value else "")
         case types.Record(record, fs):
             for field, f in fs:
                 yield from _sizes(f"{record}.{field}", "", f, "")
@@ -72,9 +72,9 @@ def _sizes(name: str, value: str, t: types.Type, around: str) -> Iterator[Owner]
         )
 
 
-def needed(instance: Instance, found: Mapping[str, int]) -> list[str]:
+def describe_needed_sizes(instance: Instance, found: Mapping[str, int]) -> list[str]:
     """The sizes that were reached, as texts: `log 7`, `count 0..12`, `messages in a channel 3`."""
-    every = owners(instance)
+    every = capacity_owners(instance)
     known = list({id(every[name]): every[name] for name in found if name in every}.values())
     # Omit sizes that stay 0.
     known = [owner for owner in known if len({0, *(found[end] for end in owner.ends if end in found)}) > 1]
@@ -82,16 +82,16 @@ def needed(instance: Instance, found: Mapping[str, int]) -> list[str]:
     return [owner.with_size(found) for owner in known[:MAX_SHOWN]] + ["…"] * (len(known) > MAX_SHOWN)
 
 
-def reached(instance: Instance, found: Mapping[str, int]) -> dict[str, int | list[int]]:
-    """Like `needed`, as data: a length, or the ends of a range."""
-    every = owners(instance)
+def needed_sizes_data(instance: Instance, found: Mapping[str, int]) -> dict[str, int | list[int]]:
+    """Like `describe_needed_sizes`, as data: a length, or the ends of a range."""
+    every = capacity_owners(instance)
     ends = {every[name].name: [found[end] for end in every[name].ends if end in found] for name in found if name in every}
     return {name: n if len(n) > 1 else n[0] for name, n in ends.items()}
 
 
-def endless(instance: Instance, growing: Mapping[str, int]) -> str | None:
+def unbounded_growth_hint(instance: Instance, growing: Mapping[str, int]) -> str | None:
     """A hint for a search that did not end while these sizes grew."""
-    every = owners(instance)
+    every = capacity_owners(instance)
     names = list(dict.fromkeys(every[name].name for name in growing if name in every))
     if not names:
         return None
@@ -102,4 +102,4 @@ def endless(instance: Instance, growing: Mapping[str, int]) -> str | None:
     return f"{what} from level to level; if that has no end, the instance needs a limit, such as {how}"
 
 
-__all__ = ["endless", "needed", "reached"]
+__all__ = ["describe_needed_sizes", "needed_sizes_data", "unbounded_growth_hint"]

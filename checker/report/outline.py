@@ -7,10 +7,20 @@ from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.core.ir import Expr, Send, base_name
-from spectrace.checker.core.model import Action, Fault, InstanceDecl, Model, Property, Refinement, Scenario, Temporal, VarDecl
+from spectrace.checker.core.model import (
+    Action,
+    FaultDecl,
+    InstanceDecl,
+    Model,
+    Property,
+    RefinementDecl,
+    Scenario,
+    Temporal,
+    VarDecl,
+)
 from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.types import Enum, Int, Record, Type, rebuild, show
-from spectrace.checker.report.answer import expected
+from spectrace.checker.report.answer import expectation_data
 from spectrace.checker.report.explain import snippet
 
 
@@ -44,7 +54,7 @@ class Outline:
             "warnings": [w.message for w in m.warnings],
         }
 
-    def _properties(self) -> Iterator[tuple[str, Property | Temporal | Refinement | Scenario]]:
+    def _properties(self) -> Iterator[tuple[str, Property | Temporal | RefinementDecl | Scenario]]:
         yield from ((p.kind, p) for p in self.model.properties)
         yield from (("recoverable" if t.kind == "recoverable" else "liveness", t) for t in self.model.temporal)
         yield from (("refines", r) for r in self.model.refinements)
@@ -130,10 +140,10 @@ class Outline:
             "bound": self._text(i.bound),
             "view": [self._text(e) for e in i.view],
             "slow": i.slow,
-            "expected": expected(i.expect),
+            "expected": expectation_data(i.expect),
         }
 
-    def _fault(self, f: Fault) -> str:
+    def _fault(self, f: FaultDecl) -> str:
         return f.kind + (f"({f.target})" if f.target else "") + f" <= {self._text(f.budget)}"
 
     # ── lines ──

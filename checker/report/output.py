@@ -22,7 +22,7 @@ PLAIN = str.maketrans(
 )
 
 
-def elapsed() -> float:
+def process_seconds() -> float:
     """Seconds since this process started, from the system where possible."""
     try:
         with open("/proc/self/stat") as f:
@@ -35,7 +35,7 @@ def elapsed() -> float:
 # ── the streams ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def streams() -> None:
+def prepare_streams() -> None:
     """Prepares the standard streams.
 
     A closed stream is replaced; otherwise the next opened file would get its number and its output.  Then reading stdin and
@@ -60,7 +60,7 @@ def _ascii_replacement(error: UnicodeError) -> tuple[str, int]:
     return text.encode("ascii", "backslashreplace").decode(), error.end
 
 
-class Unwritable(Exception):
+class StdoutError(Exception):
     """Writing to stdout failed.  `closed`: the reader of a pipe has gone."""
 
     def __init__(self, why: OSError) -> None:
@@ -68,16 +68,16 @@ class Unwritable(Exception):
         self.closed = isinstance(why, BrokenPipeError)
 
 
-def closing(command: Callable[[], int]) -> int:
+def run_and_flush(command: Callable[[], int]) -> int:
     """Runs a command, flushes its output, and returns the exit code."""
     try:
         code = command()
         try:
             sys.stdout.flush()
         except OSError as why:
-            raise Unwritable(why) from None
+            raise StdoutError(why) from None
         return code
-    except Unwritable as why:
+    except StdoutError as why:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         if not why.closed:  # a closed pipe needs no message
             sys.stderr.write(f"error: cannot write to standard output: {why}\n")
@@ -87,16 +87,16 @@ def closing(command: Callable[[], int]) -> int:
 # ── writing ──────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def put(text: str) -> None:
-    """Text on stdout.  Raises Unwritable."""
+def write_stdout(text: str) -> None:
+    """Text on stdout.  Raises StdoutError."""
     try:
         sys.stdout.write(text)
         sys.stdout.flush()
     except OSError as why:
-        raise Unwritable(why) from None
+        raise StdoutError(why) from None
 
 
-def emit(data: dict[str, Any]) -> None:
+def print_json(data: dict[str, Any]) -> None:
     """One JSON object on stdout; ASCII only if the encoding is not UTF-8."""
     import msgspec
 
@@ -105,7 +105,7 @@ def emit(data: dict[str, Any]) -> None:
     except UnicodeEncodeError:  # file names need not be valid text
         text = _escaped(data)
     utf_8 = (sys.stdout.encoding or "utf-8").lower().replace("-", "") == "utf8"
-    put((text if utf_8 else re.sub(r"[^\x00-\x7f]", lambda c: _escaped(c[0])[1:-1], text)) + "\n")
+    write_stdout((text if utf_8 else re.sub(r"[^\x00-\x7f]", lambda c: _escaped(c[0])[1:-1], text)) + "\n")
 
 
 def _escaped(data: Any) -> str:
@@ -116,27 +116,27 @@ def _escaped(data: Any) -> str:
     return json.dumps(msgspec.to_builtins(data), separators=(",", ":"))
 
 
-def say(lines: Any, aside: bool = False) -> None:
+def print_lines(lines: Any, aside: bool = False) -> None:
     """Prints lines of text on stdout, or with `aside` on stderr, which is for when stdout carries the result."""
     from spectrace.checker.report.text import Printer
 
     try:
         Printer(sys.stderr if aside else None)(lines)
     except OSError as why:
-        raise Unwritable(why) from None
+        raise StdoutError(why) from None
 
 
 def is_stdout(output: Path | None, json: bool = False) -> bool:
-    """Does `-o` name standard output?  Raises Mistake if `--json` needs it, too."""
+    """Does `-o` name standard output?  Raises UsageError if `--json` needs it, too."""
     if json and str(output) == "-":
-        from spectrace.checker.settings import Mistake
+        from spectrace.checker.settings import UsageError
 
-        raise Mistake("`-` is standard output, and so is where --json writes", "name a file, or leave out --json")
+        raise UsageError("`-` is standard output, and so is where --json writes", "name a file, or leave out --json")
     return str(output) == "-"
 
 
-def save(output: Path | None, text: str) -> None:
-    """Writes a result to a file, or the same bytes to stdout.  Raises Mistake, Unwritable."""
+def write_output(output: Path | None, text: str) -> None:
+    """Writes a result to a file, or the same bytes to stdout.  Raises UsageError, StdoutError."""
     from spectrace.checker.library import write
 
     if output is None or is_stdout(output):
@@ -145,9 +145,19 @@ def save(output: Path | None, text: str) -> None:
             sys.stdout.buffer.write(text.encode())
             sys.stdout.buffer.flush()
         except OSError as why:
-            raise Unwritable(why) from None
+            raise StdoutError(why) from None
     else:
         write(output, text)
 
 
-__all__ = ["Unwritable", "closing", "elapsed", "emit", "is_stdout", "put", "save", "say", "streams"]
+__all__ = [
+    "StdoutError",
+    "is_stdout",
+    "prepare_streams",
+    "print_json",
+    "print_lines",
+    "process_seconds",
+    "run_and_flush",
+    "write_output",
+    "write_stdout",
+]

@@ -8,12 +8,12 @@ from dataclasses import dataclass, replace
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance, Refinement, Transition
-from spectrace.checker.core.meaning import World, successors
+from spectrace.checker.core.instance import BoundRefinement, Instance, Transition
+from spectrace.checker.core.meaning import EvaluationScope, successors
 from spectrace.checker.core.operators.table import TRUE
-from spectrace.checker.core.refinement import broken, mapped
-from spectrace.checker.deadline import Late
-from spectrace.checker.report.display import Change, Display
+from spectrace.checker.core.refinement import find_broken_fairness, map_state
+from spectrace.checker.deadline import TimeLimitExceeded
+from spectrace.checker.report.display import Display, StateChange
 from spectrace.checker.report.endless import condition_text
 from spectrace.checker.report.explain import Explainer
 from spectrace.checker.report.stuck import run, stopped_at
@@ -23,44 +23,44 @@ MAX_CHANGES = 3  # differences of one abstract step that are shown
 
 
 @dataclass(frozen=True)
-class Impossible:
+class RefinementMismatch:
     """The last step of a behaviour, mapped to the abstract protocol.  `before` is None if the initial state is wrong.  `actions`:
     for each abstract action, why it does not match."""
 
     name: str
     before: State | None
     after: State
-    changes: list[Change]
+    changes: list[StateChange]
     actions: list[tuple[str, str]]
 
 
-def impossible(instance: Instance, name: str, t: Trace) -> Impossible | None:
+def find_refinement_mismatch(instance: Instance, name: str, t: Trace) -> RefinementMismatch | None:
     """Why the end of a behaviour violates the refinement of this name; None if there is no such refinement, or if the behaviour
     is endless (see `broken_fairness`)."""
     r = next((r for r in instance.refinements if r.name == name), None)
     if r is None or t.loop is not None:
         return None
-    after = mapped(instance, r, t.states[-1])
+    after = map_state(instance, r, t.states[-1])
     if not t.steps:
         first = next(iter(initial_states(r.abstract)), after)
-        return Impossible(name, None, after, Display(r.abstract).changes(first, after), [])
-    before = mapped(instance, r, t.states[-2])
-    return Impossible(name, before, after, Display(r.abstract).changes(before, after), list(_reasons(r, before, after)))
+        return RefinementMismatch(name, None, after, Display(r.abstract).changes(first, after), [])
+    before = map_state(instance, r, t.states[-2])
+    return RefinementMismatch(name, before, after, Display(r.abstract).changes(before, after), list(_reasons(r, before, after)))
 
 
 def broken_fairness(instance: Instance, name: str, t: Trace) -> str:
     """Which fairness condition of the abstract protocol an endless behaviour breaks."""
     r = next(r for r in instance.refinements if r.name == name)
-    p = broken(instance, r, t.states[t.loop :])[0]
+    p = find_broken_fairness(instance, r, t.states[t.loop :])[0]
     when = "again and again" if p.strong and t.loop != len(t) else "from then on"
     promised = f"{'strongly ' * p.strong}fair {condition_text(r.abstract, Display(r.abstract), p)}"
     return f"{name} promises `{promised}`: that is possible {when}, and never happens."
 
 
-def _reasons(r: Refinement, before: State, after: State) -> Iterator[tuple[str, str]]:
+def _reasons(r: BoundRefinement, before: State, after: State) -> Iterator[tuple[str, str]]:
     """For each abstract action, its closest match to this step and why that fails; closest first."""
     found = []
-    with suppress(Late):  # on timeout, the remaining actions are omitted
+    with suppress(TimeLimitExceeded):  # on timeout, the remaining actions are omitted
         for a in r.abstract.actions:
             found += [x] if (x := _nearest(r.abstract, a, before, after)) else []
     for wrong, label, guard in sorted(found, key=lambda x: (len(x[0]), bool(x[2]))):
@@ -68,7 +68,7 @@ def _reasons(r: Refinement, before: State, after: State) -> Iterator[tuple[str, 
         yield label, guard or f"leads to {other}"
 
 
-def _nearest(abstract: Instance, action: Transition, before: State, after: State) -> tuple[list[Change], str, str] | None:
+def _nearest(abstract: Instance, action: Transition, before: State, after: State) -> tuple[list[StateChange], str, str] | None:
     """The successor by `action`, ignoring guards, that is closest to `after`: its differences from `after`, its label, and its
     first false guard.  None if there is nothing to choose."""
     display, explainer = Display(abstract), Explainer(abstract)
@@ -101,7 +101,7 @@ def _unguarded(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
 def _guard(explainer: Explainer, instance: Instance, action: Transition, state: State, chosen: dict[str, object]) -> str:
     """The first guard that forbids an action with these choices, and the values in it; empty if none does."""
     body = tuple(_with_choices(action.body, chosen))
-    for stop in run(body, {n: chosen[n] for n, _ in action.params}, World(instance, state)):
+    for stop in run(body, {n: chosen[n] for n, _ in action.params}, EvaluationScope(instance, state)):
         if stop.kind == "blocked" and stop.statement is not None:
             text, values = stopped_at(explainer, stop.statement, stop)
             return text + (f", as {values}" if values else "")

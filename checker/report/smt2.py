@@ -27,18 +27,18 @@ ASKED = {
 }
 
 
-def question(q: Query, action: str | None) -> str:
+def describe_query(q: Query, action: str | None) -> str:
     """What a query asks, in words."""
     return ASKED[q.kind].format(target=q.target, action=action)
 
 
-def name(number: int, q: Query, action: str | None, case: int | None) -> str:
+def query_file_name(number: int, q: Query, action: str | None, case: int | None) -> str:
     """The name of a file: 007_preserved_Agreement_Phase1b."""
     parts = [f"{number:03}", q.kind, q.target, action, None if case is None else str(case)]
     return "_".join(re.sub(r"\W+", "_", x) for x in parts if x) + ".smt2"
 
 
-def as_text(formulas: Iterable[Any]) -> tuple[list[str], str]:
+def format_formulas(formulas: Iterable[Any]) -> tuple[list[str], str]:
     """Formulas as text: the declarations, a line each, and the assertions."""
     solver = z3.Solver()
     solver.add(list(formulas))
@@ -47,9 +47,9 @@ def as_text(formulas: Iterable[Any]) -> tuple[list[str], str]:
     return declared.strip().splitlines(), (start + asserted).strip()
 
 
-def script(title: str, asked: str, shared: tuple[list[str], str], formulas: Iterable[Any], status: str) -> str:
-    """One file.  shared: the common formulas, as `as_text` returns them.  status: Z3's answer: unsat, sat or unknown."""
-    declared, asserted = as_text(formulas)
+def build_script(title: str, asked: str, shared: tuple[list[str], str], formulas: Iterable[Any], status: str) -> str:
+    """One file.  shared: the common formulas, as `format_formulas` returns them.  status: Z3's answer: unsat, sat or unknown."""
+    declared, asserted = format_formulas(formulas)
     known = set(shared[0])
     head = [f"; {title}", f"; {asked} unsat: it cannot be.", "(set-info :smt-lib-version 2.6)", "(set-logic ALL)"]
     body = [*shared[0], *(d for d in declared if d not in known), *(a for a in (shared[1], asserted) if a)]
@@ -59,17 +59,19 @@ def script(title: str, asked: str, shared: tuple[list[str], str], formulas: Iter
 Written = Callable[[Query], Iterable[tuple[list[Any], str]]]
 
 
-def files(
+def build_files(
     title: str, asked: Sequence[Query], actions: Sequence[str], written: Written, shared: Iterable[Any] = ()
 ) -> dict[str, str]:
     """A file for every case of every query, by name.  `written(query)`: the formulas and Z3's answer for each case.  `shared`:
     formulas of all files, which are converted to text only once, as they may be large."""
-    always = as_text(shared)
+    always = format_formulas(shared)
     found: dict[str, str] = {}
     for q in asked:
         action = None if q.action is None else actions[q.action]
         cases = list(written(q))
         for i, (formulas, status) in enumerate(cases):
             case = i + 1 if len(cases) > 1 else None
-            found[name(len(found) + 1, q, action, case)] = script(title, question(q, action), always, formulas, status)
+            found[query_file_name(len(found) + 1, q, action, case)] = build_script(
+                title, describe_query(q, action), always, formulas, status
+            )
     return found

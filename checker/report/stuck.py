@@ -9,23 +9,23 @@ from dataclasses import replace
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.meaning import (
+    ActionOutcome,
     Env,
-    Fault,
-    Outcome,
-    World,
+    EvaluationError,
+    EvaluationScope,
     _assign,
     _assignments,
     _for_all,
     _send,
-    deliverable,
+    consume_message,
+    deliverable_messages,
     evaluate,
-    take,
 )
 from spectrace.checker.core.types import BOOL, card, show
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.report.display import Display
-from spectrace.checker.report.explain import Explainer, Pairs, Reason, leaves, operands, snippet
+from spectrace.checker.report.explain import Explainer, Pairs, Reason, leaf_operands, operands, snippet
 from spectrace.checker.source import Span, line_name
 from spectrace.checker.verdict import State, Step
 
@@ -33,7 +33,7 @@ MAX_REASONS = 4  # reasons shown for one action
 
 
 @dataclass(frozen=True)
-class Blocked:
+class BlockedAction:
     """Why `action` cannot happen for the processes `who` (empty for a global action)."""
 
     who: list[str]
@@ -58,31 +58,31 @@ class Stop:
     kind: str
     statement: ir.Stmt | None
     env: Env
-    world: World
-    fault: Fault | None = None
+    world: EvaluationScope
+    fault: EvaluationError | None = None
     received: Rec | None = None
 
 
 def stops(instance: Instance, action: Transition, state: State) -> Iterator[tuple[Env, Stop]]:
     """Each way to start an action in a state, with the ends of its runs."""
-    world = World(instance, state)
+    world = EvaluationScope(instance, state)
     for env in _assignments(action.params):
         if action.receive is None:
             yield from ((env, stop) for stop in run(action.body, env, world))
             continue
         m = instance.messages[action.receive.message]
-        messages = list(deliverable(world, m, env.get("self")))
+        messages = list(deliverable_messages(world, m, env.get("self")))
         if not messages:
             yield env, Stop("nothing to receive", None, env, world)
         for message in messages:
             bound = dict(zip(action.receive.fields, message.values, strict=False))
             if action.receive.sender:
                 bound[action.receive.sender] = message.values[-1]
-            taken = World(instance, take(world, m, message))
+            taken = EvaluationScope(instance, consume_message(world, m, message))
             yield from ((env, replace(s, received=message)) for s in run(action.body, {**env, **bound}, taken))
 
 
-def run(body: tuple[ir.Stmt, ...], env: Env, world: World) -> Iterator[Stop]:
+def run(body: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope) -> Iterator[Stop]:
     """Runs statements in order, and yields the end of each run."""
     for i, s in enumerate(body):
         try:
@@ -96,9 +96,9 @@ def run(body: tuple[ir.Stmt, ...], env: Env, world: World) -> Iterator[Stop]:
                 case ir.Assign():
                     world = replace(world, state=_assign(s, env, world))
                 case ir.Send():
-                    world, _ = _send(s, env, world, Outcome(world.state))
+                    world, _ = _send(s, env, world, ActionOutcome(world.state))
                 case ir.ForAll():
-                    world, _ = _for_all(s, env, world, Outcome(world.state))
+                    world, _ = _for_all(s, env, world, ActionOutcome(world.state))
                 case ir.IfStmt():
                     branch = s.then if evaluate(s.cond, env, world) else s.orelse
                     yield from run(branch + body[i + 1 :], env, world)
@@ -106,13 +106,13 @@ def run(body: tuple[ir.Stmt, ...], env: Env, world: World) -> Iterator[Stop]:
                 case ir.Choose():
                     yield from _choices(s, body[i + 1 :], env, world)
                     return
-        except Fault as fault:
+        except EvaluationError as fault:
             yield Stop("fault", s, env, world, fault)
             return
     yield Stop("done", None, env, world)
 
 
-def _choices(s: ir.Choose, rest: tuple[ir.Stmt, ...], env: Env, world: World) -> Iterator[Stop]:
+def _choices(s: ir.Choose, rest: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope) -> Iterator[Stop]:
     envs = [{**env, s.name: x} for x in evaluate(s.domain, env, world)]
     kept = [inner for inner in envs if evaluate(s.where, inner, world)]
     if not kept:
@@ -147,7 +147,7 @@ def obstacle(explainer: Explainer, stop: Stop) -> str:
     return text + (f", as {values}" if values else "")
 
 
-class Stuck:
+class StuckStateExplainer:
     """Explains a state in which no action can happen, or in which something faults."""
 
     def __init__(self, instance: Instance) -> None:
@@ -156,22 +156,22 @@ class Stuck:
 
     # ── deadlock ──
 
-    def blocked(self, state: State) -> list[Blocked]:
+    def blocked(self, state: State) -> list[BlockedAction]:
         """For each action, why it cannot happen in a state."""
         found = [row for action in self.instance.actions for row in self._rows(action, state)]
         return list({(tuple(b.who), b.action, b.why): b for b in found}.values())
 
-    def _rows(self, action: Transition, state: State) -> list[Blocked]:
+    def _rows(self, action: Transition, state: State) -> list[BlockedAction]:
         """What blocks one action.  Equal reasons of several processes are merged, and similar ones counted."""
         groups: dict[tuple[str, str], list[str]] = {}
         for itself, why, values in self._obstacles(action, state):
             who = groups.setdefault((why, values), [])
             name = self.display.process(action.process, itself)
             who += [name] if name and name not in who else []
-        rows: dict[str, list[Blocked]] = {}
+        rows: dict[str, list[BlockedAction]] = {}
         for (why, values), who in groups.items():
             text = why + (f", as {values}" if values else "")
-            rows.setdefault(why, []).append(Blocked(self._who(action, who), ir.base_name(action.name), text))
+            rows.setdefault(why, []).append(BlockedAction(self._who(action, who), ir.base_name(action.name), text))
         return [b for alike in rows.values() for b in _first_of(alike, MAX_REASONS if action.process else 1)]
 
     def _who(self, action: Transition, who: list[str]) -> list[str]:
@@ -216,14 +216,14 @@ class Stuck:
             return self._report(where, fault, env, world)
         return None
 
-    def _report(self, where: str, fault: Fault, env: Env, world: World) -> FaultReport:
+    def _report(self, where: str, fault: EvaluationError, env: Env, world: EvaluationScope) -> FaultReport:
         node = fault.node
-        inner = [x for a in operands(node) for x in (a, *leaves(a))]
+        inner = [x for a in operands(node) for x in (a, *leaf_operands(a))]
         values = dict(pair for x in inner for pair in self.explainer.value(x, env, world))
         fits = show(node.type) if isinstance(node, ir.Fit) and node.type != BOOL else ""
         return FaultReport(where, node.span, tuple(values.items()), fits)
 
-    def _faults_of_actions(self, state: State) -> Iterator[tuple[str, Fault, Env, World]]:
+    def _faults_of_actions(self, state: State) -> Iterator[tuple[str, EvaluationError, Env, EvaluationScope]]:
         for action in self.instance.actions:
             for env, stop in stops(self.instance, action, state):
                 if stop.fault:
@@ -231,23 +231,23 @@ class Stuck:
                     step = Step(action.name, action.kind, action.process, chosen, stop.received, (), state)
                     yield self.display.label(step, state), stop.fault, stop.env, stop.world
 
-    def _faults_of_properties(self, state: State) -> Iterator[tuple[str, Fault, Env, World]]:
-        world = World(self.instance, state)
+    def _faults_of_properties(self, state: State) -> Iterator[tuple[str, EvaluationError, Env, EvaluationScope]]:
+        world = EvaluationScope(self.instance, state)
         for p in self.instance.properties:
             try:
                 if p.kind != "step":
                     evaluate(p.expr, {}, world)
-            except Fault as fault:
+            except EvaluationError as fault:
                 yield f"the {p.kind} {p.name}", fault, {}, world
 
 
-def _first_of(rows: list[Blocked], most: int) -> list[Blocked]:
+def _first_of(rows: list[BlockedAction], most: int) -> list[BlockedAction]:
     """The first `most` of rows that differ only in values; the last one says how many are omitted."""
     more = len(rows) - most
     if more <= 0:
         return rows
     last = rows[most - 1]
-    return [*rows[: most - 1], Blocked(last.who, last.action, f"{last.why}; and {more} more like it")]
+    return [*rows[: most - 1], BlockedAction(last.who, last.action, f"{last.why}; and {more} more like it")]
 
 
-__all__ = ["Blocked", "FaultReport", "Reason", "Stop", "Stuck", "obstacle", "run", "stops"]
+__all__ = ["BlockedAction", "FaultReport", "Reason", "Stop", "StuckStateExplainer", "obstacle", "run", "stops"]

@@ -1,6 +1,6 @@
 """Text for people: verdicts with their scope, behaviours, explanations, and a progress line.
 
-Functions turn results into lines of rich Text; only `Printer` and `Ticker` write.  A verdict always comes with its scope: the
+Functions turn results into lines of rich Text; only `Printer` and `ProgressLine` write.  A verdict always comes with its scope: the
 number of states, whether these are all, and the symmetry, bound and limits that applied.
 """
 
@@ -18,18 +18,18 @@ from rich.text import Text
 from spectrace.checker.caching import cache
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Const
-from spectrace.checker.core.model import Expect, Fault
-from spectrace.checker.core.view import unseen
+from spectrace.checker.core.model import Expect, FaultDecl
+from spectrace.checker.core.view import ignored_variables
 from spectrace.checker.report import endless
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.explain import Reason, snippet
 from spectrace.checker.report.forecast import forecast
-from spectrace.checker.report.named_values import unnamed
-from spectrace.checker.report.needed import needed
-from spectrace.checker.report.refinement import Impossible
-from spectrace.checker.report.stuck import Blocked, FaultReport
+from spectrace.checker.report.named_values import strip_names
+from spectrace.checker.report.needed import describe_needed_sizes
+from spectrace.checker.report.refinement import RefinementMismatch
+from spectrace.checker.report.stuck import BlockedAction, FaultReport
 from spectrace.checker.report.trace import Frame
-from spectrace.checker.report.watch import Watched
+from spectrace.checker.report.watch import WatchedExpressions
 from spectrace.checker.source import Source, Span, line_name
 from spectrace.checker.verdict import Progress, Result, State, Trace, Verdict
 
@@ -91,12 +91,12 @@ class Printer:
 # ── numbers ──
 
 
-def count(n: int, what: str, many: str | None = None) -> str:
+def format_count(n: int, what: str, many: str | None = None) -> str:
     """`1 state`, `1,145 transitions`"""
     return f"{n:,} {what if n == 1 else many or what + 's'}"
 
 
-def seconds(s: float) -> str:
+def format_seconds(s: float) -> str:
     """`0.03 s`, `2 min 05 s`"""
     if s < 60:
         return f"{s:.2f} s" if s < 10 else f"{s:.1f} s"
@@ -104,7 +104,7 @@ def seconds(s: float) -> str:
     return f"{minutes} min {rest:02} s" if minutes < 60 else f"{minutes // 60} h {minutes % 60:02} min"
 
 
-def amount(n: float) -> str:
+def format_bytes(n: float) -> str:
     """`312 kB`, `1.4 GB`"""
     for unit in ("B", "kB", "MB", "GB"):
         if n < 1000 or unit == "GB":
@@ -113,7 +113,7 @@ def amount(n: float) -> str:
     raise AssertionError
 
 
-def big(n: float) -> str:
+def format_large_number(n: float) -> str:
     """`8.1 M`, `940`"""
     for unit, size in (("G", 1e9), ("M", 1e6), ("k", 1e3)):
         if n >= size:
@@ -125,43 +125,43 @@ def big(n: float) -> str:
 
 
 @dataclass(frozen=True)
-class Scope:
+class VerdictScope:
     """What a verdict has to mention beside the result.  deadlock: deadlocks were looked for.  total: the seconds taken."""
 
     deadlock: bool = True
     total: float = 0.0
 
 
-def sizes(instance: Instance) -> str:
+def format_sizes(instance: Instance) -> str:
     """`RM = 3, max_ballot = 2`"""
     show = Display(instance).value
     return ", ".join(f"{n} = {show(instance.sizes[n])}" for n in (*instance.model.sorts, *instance.model.params))
 
 
-def title(instance: Instance) -> Text:
-    given = sizes(instance)
+def format_title(instance: Instance) -> Text:
+    given = format_sizes(instance)
     return Text.assemble((instance.model.name, BOLD), f" · {instance.name}" + (f" ({given})" if given else ""))
 
 
-def faults(instance: Instance) -> list[str]:
+def format_faults(instance: Instance) -> list[str]:
     """The faults of an instance, as declared or given: `crash(Shop) <= 1`."""
     declared = instance.model.instances.get(instance.name)
     return [_fault(instance, f) for f in (declared.faults if declared else ())]
 
 
-def _fault(instance: Instance, f: Fault) -> str:
+def _fault(instance: Instance, f: FaultDecl) -> str:
     if f.span:
         return snippet(instance.model.source, f.span).removeprefix("fault ")
     return f.kind + (f"({f.target})" if f.target else "") + (f" <= {f.budget.value}" if isinstance(f.budget, Const) else "")
 
 
-def bound(instance: Instance) -> str | None:
+def format_bound(instance: Instance) -> str | None:
     """The bound of an instance, as declared."""
     declared = instance.model.instances.get(instance.name)
     return snippet(instance.model.source, declared.bound.span) if declared and declared.bound else None
 
 
-def view(instance: Instance) -> str | None:
+def format_view(instance: Instance) -> str | None:
     """The view of an instance, as declared."""
     declared = instance.model.instances.get(instance.name)
     return ", ".join(snippet(instance.model.source, e.span) for e in declared.view) or None if declared else None
@@ -169,8 +169,8 @@ def view(instance: Instance) -> str | None:
 
 def _viewed(instance: Instance, r: Result) -> list[str]:
     """The lines that say how a view limits a verdict."""
-    m, without = instance.model, unseen(instance)
-    said = f"with the view {view(instance)}" + (f" (without {', '.join(without)})" if without else "")
+    m, without = instance.model, ignored_variables(instance)
+    said = f"with the view {format_view(instance)}" + (f" (without {', '.join(without)})" if without else "")
     if r.trace is not None:
         return [said]
     asked = {name for d in m.instances.values() for name in d.asks}  # checked only in the instances that ask for them
@@ -179,9 +179,9 @@ def _viewed(instance: Instance, r: Result) -> list[str]:
     return lines + ([f"not looked at: {others} (an instance without a view has all states and steps)"] if others else [])
 
 
-def under(instance: Instance) -> str:
+def format_conditions(instance: Instance) -> str:
     """`under crash(Shop) <= 1, within the bound x <= 3`; empty without faults, bound and hidden ghosts."""
-    given, within = faults(instance), bound(instance)
+    given, within = format_faults(instance), format_bound(instance)
     parts = [f"under {', '.join(given)}"] if given else []
     parts += [f"within the bound {within}"] if within else []
     declared = instance.model.instances.get(instance.name)
@@ -190,11 +190,11 @@ def under(instance: Instance) -> str:
     return ", ".join(parts)
 
 
-def verdict(instance: Instance, r: Result, scope: Scope) -> Lines:
+def format_verdict(instance: Instance, r: Result, scope: VerdictScope) -> Lines:
     """The verdict, its scope and its cost."""
     lines = [
-        title(instance),
-        Text.assemble((_word(r) + ":", COLOURS.get(r.verdict, BAD)), " " + claim(instance, r, scope)),
+        format_title(instance),
+        Text.assemble((_word(r) + ":", COLOURS.get(r.verdict, BAD)), " " + format_claim(instance, r, scope)),
     ]
     lines += [Text("  " + line) for line in (*_scope(instance, r, scope), _counts(r), _cost(r, scope)) if line]
     return lines
@@ -204,11 +204,11 @@ def _word(r: Result) -> str:
     return {Verdict.SPEC_FAULT: "spec fault"}.get(r.verdict, r.verdict.value)
 
 
-def claim(instance: Instance, r: Result, scope: Scope) -> str:
+def format_claim(instance: Instance, r: Result, scope: VerdictScope) -> str:
     """The statement of a verdict, with its scope."""
     match r.verdict:
         case Verdict.HOLDS:
-            return f"{properties(instance, scope)} — {_all_of(instance, r)}"
+            return f"{format_properties(instance, scope)} — {_all_of(instance, r)}"
         case Verdict.VIOLATED if r.property in {s.name for s in instance.scenarios}:
             return f"{r.property} — the scenario is not as the spec says"
         case Verdict.VIOLATED if r.trace is None:
@@ -219,10 +219,10 @@ def claim(instance: Instance, r: Result, scope: Scope) -> str:
             return f"nothing can happen any more — {_counterexample_summary(instance, r)}"
         case Verdict.SPEC_FAULT:
             return f"{r.message}{f' ({r.place})' if r.place else ''} — {_counterexample_summary(instance, r)}"
-    return unknown(instance, r)
+    return format_unknown(instance, r)
 
 
-def unknown(instance: Instance, r: Result) -> str:
+def format_unknown(instance: Instance, r: Result) -> str:
     """Why there is no verdict."""
     if r.stopped_by is None:
         return f"nothing was looked at, as {r.message}"
@@ -231,19 +231,19 @@ def unknown(instance: Instance, r: Result) -> str:
 
 
 def _counterexample_summary(instance: Instance, r: Result) -> str:
-    if r.trace is not None and (r.property in endless.scope(instance) or r.trace.loop is not None):
-        return endless.by(r.trace)
+    if r.trace is not None and (r.property in endless.temporal_property_names(instance) or r.trace.loop is not None):
+        return endless.describe_lasso(r.trace)
     if not r.trace:
         return "in an initial state"
-    return f"a {'' if r.viewed else 'shortest '}behaviour to it has {count(len(r.trace), 'step')}"
+    return f"a {'' if r.viewed else 'shortest '}behaviour to it has {format_count(len(r.trace), 'step')}"
 
 
-def properties(instance: Instance, scope: Scope) -> str:
+def format_properties(instance: Instance, scope: VerdictScope) -> str:
     names = [p.name for p in instance.properties if p.kind not in ("reachable", "lemma")]
     lemmas = sum(p.kind == "lemma" for p in instance.properties)
-    names += [count(lemmas, "lemma")] if lemmas else []
+    names += [format_count(lemmas, "lemma")] if lemmas else []
     names += [r.name for r in instance.refinements]
-    names += endless.scope(instance)
+    names += endless.temporal_property_names(instance)
     found = [p.name for p in instance.properties if p.kind == "reachable"]
     parts = [", ".join(names)] if names else []
     parts += [f"{', '.join(found)} reachable"] if found else []
@@ -253,13 +253,13 @@ def properties(instance: Instance, scope: Scope) -> str:
 
 
 def _states(instance: Instance, r: Result) -> str:
-    alike = [f"symmetry of {' and '.join(symmetric(instance))}"] if r.symmetry else []
+    alike = [f"symmetry of {' and '.join(symmetric_sorts(instance))}"] if r.symmetry else []
     alike += ["equal futures"] if r.reduced else []
     alike += ["the view"] if r.viewed else []
-    return count(r.distinct_states, "state") + (f" up to {' and '.join(alike)}" if alike else "")
+    return format_count(r.distinct_states, "state") + (f" up to {' and '.join(alike)}" if alike else "")
 
 
-def symmetric(instance: Instance) -> list[str]:
+def symmetric_sorts(instance: Instance) -> list[str]:
     """The sorts whose identities are interchangeable here."""
     return [s for s, n in instance.sorts.items() if n > 1]
 
@@ -279,20 +279,20 @@ def _all_of(instance: Instance, r: Result) -> str:
 
 def _cut(r: Result) -> str:
     """What the bound excluded."""
-    parts = [count(r.excluded, "initial state")] if r.excluded else []
-    return " and ".join([*parts, count(r.cut, "transition")] if r.cut or not parts else parts)
+    parts = [format_count(r.excluded, "initial state")] if r.excluded else []
+    return " and ".join([*parts, format_count(r.cut, "transition")] if r.cut or not parts else parts)
 
 
 def _some_of(instance: Instance, r: Result) -> str:
     return f"{_states(instance, r)} to depth {r.depth}, not exhaustive"
 
 
-def _scope(instance: Instance, r: Result, scope: Scope) -> list[str]:
-    out = [under(instance)] if r.trace is None else []
+def _scope(instance: Instance, r: Result, scope: VerdictScope) -> list[str]:
+    out = [format_conditions(instance)] if r.trace is None else []
     out += _viewed(instance, r) if r.viewed else []
     if r.verdict is Verdict.HOLDS and (r.cut or r.excluded):
         out.append("no state beyond the bound was looked at (TLC checks invariants in the first ones there, too)")
-    if reached := needed(instance, r.needed):
+    if reached := describe_needed_sizes(instance, r.needed):
         some = " in some of the states" if r.distinct_states > SAMPLED_FROM else ""
         out.append(f"sizes {'so far' if r.verdict is Verdict.UNKNOWN else 'that were needed'}{some}: {', '.join(reached)}")
     out += [f"not reduced further: {why}" for why in r.obstacles]
@@ -305,56 +305,59 @@ def _scope(instance: Instance, r: Result, scope: Scope) -> list[str]:
         and (expected := forecast(r.levels, r.bytes_per_state))
     ):
         out.append(str(expected))
-    if r.verdict is Verdict.UNKNOWN and (missing := unwitnessed(instance, r)):
+    if r.verdict is Verdict.UNKNOWN and (missing := unreached_properties(instance, r)):
         out.append(f"not reached so far: {', '.join(missing)}")
     if (r.cut or r.excluded) and r.verdict is not Verdict.HOLDS:
         out.append(f"the instance's bound cut {_cut(r)}")
     return out
 
 
-def unwitnessed(instance: Instance, r: Result) -> list[str]:
+def unreached_properties(instance: Instance, r: Result) -> list[str]:
     """The `reachable` properties for which no state was found."""
     return [p.name for p in instance.properties if p.kind == "reachable" and p.name not in r.witnesses]
 
 
 def _counts(r: Result) -> str:
-    states = "" if r.trace is None else f"{count(r.distinct_states, 'distinct state')} so far, "
-    return f"{states}{count(r.transitions, 'transition')}, depth {r.depth}"
+    states = "" if r.trace is None else f"{format_count(r.distinct_states, 'distinct state')} so far, "
+    return f"{states}{format_count(r.transitions, 'transition')}, depth {r.depth}"
 
 
-def _cost(r: Result, scope: Scope) -> str:
+def _cost(r: Result, scope: VerdictScope) -> str:
     explore = r.seconds.get("explore", 0.0)
-    rate = f" ({big(r.distinct_states / explore)} states/s)" if explore > 0.05 and r.distinct_states > 10_000 else ""
-    memory = f", {amount(r.peak_memory_bytes)}" if r.peak_memory_bytes else ""
+    rate = (
+        f" ({format_large_number(r.distinct_states / explore)} states/s)" if explore > 0.05 and r.distinct_states > 10_000 else ""
+    )
+    memory = f", {format_bytes(r.peak_memory_bytes)}" if r.peak_memory_bytes else ""
     engine = "" if r.engine == "native" else f", {r.engine} engine"
-    compiled = seconds(r.seconds.get("compile", 0.0))
-    return f"{seconds(scope.total)}: compiled in {compiled}, explored in {seconds(explore)}{rate}{memory}{engine}"
+    compiled = format_seconds(r.seconds.get("compile", 0.0))
+    return f"{format_seconds(scope.total)}: compiled in {compiled}, explored in {format_seconds(explore)}{rate}{memory}{engine}"
 
 
-def found(r: Result, seen: str) -> Lines:
+def format_walk_failure(r: Result, seen: str) -> Lines:
     """The problem that a random walk found.  seen: a summary of the walks."""
     what = r.property or r.message or "nothing can happen any more"
     where = f" ({r.place})" if r.place else ""
     head = Text.assemble(
-        (_word(r) + ":", BAD), f" {what}{where} — seen on a random walk, and {count(len(r.trace or ()), 'step')} lead there"
+        (_word(r) + ":", BAD),
+        f" {what}{where} — seen on a random walk, and {format_count(len(r.trace or ()), 'step')} lead there",
     )
     return [head, Text(f"  {seen}")]
 
 
-def nothing_found(seen: str, r: Result, instance: Instance) -> Lines:
+def format_walk_success(seen: str, r: Result, instance: Instance) -> Lines:
     """The report of random walks that found nothing; they prove nothing about other behaviours."""
     lines = [Text.assemble(("nothing wrong seen", DOUBT), f" on {seen}; this says nothing about the rest")]
     lines += [Text(f"  stopped by {STOPS.get(r.stopped_by, r.stopped_by)} before all walks were done")] if r.stopped_by else []
-    lines += [Text(f"  {given}")] if (given := under(instance)) else []
-    lines += [Text(f"  {n} reached after {count(d, 'step')} at best") for n, d in r.witnesses.items()]
+    lines += [Text(f"  {given}")] if (given := format_conditions(instance)) else []
+    lines += [Text(f"  {n} reached after {format_count(d, 'step')} at best") for n, d in r.witnesses.items()]
     never = [n for n, k in r.fired.items() if not k]
     lines += [Text(f"  never happened: {', '.join(never)}")] if never else []
-    missing = unwitnessed(instance, r)
+    missing = unreached_properties(instance, r)
     lines += [Text(f"  not reached: {', '.join(missing)}")] if missing else []
     return lines + [Text(f"  {line}") for line in endless.skipped_lines(instance)]
 
 
-def expectation(e: Expect | None, problems: list[str], r: Result) -> Lines:
+def format_expectation(e: Expect | None, problems: list[str], r: Result) -> Lines:
     """Whether the result agrees with the instance's `expect`; mentions counts that need a run without symmetry."""
     if e is None:
         return []
@@ -365,11 +368,11 @@ def expectation(e: Expect | None, problems: list[str], r: Result) -> Lines:
     return [Text.assemble(("  not as the spec expects: ", DOUBT), p) for p in problems]
 
 
-def warnings(ws: Iterable[str]) -> Lines:
+def format_warnings(ws: Iterable[str]) -> Lines:
     return [Text.assemble(("warning: ", DOUBT), w) for w in ws]
 
 
-def switched_off(instance: Instance, r: Result) -> Lines:
+def format_disabled_actions(instance: Instance, r: Result) -> Lines:
     """`not in this instance: Heartbeat (resend = false)`"""
     show, actions = Display(instance).value, dict[str, list[str]]()
     for action, settings in r.switched_off.items():
@@ -378,20 +381,20 @@ def switched_off(instance: Instance, r: Result) -> Lines:
     return [Text(f"  not in this instance: {found}", DIM)] if found else []
 
 
-def witnesses(r: Result) -> Lines:
+def format_witnesses(r: Result) -> Lines:
     """After how many steps each `reachable` property was first reached; nothing if the check found a problem."""
     if r.verdict in (Verdict.HOLDS, Verdict.UNKNOWN):
-        return [Text(f"  {n} first reached after {count(d, 'step')}") for n, d in r.witnesses.items()]
+        return [Text(f"  {n} first reached after {format_count(d, 'step')}") for n, d in r.witnesses.items()]
     return []
 
 
 # ── behaviours ──
 
 
-def trace(instance: Instance, t: Trace, head: str | None = None, watched: Watched | None = None) -> Lines:
+def format_trace(instance: Instance, t: Trace, head: str | None = None, watched: WatchedExpressions | None = None) -> Lines:
     """A behaviour: the first state, then each step with the messages it sent and the variables it changed.  `head`: a title for a
     first state that is not initial; then the network is shown, too.  `watched`: expressions whose values are shown."""
-    d, t = Display(instance), unnamed(t)
+    d, t = Display(instance), strip_names(t)
     lines = [Text(head or "initially", BOLD), *_state(d, t.initial)]
     lines += [Text.assemble(f"    {text}: ", (v, WATCHED)) for text, v in watched.values(t.initial)] if watched else []
     lines += [Text.assemble(f"    {n}: ", v) for n, v in d.hidden(t.initial)] if head else []
@@ -403,7 +406,7 @@ def trace(instance: Instance, t: Trace, head: str | None = None, watched: Watche
         pad = " " * (width + 4)
         in_label = step.kind in ("loss", "duplication") or (step.kind == "byzantine" and instance.network == "set")
         lines += [Text.assemble(pad, ("sends ", DIM), m) for m in d.all_sent(step.sent)] if not in_label else []
-        lines += changed(d, before, step.state, pad) if not in_label else []
+        lines += format_changes(d, before, step.state, pad) if not in_label else []
         for c in watched.changes(before, step.state) if watched else ():
             lines.append(Text.assemble(pad, c.path, (": ", DIM), c.old, (" → ", DIM), (c.new, WATCHED)))
         before = step.state
@@ -415,7 +418,7 @@ def _state(d: Display, state: State) -> Lines:
     return [Text.assemble(("    " + n, ""), (": ", DIM), v) for n, v in rows] or [Text("    (no variables)", DIM)]
 
 
-def changed(d: Display, old: State, new: State, pad: str) -> Lines:
+def format_changes(d: Display, old: State, new: State, pad: str) -> Lines:
     found = d.changes(old, new)
     if not found:
         return [Text(pad + "(changes no variable)", DIM)]
@@ -427,7 +430,7 @@ def changed(d: Display, old: State, new: State, pad: str) -> Lines:
     ]
 
 
-def frames(fs: list[Frame]) -> Lines:
+def format_frames(fs: list[Frame]) -> Lines:
     """A trace from a file, without its spec: the changes in each state."""
     lines: Lines = []
     width, before = len(str(max(0, len(fs) - 1))), dict[str, str]()
@@ -449,7 +452,7 @@ def _change(pad: str, path: str, old: str | None, new: str | None) -> Text:
 # ── why ──
 
 
-def caret(source: Source, span: Span, note: str = "") -> Lines:
+def format_source_span(source: Source, span: Span, note: str = "") -> Lines:
     """A source line with a marked span."""
     source, span = source.place(span)
     n = str(span.line)
@@ -465,7 +468,7 @@ def caret(source: Source, span: Span, note: str = "") -> Lines:
     ]
 
 
-def reason(r: Reason) -> Lines:
+def format_reason(r: Reason) -> Lines:
     """The false part of a property, with elements and values."""
     return list(_reason(r, "", None))
 
@@ -482,7 +485,7 @@ def _reason(r: Reason, pad: str, line: int | None) -> Iterator[Text]:
         yield from _reason(part, pad + "    ", r.line or line)
 
 
-def blocked(rows: list[Blocked]) -> Lines:
+def format_blocked(rows: list[BlockedAction]) -> Lines:
     """The reason for each action that cannot happen."""
     lines = [Text("nothing can happen here:", BOLD)]
     for row in rows:
@@ -491,13 +494,16 @@ def blocked(rows: list[Blocked]) -> Lines:
     return lines
 
 
-def impossible(instance: Instance, found: Impossible, steps: int) -> Lines:
+def format_refinement_mismatch(instance: Instance, found: RefinementMismatch, steps: int) -> Lines:
     """A step that the abstract protocol does not have, with the reason for each of its actions."""
     abstract = next(r.abstract for r in instance.refinements if r.name == found.name)
     d, file = Display(abstract), abstract.model.source.name
     if found.before is None:
         return [Text(f"{found.name} does not start like that ({file}):", BOLD), *_state(d, found.after)]
-    lines = [Text(f"{found.name} has no step like step {steps} ({file}):", BOLD), *changed(d, found.before, found.after, "    ")]
+    lines = [
+        Text(f"{found.name} has no step like step {steps} ({file}):", BOLD),
+        *format_changes(d, found.before, found.after, "    "),
+    ]
     same = [(n, v) for n, v in d.state(found.after) if found.before[n] == found.after[n]]
     lines += [Text.assemble("    ", n, (": ", DIM), v, (" as before", DIM)) for n, v in same]
     for label, why in found.actions:
@@ -505,11 +511,11 @@ def impossible(instance: Instance, found: Impossible, steps: int) -> Lines:
     return lines
 
 
-def fault(instance: Instance, f: FaultReport, message: str) -> Lines:
+def format_fault(instance: Instance, f: FaultReport, message: str) -> Lines:
     """The place and values of a spec fault."""
     values = ", ".join(f"{n} = {v}" for n, v in f.values)
     lines = [Text.assemble((f.where, BOLD), f" runs into a fault: {message}")]
-    lines += caret(instance.model.source, f.span) if f.span else []
+    lines += format_source_span(instance.model.source, f.span) if f.span else []
     lines += [Text(f"    where {values}")] if values else []
     return lines + ([Text(f"    and what fits is {f.fits}")] if f.fits else [])
 
@@ -525,7 +531,7 @@ def _width() -> int:
         return 80
 
 
-class Ticker:
+class ProgressLine:
     """A progress line on stderr, if that is a terminal."""
 
     def __init__(self) -> None:
@@ -537,11 +543,11 @@ class Ticker:
             rate = p.distinct / p.seconds if p.seconds else 0.0
             parts = [
                 f"{p.distinct:,} states",
-                f"{big(rate)}/s",
+                f"{format_large_number(rate)}/s",
                 f"frontier {p.frontier:,}",
                 f"depth {p.depth}",
-                amount(p.memory) + (f" + {amount(p.disk)} on disk" if p.disk else ""),
-                seconds(p.seconds),
+                format_bytes(p.memory) + (f" + {format_bytes(p.disk)} on disk" if p.disk else ""),
+                format_seconds(p.seconds),
                 *([expected.short] if (expected := forecast(p.levels, (p.disk or p.memory) / max(1, p.distinct))) else []),
             ]
             sys.stderr.write("\r\x1b[2K" + " · ".join(parts)[: _width() - 1])  # a wrapped line cannot be overwritten

@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from spectrace.checker.core.bind import expression
+from spectrace.checker.core.bind import bind_expression
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr
-from spectrace.checker.core.meaning import Fault, World, evaluate
-from spectrace.checker.report.display import Change, Display
-from spectrace.checker.sizing.widening import unlimited
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, evaluate
+from spectrace.checker.report.display import Display, StateChange
+from spectrace.checker.sizing.widening import with_unlimited_capacities
 from spectrace.checker.verdict import State
 
 
 @dataclass(frozen=True)
-class Watched:
+class WatchedExpressions:
     """Expressions over the state of an instance, with their texts."""
 
     instance: Instance
@@ -23,22 +23,22 @@ class Watched:
 
     def values(self, state: State) -> list[tuple[str, str]]:
         """Each text with its value in this state."""
-        show, world = Display(self.instance).value, World(self.instance, state)
+        show, world = Display(self.instance).value, EvaluationScope(self.instance, state)
         found = []
         for text, e in self.expressions:
             try:
                 found.append((text, show(evaluate(e, {}, world), e.type)))
-            except Fault as why:
+            except EvaluationError as why:
                 found.append((text, f"no value ({why.text})"))
         return found
 
-    def changes(self, before: State, after: State) -> list[Change]:
+    def changes(self, before: State, after: State) -> list[StateChange]:
         """The expressions whose values changed."""
         pairs = zip(self.values(before), self.values(after), strict=True)
-        return [Change(text, old, new) for (text, old), (_, new) in pairs if old != new]
+        return [StateChange(text, old, new) for (text, old), (_, new) in pairs if old != new]
 
 
-def watched(instance: Instance, texts: Iterable[str]) -> Watched | None:
+def parse_watched(instance: Instance, texts: Iterable[str]) -> WatchedExpressions | None:
     """Reads expressions in the scope of a property.  Raises SpecErrors."""
     from spectrace.checker.language import Phrases
 
@@ -47,7 +47,9 @@ def watched(instance: Instance, texts: Iterable[str]) -> Watched | None:
         return None
     phrases = Phrases(instance.model)
     found = [(text, phrases.read(text, "property", "--watch")) for text in given]
-    return Watched(instance, tuple((text, expression(unlimited(instance), e, {})) for text, e in found))
+    return WatchedExpressions(
+        instance, tuple((text, bind_expression(with_unlimited_capacities(instance), e, {})) for text, e in found)
+    )
 
 
-__all__ = ["Watched", "watched"]
+__all__ = ["WatchedExpressions", "parse_watched"]

@@ -7,7 +7,7 @@ from contextlib import ExitStack, contextmanager
 from typing import TYPE_CHECKING
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.errors import Unable
+from spectrace.checker.errors import UnsupportedError
 from spectrace.checker.verdict import Limits, Result
 
 if TYPE_CHECKING:
@@ -18,20 +18,20 @@ PYTHON_ENGINE_HINT = "--engine python explores it, slowly"
 
 
 @contextmanager
-def representable() -> Iterator[None]:
+def reporting_unsupported() -> Iterator[None]:
     """Converts the errors by which the native engine refuses an instance to Unable."""
     try:
         yield
     except Exception as why:
         if type(why).__name__ == "TooWide":  # by name, since its module is slow to import
-            raise Unable(f"the native engine cannot represent this instance: {why}", PYTHON_ENGINE_HINT) from why
+            raise UnsupportedError(f"the native engine cannot represent this instance: {why}", PYTHON_ENGINE_HINT) from why
         raise
 
 
 @contextmanager
 def explore_with(instance: Instance, limits: Limits, deadlock: bool, grows: bool = True) -> Iterator[tuple[Exploration, Result]]:
     """Explores natively, and keeps the states until the block ends.  grows: retry with more room if needed; the instance must
-    then come unchanged from `bind`.  Raises Unable."""
+    then come unchanged from `bind`.  Raises UnsupportedError."""
     from spectrace.checker.engines.native.run import Exploration
 
     with ExitStack() as open_:
@@ -43,6 +43,6 @@ def explore_with(instance: Instance, limits: Limits, deadlock: bool, grows: bool
             open_.callback(found[0].close)
             return found[0].run(limits)
 
-        with representable():
-            result = widening.explored(instance, limits, explore)[1] if grows else explore(instance, limits)
+        with reporting_unsupported():
+            result = widening.explore_with_widening(instance, limits, explore)[1] if grows else explore(instance, limits)
         yield found[0], result

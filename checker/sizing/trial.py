@@ -8,23 +8,23 @@ from typing import TYPE_CHECKING
 
 from spectrace.checker.core.rooms import (
     LOWER_PREFIX,
-    Room,
+    Capacity,
 )
 from spectrace.checker.core.types import Set, Type, card, children
 from spectrace.checker.verdict import Limits
 
 if TYPE_CHECKING:
     from spectrace.checker.core.instance import Instance
-from spectrace.checker.errors import Unable
+from spectrace.checker.errors import UnsupportedError
 from spectrace.checker.sizing.exploring import explore_with
-from spectrace.checker.sizing.widening import Rooms, rebound, rooms_of, used
+from spectrace.checker.sizing.widening import Capacities, capacities_of, measure_usage, rebind
 
 MAX_MASK_BITS = 4096  # up to this many possible elements, the solver encodes a set as one bit each
 
 
-def _masks(t: Type) -> Iterator[Room]:
+def _masks(t: Type) -> Iterator[Capacity]:
     """The rooms of the sets that can be bitmasks, and so need no capacity."""
-    if isinstance(t, Set) and isinstance(t.cap, Room) and card(t.elem) <= MAX_MASK_BITS:
+    if isinstance(t, Set) and isinstance(t.cap, Capacity) and card(t.elem) <= MAX_MASK_BITS:
         yield t.cap
     for part in children(t):
         yield from _masks(part)
@@ -33,28 +33,31 @@ def _masks(t: Type) -> Iterator[Room]:
 SIZING_LIMITS = Limits(max_states=20_000, time_limit=3.0)
 
 
-def _narrowed(instance: Instance, needed: Rooms) -> tuple[Instance, bool]:
-    """Like `with_trial_rooms`, but starts from rooms just above `needed`.  Values within a step may need more, so it
+def _narrowed(instance: Instance, needed: Capacities) -> tuple[Instance, bool]:
+    """Like `with_trial_capacities`, but starts from rooms just above `needed`.  Values within a step may need more, so it
     searches again."""
 
-    least = {name: needed.get(name, 0) for name in rooms_of(instance)}
-    rooms = {
+    least = {name: needed.get(name, 0) for name in capacities_of(instance)}
+    capacities = {
         name: min(n, 0) - 1 if name.startswith(LOWER_PREFIX) else max(n, 0) + 1 for name, n in least.items()
     } | instance.depths
-    with explore_with(rebound(instance, {**instance.model.rooms, **rooms}), SIZING_LIMITS, False) as (exploration, result):
+    with explore_with(rebind(instance, {**instance.model.capacities, **capacities}), SIZING_LIMITS, False) as (
+        exploration,
+        result,
+    ):
         return exploration.instance, result.stopped_by is None
 
 
-def with_trial_rooms(instance: Instance) -> tuple[Instance, bool]:
+def with_trial_capacities(instance: Instance) -> tuple[Instance, bool]:
     """The same instance with the rooms that a short search needs, for an engine that ranges over all values of a type.  Also
     returns whether these rooms are known to suffice for all reachable states."""
 
     if masks := {room.name: MAX_MASK_BITS for v in instance.vars.values() for room in _masks(v.type)}:
-        instance = rebound(instance, {**instance.model.rooms, **masks})
-    if rooms_of(instance):
-        with suppress(Unable), explore_with(instance, SIZING_LIMITS, False) as (exploration, result):
+        instance = rebind(instance, {**instance.model.capacities, **masks})
+    if capacities_of(instance):
+        with suppress(UnsupportedError), explore_with(instance, SIZING_LIMITS, False) as (exploration, result):
             if result.stopped_by not in (None, "event"):
                 return exploration.instance, False
-            return _narrowed(exploration.instance, used(exploration, result)[0])
+            return _narrowed(exploration.instance, measure_usage(exploration, result)[0])
         return instance, False
     return instance, True

@@ -14,14 +14,14 @@ from numpy.typing import NDArray
 from spectrace.checker.core import types
 from spectrace.checker.core.layout import WORD, Slot, is_number, layout
 from spectrace.checker.core.packing import StateLayout, unrank
-from spectrace.checker.core.rooms import Room, record_needs, rooms_in
+from spectrace.checker.core.rooms import Capacity, capacities_in, record_needs
 
 Rows = NDArray[np.uint64]
 MAX_ROWS = 1 << 22  # with more rows, only the last ones and a sample of the others are read
 CHUNK = 1 << 16
 
 
-def used(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
+def measure_sizes(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
     """The largest value for each room (the smallest for a lower bound), by name."""
     collector = SizeCollector()
     for rows in blocks:
@@ -88,7 +88,7 @@ class SizeCollector:
 
     def _note(self, ends: Iterable[types.Bound], values: Rows, least: int) -> None:
         for end in ends:
-            if isinstance(end, Room) and len(values):
+            if isinstance(end, Capacity) and len(values):
                 end.note(self.found, int(values.min()) + least)
                 end.note(self.found, int(values.max()) + least)
 
@@ -100,12 +100,12 @@ class SizeCollector:
             for i in (i for i in range(WORD) if there >> i & 1):
                 record_needs(unrank(t.elem, word * WORD + i), t.elem, self.found)
             empty = empty and not there
-        if isinstance(t.cap, Room):
+        if isinstance(t.cap, Capacity):
             (self.empty if empty else self.filled).add(t.cap.name)
 
 
 def _is_open(t: types.Type) -> bool:
-    return any(True for _ in rooms_in(t))
+    return any(True for _ in capacities_in(t))
 
 
 def _bits(rows: Rows, at: Slot, bits: int) -> Rows:
@@ -113,4 +113,4 @@ def _bits(rows: Rows, at: Slot, bits: int) -> Rows:
     return column & np.uint64((1 << bits) - 1)
 
 
-__all__ = ["MAX_ROWS", "used"]
+__all__ = ["MAX_ROWS", "measure_sizes"]

@@ -17,23 +17,23 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.checker import model_cache
 from spectrace.checker.caching import cache
-from spectrace.checker.caching.origin import code_version, name_of
-from spectrace.checker.core.initial import NoRoom
+from spectrace.checker.caching.origin import code_version, get_cache_key
+from spectrace.checker.core.initial import InitialOverflowError
 from spectrace.checker.core.ir import ErrorKind
-from spectrace.checker.core.meaning import Fault, World, evaluate
-from spectrace.checker.core.recursion import recursive
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, evaluate
+from spectrace.checker.core.recursion import find_recursive_definitions
 from spectrace.checker.core.rooms import (
     DEFAULT_KEY,
     LOWER_PREFIX,
-    NO_ROOM,
-    UNLIMITED_ROOMS,
+    OVERFLOW_TEXT,
+    UNLIMITED_CAPACITIES,
     UPPER_PREFIX,
-    has_rooms,
+    capacities_in,
+    enlarge_capacities,
+    has_capacities,
     record_needs,
-    rooms_in,
-    wider,
 )
-from spectrace.checker.core.whole_words import rounded_rooms
+from spectrace.checker.core.whole_words import round_capacities
 from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.verdict import Limits, Result, State, Verdict
 
@@ -43,35 +43,35 @@ if TYPE_CHECKING:
     from spectrace.checker.engines.native.run import Exploration
     from spectrace.checker.source import Source
 
-Rooms = Mapping[str, int]
+Capacities = Mapping[str, int]
 
 
-def rooms_of(instance: Instance) -> dict[str, int]:
+def capacities_of(instance: Instance) -> dict[str, int]:
     """The current room of each size that the spec leaves out, by name."""
-    return {room.name: int(room) for v in instance.vars.values() for room in rooms_in(v.type)} | instance.depths
+    return {room.name: int(room) for v in instance.vars.values() for room in capacities_in(v.type)} | instance.depths
 
 
-def is_narrow(result: Result) -> bool:
+def has_overflowed(result: Result) -> bool:
     """Did the search end because a value overflowed its room?"""
     return result.verdict is Verdict.SPEC_FAULT and result.error_kind is ErrorKind.OVERFLOW
 
 
-def needs(instance: Instance, result: Result) -> dict[str, int]:
+def needed_capacities(instance: Instance, result: Result) -> dict[str, int]:
     """The sizes needed by the rooms that overflowed; empty if the search ended for another reason."""
-    if not is_narrow(result):
+    if not has_overflowed(result):
         return {}
     if result.growing:  # in an abstract spec, or in an initial value
         return result.growing
     if result.trace is None:  # not even the initial states fit
-        return {name: 2 * n + 1 for name, n in rooms_of(instance).items()}
+        return {name: 2 * n + 1 for name, n in capacities_of(instance).items()}
     state: State = result.trace.states[-1]
     found: dict[str, int] = {}
     for fault in _faults(instance, state):
         found = {name: max(n, found.get(name, n), key=abs) for name, n in {**found, **(fault.needs or {})}.items()}
-    return found or {name: 2 * n + 1 for name, n in rooms_of(instance).items()}
+    return found or {name: 2 * n + 1 for name, n in capacities_of(instance).items()}
 
 
-def _faults(instance: Instance, state: State) -> Iterator[Fault]:
+def _faults(instance: Instance, state: State) -> Iterator[EvaluationError]:
     """The faults of all steps and properties in a state."""
     from spectrace.checker.engines.replay import outcomes
 
@@ -80,12 +80,12 @@ def _faults(instance: Instance, state: State) -> Iterator[Fault]:
         if outcome.fault:
             yield outcome.fault
         after += [outcome.state] if outcome.state is not None else []
-    asked = [(e, World(instance, state)) for e in (*(p.expr for p, _ in instance.asked()), *instance.view)]
-    asked += [(p.expr, World(instance, state, s)) for p in instance.properties if p.kind == "step" for s in after]
+    asked = [(e, EvaluationScope(instance, state)) for e in (*(p.expr for p, _ in instance.asked()), *instance.view)]
+    asked += [(p.expr, EvaluationScope(instance, state, s)) for p in instance.properties if p.kind == "step" for s in after]
     for expr, world in asked:
         try:
             evaluate(expr, {}, world)
-        except Fault as fault:
+        except EvaluationError as fault:
             yield fault
 
 
@@ -100,7 +100,7 @@ class BindArguments:
     source: Source
     instance: str | None
     sizes: Mapping[str, int | bool | str]
-    bind: Callable[[Rooms], Instance] | None
+    bind: Callable[[Capacities], Instance] | None
 
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), (self.source, self.instance, self.sizes, None)
@@ -110,78 +110,79 @@ class BindArguments:
         given = sorted(self.sizes.items(), key=repr)
         return f"rooms {code_version()} {self.instance!r} {given!r} {self.source.name}\0{self.source.text}"
 
-    def with_rooms(self, rooms: Rooms) -> Instance:
-        sizes = {**self.sizes, **({"": json.dumps(rooms, sort_keys=True)} if rooms else {})}
+    def with_capacities(self, capacities: Capacities) -> Instance:
+        sizes = {**self.sizes, **({"": json.dumps(capacities, sort_keys=True)} if capacities else {})}
         assert self.bind
-        found = model_cache.instance_of(self.source, self.instance, sizes, partial(self.bind, rooms))
+        found = model_cache.instance_of(self.source, self.instance, sizes, partial(self.bind, capacities))
         vars(found)["_asked"] = self
         return found
 
 
-def remembered(
-    source: Source, instance: str | None, sizes: Mapping[str, int | bool | str], bind: Callable[[Rooms], Instance]
+def bind_with_cached_capacities(
+    source: Source, instance: str | None, sizes: Mapping[str, int | bool | str], bind: Callable[[Capacities], Instance]
 ) -> Instance:
     """Binds an instance with the rooms cached from earlier runs."""
     asked = BindArguments(source, instance, dict(sizes), bind)
     known = cache.read(asked.name)
-    return asked.with_rooms(json.loads(known) if known else {})
+    return asked.with_capacities(json.loads(known) if known else {})
 
 
-def widened(instance: Instance, needed: Rooms, times: float = 1.5) -> Instance:
+def widen(instance: Instance, needed: Capacities, times: float = 1.5) -> Instance:
     """The same instance with `times` as much room as is needed."""
-    return _with_larger_rooms(instance, {**instance.model.rooms, **rooms_of(instance)}, needed, times)
+    return _with_larger_rooms(instance, {**instance.model.capacities, **capacities_of(instance)}, needed, times)
 
 
-def _with_larger_rooms(instance: Instance, rooms: Rooms, needed: Rooms, times: float = 1.5) -> Instance:
+def _with_larger_rooms(instance: Instance, capacities: Capacities, needed: Capacities, times: float = 1.5) -> Instance:
     return _rebound_and_cached(
-        instance, rounded_rooms(wider(rooms, needed, times), needed, (v.type for v in instance.vars.values()))
+        instance,
+        round_capacities(enlarge_capacities(capacities, needed, times), needed, (v.type for v in instance.vars.values())),
     )
 
 
-def _rebound_and_cached(instance: Instance, rooms: Rooms) -> Instance:
+def _rebound_and_cached(instance: Instance, capacities: Capacities) -> Instance:
     """The same instance with these rooms, which are cached for later runs."""
     asked: BindArguments | None = vars(instance).get("_asked")
-    if asked and asked.bind and name_of(instance):
+    if asked and asked.bind and get_cache_key(instance):
         if not instance.view:  # under a view, results may depend on the rooms, so every run must start from the same ones
-            cache.write(asked.name, json.dumps(rooms).encode())
-        return asked.with_rooms(rooms)
-    return rebound(instance, rooms)
+            cache.write(asked.name, json.dumps(capacities).encode())
+        return asked.with_capacities(capacities)
+    return rebind(instance, capacities)
 
 
-def unlimited(instance: Instance) -> Instance:
+def with_unlimited_capacities(instance: Instance) -> Instance:
     """The same instance with ample room, for code that steps by the definition and does not pack states."""
     # A scenario may call a recursive definition that nothing else calls.
-    limited = _has_open_sizes(instance) or recursive(instance.model.defs)
-    if not limited or instance.model.rooms == UNLIMITED_ROOMS:
+    limited = _has_open_sizes(instance) or find_recursive_definitions(instance.model.defs)
+    if not limited or instance.model.capacities == UNLIMITED_CAPACITIES:
         return instance
     asked: BindArguments | None = vars(instance).get("_asked")
-    if asked and asked.bind and name_of(instance):
-        return asked.with_rooms(UNLIMITED_ROOMS)  # cached, as every audit needs it
-    return rebound(instance, UNLIMITED_ROOMS)
+    if asked and asked.bind and get_cache_key(instance):
+        return asked.with_capacities(UNLIMITED_CAPACITIES)  # cached, as every audit needs it
+    return rebind(instance, UNLIMITED_CAPACITIES)
 
 
 def _has_open_sizes(instance: Instance) -> bool:
     """Does a variable, a record or an abstract spec leave out a size?"""
-    if rooms_of(instance) or any(map(has_rooms, instance.records.values())):
+    if capacities_of(instance) or any(map(has_capacities, instance.records.values())):
         return True
     return any(_has_open_sizes(r.abstract) for r in instance.refinements)
 
 
-def stored(instance: Instance, state: State | None = None) -> Instance:
+def with_finite_capacities(instance: Instance, state: State | None = None) -> Instance:
     """The same instance for an engine that packs states: with small rooms, but large enough for `state`."""
-    if DEFAULT_KEY not in instance.model.rooms:
+    if DEFAULT_KEY not in instance.model.capacities:
         return instance
     found: dict[str, int] = {}
     for name, v in (state or {}).items():
         record_needs(v, instance.vars[name].type, found)
-    return rebound(instance, wider({}, found))
+    return rebind(instance, enlarge_capacities({}, found))
 
 
-def rebound(instance: Instance, rooms: Rooms) -> Instance:
+def rebind(instance: Instance, capacities: Capacities) -> Instance:
     """The same instance with these rooms."""
     from spectrace.checker.core.bind import bind
 
-    found = bind(replace(instance.model, rooms=rooms), instance.name, instance.sizes)
+    found = bind(replace(instance.model, capacities=capacities), instance.name, instance.sizes)
     kept: dict[str, Any] = {
         part: tuple(x for x in getattr(found, part) if x.name in {y.name for y in getattr(instance, part)})
         for part in ("properties", "temporal", "refinements")
@@ -189,21 +190,21 @@ def rebound(instance: Instance, rooms: Rooms) -> Instance:
     return replace(found, expect=instance.expect, scenarios=instance.scenarios, **kept)
 
 
-def used(exploration: Exploration, result: Result) -> tuple[dict[str, int], dict[str, int]]:
+def measure_usage(exploration: Exploration, result: Result) -> tuple[dict[str, int], dict[str, int]]:
     """The values that the open sizes have reached and, if a limit ended the search, those that still grow.  A size counts as
     growing if it does not reach its final value within the first quarter of the states."""
-    from spectrace.checker.engines.native.searching.search import Search
-    from spectrace.checker.sizing.usage import used
+    from spectrace.checker.engines.native.searching.search import MemorySearch
+    from spectrace.checker.sizing.usage import measure_sizes
 
     # A search from disk is too large to scan.
-    if not isinstance(exploration.search, Search) or not rooms_of(exploration.instance):
+    if not isinstance(exploration.search, MemorySearch) or not capacities_of(exploration.instance):
         return {}, {}
 
     where, blocks = exploration.compiled.layout, list(exploration.search.states())
-    found = used(where, blocks)
+    found = measure_sizes(where, blocks)
     if result.verdict is not Verdict.UNKNOWN:
         return found, {}
-    before = used(where, [rows[: len(rows) // 4] for rows in blocks])
+    before = measure_sizes(where, [rows[: len(rows) // 4] for rows in blocks])
     return found, {name: n for name, n in found.items() if n != before.get(name)}
 
 
@@ -213,26 +214,26 @@ TRIAL = Limits(max_states=1 << 17, max_memory=1 << 28)  # limits of the first se
 Explore = Callable[["Instance", Limits, bool], Result]
 
 
-def explored(instance: Instance, limits: Limits, explore: Explore, small: bool = True) -> tuple[Instance, Result]:
+def explore_with_widening(instance: Instance, limits: Limits, explore: Explore, small: bool = True) -> tuple[Instance, Result]:
     """Runs `explore`, widening the instance until nothing overflows.  Returns the final instance and the result.
 
     The first rooms are generous, which costs a small search little.  If that search exceeds TRIAL, it restarts with the sizes
     needed so far plus a margin.  small: allow this trial search.  The third argument of `explore` is true on a restart.
     """
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
-    first, again = small and bool(rooms_of(instance)) and not instance.model.rooms, False
+    first, again = small and bool(capacities_of(instance)) and not instance.model.capacities, False
     narrow: tuple[Instance, Result] | None = None  # the last search that had too little room
     while True:
         try:
             result = explore(instance, _capped(limits, TRIAL) if first else limits, again)
-        except NoRoom as why:
+        except InitialOverflowError as why:
             result = Result(
-                Verdict.SPEC_FAULT, message=f"{NO_ROOM} an initial value", error_kind=ErrorKind.OVERFLOW, growing=why.needs
+                Verdict.SPEC_FAULT, message=f"{OVERFLOW_TEXT} an initial value", error_kind=ErrorKind.OVERFLOW, growing=why.needs
             )
         again = True
         if end is not None:
             limits = replace(limits, time_limit=max(end - time.perf_counter(), 0.0))
-        if needed := needs(instance, result):
+        if needed := needed_capacities(instance, result):
             unknown = {"verdict": Verdict.UNKNOWN, "exhaustive": False, "message": "", "place": None, "trace": None}
             if endless := {
                 n: k
@@ -243,9 +244,7 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
             narrow = instance, result.with_(**unknown, stopped_by="time", growing=needed)
             if limits.time_limit == 0:
                 return narrow
-            instance = (
-                widened(instance, needed, 4.0) if first else widened(instance, _nearly_full(instance, result.needed) | needed)
-            )
+            instance = widen(instance, needed, 4.0) if first else widen(instance, _nearly_full(instance, result.needed) | needed)
         elif first and _hit_trial_limit(result, limits):
             if limits.time_limit == 0:
                 return instance, result.with_(stopped_by="time")
@@ -259,10 +258,10 @@ def explored(instance: Instance, limits: Limits, explore: Explore, small: bool =
             return instance, result
 
 
-def _nearly_full(instance: Instance, used: Rooms) -> dict[str, int]:
+def _nearly_full(instance: Instance, used: Capacities) -> dict[str, int]:
     """The sizes that are close to their rooms.  They are widened too, or they would soon end the next search."""
-    rooms = rooms_of(instance)
-    return {name: used[name] for name, n in wider({}, used).items() if abs(n) > abs(rooms.get(name, n))}
+    capacities = capacities_of(instance)
+    return {name: used[name] for name, n in enlarge_capacities({}, used).items() if abs(n) > abs(capacities.get(name, n))}
 
 
 def _hit_trial_limit(result: Result, limits: Limits) -> bool:
@@ -284,16 +283,16 @@ def _capped(a: Limits, b: Limits) -> Limits:
     return replace(a, max_states=least(a.max_states, b.max_states), max_memory=least(a.max_memory, b.max_memory))
 
 
-def saved(instance: Instance, folder: Path) -> Instance:
+def with_saved_capacities(instance: Instance, folder: Path) -> Instance:
     """The instance with the rooms of the search that is saved in `folder`."""
-    from spectrace.checker.engines.native.searching.checkpoint import saved_rooms
+    from spectrace.checker.engines.native.searching.checkpoint import read_capacities
 
     paths = {Path(name).name: name for name in _source_names(instance.model)}
-    rooms = {}
-    for name, n in saved_rooms(folder).items():
+    capacities = {}
+    for name, n in read_capacities(folder).items():
         if type(n) is int and abs(n) <= MAX_MAGNITUDE:
-            rooms[_relocate(name, paths)] = n
-    return instance if rooms == instance.model.rooms else _rebound_and_cached(instance, rooms)
+            capacities[_relocate(name, paths)] = n
+    return instance if capacities == instance.model.capacities else _rebound_and_cached(instance, capacities)
 
 
 def _source_names(model: Model) -> Iterator[str]:

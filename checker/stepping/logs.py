@@ -6,14 +6,14 @@ from collections import Counter
 from contextlib import suppress
 from pathlib import Path
 
-from spectrace.checker.conformance.events.binding import Binding, load
+from spectrace.checker.conformance.events.binding import Binding, load_binding
 from spectrace.checker.conformance.explaining.instance import without_capacity
-from spectrace.checker.conformance.explaining.validate import Result, Validation, binding_beside
+from spectrace.checker.conformance.explaining.validate import LogResult, Validation, find_binding
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.checks import Rejected
-from spectrace.checker.conformance.records.record import in_order, is_record
+from spectrace.checker.conformance.records.checks import LineRejected
+from spectrace.checker.conformance.records.record import is_record, read_in_order
 from spectrace.checker.conformance.records.replay import Replay
-from spectrace.checker.conformance.records.versions import read_sizes
+from spectrace.checker.conformance.records.versions import sizes_from_json
 from spectrace.checker.core import types
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.initial import initial_states
@@ -21,25 +21,27 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.values import Bag, Map, Rec, Value
-from spectrace.checker.errors import BindError, Mistake
+from spectrace.checker.errors import BindError, UsageError
 from spectrace.checker.stepping.session import Explorer
 from spectrace.checker.verdict import State
 
 MAX_PARAMETER = 64  # a larger parameter value is taken to mean "no limit"
 
 
-def after_line(model: Model, file: str, line: int | None, binding: str | Path | Binding | None, instance: str | None) -> Explorer:
+def explore_from_log(
+    model: Model, file: str, line: int | None, binding: str | Path | Binding | None, instance: str | None
+) -> Explorer:
     """An exploration that begins after a line of a log (default: the last that the spec explains).  Every state that explains
-    the log up to there is an initial state.  Raises Mistake."""
+    the log up to there is an initial state.  Raises UsageError."""
     log = Log(file)
     if binding is None and is_record(log):
         return _after_record(model, log, line)
-    rules = binding if isinstance(binding, Binding) else load(binding or binding_beside(model.source.name, [file]))
+    rules = binding if isinstance(binding, Binding) else load_binding(binding or find_binding(model.source.name, [file]))
     validation = Validation(model, rules, [log], instance)
     validation.outside = False  # the messages in transit are part of the state
     search = validation.search(thorough=bool(rules.silent))
     frontier, last, rejected = validation.start(search), 0, False
-    for e, kind in validation.events(search, Result("accept", validation.instance, rules, search.rules, search)):
+    for e, kind in validation.events(search, LogResult("accept", validation.instance, rules, search.rules, search)):
         number = e.lines[-1].number
         if line is not None and number > line:
             break
@@ -47,7 +49,7 @@ def after_line(model: Model, file: str, line: int | None, binding: str | Path | 
         if not found:
             rejected = True
             if line is not None and number <= line:
-                raise Mistake(f"nothing explains line {number} of {file}", f"--from {file}:{last} begins before it")
+                raise UsageError(f"nothing explains line {number} of {file}", f"--from {file}:{last} begins before it")
             break
         frontier, last = found, number
     states = list({frozenset(c.state.items()): dict(c.state) for c in frontier if c.waiting == frontier[0].waiting}.values())
@@ -60,8 +62,8 @@ def _start_text(log: Log, last: int, rejected: bool) -> str:
 
 
 def _after_record(model: Model, log: Log, line: int | None) -> Explorer:
-    """`after_line` for a record of `spectrace run`."""
-    about, events = in_order([log])
+    """`explore_from_log` for a record of `spectrace run`."""
+    about, events = read_in_order([log])
     replay, last, rejected = Replay(model, about), 0, False
     replay.follower.keep_messages()
     for e in events:
@@ -70,21 +72,21 @@ def _after_record(model: Model, log: Log, line: int | None) -> Explorer:
             break
         try:
             replay.line(e)
-        except Rejected as why:
+        except LineRejected as why:
             if line is not None:
-                raise Mistake(f"line {number} of {log.name} is rejected: {why}", "`spectrace validate` says more") from None
+                raise UsageError(f"line {number} of {log.name} is rejected: {why}", "`spectrace validate` says more") from None
             rejected = True
             break
         last = number
     own, data = replay.instance.model, about.data
     name = data.get("instance") if data.get("instance") in own.instances else None
-    instance, state = _small_instance(own, name, read_sizes(own, data["sizes"]), replay)
+    instance, state = _small_instance(own, name, sizes_from_json(own, data["sizes"]), replay)
     return Explorer(instance, [state], _start_text(log, last, rejected))
 
 
 def _small_instance(model: Model, name: str | None, sizes: dict[str, Value], replay: Replay) -> tuple[Instance, State]:
     """The replayed state, and a small instance that contains it.  A cluster's numbers are practically unbounded, so its steps
-    could not be enumerated; parameters above MAX_PARAMETER become the least power of two that fits.  Raises Mistake."""
+    could not be enumerated; parameters above MAX_PARAMETER become the least power of two that fits.  Raises UsageError."""
     replayed = {n: v for n, v in replay.follower.state.items() if n in model.vars}
     unbounded = [n for n, v in sizes.items() if n in model.params and type(v) is int and v > MAX_PARAMETER]
     for k in range(2, 12):
@@ -92,14 +94,14 @@ def _small_instance(model: Model, name: str | None, sizes: dict[str, Value], rep
             instance = bind(without_capacity(model), name, sizes | dict.fromkeys(unbounded, 1 << k))
             there = replayed | _network(instance, replay)
             state = next(initial_states(instance)) | {n: _within(v, instance.vars[n].type) for n, v in there.items()}
-            if all(types.member(v, instance.vars[n].type) for n, v in state.items()):
+            if all(types.is_member(v, instance.vars[n].type) for n, v in state.items()):
                 return instance, state
-    raise Mistake("the numbers in this state are too large to go on from it", "take an earlier line: --from FILE:N")
+    raise UsageError("the numbers in this state are too large to go on from it", "take an earlier line: --from FILE:N")
 
 
 def _within(v: Value, t: types.Type) -> Value:
     """The value with its maps restricted to the keys of type t."""
-    if isinstance(v, Map) and isinstance(t, types.MapOf) and not types.is_vast(t):
+    if isinstance(v, Map) and isinstance(t, types.MapOf) and not types.is_sparse(t):
         return Map((k, _within(v[k], t.val)) for k in types.values(t.key))
     return v
 

@@ -10,18 +10,25 @@ from typing import Any
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import Fault, World, evaluate
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, evaluate
 from spectrace.checker.core.model import Scenario
-from spectrace.checker.core.rooms import UNLIMITED_ROOMS
-from spectrace.checker.core.scenario import LINES, Candidate, Line, following, lines, ways_of
+from spectrace.checker.core.rooms import UNLIMITED_CAPACITIES
+from spectrace.checker.core.scenario import LINES, Candidate, ScenarioLine, bind_lines, build_scenario_instance, find_candidates
 from spectrace.checker.core.traversal import reads
-from spectrace.checker.deadline import Late, until
-from spectrace.checker.engines.python.explore import Explorer
+from spectrace.checker.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.checker.engines.python.explore import ReferenceSearch
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.explain import Explainer, snippet
 from spectrace.checker.report.stuck import Stop, stopped_at, stops
 from spectrace.checker.sizing.exploring import explore_with
-from spectrace.checker.sizing.widening import is_narrow, needs, rebound, stored, unlimited, widened
+from spectrace.checker.sizing.widening import (
+    has_overflowed,
+    needed_capacities,
+    rebind,
+    widen,
+    with_finite_capacities,
+    with_unlimited_capacities,
+)
 from spectrace.checker.stepping.violations import Violation, find_violations
 from spectrace.checker.verdict import Limits, Result, State, Step, Trace, Verdict
 
@@ -32,7 +39,7 @@ FALLBACK_SECONDS = 20.0  # seconds for the Python engine after the native search
 
 
 @dataclass(frozen=True)
-class Following:
+class ScenarioOutcome:
     """The outcome of a scenario.
 
     status: "possible", "impossible", or "unknown" if a limit was hit or there is no initial state.  trace: the behaviour; if
@@ -74,14 +81,16 @@ class Following:
         return f"`{condition}` {claim}" + (f": {self.why}" if self.why else "")
 
 
-def follow(instance: Instance, scenario: Scenario, limits: Limits | None = None, start: State | None = None) -> Following:
+def follow_scenario(
+    instance: Instance, scenario: Scenario, limits: Limits | None = None, start: State | None = None
+) -> ScenarioOutcome:
     """Looks for a shortest behaviour that follows a scenario.  start: where it begins.  Raises BindError, Unable."""
     try:
         return _follow(instance, scenario, limits or Limits(), start)
     except _Overflow as overflow:
         if overflow.is_final:
-            return Following(scenario, "unknown", text="a value grows without end", stopped_by="size")
-        return follow(rebound(instance, UNLIMITED_ROOMS), scenario, limits, start)
+            return ScenarioOutcome(scenario, "unknown", text="a value grows without end", stopped_by="size")
+        return follow_scenario(rebind(instance, UNLIMITED_CAPACITIES), scenario, limits, start)
 
 
 class _Overflow(Exception):
@@ -89,52 +98,59 @@ class _Overflow(Exception):
 
     def __init__(self, instance: Instance) -> None:
         super().__init__()
-        self.is_final = instance.model.rooms == UNLIMITED_ROOMS
+        self.is_final = instance.model.capacities == UNLIMITED_CAPACITIES
 
 
-def _follow(instance: Instance, scenario: Scenario, limits: Limits, start: State | None) -> Following:
+def _follow(instance: Instance, scenario: Scenario, limits: Limits, start: State | None) -> ScenarioOutcome:
     began = time.perf_counter()
-    narrow, instance = stored(instance, start), unlimited(instance)
-    todo = lines(instance, scenario)
+    narrow, instance = with_finite_capacities(instance, start), with_unlimited_capacities(instance)
+    todo = bind_lines(instance, scenario)
     if not todo:
         first = None if start is not None else python_search(instance, replace(limits, max_states=1)).result
         return (
-            Following(scenario, "unknown", text=first.message) if first and _no_start(first) else Following(scenario, "possible")
+            ScenarioOutcome(scenario, "unknown", text=first.message)
+            if first and _no_start(first)
+            else ScenarioOutcome(scenario, "possible")
         )
-    wide, small = following(instance, todo, start), following(narrow, lines(narrow, scenario), start)
+    wide, small = (
+        build_scenario_instance(instance, todo, start),
+        build_scenario_instance(narrow, bind_lines(narrow, scenario), start),
+    )
     python_states = min(COMPILED_FROM, limits.max_states or COMPILED_FROM)
     search = python_search(wide, replace(limits, max_states=python_states))
     if search.result.stopped_by != "states" or python_states == limits.max_states:
         return _outcome_of(instance, scenario, todo, search)
     rest = None if limits.time_limit is None else max(0.0, limits.time_limit - (time.perf_counter() - began))
     with explore_with(small, replace(limits, time_limit=rest), False, grows=False) as (exploration, result):
-        if more := needs(small, result):
-            return follow(widened(narrow, more), scenario, replace(limits, time_limit=rest), start)
+        if more := needed_capacities(small, result):
+            return follow_scenario(widen(narrow, more), scenario, replace(limits, time_limit=rest), start)
         if result.verdict is not Verdict.SPEC_FAULT:
-            return _outcome_of(instance, scenario, todo, Search(result, exploration.states, exploration.trace))
+            return _outcome_of(instance, scenario, todo, FinishedSearch(result, exploration.states, exploration.trace))
     seconds = min(FALLBACK_SECONDS, FALLBACK_SECONDS if rest is None else rest)
     return _outcome_of(instance, scenario, todo, python_search(wide, replace(limits, time_limit=seconds)))
 
 
-class FaultSkipping(Explorer):
+class FaultSkippingExploration(ReferenceSearch):
     """An exploration that skips faulting steps and continues, whereas the native search stops at the first.
     It does stop where a value exceeds a guessed capacity."""
 
-    def _add_finding(self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: Fault | None = None) -> None:
+    def _add_finding(
+        self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: EvaluationError | None = None
+    ) -> None:
         if kind != "fault" or (fault and fault.needs):
             super()._add_finding(kind, index, steps, state, text, fault)
 
 
-def python_search(product: Instance, limits: Limits) -> Search:
+def python_search(product: Instance, limits: Limits) -> FinishedSearch:
     """A search with the Python engine."""
-    explorer = FaultSkipping(product, limits, deadlock=False)
+    explorer = FaultSkippingExploration(product, limits, deadlock=False)
     result = explorer.run()
     keys = list(explorer.states)
-    return Search(result, lambda: (s for _, _, s in explorer.states.values()), lambda n: explorer.trace(keys[n]))
+    return FinishedSearch(result, lambda: (s for _, _, s in explorer.states.values()), lambda n: explorer.trace(keys[n]))
 
 
 @dataclass(frozen=True)
-class Search:
+class FinishedSearch:
     """A finished search: its states in order of discovery, and a shortest trace to the state with a given index."""
 
     result: Result
@@ -142,14 +158,16 @@ class Search:
     trace: Callable[[int], Trace]
 
 
-def _outcome_of(instance: Instance, scenario: Scenario, todo: tuple[Line, ...], search: Search) -> Following:
+def _outcome_of(
+    instance: Instance, scenario: Scenario, todo: tuple[ScenarioLine, ...], search: FinishedSearch
+) -> ScenarioOutcome:
     """The outcome in terms of the spec."""
     r = search.result
-    if is_narrow(r):
+    if has_overflowed(r):
         raise _Overflow(instance)
-    found = Following(scenario, "unknown", states=r.distinct_states, stopped_by=r.stopped_by)
+    found = ScenarioOutcome(scenario, "unknown", states=r.distinct_states, stopped_by=r.stopped_by)
     if r.verdict is Verdict.VIOLATED and r.trace:
-        return _with_trace(instance, replace(found, status="possible", stopped_by=None), plain(r.trace))
+        return _with_trace(instance, replace(found, status="possible", stopped_by=None), strip_bookkeeping(r.trace))
     if r.verdict is Verdict.UNKNOWN and r.stopped_by:
         return replace(found, text=f"stopped after {r.distinct_states:,} states")
     if _no_start(r):
@@ -158,7 +176,7 @@ def _outcome_of(instance: Instance, scenario: Scenario, todo: tuple[Line, ...], 
     event = todo[at].event
     text = " ".join(snippet(instance.model.source, event.span).split())
     nearest = _furthest_obstacle(instance, todo[at], at, search)
-    trace = plain(search.trace(nearest.state)) if nearest else None
+    trace = strip_bookkeeping(search.trace(nearest.state)) if nearest else None
     # A condition that never holds has no single reason.
     why = nearest.why if nearest and not (event.cond and todo[at].loose) else ""
     cut = bool(r.cut or r.excluded)
@@ -166,7 +184,7 @@ def _outcome_of(instance: Instance, scenario: Scenario, todo: tuple[Line, ...], 
     return found if trace is None else _with_trace(instance, found, trace)
 
 
-def _with_trace(instance: Instance, outcome: Following, trace: Trace) -> Following:
+def _with_trace(instance: Instance, outcome: ScenarioOutcome, trace: Trace) -> ScenarioOutcome:
     return replace(outcome, trace=trace, violations=find_violations(instance, trace))
 
 
@@ -175,10 +193,10 @@ def _no_start(r: Result) -> bool:
     return r.verdict is Verdict.UNKNOWN and not (r.distinct_states or r.stopped_by or r.excluded)
 
 
-def judge(instance: Instance, result: Result, limits: Limits) -> Result:
+def check_scenarios(instance: Instance, result: Result, limits: Limits) -> Result:
     """Checks the scenarios of an instance whose properties hold, and updates the result."""
     for scenario in instance.scenarios:
-        f = follow(instance, scenario, limits)
+        f = follow_scenario(instance, scenario, limits)
         if f.status == "unknown":
             why = f.stopped_by or "event"
             return result.with_(verdict=Verdict.UNKNOWN, stopped_by=why, message=f"the scenario {scenario.name}: {f.message}")
@@ -192,7 +210,7 @@ def judge(instance: Instance, result: Result, limits: Limits) -> Result:
     return result
 
 
-def plain(t: Trace) -> Trace:
+def strip_bookkeeping(t: Trace) -> Trace:
     """The behaviour without the line counter and the other bookkeeping of the scenario."""
     steps = [
         Step(
@@ -218,7 +236,7 @@ def _plain(state: State) -> State:
 
 
 @dataclass(order=True)
-class Obstacle:
+class StepObstacle:
     """Why a step is disabled in the state with index `state`.  far: a sort key that is larger the further the action gets
     before it is blocked."""
 
@@ -227,10 +245,10 @@ class Obstacle:
     why: str = field(compare=False)
 
 
-def _furthest_obstacle(instance: Instance, line: Line, at: int, search: Search) -> Obstacle | None:
+def _furthest_obstacle(instance: Instance, line: ScenarioLine, at: int, search: FinishedSearch) -> StepObstacle | None:
     """The obstacle in the state where the line gets furthest; the first in case of a tie."""
-    blame, best = Blame(instance), None
-    with suppress(Late), until(time.perf_counter() + EXPLAIN_SECONDS):
+    blame, best = ScenarioDiagnosis(instance), None
+    with suppress(TimeLimitExceeded), enforce_deadline(time.perf_counter() + EXPLAIN_SECONDS):
         for n, state in enumerate(search.states()):
             if n == SAMPLE:
                 break
@@ -242,48 +260,48 @@ def _furthest_obstacle(instance: Instance, line: Line, at: int, search: Search) 
     return best
 
 
-class Blame:
+class ScenarioDiagnosis:
     """Says why a line of a scenario cannot be followed in a state."""
 
     def __init__(self, instance: Instance) -> None:
         self.instance, self.display, self.explainer = instance, Display(instance), Explainer(instance)
 
-    def obstacle(self, line: Line, state: State, n: int = 0) -> Obstacle | None:
+    def obstacle(self, line: ScenarioLine, state: State, n: int = 0) -> StepObstacle | None:
         event = line.event
         if event.cond is not None:
             try:
-                if evaluate(event.cond, {}, World(self.instance, state)):
+                if evaluate(event.cond, {}, EvaluationScope(self.instance, state)):
                     return None
-            except Fault as fault:
-                return Obstacle((0, 0, 0), n, fault.text)
-            return Obstacle((0, 0, 0), n, self._why_false(event.cond, World(self.instance, state)))
-        found: Obstacle | None = None
-        ways = [w for _, w in ways_of(self.instance, event)]
+            except EvaluationError as fault:
+                return StepObstacle((0, 0, 0), n, fault.text)
+            return StepObstacle((0, 0, 0), n, self._why_false(event.cond, EvaluationScope(self.instance, state)))
+        found: StepObstacle | None = None
+        ways = [w for _, w in find_candidates(self.instance, event)]
         for way in ways:
             for _, stop in stops(self.instance, way.alone(), state | way.counters):
                 if stop.kind != "done":
                     here = self._stopped(way, stop, state, n)
                     found = here if found is None or here > found else found
-        return found if ways else Obstacle((0, 0, 0), n, self._undeclared_fault_text(event.kind, event.process))
+        return found if ways else StepObstacle((0, 0, 0), n, self._undeclared_fault_text(event.kind, event.process))
 
-    def _stopped(self, way: Candidate, stop: Stop, state: State, n: int) -> Obstacle:
+    def _stopped(self, way: Candidate, stop: Stop, state: State, n: int) -> StepObstacle:
         s = stop.statement
         if stop.kind == "nothing to receive" or (isinstance(s, ir.Require) and s.cond in way.conds):
-            return Obstacle((0, 0, 0), n, self._no_match_text(way, state))
+            return StepObstacle((0, 0, 0), n, self._no_match_text(way, state))
         if stop.fault:
-            return Obstacle((0, 1, 0), n, f"it runs into a fault: {stop.fault.text}")
+            return StepObstacle((0, 1, 0), n, f"it runs into a fault: {stop.fault.text}")
         if isinstance(s, ir.Require) and reads(s.cond) & way.counters.keys():
-            return Obstacle((3, 0, 0), n, "the step does not make this choice")
+            return StepObstacle((3, 0, 0), n, "the step does not make this choice")
         if s is None or s.span is None:
-            return Obstacle((1, 0, 0), n, "it has stopped, is Byzantine, or the budget of the fault is used up")
-        return Obstacle((2, s.span.line, s.span.column), n, self._statement_text(stop))
+            return StepObstacle((1, 0, 0), n, "it has stopped, is Byzantine, or the budget of the fault is used up")
+        return StepObstacle((2, s.span.line, s.span.column), n, self._statement_text(stop))
 
     def _statement_text(self, stop: Stop) -> str:
         assert stop.statement
         text, values = stopped_at(self.explainer, stop.statement, stop)
         return text + (f", as {values}" if values else "")
 
-    def _why_false(self, cond: ir.Expr, world: World) -> str:
+    def _why_false(self, cond: ir.Expr, world: EvaluationScope) -> str:
         """The parts of a condition, and the values, that make it false."""
         reason = self.explainer.condition(cond, {}, world)
         parts = list(reason.leaves())
@@ -308,4 +326,4 @@ class Blame:
         return f"{where} has no `fault byzantine(…) <= …`"
 
 
-__all__ = ["Blame", "Following", "follow", "plain"]
+__all__ = ["ScenarioDiagnosis", "ScenarioOutcome", "follow_scenario", "strip_bookkeeping"]

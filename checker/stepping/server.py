@@ -19,8 +19,8 @@ from urllib.parse import parse_qs, urlsplit
 
 import msgspec
 
-from spectrace.checker.errors import Error, Mistake, SpecErrors
-from spectrace.checker.stepping.page import page, view
+from spectrace.checker.errors import Error, SpecErrors, UsageError
+from spectrace.checker.stepping.page import render_page, render_view
 from spectrace.checker.stepping.session import Explorer
 
 HOST = "127.0.0.1"
@@ -35,7 +35,7 @@ SECURITY_HEADERS = {
 }
 
 
-class Refused(Exception):
+class RequestError(Exception):
     """A rejected request, with the status and text to reply."""
 
     def __init__(self, status: HTTPStatus, text: str) -> None:
@@ -43,7 +43,7 @@ class Refused(Exception):
         self.status, self.text = status, text
 
 
-class Server(ThreadingHTTPServer):
+class ExplorerServer(ThreadingHTTPServer):
     """Serves one exploration.  call: the command that shows the same spec.  port 0: any that is free.
 
     Threads read the requests, and `work` answers them one by one, because time limits work only in the main thread."""
@@ -52,12 +52,12 @@ class Server(ThreadingHTTPServer):
 
     def __init__(self, run: Explorer, call: str, port: int = 0) -> None:
         try:
-            super().__init__((HOST, port), Handler)
+            super().__init__((HOST, port), ExplorerHandler)
         except OSError as why:
-            raise Mistake(f"--port {port}: {why.strerror or why}", "without --port a free one is taken") from None
+            raise UsageError(f"--port {port}: {why.strerror or why}", "without --port a free one is taken") from None
         self.run, self.token = run, secrets.token_urlsafe(24)
         self.asked = Queue[tuple[Callable[[], Any], Future[Any]]]()
-        self.page = page(run, self.token, call).encode()
+        self.page = render_page(run, self.token, call).encode()
         self.begin = list(run.choices)
 
     def work(self) -> None:
@@ -87,8 +87,8 @@ class Server(ThreadingHTTPServer):
         return f"http://{HOST}:{self.server_port}/?token={self.token}#{at}"
 
 
-class Handler(BaseHTTPRequestHandler):
-    server: Server
+class ExplorerHandler(BaseHTTPRequestHandler):
+    server: ExplorerServer
     protocol_version = "HTTP/1.1"
     timeout = 60
 
@@ -103,7 +103,7 @@ class Handler(BaseHTTPRequestHandler):
         status = HTTPStatus.OK
         try:
             kind, text = work()
-        except Refused as why:
+        except RequestError as why:
             self.close_connection = True  # its body may not have been read
             status, kind, text = why.status, "application/json", msgspec.json.encode({"error": why.text})
         self.send_response(status)
@@ -113,14 +113,16 @@ class Handler(BaseHTTPRequestHandler):
         self.wfile.write(text)
 
     def check_access(self, token: str) -> None:
-        """Raises Refused unless host, origin and token are this server's."""
+        """Raises RequestError unless host, origin and token are this server's."""
         host, origin = self.headers.get("Host", ""), self.headers.get("Origin")
         if host not in self.server.hosts:
-            raise Refused(HTTPStatus.MISDIRECTED_REQUEST, self.misdirected(host))
+            raise RequestError(HTTPStatus.MISDIRECTED_REQUEST, self.misdirected(host))
         if origin not in (None, *(f"http://{name}" for name in self.server.hosts)):
-            raise Refused(HTTPStatus.FORBIDDEN, "other pages may not ask")
+            raise RequestError(HTTPStatus.FORBIDDEN, "other pages may not ask")
         if not secrets.compare_digest(token.encode(), self.server.token.encode()):
-            raise Refused(HTTPStatus.FORBIDDEN, "the address lacks its token: take the one that `spectrace explore` has printed")
+            raise RequestError(
+                HTTPStatus.FORBIDDEN, "the address lacks its token: take the one that `spectrace explore` has printed"
+            )
 
     def misdirected(self, host: str) -> str:
         """What to do about a request for another host or port, as a forwarded port makes them."""
@@ -134,20 +136,20 @@ class Handler(BaseHTTPRequestHandler):
         url = urlsplit(self.path)
         self.check_access(parse_qs(url.query).get("token", [""])[0])
         if url.path != "/":
-            raise Refused(HTTPStatus.NOT_FOUND, "there is only one page")
+            raise RequestError(HTTPStatus.NOT_FOUND, "there is only one page")
         return "text/html; charset=utf-8", self.server.page
 
     def post(self) -> tuple[str, bytes]:
         self.check_access(self.headers.get("X-Token", ""))
         size = self.headers.get("Content-Length", "")
         if not size.isascii() or not size.isdigit() or int(size) > MAX_REQUEST:
-            raise Refused(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, "this is too long, or its length is missing")
+            raise RequestError(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, "this is too long, or its length is missing")
         try:
             asked = msgspec.json.decode(self.rfile.read(int(size)))
         except (msgspec.DecodeError, ValueError, RecursionError):
-            raise Refused(HTTPStatus.BAD_REQUEST, "this is not JSON") from None
+            raise RequestError(HTTPStatus.BAD_REQUEST, "this is not JSON") from None
         if not isinstance(asked, dict) or not isinstance(asked.get("choices"), list):
-            raise Refused(HTTPStatus.BAD_REQUEST, "`choices` is missing")
+            raise RequestError(HTTPStatus.BAD_REQUEST, "`choices` is missing")
         return "application/json", self.server.answer(lambda: msgspec.json.encode(self.reply(asked)))
 
     def reply(self, asked: dict[str, Any]) -> dict[str, Any]:
@@ -156,18 +158,18 @@ class Handler(BaseHTTPRequestHandler):
             run.go(asked["choices"])
             match self.path:
                 case "/view":
-                    return view(run)
+                    return render_view(run)
                 case "/reach":
                     reached = run.reach(str(asked.get("goal")), SEARCH_SECONDS)
-                    return view(run) | {"reached": reached}
+                    return render_view(run) | {"reached": reached}
                 case "/save":
                     return {"text": run.itf()}
         except SpecErrors as why:
             told = (f"{d.message}{f' ({d.hint})' if d.hint else ''}" for d in why.diagnostics)
-            raise Refused(HTTPStatus.UNPROCESSABLE_ENTITY, "; ".join(told)) from None
+            raise RequestError(HTTPStatus.UNPROCESSABLE_ENTITY, "; ".join(told)) from None
         except Error as why:
-            raise Refused(HTTPStatus.UNPROCESSABLE_ENTITY, f"{why.text}{f' ({why.hint})' if why.hint else ''}") from None
-        raise Refused(HTTPStatus.NOT_FOUND, "nothing is called so")
+            raise RequestError(HTTPStatus.UNPROCESSABLE_ENTITY, f"{why.text}{f' ({why.hint})' if why.hint else ''}") from None
+        raise RequestError(HTTPStatus.NOT_FOUND, "nothing is called so")
 
     def log_message(self, format: str, *args: Any) -> None:
         """Nothing is printed: the terminal shows the address."""

@@ -14,24 +14,24 @@ from typing import Any
 import msgspec
 
 from spectrace.checker import arguments
-from spectrace.checker.answer import framed
+from spectrace.checker.answer import embed_page
 from spectrace.checker.core.bounds import is_within_bound
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import Fault, World, evaluate
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, evaluate
 from spectrace.checker.core.model import Property
-from spectrace.checker.deadline import Full, Late, limited, memory_limit, until
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline, enforce_limits, memory_limit
 from spectrace.checker.engines.replay import as_step, outcomes
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 from spectrace.checker.language.load import parse_steps
 from spectrace.checker.report import text as report
-from spectrace.checker.report.display import Change, Display
+from spectrace.checker.report.display import Display, StateChange
 from spectrace.checker.report.explain import Explainer
-from spectrace.checker.report.names import Namer
-from spectrace.checker.report.stuck import Blocked, Stuck
-from spectrace.checker.report.trace import Plain, states_from_itf, to_itf
-from spectrace.checker.sizing.widening import unlimited
-from spectrace.checker.stepping.scenarios import follow
+from spectrace.checker.report.names import TraceNamer
+from spectrace.checker.report.stuck import BlockedAction, StuckStateExplainer
+from spectrace.checker.report.trace import JsonEncoder, states_from_itf, to_itf
+from spectrace.checker.sizing.widening import with_unlimited_capacities
+from spectrace.checker.stepping.scenarios import follow_scenario
 from spectrace.checker.thread_stack import deepen_methods
 from spectrace.checker.verdict import Limits, State, Step, Trace
 
@@ -42,12 +42,12 @@ EVALUATION_SECONDS = 2.0  # time limit, in seconds, for each of: next steps, blo
 
 
 @dataclass(frozen=True)
-class Move:
+class EnabledStep:
     """An enabled step.  step: None if it runs into a spec fault, whose text is then in `fault`.  beyond: the next state
     is outside the instance's bound."""
 
     label: str
-    changes: tuple[Change, ...] = ()
+    changes: tuple[StateChange, ...] = ()
     sends: tuple[str, ...] = ()
     step: Step | None = None
     fault: str = ""
@@ -55,7 +55,7 @@ class Move:
 
 
 @dataclass(frozen=True)
-class Judged:
+class PropertyValue:
     """The value of a property in a state, or on the step to it.  holds: None if it could not be evaluated.  why: lines that
     explain why it is false."""
 
@@ -78,15 +78,15 @@ class Explorer:
 
     def __init__(self, instance: Instance, starts: Sequence[State] | None = None, begin: str = "initially") -> None:
         self.begin = begin
-        self.instance = instance = unlimited(instance)
-        self.display, self.stuck, self.explainer = Display(instance), Stuck(instance), Explainer(instance)
+        self.instance = instance = with_unlimited_capacities(instance)
+        self.display, self.stuck, self.explainer = Display(instance), StuckStateExplainer(instance), Explainer(instance)
         self.starts = list(starts if starts is not None else islice(initial_states(instance), MAX_LISTED))
         if not self.starts:
-            raise Mistake(f"{instance.model.name} · {instance.name} has no initial state")
+            raise UsageError(f"{instance.model.name} · {instance.name} has no initial state")
         self.choices: list[int] = [0]
         self._states = [self.starts[0]]
         self._steps: list[Step] = []
-        self._moves_cache: dict[tuple[int, ...], tuple[list[Move], bool]] = {}
+        self._moves_cache: dict[tuple[int, ...], tuple[list[EnabledStep], bool]] = {}
 
     # ── the current state ──
 
@@ -103,8 +103,8 @@ class Explorer:
         return self._namer.state(self._state)
 
     @cached_property
-    def _namer(self) -> Namer:
-        return Namer(self.instance)
+    def _namer(self) -> TraceNamer:
+        return TraceNamer(self.instance)
 
     @property
     def trace(self) -> Trace:
@@ -123,7 +123,7 @@ class Explorer:
     # ── next steps and properties ──
 
     @property
-    def moves(self) -> list[Move]:
+    def moves(self) -> list[EnabledStep]:
         """The steps that are possible next."""
         return self._enumerated[0]
 
@@ -133,13 +133,16 @@ class Explorer:
         return self._enumerated[1]
 
     @property
-    def _enumerated(self) -> tuple[list[Move], bool]:
+    def _enumerated(self) -> tuple[list[EnabledStep], bool]:
         key = tuple(self.choices)
         if key not in self._moves_cache:
             if len(self._moves_cache) >= CACHED_STATES:
                 self._moves_cache.clear()
-            found, complete = list[Move](), False
-            with suppress(Late, Full), limited(time.perf_counter() + EVALUATION_SECONDS, memory_limit(MAX_MEMORY)):
+            found, complete = list[EnabledStep](), False
+            with (
+                suppress(TimeLimitExceeded, MemoryLimitExceeded),
+                enforce_limits(time.perf_counter() + EVALUATION_SECONDS, memory_limit(MAX_MEMORY)),
+            ):
                 for action, o in islice(outcomes(self.instance, self._state), MAX_LISTED):
                     found.append(self._move(action, o))
                 complete = len(found) < MAX_LISTED
@@ -151,14 +154,14 @@ class Explorer:
         """The names of the steps that are possible next."""
         return [m.label for m in self.moves]
 
-    def _move(self, action: Any, o: Any) -> Move:
+    def _move(self, action: Any, o: Any) -> EnabledStep:
         before = self._state
         if o.state is None:
             step = Step(action.name, action.kind, action.process, o.choices, o.received, o.sent, before)
-            return Move(self.display.label(step, before), fault=o.fault.text)
+            return EnabledStep(self.display.label(step, before), fault=o.fault.text)
         step = as_step(action, o)
         quiet = action.kind in ("loss", "duplication")
-        return Move(
+        return EnabledStep(
             self.display.label(step, before),
             () if quiet else tuple(self.display.changes(before, o.state)),
             () if quiet or action.kind == "byzantine" else tuple(map(self.display.sent, o.sent)),
@@ -168,54 +171,64 @@ class Explorer:
 
     def _true_or_undefined(self, e: Any, state: State) -> bool:
         try:
-            return bool(evaluate(e, {}, World(self.instance, state)))
-        except Fault:
+            return bool(evaluate(e, {}, EvaluationScope(self.instance, state)))
+        except EvaluationError:
             return True
 
     @property
-    def blocked(self) -> list[Blocked]:
+    def blocked(self) -> list[BlockedAction]:
         """Why other steps are not possible: for each action the first guard that is false."""
-        found: list[Blocked] = []
-        with suppress(Late, Full), limited(time.perf_counter() + EVALUATION_SECONDS, memory_limit(MAX_MEMORY)):
+        found: list[BlockedAction] = []
+        with (
+            suppress(TimeLimitExceeded, MemoryLimitExceeded),
+            enforce_limits(time.perf_counter() + EVALUATION_SECONDS, memory_limit(MAX_MEMORY)),
+        ):
             found = self.stuck.blocked(self._state)
         return found
 
     @property
-    def properties(self) -> list[Judged]:
+    def properties(self) -> list[PropertyValue]:
         """The value of each property here; `step` properties refer to the last step.  A deadlock is listed as a false
         property."""
-        found, asked = list[Judged](), list(self.instance.properties)
-        with suppress(Late, Full), limited(time.perf_counter() + EVALUATION_SECONDS, memory_limit(MAX_MEMORY)):
+        found, asked = list[PropertyValue](), list(self.instance.properties)
+        with (
+            suppress(TimeLimitExceeded, MemoryLimitExceeded),
+            enforce_limits(time.perf_counter() + EVALUATION_SECONDS, memory_limit(MAX_MEMORY)),
+        ):
             while asked:
                 found += [j] if (j := self._judged(asked[0])) else []
                 del asked[0]
-        found += [Judged(p.kind, p.name, None, ("it takes too long to say",)) for p in asked]
+        found += [PropertyValue(p.kind, p.name, None, ("it takes too long to say",)) for p in asked]
         if not self.moves and self.complete and not self._true_or_undefined(self.instance.terminal, self._state):
-            found.append(Judged("deadlock", "deadlock", False, ("nothing can happen any more",)))
+            found.append(PropertyValue("deadlock", "deadlock", False, ("nothing can happen any more",)))
         return found
 
-    def _judged(self, p: Property) -> Judged | None:
+    def _judged(self, p: Property) -> PropertyValue | None:
         if p.kind == "step" and not self._steps:
             return None
-        world = World(self.instance, self._states[-2], self._state) if p.kind == "step" else World(self.instance, self._state)
+        world = (
+            EvaluationScope(self.instance, self._states[-2], self._state)
+            if p.kind == "step"
+            else EvaluationScope(self.instance, self._state)
+        )
         try:
             holds = bool(evaluate(p.expr, {}, world))
-        except Fault as fault:
-            return Judged(p.kind, p.name, None, (fault.text,))
+        except EvaluationError as fault:
+            return PropertyValue(p.kind, p.name, None, (fault.text,))
         if holds or p.kind == "reachable":
-            return Judged(p.kind, p.name, holds)
+            return PropertyValue(p.kind, p.name, holds)
         reason = self.explainer.property(p.name, self._trace)
-        return Judged(p.kind, p.name, False, tuple(line.plain for line in report.reason(reason)) if reason else ())
+        return PropertyValue(p.kind, p.name, False, tuple(line.plain for line in report.format_reason(reason)) if reason else ())
 
     # ── taking steps ──
 
-    @arguments.checked
+    @arguments.validate_arguments
     def take(self, step: int | str) -> Explorer:
-        """Takes a step that is possible: its number (from 0), or its name as in `next`.  Raises Mistake."""
+        """Takes a step that is possible: its number (from 0), or its name as in `next`.  Raises UsageError."""
         number = self._number(step)
         move = self.moves[number]
         if move.step is None:
-            raise Mistake(f"`{move.label}` runs into a fault: {move.fault}")
+            raise UsageError(f"`{move.label}` runs into a fault: {move.fault}")
         self.choices.append(number)
         self._steps.append(move.step)
         self._states.append(move.step.state)
@@ -232,39 +245,39 @@ class Explorer:
             return like[0]
         why = next((b.why for b in self.blocked if isinstance(step, str) and step.endswith(b.action)), None)
         what = f"`{step}` fits {len(like)} steps" if like else f"`{step}` is not possible here"
-        raise Mistake(what, why or f"there are {', '.join(names[:5])}{' …' if names[5:] else ''}" if names else "nothing is")
+        raise UsageError(what, why or f"there are {', '.join(names[:5])}{' …' if names[5:] else ''}" if names else "nothing is")
 
-    @arguments.checked
+    @arguments.validate_arguments
     def back(self, steps: int = 1) -> Explorer:
         """Takes back the last steps."""
         if not 0 <= steps <= len(self):
-            raise Mistake(f"back({steps}): there are {len(self)} steps")
+            raise UsageError(f"back({steps}): there are {len(self)} steps")
         return self.go(self.choices[: len(self.choices) - steps])
 
-    @arguments.checked
+    @arguments.validate_arguments
     def go(self, choices: Iterable[int]) -> Explorer:
-        """Replays these choices from the start.  Raises Mistake if one of them is not possible."""
+        """Replays these choices from the start.  Raises UsageError if one of them is not possible."""
         wanted = list(choices) or [0]
         same = 0
         while same < min(len(wanted), len(self.choices)) and wanted[same] == self.choices[same]:
             same += 1
         if same == 0:
             if not 0 <= wanted[0] < len(self.starts):
-                raise Mistake(f"there is no initial state {wanted[0]}", f"there are {len(self.starts)}, from 0")
+                raise UsageError(f"there is no initial state {wanted[0]}", f"there are {len(self.starts)}, from 0")
             self.choices, self._states, same = [wanted[0]], [self.starts[wanted[0]]], 1
         del self.choices[same:], self._states[same:], self._steps[same - 1 :]
         for c in wanted[same:]:
             self.take(c)
         return self
 
-    @arguments.checked
+    @arguments.validate_arguments
     def reach(self, condition: str, time_limit: float | None = 30.0) -> bool:
         """Follows a shortest path to a state that satisfies the condition.  Returns False, and changes nothing, if there is
         none.  Raises SpecErrors, Unable, and Mistake at the time limit."""
         _, scenario = parse_steps(self.instance.model, f"...\nexpect {condition}", self.instance.names)
-        found = follow(self.instance, scenario, Limits(time_limit=time_limit), self._state)
+        found = follow_scenario(self.instance, scenario, Limits(time_limit=time_limit), self._state)
         if found.status == "unknown":
-            raise Mistake(f"no way was found: {found.message}")
+            raise UsageError(f"no way was found: {found.message}")
         if found.trace is None or found.status != "possible":
             return False
         for step in found.trace.steps:
@@ -272,16 +285,16 @@ class Explorer:
         return True
 
     def _follow(self, state: State, label: str | None) -> None:
-        """Takes a step to a state with these values; of several, the one with this label if there is one.  Raises Mistake."""
+        """Takes a step to a state with these values; of several, the one with this label if there is one.  Raises UsageError."""
         fitting = [n for n, m in enumerate(self.moves) if m.step and all(m.step.state[k] == v for k, v in state.items())]
         if not fitting:
-            raise Mistake(f"step {len(self) + 1} of the behaviour is not possible{f': {label}' if label else ''}")
+            raise UsageError(f"step {len(self) + 1} of the behaviour is not possible{f': {label}' if label else ''}")
         self.take(next((n for n in fitting if self.moves[n].label == label), fitting[0]))
 
-    @arguments.checked
+    @arguments.validate_arguments
     def replay(self, data: dict[str, Any]) -> Explorer:
-        """Takes the steps of an ITF object.  Raises Mistake if the instance has no such behaviour."""
-        arguments.converted('data["states"]', data.get("states"), list[dict[str, Any]])
+        """Takes the steps of an ITF object.  Raises UsageError if the instance has no such behaviour."""
+        arguments.convert_argument('data["states"]', data.get("states"), list[dict[str, Any]])
         states = states_from_itf(self.instance, data)
         labels = [meta.get("label") if isinstance(meta := s.get("#meta"), dict) else None for s in data["states"]]
         self._begin(states[0] if states else {})
@@ -293,21 +306,21 @@ class Explorer:
         """Goes to the initial state with these values, even if it is not among the first MAX_LISTED."""
         if foreign := [name for name in first if name not in self.starts[0]]:
             model = self.instance.model.name
-            raise Mistake(
+            raise UsageError(
                 f"the behaviour has a variable `{foreign[0]}`, which {model} has not", "is it of another spec or instance?"
             )
         found = next((n for n, s in enumerate(self.starts) if all(s[k] == v for k, v in first.items())), None)
         if found is None and len(self.starts) == MAX_LISTED:
-            with suppress(Late), until(time.perf_counter() + EVALUATION_SECONDS):
+            with suppress(TimeLimitExceeded), enforce_deadline(time.perf_counter() + EVALUATION_SECONDS):
                 more = (s for s in initial_states(self.instance) if all(s[k] == v for k, v in first.items()))
                 if (state := next(more, None)) is not None:
                     found = len(self.starts)
                     self.starts.append(state)
         if found is None:
-            raise Mistake("the behaviour does not begin in an initial state", "is it of another instance? -i names one")
+            raise UsageError("the behaviour does not begin in an initial state", "is it of another instance? -i names one")
         self.go([found])
 
-    @arguments.checked
+    @arguments.validate_arguments
     def save(self, file: str | Path) -> None:
         """Writes the behaviour as an ITF file, from which `spectrace explore --from` goes on."""
         from spectrace.checker.library import write
@@ -322,7 +335,7 @@ class Explorer:
 
     def data(self) -> dict[str, Any]:
         """The current state and the next steps, as `spectrace explore --json` prints it."""
-        plain, i = Plain(self.instance), self.instance
+        plain, i = JsonEncoder(self.instance), self.instance
         moves = [
             {
                 "step": n,
@@ -347,7 +360,10 @@ class Explorer:
 
     def lines(self) -> list[str]:
         """The state, what can happen next, and why other steps cannot."""
-        out = [report.title(self.instance).plain, f"after {report.count(len(self), 'step')}" if self._steps else self.begin]
+        out = [
+            report.format_title(self.instance).plain,
+            f"after {report.format_count(len(self), 'step')}" if self._steps else self.begin,
+        ]
         out += [f"    {name}: {value}" for name, value in (*self.display.state(self._state), *self.display.hidden(self._state))]
         wrong = [j for j in self.properties if j.kind != "reachable" and not j.holds]
         out += [f"{j.kind} {j.name} is false" if j.kind != "deadlock" else "deadlock" for j in wrong]
@@ -368,20 +384,22 @@ class Explorer:
         return "\n".join(self.lines())
 
     def __repr__(self) -> str:
-        return f"<Explorer of {self.instance.model.name} · {self.instance.name} after {report.count(len(self), 'step')}>"
+        return f"<Explorer of {self.instance.model.name} · {self.instance.name} after {report.format_count(len(self), 'step')}>"
 
     def html(self) -> str:
         """A page that shows the behaviour so far."""
-        from spectrace.checker.report.pictures.behaviour import of_trace
-        from spectrace.checker.report.pictures.page import html
+        from spectrace.checker.report.pictures.behaviour import diagram_from_trace
+        from spectrace.checker.report.pictures.page import render_html
 
-        return html(of_trace(self.instance, self._trace, title=f"{self.instance.model.name} · {self.instance.name}"))
+        return render_html(
+            diagram_from_trace(self.instance, self._trace, title=f"{self.instance.model.name} · {self.instance.name}")
+        )
 
     def _repr_html_(self) -> str:
         """For notebooks."""
-        return framed(self.html())
+        return embed_page(self.html())
 
 
 deepen_methods(Explorer)
 
-__all__ = ["Explorer", "Judged", "Move"]
+__all__ = ["EnabledStep", "Explorer", "PropertyValue"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
-from spectrace.checker.errors import Error, Mistake, SpecErrors
+from spectrace.checker.errors import Error, SpecErrors, UsageError
 from spectrace.checker.stepping.session import Explorer
 
 HELP = """\
@@ -45,7 +45,7 @@ def _execute(run: Explorer, line: str) -> list[str]:
         return [f"{n}  {text}" for n, text in enumerate(run.labels, 1)] or [run.begin]
     if word == "save":
         if not rest:
-            raise Mistake("save: it takes the name of a file")
+            raise UsageError("save: it takes the name of a file")
         run.save(rest)
         return [f"wrote {rest}"]
     if word == "back" and (not rest or rest.isdigit()):

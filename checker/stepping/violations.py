@@ -6,11 +6,11 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from spectrace.checker.core.bounds import describes_cut
-from spectrace.checker.core.instance import Instance, Refinement
-from spectrace.checker.core.meaning import Fault, State, evaluate
+from spectrace.checker.core.instance import BoundRefinement, Instance
+from spectrace.checker.core.meaning import EvaluationError, State, evaluate
 from spectrace.checker.core.model import Property
-from spectrace.checker.core.refinement import allowed, mapped
-from spectrace.checker.engines.replay import judged
+from spectrace.checker.core.refinement import is_abstract_step, map_state
+from spectrace.checker.engines.replay import evaluate_property
 from spectrace.checker.verdict import Trace
 
 
@@ -42,31 +42,31 @@ def _violations_at(instance: Instance, before: State | None, state: State, step:
     where = f"after step {step}" if step else "in the initial state"
     for prop in instance.properties:
         if prop.kind in ("invariant", "lemma"):
-            yield from _failure(prop, judged(instance, prop, state), step, where)
+            yield from _failure(prop, evaluate_property(instance, prop, state), step, where)
     for prop in instance.properties:
         if prop.kind == "step" and before is not None:
-            yield from _failure(prop, judged(instance, prop, before, state), step, f"in step {step}")
+            yield from _failure(prop, evaluate_property(instance, prop, before, state), step, f"in step {step}")
     for refinement in instance.refinements:
         yield from _refinement_failure(instance, refinement, before, state, step)
 
 
-def _failure(prop: Property, value: bool | Fault, step: int, where: str) -> Iterator[Violation]:
-    if isinstance(value, Fault):
+def _failure(prop: Property, value: bool | EvaluationError, step: int, where: str) -> Iterator[Violation]:
+    if isinstance(value, EvaluationError):
         yield Violation(prop.name, step, f"{prop.name} has no value {where}: {value.text}", is_fault=True)
     elif not value:
         yield Violation(prop.name, step, f"{prop.name} is false {where}")
 
 
 def _refinement_failure(
-    instance: Instance, refinement: Refinement, before: State | None, state: State, step: int
+    instance: Instance, refinement: BoundRefinement, before: State | None, state: State, step: int
 ) -> Iterator[Violation]:
     name = refinement.name
     what = f"step {step}" if step else "the initial state"
     try:
-        source = None if before is None else mapped(instance, refinement, before)
-        target = mapped(instance, refinement, state)
-    except Fault as fault:
+        source = None if before is None else map_state(instance, refinement, before)
+        target = map_state(instance, refinement, state)
+    except EvaluationError as fault:
         yield Violation(name, step, f"the mapping to {name} has no value at {what}: {fault.text}", is_fault=True)
         return
-    if not allowed(refinement, source, target):
+    if not is_abstract_step(refinement, source, target):
         yield Violation(name, step, f"{name} does not allow {what}")

@@ -10,7 +10,7 @@ from typing import Any
 from spectrace.checker.verdict import Trace
 
 
-def costs(trace: Trace | None) -> dict[str, Any]:
+def measure_costs(trace: Trace | None) -> dict[str, Any]:
     """The costs of a behaviour.
 
     messages: the number received, so a broadcast counts once for each receiver.  delays: the length of the longest causal chain
@@ -30,17 +30,17 @@ def costs(trace: Trace | None) -> dict[str, Any]:
             after[who] = max(after.get(who, 0), sent.get(step.received, 0))
         for message in step.sent:
             sent[message] = min(sent.get(message, 1 << 62), after.get(who, 0) + 1)
-    return {**found, **by_message("messages", messages), "delays": max(after.values(), default=0)}
+    return {**found, **message_figures("messages", messages), "delays": max(after.values(), default=0)}
 
 
-def by_message(figure: str, counts: Mapping[str, float]) -> dict[str, float]:
+def message_figures(figure: str, counts: Mapping[str, float]) -> dict[str, float]:
     """Message counts as figures: the total, and one for each message name."""
     return {figure: sum(counts.values()), **{f"{figure}.{name}": n for name, n in sorted(counts.items())}}
 
 
-def costs_of_walks(traces: Iterable[Trace]) -> dict[str, float]:
+def measure_walk_costs(traces: Iterable[Trace]) -> dict[str, float]:
     """The mean costs of the behaviours, and the largest message count.  Empty if messages cannot be counted."""
-    rows = [costs(trace) for trace in traces]
+    rows = [measure_costs(trace) for trace in traces]
     if not rows or any("messages" not in row for row in rows):
         return {}
     names = dict.fromkeys(name for row in rows for name in row if name != "steps")
@@ -49,4 +49,4 @@ def costs_of_walks(traces: Iterable[Trace]) -> dict[str, float]:
     }
 
 
-__all__ = ["by_message", "costs", "costs_of_walks"]
+__all__ = ["measure_costs", "measure_walk_costs", "message_figures"]

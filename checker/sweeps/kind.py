@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from spectrace.checker.core.model import Model
-from spectrace.checker.errors import Mistake
-from spectrace.checker.settings import duration, memory, nearest
+from spectrace.checker.errors import UsageError
+from spectrace.checker.settings import parse_duration, parse_memory, suggest_name
 
 FAILED = ("error", "crashed")  # verdicts of runs that have no answer
 Row = dict[str, Any]
@@ -18,7 +18,7 @@ AFTER = ("seconds", "started", "versions", "machine", "repeated_by", "key")
 
 
 @dataclass(frozen=True)
-class Run:
+class SweepRun:
     """One run of a command.  The limits are in seconds and bytes.  source: a hash of the spec's text."""
 
     command: str
@@ -33,7 +33,7 @@ class Run:
 
 
 @dataclass(frozen=True)
-class Key:
+class SweepSetting:
     """A setting of a command.
 
     flag: None for an internal setting that is derived from the figures to measure.  read: returns the validated value, or raises
@@ -52,13 +52,13 @@ class Key:
         if self.flag is None:
             return []
         if self.several:
-            return [word for part in parts(value) for word in (self.flag, part)]
+            return [word for part in split_commas(value) for word in (self.flag, part)]
         if self.switch is not None:
             return [self.flag] * (value == self.switch)
-        return [self.flag, text_of(value)]
+        return [self.flag, format_value(value)]
 
 
-def parts(value: str) -> list[str]:
+def split_commas(value: str) -> list[str]:
     """The items of a comma-separated list."""
     return [part.strip() for part in value.split(",") if part.strip()]
 
@@ -75,29 +75,29 @@ class Figure:
 
 
 @dataclass(frozen=True)
-class Kind:
+class RunKind:
     """A command that a sweep can run.
 
     words: the command's name on the command line.  measure: runs it, and returns `verdict`, `sizes` and the figures.  choose:
     adds the settings that the requested figures need."""
 
     words: tuple[str, ...]
-    keys: Mapping[str, Key]
+    keys: Mapping[str, SweepSetting]
     figures: tuple[Figure, ...]
-    measure: Callable[[Any, Run], Row]
+    measure: Callable[[Any, SweepRun], Row]
     choose: Callable[[dict[str, list[Any]], set[str]], None] = lambda settings, measured: None
     has_limits: bool = True  # does the command have the flags --time-limit and --max-memory?
 
     def figure(self, name: str) -> Figure | None:
         """The figure with this name."""
-        return figure_named(name, {f.name: f for f in self.figures})
+        return find_figure(name, {f.name: f for f in self.figures})
 
     def column(self, size: str) -> str:
         """The column of a size or parameter: its name, or `sizes.NAME` if another column has that name."""
         return f"sizes.{size}" if size in {*BASE, *AFTER, *self.keys, *(f.name for f in self.figures)} else size
 
 
-def figure_named(name: str, known: Mapping[str, Figure]) -> Figure | None:
+def find_figure(name: str, known: Mapping[str, Figure]) -> Figure | None:
     """Looks up a figure.  `NAME.MESSAGE` is the figure NAME restricted to one kind of message."""
     whole, dot, message = name.partition(".")
     found = known.get(whole)
@@ -106,20 +106,20 @@ def figure_named(name: str, known: Mapping[str, Figure]) -> Figure | None:
     return found
 
 
-def text_of(value: Any) -> str:
+def format_value(value: Any) -> str:
     """A value as the command line and the files of a sweep write it."""
     return str(value).lower() if isinstance(value, bool) else f"{value:g}" if isinstance(value, float) else str(value)
 
 
-def label_of(value: Any) -> str:
+def format_label(value: Any) -> str:
     """A value in tables and plots."""
-    return "" if value is None else text_of(value) or "none"
+    return "" if value is None else format_value(value) or "none"
 
 
 # ── values of settings ───────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def whole(least: int, most: int = 1 << 62) -> Callable[[Any], int]:
+def integer_reader(least: int, most: int = 1 << 62) -> Callable[[Any], int]:
     """A validator for integers in this range."""
 
     def read(value: Any) -> int:
@@ -127,62 +127,62 @@ def whole(least: int, most: int = 1 << 62) -> Callable[[Any], int]:
             value = int(value)
         if type(value) is not int or not least <= value <= most:
             between = f"from {least} to {most}" if most < 1 << 62 else f"from {least} on"
-            raise Mistake(f"{shown(value)} is not a whole number {between}")
+            raise UsageError(f"{quote_value(value)} is not a whole number {between}")
         return value
 
     return read
 
 
-def switch(value: Any) -> bool:
+def read_bool(value: Any) -> bool:
     """true or false."""
     if not isinstance(value, bool):
-        raise Mistake(f"{shown(value)} is neither true nor false")
+        raise UsageError(f"{quote_value(value)} is neither true nor false")
     return value
 
 
-def word(value: Any) -> str:
+def read_name(value: Any) -> str:
     """A name."""
     if not isinstance(value, str) or not value:
-        raise Mistake(f"{shown(value)} is not a name")
+        raise UsageError(f"{quote_value(value)} is not a name")
     return value
 
 
-def text(value: Any) -> str:
+def read_text(value: Any) -> str:
     """A text, which may be empty."""
     if not isinstance(value, str):
-        raise Mistake(f"{shown(value)} is not a text")
+        raise UsageError(f"{quote_value(value)} is not a text")
     return value
 
 
-def one_of(*known: str) -> Callable[[Any], str]:
+def choice_reader(*known: str) -> Callable[[Any], str]:
     """A validator that accepts only these words."""
 
     def read(value: Any) -> str:
         if value not in known:
-            hint = nearest(value, known) if isinstance(value, str) else None
-            raise Mistake(f"{shown(value)} is none of {', '.join(known)}", hint)
+            hint = suggest_name(value, known) if isinstance(value, str) else None
+            raise UsageError(f"{quote_value(value)} is none of {', '.join(known)}", hint)
         return str(value)
 
     return read
 
 
-def seconds(value: Any) -> float:
+def read_seconds(value: Any) -> float:
     """A time: `30s`, `2m`, or a number of seconds."""
     if isinstance(value, bool) or not isinstance(value, str | int | float):
-        raise Mistake(f"{shown(value)} is not a time", "for example 30s, 2m, or a number of seconds")
-    return duration(text_of(value))
+        raise UsageError(f"{quote_value(value)} is not a time", "for example 30s, 2m, or a number of seconds")
+    return parse_duration(format_value(value))
 
 
-def size(value: Any) -> int:
+def read_size(value: Any) -> int:
     """An amount of memory: `500M`, `4G`, or a number of bytes."""
     if isinstance(value, bool) or not isinstance(value, str | int):
-        raise Mistake(f"{shown(value)} is not an amount of memory", "for example 500M, 4G")
-    return memory(str(value))
+        raise UsageError(f"{quote_value(value)} is not an amount of memory", "for example 500M, 4G")
+    return parse_memory(str(value))
 
 
-def shown(value: Any) -> str:
+def quote_value(value: Any) -> str:
     """An invalid value, quoted and shortened for an error message."""
-    text = f'"{value}"' if isinstance(value, str) else text_of(value)
+    text = f'"{value}"' if isinstance(value, str) else format_value(value)
     return text if len(text) <= 60 else text[:57] + "..."
 
 
@@ -191,20 +191,20 @@ __all__ = [
     "BASE",
     "FAILED",
     "Figure",
-    "Key",
-    "Kind",
     "Row",
-    "Run",
-    "figure_named",
-    "label_of",
-    "one_of",
-    "parts",
-    "seconds",
-    "shown",
-    "size",
-    "switch",
-    "text",
-    "text_of",
-    "whole",
-    "word",
+    "RunKind",
+    "SweepRun",
+    "SweepSetting",
+    "choice_reader",
+    "find_figure",
+    "format_label",
+    "format_value",
+    "integer_reader",
+    "quote_value",
+    "read_bool",
+    "read_name",
+    "read_seconds",
+    "read_size",
+    "read_text",
+    "split_commas",
 ]

@@ -6,8 +6,8 @@ from base64 import b64encode
 from html import escape
 from typing import Any
 
-from spectrace.checker.sweeps.kind import Row, label_of
-from spectrace.checker.sweeps.plan import Plan
+from spectrace.checker.sweeps.kind import Row, format_label
+from spectrace.checker.sweeps.plan import SweepPlan
 from spectrace.checker.sweeps.plots import draw
 
 POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:"  # the page loads and runs nothing
@@ -32,14 +32,18 @@ pre { font: 12.5px/1.45 ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monos
 Tables = list[tuple[str, list[list[str]]]]  # titles and cells
 
 
-def page(plan: Plan, rows: list[Row], tables: Tables, columns: dict[str, list[Any]]) -> str:
+def render_page(plan: SweepPlan, rows: list[Row], tables: Tables, columns: dict[str, list[Any]]) -> str:
     """The whole page."""
     title = plan.title or "Sweep"
-    parts = [f"<h1>{escape(title)}</h1>", *([f"<p>{escape(plan.about)}</p>"] if plan.about else []), results(plan, rows, tables)]
+    parts = [
+        f"<h1>{escape(title)}</h1>",
+        *([f"<p>{escape(plan.about)}</p>"] if plan.about else []),
+        render_results(plan, rows, tables),
+    ]
     parts += ["<h2>Versions and machine</h2>", _listed(rows, "versions"), _listed(rows, "machine")]
     if plan.text:
         parts.append(f"<h2>The file of this sweep</h2><pre>{escape(plan.text)}</pre>")
-    cells = [[label_of(v) for v in row] for row in zip(*columns.values(), strict=True)]
+    cells = [[format_label(v) for v in row] for row in zip(*columns.values(), strict=True)]
     parts.append(f"<details><summary>All {len(rows):,} runs</summary>{_table([list(columns), *cells])}</details>")
     head = f'<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="{POLICY}">'
     head += '<meta name="viewport" content="width=device-width">'
@@ -47,7 +51,7 @@ def page(plan: Plan, rows: list[Row], tables: Tables, columns: dict[str, list[An
     return "\n".join(["<!doctype html>", top, *parts, "</body></html>\n"])
 
 
-def results(plan: Plan, rows: list[Row], tables: Tables, plots: bool = True) -> str:
+def render_results(plan: SweepPlan, rows: list[Row], tables: Tables, plots: bool = True) -> str:
     """The plots, and the tables that the terminal shows."""
     shown = plan.plots if plots else []
     parts = [_picture(p.title or f"{p.x}, {', '.join(p.y)}", draw(p, rows, "svg")) for p in shown]
@@ -75,4 +79,4 @@ def _picture(title: str, svg: bytes) -> str:
     return f'<img alt="{escape(title)}" src="data:image/svg+xml;base64,{b64encode(svg).decode()}">'
 
 
-__all__ = ["page", "results"]
+__all__ = ["render_page", "render_results"]

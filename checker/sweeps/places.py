@@ -6,7 +6,7 @@ import re
 from collections import Counter
 from dataclasses import dataclass, field
 
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 
 Path = tuple[str | int, ...]  # locates a value: its keys, and the index within an array of tables
 
@@ -17,7 +17,7 @@ MAX_SHOWN = 20
 
 
 @dataclass
-class Places:
+class ErrorCollector:
     """Collects mistakes.  file: "" for a sweep given as a dict."""
 
     file: str
@@ -36,15 +36,15 @@ class Places:
             self.found.append(mistake)
 
     def check(self) -> None:
-        """Raises Mistake if there are any."""
+        """Raises UsageError if there are any."""
         if not self.found:
             return
         found = sorted(self.found, key=lambda m: m[0])
         if len(found) == 1:
-            raise Mistake(found[0][1], found[0][2])
+            raise UsageError(found[0][1], found[0][2])
         lines = [text + (f" ({hint})" if hint else "") for _, text, hint in found]
         more = [f"and {len(lines) - MAX_SHOWN} more"] if len(lines) > MAX_SHOWN else []
-        raise Mistake("\n  ".join([f"{len(lines)} mistakes", *lines[:MAX_SHOWN], *more]))
+        raise UsageError("\n  ".join([f"{len(lines)} mistakes", *lines[:MAX_SHOWN], *more]))
 
     def _line(self, path: Path) -> int:
         """The line of a value, or of the nearest enclosing table whose line is known.  0 if unknown."""
@@ -89,4 +89,4 @@ def _shown(path: Path) -> str:
     return ".".join(words) + ": " if words else ""
 
 
-__all__ = ["Path", "Places"]
+__all__ = ["ErrorCollector", "Path"]

@@ -17,16 +17,27 @@ import msgspec
 from spectrace.checker.checking.api import load
 from spectrace.checker.conformance.events.toml_file import TomlFile, read_toml
 from spectrace.checker.core.model import Model
-from spectrace.checker.errors import Error, Mistake
+from spectrace.checker.errors import Error, UsageError
 from spectrace.checker.library import run_file
-from spectrace.checker.settings import checked, checked_name, nearest
-from spectrace.checker.sweeps.kind import BASE, Kind, Run, figure_named, one_of, seconds, shown, size, whole, word
-from spectrace.checker.sweeps.places import Places
+from spectrace.checker.settings import suggest_name, validate_instance_name, validate_sizes
+from spectrace.checker.sweeps.kind import (
+    BASE,
+    RunKind,
+    SweepRun,
+    choice_reader,
+    find_figure,
+    integer_reader,
+    quote_value,
+    read_name,
+    read_seconds,
+    read_size,
+)
+from spectrace.checker.sweeps.places import ErrorCollector
 from spectrace.measured import MEASURED
 
 MAX_RUNS = 100_000
 MAX_WRONG = 10  # invalid values reported for one key
-LIMITS = {"time_limit": seconds, "max_memory": size, "repeat": whole(1, 10_000)}
+LIMITS = {"time_limit": read_seconds, "max_memory": read_size, "repeat": integer_reader(1, 10_000)}
 RUN_KEYS = ("command", "spec", "instance", "sizes", *LIMITS)
 TOP_KEYS = ("title", "about", "measure", "run", "plot", *LIMITS)
 
@@ -53,7 +64,7 @@ class Plot:
 
 
 @dataclass
-class Plan:
+class SweepPlan:
     """The runs and plots of a sweep.  measure: the figures that are wanted; empty means all."""
 
     title: str = ""
@@ -61,51 +72,51 @@ class Plan:
     file: str = ""
     text: str = ""
     measure: tuple[str, ...] = ()
-    runs: dict[str, Run] = field(default_factory=dict)
+    runs: dict[str, SweepRun] = field(default_factory=dict)
     plots: list[Plot] = field(default_factory=list)
     models: dict[str, Model] = field(default_factory=dict)
     """Keyed by a hash of the spec's text and the texts it depends on (see `_texts`)."""
 
 
-def kind_of(command: str) -> Kind:
+def kind_of(command: str) -> RunKind:
     """The Kind of a command, imported on demand."""
     module, name = MEASURED[command].split(":")
     found = getattr(import_module(module), name)
-    assert isinstance(found, Kind)
+    assert isinstance(found, RunKind)
     return found
 
 
-def key_of(run: Run) -> str:
+def key_of(run: SweepRun) -> str:
     """A hash that identifies a run.  Limits are left out: a run that finishes within its limits does not depend on them."""
     same = run.command, run.source, run.instance, sorted(run.sizes.items()), sorted(run.settings.items()), run.repetition
     return hashlib.sha256(msgspec.json.encode(same)).hexdigest()[:32]
 
 
-def read(sweep: str | Path | Mapping[str, Any]) -> Plan:
-    """The plan of a file, or of the same keys and values in a dict.  Raises Mistake."""
+def read_plan(sweep: str | Path | Mapping[str, Any]) -> SweepPlan:
+    """The plan of a file, or of the same keys and values in a dict.  Raises UsageError."""
     if isinstance(sweep, Mapping):
-        return Reader(dict(sweep), Places("", ""), Path()).plan()
+        return PlanReader(dict(sweep), ErrorCollector("", ""), Path()).plan()
     file, text = str(sweep), read_toml(sweep)
-    return Reader(TomlFile(file, text).data(), Places(file, text), Path(sweep).parent).plan()
+    return PlanReader(TomlFile(file, text).data(), ErrorCollector(file, text), Path(sweep).parent).plan()
 
 
-class Reader:
+class PlanReader:
     """Reads the content of one file, and collects its mistakes."""
 
-    def __init__(self, data: dict[str, Any], places: Places, folder: Path) -> None:
+    def __init__(self, data: dict[str, Any], places: ErrorCollector, folder: Path) -> None:
         self.data, self.places, self.folder = data, places, folder
         self.loaded: dict[str, tuple[str, Model] | None] = {}
         self.columns: dict[str, None] = dict.fromkeys(BASE)
 
-    def plan(self) -> Plan:
-        """Raises Mistake."""
-        data, plan = self.data, Plan(file=self.places.file, text=self.places.text)
+    def plan(self) -> SweepPlan:
+        """Raises UsageError."""
+        data, plan = self.data, SweepPlan(file=self.places.file, text=self.places.text)
         self._unknown((), data, TOP_KEYS)
-        plan.title, plan.about = (self._value((), data, key, word, "") for key in ("title", "about"))
+        plan.title, plan.about = (self._value((), data, key, read_name, "") for key in ("title", "about"))
         commands = {c for t in _tables(data.get("run")) if isinstance(c := t.get("command", "check"), str) and c in MEASURED}
         figures = {f.name: f for c in sorted(commands) for f in kind_of(c).figures}
         asked = data.get("measure", [])
-        of_messages = [n for n in _flattened(asked) if isinstance(n, str) and "." in n and figure_named(n, figures)]
+        of_messages = [n for n in _flattened(asked) if isinstance(n, str) and "." in n and find_figure(n, figures)]
         plan.measure = tuple(self._names(("measure",), asked, [*figures, *BASE, *of_messages]))
         drawn = [x for plot in _tables(data.get("plot")) for key in ("x", "y", "value") for x in _flattened(plot.get(key, ()))]
         wanted = {*plan.measure, *(name for name in drawn if isinstance(name, str))}
@@ -118,7 +129,7 @@ class Reader:
         messages = sorted({name for found in self.loaded.values() if found for name in found[1].messages})
         for name in of_messages if self.loaded else ():
             if (message := name.partition(".")[2]) not in messages:
-                hint = nearest(message, messages) or (f"there are {', '.join(messages)}" if messages else None)
+                hint = suggest_name(message, messages) or (f"there are {', '.join(messages)}" if messages else None)
                 self.places.note(("measure",), f"{name}: no spec here has a message `{message}`", hint)
         self.columns |= dict.fromkeys(figures)
         self.columns |= dict.fromkeys(f"{name}.{m}" for name, f in figures.items() if f.by_message for m in messages)
@@ -130,11 +141,13 @@ class Reader:
 
     # runs
 
-    def _runs(self, at: tuple[Any, ...], table: dict[str, Any], defaults: dict[str, Any], measured: set[str]) -> Iterator[Run]:
+    def _runs(
+        self, at: tuple[Any, ...], table: dict[str, Any], defaults: dict[str, Any], measured: set[str]
+    ) -> Iterator[SweepRun]:
         command = table.get("command", "check")
         if not isinstance(command, str) or command not in MEASURED:
-            hint = nearest(str(command), MEASURED)
-            return self.places.note((*at, "command"), f"{shown(command)} is none of {', '.join(MEASURED)}", hint)
+            hint = suggest_name(str(command), MEASURED)
+            return self.places.note((*at, "command"), f"{quote_value(command)} is none of {', '.join(MEASURED)}", hint)
         kind = kind_of(command)
         known = {k: key for k, key in kind.keys.items() if key.flag}
         self._unknown(at, table, (*RUN_KEYS, *known))
@@ -145,7 +158,7 @@ class Reader:
         if "spec" not in table:
             return self.places.note(at, "`spec` is missing", "the name of a shipped protocol, or the path of a spec")
         repetitions = range(1, limits.pop("repeat", 1) + 1)
-        for name in self._axis((*at, "spec"), table["spec"], word):
+        for name in self._axis((*at, "spec"), table["spec"], read_name):
             if not (spec := self._load((*at, "spec"), name)):
                 continue
             sizes = self._sizes((*at, "sizes"), table.get("sizes", {}), spec[1])
@@ -157,7 +170,7 @@ class Reader:
             if count > MAX_RUNS:
                 self.places.note(at, f"{count:,} runs, and {MAX_RUNS:,} are the most")
                 continue
-            base = Run(command, self._path(name), source=spec[0], **limits)
+            base = SweepRun(command, self._path(name), source=spec[0], **limits)
             for instance, chosen, given, n in product(instances, _choices(sizes), _choices(settings), repetitions):
                 yield replace(base, instance=instance, sizes=chosen, settings=given, repetition=n)
         return None
@@ -167,7 +180,7 @@ class Reader:
         for value in values if fits else ():
             try:
                 fits(model, value)  # type: ignore[misc]
-            except Mistake as why:
+            except UsageError as why:
                 self.places.note(at, why.text.removeprefix("--faults "), why.hint)
 
     def _path(self, spec: str) -> str:
@@ -181,7 +194,7 @@ class Reader:
             self.loaded[spec] = None
             try:
                 if spec == "-":
-                    raise Mistake("a sweep reads specs from files")
+                    raise UsageError("a sweep reads specs from files")
                 model = load(self._path(spec))
                 self.loaded[spec] = hashlib.sha256("\0".join(_texts(model)).encode()).hexdigest()[:16], model
             except Error as why:
@@ -195,14 +208,14 @@ class Reader:
             return list(model.instances) or [None]
         if given is None:
             return [next(iter(model.instances), None)]
-        return self._axis(at, given, lambda name: checked_name(model, word(name)))
+        return self._axis(at, given, lambda name: validate_instance_name(model, read_name(name)))
 
     def _sizes(self, at: tuple[Any, ...], given: Any, model: Model) -> dict[str, list[Any]]:
         if not isinstance(given, Mapping):
-            self.places.note(at, f"{shown(given)} is no table", "for example sizes = { N = 3 }")
+            self.places.note(at, f"{quote_value(given)} is no table", "for example sizes = { N = 3 }")
             return {}
         return {
-            name: self._axis((*at, name), value, lambda v, name=name: checked(model, {name: v})[name])
+            name: self._axis((*at, name), value, lambda v, name=name: validate_sizes(model, {name: v})[name])
             for name, value in given.items()
         }
 
@@ -211,7 +224,7 @@ class Reader:
     def _plot(self, at: tuple[Any, ...], table: dict[str, Any]) -> Plot:
         names = tuple(Plot.__dataclass_fields__)
         self._unknown(at, table, names)
-        kind = self._value(at, table, "kind", one_of("line", "bar", "grid"), "line")
+        kind = self._value(at, table, "kind", choice_reader("line", "bar", "grid"), "line")
         columns = {k: tuple(self._names((*at, k), table.get(k, []), self.columns)) for k in ("x", "y", "by", "value")}
         for key in ("x", "y"):
             if key not in table:
@@ -221,10 +234,10 @@ class Reader:
                 self.places.note((*at, key), "this takes one column")
         where = table.get("where", {})
         if not isinstance(where, Mapping):
-            self.places.note((*at, "where"), f"{shown(where)} is no table", 'for example where = { verdict = "holds" }')
+            self.places.note((*at, "where"), f"{quote_value(where)} is no table", 'for example where = { verdict = "holds" }')
             where = {}
         self._names((*at, "where"), list(where), self.columns)
-        texts = {k: self._value(at, table, k, word, "") for k in ("title", "x_label", "y_label")}
+        texts = {k: self._value(at, table, k, read_name, "") for k in ("title", "x_label", "y_label")}
         sides = {k: self._value(at, table, k, _centimetres, getattr(Plot, k)) for k in ("width", "height")}
         return Plot(
             self._value(at, table, "name", _file_name, str(at[1] + 1)),
@@ -233,7 +246,7 @@ class Reader:
             columns["by"],
             kind,
             "".join(columns["value"][:1]) or "verdict",
-            self._value(at, table, "log", one_of("x", "y", "xy"), ""),
+            self._value(at, table, "log", choice_reader("x", "y", "xy"), ""),
             dict(where),
             **texts,
             **sides,
@@ -260,16 +273,16 @@ class Reader:
         for key in table:
             if key not in known:
                 self.places.note(
-                    (*at, str(key)), "there is no such key", nearest(str(key), known) or f"there are {', '.join(known)}"
+                    (*at, str(key)), "there is no such key", suggest_name(str(key), known) or f"there are {', '.join(known)}"
                 )
 
     def _value(self, at: tuple[Any, ...], table: Mapping[str, Any], key: str, read: Any, default: Any) -> Any:
-        """The value of a key, validated by `read`; `default` if it is missing or invalid.  Notes the mistake."""
+        """The value of a key, validated by `read_plan`; `default` if it is missing or invalid.  Notes the mistake."""
         if key not in table:
             return default
         try:
             return read(table[key])
-        except Mistake as why:
+        except UsageError as why:
             self.places.note((*at, key), why.text, why.hint)
             return default
 
@@ -281,7 +294,7 @@ class Reader:
             if wrong == MAX_WRONG:
                 break
             try:
-                if isinstance(value, Mistake):
+                if isinstance(value, UsageError):
                     raise value
                 value = read(value)
                 found[type(value), value] = None
@@ -299,11 +312,11 @@ class Reader:
         """The valid column names in `given`, a name or a list.  Notes a mistake for each other one."""
         found, known = [given] if isinstance(given, str) else given, list(known)
         if not isinstance(found, list | tuple) or not all(isinstance(x, str) for x in found):
-            self.places.note(at, f"{shown(given)} is neither a name nor a list of names")
+            self.places.note(at, f"{quote_value(given)} is neither a name nor a list of names")
             return []
         for name in found:
             if name not in known:
-                self.places.note(at, f"there is no column `{name}`", nearest(name, known) or f"there are {', '.join(known)}")
+                self.places.note(at, f"there is no column `{name}`", suggest_name(name, known) or f"there are {', '.join(known)}")
         return [name for name in found if name in known]
 
 
@@ -333,14 +346,14 @@ def _flattened(given: Any) -> Iterator[Any]:
     if isinstance(given, list | tuple | range | set):
         if isinstance(given, range) and given[MAX_RUNS:]:
             count = (given[-1] - given[0]) // given.step + 1  # `len` fails for a huge range
-            yield Mistake(f"{count:,} values, and {MAX_RUNS:,} runs are the most")
+            yield UsageError(f"{count:,} values, and {MAX_RUNS:,} runs are the most")
             return
         for item in given:
             yield from _flattened(item)
     elif isinstance(given, str) and (ends := re.fullmatch(r"\s*(-?\d{1,18})\s*\.\.\s*(-?\d{1,18})\s*", given)):
         first, last = int(ends[1]), int(ends[2])
         if first > last:
-            yield Mistake(f"the range {given} is empty", f"write {last}..{first}")
+            yield UsageError(f"the range {given} is empty", f"write {last}..{first}")
         else:
             yield from _flattened(range(first, last + 1))
     else:
@@ -349,14 +362,14 @@ def _flattened(given: Any) -> Iterator[Any]:
 
 def _centimetres(value: Any) -> float:
     if isinstance(value, bool) or not isinstance(value, int | float) or not 2 <= value <= 100:
-        raise Mistake(f"{shown(value)} is not a length from 2 to 100 cm")
+        raise UsageError(f"{quote_value(value)} is not a length from 2 to 100 cm")
     return float(value)
 
 
 def _file_name(value: Any) -> str:
     if not re.fullmatch(r"[\w-]{1,60}", str(value)):
-        raise Mistake(f"{shown(value)} cannot be a part of a file name", "use letters, digits, - and _")
+        raise UsageError(f"{quote_value(value)} cannot be a part of a file name", "use letters, digits, - and _")
     return str(value)
 
 
-__all__ = ["Plan", "Plot", "key_of", "kind_of", "read"]
+__all__ = ["Plot", "SweepPlan", "key_of", "kind_of", "read_plan"]

@@ -10,10 +10,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from importlib.util import find_spec
 from typing import Any
 
-from spectrace.checker.errors import Mistake
-from spectrace.checker.sweeps.kind import Figure, Row, figure_named, label_of
+from spectrace.checker.errors import UsageError
+from spectrace.checker.sweeps.kind import Figure, Row, find_figure, format_label
 from spectrace.checker.sweeps.plan import Plot, kind_of
-from spectrace.checker.sweeps.table import Mean, axes_of, mean, number, scale
+from spectrace.checker.sweeps.table import Mean, axes_of, choose_scale, compute_mean, format_number
 
 MARKS = "osD^vPX*<>"
 DASHES = ("-", (0, (5, 2)), (0, (1, 1.5)), (0, (5, 1.5, 1, 1.5)))
@@ -49,13 +49,13 @@ def is_installed() -> bool:
 
 
 def check_installed() -> None:
-    """Raises Mistake if matplotlib is missing."""
+    """Raises UsageError if matplotlib is missing."""
     if not is_installed():
-        raise Mistake("plots need matplotlib", "python -m pip install 'spectrace[sweep]'")
+        raise UsageError("plots need matplotlib", "python -m pip install 'spectrace[sweep]'")
 
 
 def draw(plot: Plot, rows: Sequence[Row], ending: str) -> bytes:
-    """A plot as a file of this format: svg, png or pdf.  Raises Mistake."""
+    """A plot as a file of this format: svg, png or pdf.  Raises UsageError."""
     check_installed()
     from matplotlib import rc_context
     from matplotlib.backends.backend_agg import FigureCanvasAgg
@@ -84,7 +84,7 @@ def _series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     from matplotlib.ticker import MaxNLocator
 
     axes, figures = canvas.add_subplot(), _figures(rows)
-    lines = {name: points for name, points in series(plot, rows).items() if points}
+    lines = {name: points for name, points in collect_series(plot, rows).items() if points}
     means = [m for points in lines.values() for m in points.values()]
     if not means:
         return _empty(axes)
@@ -96,7 +96,7 @@ def _series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     largest = max(abs(m.value) for m in means)
     if unit == "s" and "y" in logs:
         largest = min(largest, 1.0)  # powers of ten of a second, not of an hour
-    factor, unit_name = scale(largest, unit)
+    factor, unit_name = choose_scale(largest, unit)
     for n, (name, points) in enumerate(lines.items()):
         at = [x if numeric else xs.index(x) for x in points]
         _add(axes, plot.kind, name, (n, len(lines)), at, [m.scaled(factor) for m in points.values()], "y" in logs)
@@ -134,7 +134,7 @@ def _add(axes: Any, kind: str, name: str, which: tuple[int, int], at: list[Any],
         axes.errorbar(at, values, bars, capsize=2, elinewidth=0.8, linewidth=1.3, markersize=4.5, label=name, **look)
 
 
-def series(plot: Plot, rows: Sequence[Row]) -> dict[str, dict[Any, Mean]]:
+def collect_series(plot: Plot, rows: Sequence[Row]) -> dict[str, dict[Any, Mean]]:
     """The points of each line: the mean over repetitions.  Rows that differ in anything else are on different lines."""
     found: dict[str, dict[Any, list[Any]]] = {}
     figures = _figures(rows)
@@ -146,7 +146,7 @@ def series(plot: Plot, rows: Sequence[Row]) -> dict[str, dict[Any, Mean]]:
             if len(plot.y) > 1 or not by:
                 names.insert(0, _label(y, figures))
             found.setdefault(", ".join(names), {}).setdefault(row[plot.x], []).append(row[y])
-    means = {name: {x: mean(values) for x, values in points.items()} for name, points in found.items()}
+    means = {name: {x: compute_mean(values) for x, values in points.items()} for name, points in found.items()}
     return {name: {x: m for x, m in points.items() if m} for name, points in means.items()}
 
 
@@ -171,7 +171,7 @@ def _scales(axes: Any, logs: str, xs: list[Any], numeric: bool, room: int) -> No
     if numeric and "x" in logs and min(xs) > 0:
         axes.set_xscale("log")
         if len(xs) <= MAX_TICKS:
-            axes.set_xticks(xs, [label_of(x) for x in xs])
+            axes.set_xticks(xs, [format_label(x) for x in xs])
             axes.xaxis.set_minor_locator(NullLocator())
         else:
             _label_powers(axes.xaxis)
@@ -179,7 +179,7 @@ def _scales(axes: Any, logs: str, xs: list[Any], numeric: bool, room: int) -> No
         axes.xaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))
     elif not numeric:
         step = -(-len(xs) // MAX_LABELS)
-        labels = [label_of(x) for x in xs[::step]]
+        labels = [format_label(x) for x in xs[::step]]
         if sum(map(len, labels)) > room:
             labels = [re.sub(r",\s*", ",\n", label) for label in labels]
         widths = [max(map(len, label.split("\n"))) for label in labels]
@@ -227,7 +227,7 @@ def _grid(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
         fields: dict[tuple[Any, Any], list[Any]] = {}
         for row in part:
             fields.setdefault((row[plot.x], row[plot.y[0]]), []).append(row.get(plot.value))
-        numbers = [m.value for values in fields.values() if (m := mean(values))]
+        numbers = [m.value for values in fields.values() if (m := compute_mean(values))]
         for (x, y), values in fields.items():
             text, shade = _field(values, numbers, figures.get(plot.value))
             at = xs.index(x), ys.index(y)
@@ -236,8 +236,8 @@ def _grid(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
             axes.text(*at, text, ha="center", va="center", fontsize=7, color=colour)
         axes.set_xlim(-0.5, len(xs) - 0.5)
         axes.set_ylim(-0.5, len(ys) - 0.5)
-        axes.set_xticks(range(len(xs)), [label_of(x) for x in xs])
-        axes.set_yticks(range(len(ys)), [label_of(y) for y in ys])
+        axes.set_xticks(range(len(xs)), [format_label(x) for x in xs])
+        axes.set_yticks(range(len(ys)), [format_label(y) for y in ys])
         axes.set_aspect("equal")
         axes.grid(False)
         axes.spines[:].set_visible(False)
@@ -256,12 +256,12 @@ def _square(at: tuple[int, int], shade: str) -> Any:
 
 def _field(values: list[Any], numbers: list[float], figure: Figure | None) -> tuple[str, str]:
     """The text of a cell, and its grey level."""
-    if found := mean(values):
-        factor, unit = scale(found.value, figure.unit if figure else "")
+    if found := compute_mean(values):
+        factor, unit = choose_scale(found.value, figure.unit if figure else "")
         least, most = min(numbers), max(numbers)
         high = math.log1p(found.value - least) / math.log1p(most - least) if most > least else 0.0
-        return number(found.value / factor) + (f"\n{unit}" if unit else ""), f"{0.95 - 0.7 * high:.3f}"
-    words = [label_of(v) for v in dict.fromkeys(values) if v is not None]
+        return format_number(found.value / factor) + (f"\n{unit}" if unit else ""), f"{0.95 - 0.7 * high:.3f}"
+    words = [format_label(v) for v in dict.fromkeys(values) if v is not None]
     if not words:
         return "", "1"
     shade = VERDICT_SHADES.get(words[0], SHADES[sum(map(ord, words[0])) % len(SHADES)]) if len(words) == 1 else "0.7"
@@ -273,7 +273,7 @@ def _field(values: list[Any], numbers: list[float], figure: Figure | None) -> tu
 
 def _figures(rows: Sequence[Row]) -> Mapping[str, Figure]:
     known = {f.name: f for c in dict.fromkeys(row["command"] for row in rows) for f in kind_of(c).figures}
-    return known | {name: f for name in dict.fromkeys(n for row in rows for n in row) if (f := figure_named(name, known))}
+    return known | {name: f for name in dict.fromkeys(n for row in rows for n in row) if (f := find_figure(name, known))}
 
 
 def _label(name: str, figures: Mapping[str, Figure]) -> str:
@@ -283,7 +283,7 @@ def _label(name: str, figures: Mapping[str, Figure]) -> str:
 def _value(row: Row, name: str) -> str:
     """A legend entry: a string by itself, any other value as `name = value`."""
     value = row.get(name)
-    return value if isinstance(value, str) and value else f"{name} = {label_of(value)}"
+    return value if isinstance(value, str) and value else f"{name} = {format_label(value)}"
 
 
 def _order(values: Iterable[Any]) -> list[Any]:
@@ -311,4 +311,4 @@ def _empty(axes: Any) -> None:
     axes.text(0.5, 0.5, "there are no runs to show", ha="center", va="center")
 
 
-__all__ = ["check_installed", "draw", "is_installed", "series"]
+__all__ = ["check_installed", "collect_series", "draw", "is_installed"]

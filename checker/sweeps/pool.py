@@ -18,9 +18,9 @@ import msgspec
 
 from spectrace.checker.core.model import Model
 from spectrace.checker.engines.native.searching.memory import available_memory
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 from spectrace.checker.exits import Exit
-from spectrace.checker.sweeps.kind import Row, Run
+from spectrace.checker.sweeps.kind import Row, SweepRun
 
 # A worker imports modules from the sys.path of this process, never from the working directory.
 WORKER = """
@@ -32,11 +32,11 @@ main()
 GRACE = 10.0  # a worker is killed this many seconds after 1.1 times the time limit of its run
 POLL_INTERVAL = 0.5  # seconds between checks of the time limits
 MEMORY_SHARE = 0.8  # fraction of the free memory shared among runs without a limit of their own
-Task = tuple[str, Run]
+Task = tuple[str, SweepRun]
 
 
 @dataclass(eq=False)
-class Worker:
+class WorkerProcess:
     """A worker process.  task: its current run, assigned at the time `since`.  data: the part of its answer read so far."""
 
     process: subprocess.Popen[bytes]
@@ -63,16 +63,16 @@ class Worker:
                 pipe.close()
 
 
-class Pool:
+class WorkerPool:
     """Runs tasks in `jobs` worker processes."""
 
     def __init__(self, jobs: int, models: Mapping[str, Model]) -> None:
         self.jobs, self.models = jobs, models
         self.memory = int(available_memory() * MEMORY_SHARE / jobs)
         self.selector = selectors.DefaultSelector()
-        self.workers: list[Worker] = []
+        self.workers: list[WorkerProcess] = []
 
-    def run(self, tasks: Iterable[Task]) -> Generator[tuple[str, Run, Row]]:
+    def run(self, tasks: Iterable[Task]) -> Generator[tuple[str, SweepRun, Row]]:
         """Yields each run with its measurements, in order of completion."""
         waiting = deque(tasks)
         try:
@@ -95,12 +95,12 @@ class Pool:
         command = [sys.executable, "-P", "-c", WORKER, os.pathsep.join(sys.path)]
         stderr = None if os.environ.get("SPECTRACE_DEBUG") else subprocess.DEVNULL
         process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=stderr, start_new_session=True)
-        worker = Worker(process)
+        worker = WorkerProcess(process)
         self.workers.append(worker)
         assert process.stdout
         self.selector.register(process.stdout, selectors.EVENT_READ, worker)
 
-    def _assign(self, worker: Worker, task: Task) -> None:
+    def _assign(self, worker: WorkerProcess, task: Task) -> None:
         worker.task, worker.since = task, time.monotonic()
         run = task[1]
         try:
@@ -112,7 +112,7 @@ class Pool:
         except BrokenPipeError:
             pass
 
-    def _read(self, worker: Worker) -> Iterator[tuple[str, Run, Row]]:
+    def _read(self, worker: WorkerProcess) -> Iterator[tuple[str, SweepRun, Row]]:
         """Reads from a worker, and yields the result if its run has finished."""
         assert worker.process.stdout
         data = os.read(worker.process.stdout.fileno(), 1 << 16)
@@ -126,37 +126,37 @@ class Pool:
         elif not data:
             yield from self._remove(worker, "")
 
-    def _check_time(self, worker: Worker) -> Iterator[tuple[str, Run, Row]]:
+    def _check_time(self, worker: WorkerProcess) -> Iterator[tuple[str, SweepRun, Row]]:
         """Ends a worker whose run goes on after its time limit."""
         limit = worker.task[1].time_limit if worker.task else None
         if limit is not None and time.monotonic() - worker.since > limit * 1.1 + GRACE:
             yield from self._remove(worker, "time")
 
-    def _remove(self, worker: Worker, stopped_by: str) -> Iterator[tuple[str, Run, Row]]:
+    def _remove(self, worker: WorkerProcess, stopped_by: str) -> Iterator[tuple[str, SweepRun, Row]]:
         """Removes a worker that died or hangs, and yields its run as failed."""
         assert worker.process.stdout
         self.selector.unregister(worker.process.stdout)
         self.workers.remove(worker)
         worker.end()
         if not worker.ready:
-            raise Mistake(f"a process for the runs does not start: {_reason(worker)}", "SPECTRACE_DEBUG=1 shows why")
+            raise UsageError(f"a process for the runs does not start: {_reason(worker)}", "SPECTRACE_DEBUG=1 shows why")
         if worker.task:
             why = "it did not end at the time limit" if stopped_by else f"its process ended: {_reason(worker)}"
-            yield *worker.task, failed(time.monotonic() - worker.since, bool(stopped_by), why)
+            yield *worker.task, make_failure_row(time.monotonic() - worker.since, bool(stopped_by), why)
 
 
-def failed(seconds: float, late: bool, why: str) -> Row:
+def make_failure_row(seconds: float, late: bool, why: str) -> Row:
     """The row stored for a run without an answer.  late: the run overran its time limit."""
     verdict, code = ("unknown", Exit.UNKNOWN) if late else ("crashed", Exit.BUG)
     stopped_by = "time" if late else None
     return {"seconds": seconds, "started": None, "stopped_by": stopped_by, "verdict": verdict, "message": why, "exit": int(code)}
 
 
-def _reason(worker: Worker) -> str:
+def _reason(worker: WorkerProcess) -> str:
     code = worker.process.returncode
     if code == -signal.SIGKILL:
         return "killed, perhaps since the memory was full"
     return signal.Signals(-code).name if code < 0 else f"exit code {code}"
 
 
-__all__ = ["MEMORY_SHARE", "Pool", "Task", "failed"]
+__all__ = ["MEMORY_SHARE", "Task", "WorkerPool", "make_failure_row"]

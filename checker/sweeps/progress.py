@@ -11,7 +11,7 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, T
 from rich.table import Column
 
 
-class Bar:
+class ProgressBar:
     """A callback that takes the number of finished runs, the total, and a description of the latest run."""
 
     def __init__(self, title: str) -> None:
@@ -28,7 +28,7 @@ class Bar:
         self.progress = Progress(*columns, console=console, transient=True, expand=True, disable=not console.is_terminal)
         self.task = self.progress.add_task(escape(title), total=None, run="")
 
-    def __enter__(self) -> Bar:
+    def __enter__(self) -> ProgressBar:
         self.progress.start()
         return self
 
@@ -40,4 +40,4 @@ class Bar:
         self.progress.update(self.task, completed=done, total=of, run=escape(run))
 
 
-__all__ = ["Bar"]
+__all__ = ["ProgressBar"]

@@ -9,13 +9,13 @@ from typing import Any
 
 import msgspec
 
-from spectrace.checker.answer import Answer
-from spectrace.checker.errors import Mistake
+from spectrace.checker.answer import CommandResult
+from spectrace.checker.errors import UsageError
 from spectrace.checker.library import write
-from spectrace.checker.report.text import count
+from spectrace.checker.report.text import format_count
 from spectrace.checker.sweeps import table
 from spectrace.checker.sweeps.kind import FAILED, Row
-from spectrace.checker.sweeps.plan import Plan
+from spectrace.checker.sweeps.plan import SweepPlan
 
 MAX_LINES = 60  # of a table in the terminal
 MAX_REASONS = 5  # distinct failure messages shown
@@ -24,13 +24,13 @@ ENDINGS = (".csv", ".json", ".parquet", ".html", *PICTURES)
 
 
 @dataclass
-class Sweep(Answer):
+class Sweep(CommandResult):
     """The results of a sweep, one row for each run, in the order of the file.
 
     `pandas.DataFrame(sweep.rows)` and `polars.DataFrame(sweep.columns)` are tables of them."""
 
     rows: list[Row]
-    plan: Plan = field(repr=False)
+    plan: SweepPlan = field(repr=False)
     ran: int = 0
     """The number of runs executed now rather than read from the store."""
 
@@ -45,23 +45,23 @@ class Sweep(Answer):
     @property
     def columns(self) -> dict[str, list[Any]]:
         """The results by column."""
-        return table.columns(self.rows, table.figures_of(self.plan), bool(self.plan.measure))
+        return table.to_columns(self.rows, table.figures_of(self.plan), bool(self.plan.measure))
 
     def tables(self) -> list[tuple[str, list[list[str]]]]:
         """Titles and cells, with repetitions aggregated."""
-        return table.tables(self.rows, table.figures_of(self.plan))
+        return table.build_tables(self.rows, table.figures_of(self.plan))
 
     def lines(self) -> list[str]:
         lines = [self.plan.title] if self.plan.title else []
         for title, cells in self.tables():
             shown, rest = cells[: MAX_LINES + 1], len(cells) - MAX_LINES - 1
-            lines += [*([""] if lines else []), title, *(f"  {line}" for line in table.aligned(shown))]
+            lines += [*([""] if lines else []), title, *(f"  {line}" for line in table.align_table(shown))]
             lines += [f"  … and {rest:,} lines more; -o FILE.csv writes all"] if rest > 0 else []
         failed = [row for row in self.rows if row["verdict"] in FAILED]
         reasons = {row["message"]: row for row in reversed(failed)}  # the first run with each message
         for text, row in list(reversed(reasons.items()))[:MAX_REASONS]:
             lines += ["", f"{row['verdict']}: {text}", f"  {row['repeated_by']}"]
-        runs = count(len(self.rows), "run") + (f", {len(failed):,} failed" if failed else "")
+        runs = format_count(len(self.rows), "run") + (f", {len(failed):,} failed" if failed else "")
         stored = len(self.rows) - self.ran
         return [*lines, "", runs + (f", {stored:,} of them stored before" if stored else "")]
 
@@ -72,18 +72,18 @@ class Sweep(Answer):
 
     def _repr_html_(self) -> str:
         """For notebooks."""
-        from spectrace.checker.sweeps.page import results
+        from spectrace.checker.sweeps.page import render_results
         from spectrace.checker.sweeps.plots import is_installed
 
-        return results(self.plan, self.rows, self.tables(), plots=is_installed())
+        return render_results(self.plan, self.rows, self.tables(), plots=is_installed())
 
     # files
 
     def save(self, output: str | Path) -> list[str]:
         """Writes a file in the format given by its extension: csv, json, parquet, html, svg, png or pdf.  `-` is csv on stdout.
 
-        With several plots, each file name also has the plot's name.  Returns the files.  Raises Mistake."""
-        path = checked_output(output, self.plan)
+        With several plots, each file name also has the plot's name.  Returns the files.  Raises UsageError."""
+        path = validate_output(output, self.plan)
         if path.suffix in PICTURES:
             from spectrace.checker.sweeps.plots import draw
 
@@ -100,21 +100,21 @@ class Sweep(Answer):
             case ".parquet":
                 write(path, table.to_parquet(self.columns))
             case _:
-                from spectrace.checker.sweeps.page import page
+                from spectrace.checker.sweeps.page import render_page
 
-                write(path, page(self.plan, self.rows, self.tables(), self.columns))
+                write(path, render_page(self.plan, self.rows, self.tables(), self.columns))
         return [str(path)]
 
 
-def checked_output(output: str | Path, plan: Plan) -> Path:
-    """Checks that this output can be written for the plan, and returns its path.  Raises Mistake."""
+def validate_output(output: str | Path, plan: SweepPlan) -> Path:
+    """Checks that this output can be written for the plan, and returns its path.  Raises UsageError."""
     path = Path(output)
     if not path.parent.is_dir():
-        raise Mistake(f"cannot write {output}: there is no folder {path.parent}")
+        raise UsageError(f"cannot write {output}: there is no folder {path.parent}")
     if path.suffix not in ENDINGS and str(path) != "-":
-        raise Mistake(f"{output}: the ending says what to write", f"one of {', '.join(ENDINGS)}")
+        raise UsageError(f"{output}: the ending says what to write", f"one of {', '.join(ENDINGS)}")
     if path.suffix in PICTURES and not plan.plots:
-        raise Mistake(f"{output}: the sweep describes no plot", "begin one with [[plot]], and name its columns x and y")
+        raise UsageError(f"{output}: the sweep describes no plot", "begin one with [[plot]], and name its columns x and y")
     if path.suffix in PICTURES or (path.suffix == ".html" and plan.plots):
         from spectrace.checker.sweeps.plots import check_installed
 
@@ -123,7 +123,7 @@ def checked_output(output: str | Path, plan: Plan) -> Path:
 
 
 def rows_of(stored: Sequence[Row]) -> list[Row]:
-    return [table.flat(row) for row in stored]
+    return [table.flatten_row(row) for row in stored]
 
 
-__all__ = ["Sweep", "checked_output", "rows_of"]
+__all__ = ["Sweep", "rows_of", "validate_output"]

@@ -16,8 +16,8 @@ from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 from types import TracebackType
 
-from spectrace.checker.errors import Mistake
-from spectrace.checker.sweeps.kind import FAILED, Row, Run
+from spectrace.checker.errors import UsageError
+from spectrace.checker.sweeps.kind import FAILED, Row, SweepRun
 
 FORMAT = 1
 COLUMNS = {
@@ -49,13 +49,13 @@ COMMIT_SHARE = 0.05  # this fraction of the time
 COMMIT_DELAY = 0.2  # seconds until a postponed commit
 
 
-class Store:
+class RunStore:
     """The stored runs.  Each is committed when it is added, so a sweep that is killed loses none.
 
     Only if runs end so fast that commits would slow the sweep down, a timer commits them together."""
 
     def __init__(self, path: Path | None) -> None:
-        """path: None keeps the runs in memory.  Raises Mistake."""
+        """path: None keeps the runs in memory.  Raises UsageError."""
         self.path = path
         self._opened = time.monotonic()
         self._commit_seconds = 0.0
@@ -73,9 +73,9 @@ class Store:
             held.callback(self.base.close)
             self._prepare()
             self._held = held.pop_all()
-        self.versions, self.machine = versions(), machine()
+        self.versions, self.machine = get_versions(), describe_machine()
 
-    def __enter__(self) -> Store:
+    def __enter__(self) -> RunStore:
         return self
 
     def __exit__(self, kind: type[BaseException] | None, why: BaseException | None, trace: TracebackType | None) -> None:
@@ -89,7 +89,7 @@ class Store:
             yield
         except (sqlite3.Error, OSError) as why:
             text = why.strerror if isinstance(why, OSError) and why.strerror else str(why)
-            raise Mistake(f"cannot {verb} {self.path}: {text.lower()}", hint) from None
+            raise UsageError(f"cannot {verb} {self.path}: {text.lower()}", hint) from None
 
     def _prepare(self) -> None:
         (found,) = self.base.execute("PRAGMA user_version").fetchone()
@@ -115,8 +115,8 @@ class Store:
                 found[row["key"]] = row | {name: json.loads(row[name]) for name in ("sizes", "settings", "figures")}
         return found
 
-    def add(self, key: str, run: Run, spec: str, found: Row, repeated_by: str) -> None:
-        """Stores a finished run.  Raises Mistake."""
+    def add(self, key: str, run: SweepRun, spec: str, found: Row, repeated_by: str) -> None:
+        """Stores a finished run.  Raises UsageError."""
         figures = {name: value for name, value in found.items() if name not in COLUMNS}
         row = {
             **{name: found.get(name) for name in ("verdict", "property", "message", "stopped_by", "exit", "seconds", "started")},
@@ -146,7 +146,7 @@ class Store:
                 self._timer.start()
 
     def commit(self) -> None:
-        """Writes the pending runs.  Raises Mistake."""
+        """Writes the pending runs.  Raises UsageError."""
         with self._base_lock:
             if self._timer is not None:
                 self._timer.cancel()
@@ -166,11 +166,11 @@ class Store:
     def _commit_later(self) -> None:
         try:
             self.commit()
-        except Mistake:
+        except UsageError:
             self._failed = True  # the next `add` tries again, and reports it
 
 
-def is_done(run: Run, row: Row | None, retry: bool) -> bool:
+def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
     """Can the stored row be reused for this run?  Not if it hit a limit that has since been raised, nor, with `retry`, if it
     failed."""
     if row is None or (retry and row["verdict"] in FAILED):
@@ -208,7 +208,7 @@ def _try_lock(lock: Path, held: contextlib.ExitStack) -> bool:
     return lock.exists() and os.path.samestat(os.fstat(number), lock.stat())
 
 
-def versions() -> str:
+def get_versions() -> str:
     """The versions of spectrace, Python, llvmlite and Z3."""
     # No import statement: the checker may not depend on the cluster, which the package imports.
     own = import_module("spectrace").__version__
@@ -219,7 +219,7 @@ def versions() -> str:
     return ", ".join(found)
 
 
-def machine() -> str:
+def describe_machine() -> str:
     """Processor, cores and system."""
     processor = platform.processor() or platform.machine()
     with contextlib.suppress(OSError, StopIteration):
@@ -228,4 +228,4 @@ def machine() -> str:
     return f"{os.cpu_count()} × {processor}, {platform.system()} {platform.release()}"
 
 
-__all__ = ["Store", "is_done", "machine"]
+__all__ = ["RunStore", "describe_machine", "is_done"]

@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from statistics import fmean, stdev
 from typing import Any
 
-from spectrace.checker.errors import Mistake
-from spectrace.checker.sweeps.kind import AFTER, BASE, Figure, Row, figure_named, label_of, text_of
-from spectrace.checker.sweeps.plan import Plan, kind_of
+from spectrace.checker.errors import UsageError
+from spectrace.checker.sweeps.kind import AFTER, BASE, Figure, Row, find_figure, format_label, format_value
+from spectrace.checker.sweeps.plan import SweepPlan, kind_of
 
 REPEATED = ("seed", "repetition")  # runs that differ only in these are repetitions
 FORMULA = ("=", "+", "-", "@", "\t", "\r")  # a spreadsheet reads a cell that starts with one of these as a formula
@@ -21,7 +21,7 @@ UNITS = {
 }
 
 
-def flat(stored: Mapping[str, Any]) -> Row:
+def flatten_row(stored: Mapping[str, Any]) -> Row:
     """A stored run as one row."""
     kind = kind_of(stored["command"])
     column, settings = kind.column, {n: value for n, value in stored["settings"].items() if kind.keys[n].flag}
@@ -31,13 +31,13 @@ def flat(stored: Mapping[str, Any]) -> Row:
     return {**first, **sizes, **settings, **answer, **stored["figures"], **{name: stored[name] for name in AFTER}}
 
 
-def figures_of(plan: Plan) -> dict[str, Figure]:
+def figures_of(plan: SweepPlan) -> dict[str, Figure]:
     """The figures that the plan asks for; by default all that its commands can measure."""
     found = {f.name: f for c in dict.fromkeys(run.command for run in plan.runs.values()) for f in kind_of(c).figures}
-    return {name: f for name in plan.measure if (f := figure_named(name, found))} if plan.measure else found
+    return {name: f for name in plan.measure if (f := find_figure(name, found))} if plan.measure else found
 
 
-def columns(rows: Sequence[Row], figures: Iterable[str], wanted: bool) -> dict[str, list[Any]]:
+def to_columns(rows: Sequence[Row], figures: Iterable[str], wanted: bool) -> dict[str, list[Any]]:
     """The rows as columns of equal length, each of one type.  wanted: if true, only the figures in `figures` are kept."""
     named: dict[str, None] = {}
     for row in rows:
@@ -66,7 +66,7 @@ class Mean:
         return Mean(self.value / factor, None if self.deviation is None else self.deviation / factor, self.count)
 
 
-def mean(values: Sequence[Any]) -> Mean | None:
+def compute_mean(values: Sequence[Any]) -> Mean | None:
     """The mean of the numeric values, or None if there are none."""
     numbers = [v for v in values if isinstance(v, int | float) and not isinstance(v, bool)]
     if not numbers:
@@ -75,17 +75,17 @@ def mean(values: Sequence[Any]) -> Mean | None:
     return Mean(value, stdev(numbers) if len(numbers) > 1 else None, len(numbers))
 
 
-def scale(largest: float, unit: str) -> tuple[float, str]:
+def choose_scale(largest: float, unit: str) -> tuple[float, str]:
     """A factor and its unit, so that numbers up to `largest` are easy to read."""
     fitting = [(factor, name) for factor, name in UNITS.get(unit, ((1.0, unit),)) if abs(largest) >= factor]
     return fitting[-1] if fitting else UNITS.get(unit, ((1.0, unit),))[0]
 
 
-def quantity(found: Mean, unit: str) -> str:
+def format_quantity(found: Mean, unit: str) -> str:
     """A mean as text, with its deviation and unit: `1,145`, `12.3 ± 0.4 ms`."""
-    factor, name = scale(found.value, unit)
+    factor, name = choose_scale(found.value, unit)
     scaled = found.scaled(factor)
-    text = number(scaled.value) + (f" ± {number(float(f'{scaled.deviation:.2g}'))}" if scaled.deviation else "")
+    text = format_number(scaled.value) + (f" ± {format_number(float(f'{scaled.deviation:.2g}'))}" if scaled.deviation else "")
     return f"{text} {name}" if name else text
 
 
@@ -103,7 +103,7 @@ def _measured(name: str, rows: Sequence[Row]) -> bool:
     )
 
 
-def number(value: float) -> str:
+def format_number(value: float) -> str:
     """A number as text: whole, or with three significant digits."""
     if float(value).is_integer():
         return f"{int(value):,}"
@@ -113,7 +113,7 @@ def number(value: float) -> str:
 # ── as text ──────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def tables(rows: Sequence[Row], figures: Mapping[str, Figure]) -> list[tuple[str, list[list[str]]]]:
+def build_tables(rows: Sequence[Row], figures: Mapping[str, Figure]) -> list[tuple[str, list[list[str]]]]:
     """One table for each command and spec: a title with the values that all its runs share, and the cells, header row first."""
     parts: dict[tuple[str, str], list[Row]] = {}
     for row in rows:
@@ -129,14 +129,14 @@ def _table(command: str, spec: str, rows: list[Row], figures: Mapping[str, Figur
     measured = [f for name, f in figures.items() if kind.figure(name) and any(row.get(name) is not None for row in rows)]
     same: dict[tuple[str, ...], list[Row]] = {}
     for row in rows:
-        same.setdefault(tuple(label_of(row.get(name)) for name in varied), []).append(row)
+        same.setdefault(tuple(format_label(row.get(name)) for name in varied), []).append(row)
     cells = [[*varied, "verdict", *(f.name for f in measured)]]
     for key, part in same.items():
-        means = [(mean([row.get(f.name) for row in part]), f.unit) for f in measured]
-        cells.append([*key, _answers(part), *(quantity(found, unit) if found else "" for found, unit in means)])
+        means = [(compute_mean([row.get(f.name) for row in part]), f.unit) for f in measured]
+        cells.append([*key, _answers(part), *(format_quantity(found, unit) if found else "" for found, unit in means)])
     values = {name: next((row[name] for row in rows if row.get(name) is not None), None) for name in shared}
     title = f"{command} {spec}" + (f" · {values['instance']}" if values.get("instance") else "")
-    given = [f"{name} = {label_of(value)}" for name, value in values.items() if value is not None and name != "instance"]
+    given = [f"{name} = {format_label(value)}" for name, value in values.items() if value is not None and name != "instance"]
     return title + (f": {', '.join(given)}" if given else ""), cells
 
 
@@ -150,7 +150,7 @@ def _answers(rows: list[Row]) -> str:
     return next(iter(counts)) if len(counts) == 1 else ", ".join(f"{text} {n} of {len(rows)}" for text, n in counts.items())
 
 
-def aligned(cells: list[list[str]]) -> list[str]:
+def align_table(cells: list[list[str]]) -> list[str]:
     """The lines of a table.  Columns of numbers are aligned on the right."""
     widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
     right = [all(not x or x[0].isdigit() or x[0] == "-" for x in column[1:]) for column in zip(*cells, strict=True)]
@@ -178,7 +178,7 @@ def _plain(value: Any) -> Any:
 
 
 def to_parquet(found: Mapping[str, list[Any]]) -> bytes:
-    """The columns as a Parquet file, written by pyarrow or Polars.  Raises Mistake."""
+    """The columns as a Parquet file, written by pyarrow or Polars.  Raises UsageError."""
     file = io.BytesIO()
     try:
         import pyarrow
@@ -189,7 +189,7 @@ def to_parquet(found: Mapping[str, list[Any]]) -> bytes:
         try:
             import polars
         except ImportError:
-            raise Mistake("writing Parquet needs pyarrow or polars", "python -m pip install 'spectrace[sweep]'") from None
+            raise UsageError("writing Parquet needs pyarrow or polars", "python -m pip install 'spectrace[sweep]'") from None
         polars.DataFrame(found).write_parquet(file)
     return file.getvalue()
 
@@ -199,21 +199,21 @@ def _uniform(values: list[Any]) -> list[Any]:
     types = {type(v) for v in values if v is not None}
     if types <= {int, float} and all(abs(v) < 1 << 63 for v in values if v is not None):
         return [None if v is None else float(v) for v in values] if float in types else values
-    return values if len(types) < 2 and int not in types else [None if v is None else text_of(v) for v in values]
+    return values if len(types) < 2 and int not in types else [None if v is None else format_value(v) for v in values]
 
 
 __all__ = [
     "Mean",
-    "aligned",
+    "align_table",
     "axes_of",
-    "columns",
+    "build_tables",
+    "choose_scale",
+    "compute_mean",
     "figures_of",
-    "flat",
-    "mean",
-    "number",
-    "quantity",
-    "scale",
-    "tables",
+    "flatten_row",
+    "format_number",
+    "format_quantity",
+    "to_columns",
     "to_csv",
     "to_parquet",
 ]

@@ -21,13 +21,13 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.core.model import Model
-from spectrace.checker.deadline import Full, Late
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.checker.errors import AssumptionFails
-from spectrace.checker.failures import failure
+from spectrace.checker.failures import failure_from
 from spectrace.checker.model_cache import model_of
 from spectrace.checker.source import Source
-from spectrace.checker.stack import with_room
-from spectrace.checker.sweeps.kind import Row, Run
+from spectrace.checker.stack import call_with_stack
+from spectrace.checker.sweeps.kind import Row, SweepRun
 from spectrace.checker.sweeps.plan import kind_of
 
 
@@ -48,8 +48,8 @@ def main() -> None:
         if "text" in request:
             models[request["source"]] = model_of(Source(request["name"], request["text"]))
             continue
-        run = msgspec.convert(request, Run)
-        answer = msgspec.json.encode(with_room(partial(measured, models[run.source], run))) + b"\n"
+        run = msgspec.convert(request, SweepRun)
+        answer = msgspec.json.encode(call_with_stack(partial(measure_run, models[run.source], run))) + b"\n"
         while answer:
             answer = answer[os.write(answers, answer) :]
 
@@ -60,7 +60,7 @@ def _listen(requests: queue.SimpleQueue[bytes]) -> None:
     os._exit(0)
 
 
-def measured(model: Model, run: Run) -> Row:
+def measure_run(model: Model, run: SweepRun) -> Row:
     """Executes a run and returns its figures.  An exception becomes a verdict."""
     started, when = time.perf_counter(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
     try:
@@ -71,10 +71,16 @@ def measured(model: Model, run: Run) -> Row:
 
 
 def _failed(why: Exception) -> dict[str, Any]:
-    said = failure(why)
-    kind = why.kind if isinstance(why, Late | Full) else "memory" if isinstance(why, MemoryError) else None
+    said = failure_from(why)
+    kind = (
+        why.kind
+        if isinstance(why, TimeLimitExceeded | MemoryLimitExceeded)
+        else "memory"
+        if isinstance(why, MemoryError)
+        else None
+    )
     verdict = "unknown" if kind else "impossible" if isinstance(why, AssumptionFails) else "error"
     return {"verdict": verdict, "message": said.message, "stopped_by": kind, "exit": int(said.exit)}
 
 
-__all__ = ["main", "measured"]
+__all__ = ["main", "measure_run"]

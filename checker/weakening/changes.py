@@ -12,12 +12,12 @@ from functools import cached_property
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.enabling import actions_named
 from spectrace.checker.core.model import Action, Def, InstanceDecl, Model
-from spectrace.checker.core.operators.table import apply, fresh
+from spectrace.checker.core.operators.table import apply, fresh_name
 from spectrace.checker.core.traversal import parts, rewrite
 from spectrace.checker.core.typed import build
-from spectrace.checker.core.uses import used
+from spectrace.checker.core.uses import walk_with_definitions
 from spectrace.checker.source import LINES_PER_MODULE
-from spectrace.checker.weakening.edits import Block, Edit, Editor, mapped
+from spectrace.checker.weakening.edits import Block, Edit, EditEnumerator, map_expressions
 
 KINDS = {  # the important ones first
     "quorum": "quorums lack a member",
@@ -31,7 +31,7 @@ KINDS = {  # the important ones first
 
 
 @dataclass(frozen=True)
-class Change:
+class SpecMutant:
     """A changed spec.
 
     where: the action, definition or process.  actions: the indices of the declared actions that may have changed.  faults: may
@@ -48,7 +48,7 @@ class Change:
     conditions: bool = False
 
 
-def changes(model: Model, instance: InstanceDecl) -> list[Change]:
+def generate_mutants(model: Model, instance: InstanceDecl) -> list[SpecMutant]:
     """All changes of a spec, the important kinds first, each kind in the order of the text."""
     spec = _Spec(model, instance)
     found = [*spec.actions(), *spec.restarts(), *spec.definitions(), *spec.quorums(), *spec.durable()]
@@ -70,7 +70,7 @@ def _asked_actions(model: Model, instance: InstanceDecl) -> set[int]:
     nodes += [e for r in model.refinements for e in r.mapping.values()]
     nodes += [s for a in model.actions for s in a.body]
     nodes += [s for p in model.processes.values() for s in p.on_restart]
-    questions = [x for x in used(model, *filter(None, nodes)) if isinstance(x, ir.Enabled)]
+    questions = [x for x in walk_with_definitions(model, *filter(None, nodes)) if isinstance(x, ir.Enabled)]
     named = {id(a) for question in questions for a in actions_named(model, question)}
     return {i for i, a in enumerate(model.actions) if id(a) in named}
 
@@ -90,30 +90,30 @@ class _Spec:
     """Makes the changes of one spec."""
 
     def __init__(self, model: Model, instance: InstanceDecl) -> None:
-        self.model, self.instance, self.editor = model, instance, Editor(model.source)
+        self.model, self.instance, self.editor = model, instance, EditEnumerator(model.source)
 
-    def actions(self) -> Iterator[Change]:
+    def actions(self) -> Iterator[SpecMutant]:
         for i, a in enumerate(self.model.actions):
             where = f"{a.process}: {a.name}" if a.process else a.name
             for body, edit in self.editor.block(a.body):
                 changed = (*self.model.actions[:i], _with_body(a, body), *self.model.actions[i + 1 :])
                 if changed[i].receive == a.receive:
-                    yield Change(edit, where, replace(self.model, actions=changed), frozenset((i,)))
+                    yield SpecMutant(edit, where, replace(self.model, actions=changed), frozenset((i,)))
                 else:
-                    yield self._discarding(Change(edit, where, replace(self.model, actions=changed)))
+                    yield self._discarding(SpecMutant(edit, where, replace(self.model, actions=changed)))
 
-    def _discarding(self, change: Change) -> Change:
+    def _discarding(self, change: SpecMutant) -> SpecMutant:
         """A change of a `discard`, which any step may carry out."""
         return replace(change, actions=frozenset(range(len(self.model.actions))), faults=True)
 
-    def restarts(self) -> Iterator[Change]:
+    def restarts(self) -> Iterator[SpecMutant]:
         """Changes of what a process does after a crash."""
         for p in self.model.processes.values():
             for body, edit in self.editor.block(p.on_restart):
                 changed = {**self.model.processes, p.name: replace(p, on_restart=body)}
-                yield Change(edit, f"{p.name}: on restart", replace(self.model, processes=changed), faults=True)
+                yield SpecMutant(edit, f"{p.name}: on restart", replace(self.model, processes=changed), faults=True)
 
-    def durable(self) -> Iterator[Change]:
+    def durable(self) -> Iterator[SpecMutant]:
         """Changes of what a crash resets."""
         crashing = {f.target for f in self.instance.faults if f.kind == "crash"}
         for v in self.model.vars.values():
@@ -121,15 +121,15 @@ class _Spec:
             if v.process in crashing and kept and not v.ghost and v.span:
                 declared = replace(self.instance, volatile=(*self.instance.volatile, v.name))
                 model = replace(self.model, instances={**self.model.instances, declared.name: declared})
-                yield Change(Edit("durable", f"`{v.name}` is not durable", v.span), str(v.process), model, faults=True)
+                yield SpecMutant(Edit("durable", f"`{v.name}` is not durable", v.span), str(v.process), model, faults=True)
 
-    def definitions(self) -> Iterator[Change]:
+    def definitions(self) -> Iterator[SpecMutant]:
         for d in self.model.defs.values():
             if d.name not in self.model.quorums and self._is_used(d):
                 for body, edit in self.editor.expression(d.body):
                     yield self._redefined(edit, d, body)
 
-    def quorums(self) -> Iterator[Change]:
+    def quorums(self) -> Iterator[SpecMutant]:
         claimed = any(q.meets for q in self.model.quorums.values())
         for q in self.model.quorums.values():
             d = self.model.defs[q.name]
@@ -159,7 +159,7 @@ class _Spec:
         """The indices of the actions that use a definition."""
         return frozenset(i for i, calls in enumerate(self._calls) if d.name in calls)
 
-    def _redefined(self, edit: Edit, d: Def, body: ir.Expr) -> Change:
+    def _redefined(self, edit: Edit, d: Def, body: ir.Expr) -> SpecMutant:
         """The spec whose actions use a changed definition.  Actions call copies of all definitions, since any of them may call
         the changed one; properties keep the originals."""
 
@@ -170,12 +170,12 @@ class _Spec:
         copies = {f"{n}#changed": replace(x, name=f"{n}#changed", body=rewrite(x.body, call)) for n, x in changed.items()}
 
         def calling_copies(block: Block) -> Block:
-            return mapped(block, lambda e: rewrite(e, call))
+            return map_expressions(block, lambda e: rewrite(e, call))
 
         actions = tuple(_with_body(a, calling_copies(a.body)) for a in m.actions)
         processes = {name: replace(p, on_restart=calling_copies(p.on_restart)) for name, p in m.processes.items()}
         model = replace(m, defs={**m.defs, **copies}, actions=actions, processes=processes)
-        change = Change(edit, d.name, model, self._users(d), faults=d.name in self._restart_calls)
+        change = SpecMutant(edit, d.name, model, self._users(d), faults=d.name in self._restart_calls)
         guards = tuple(a.body[0] for a in m.actions if a.receive and a.receive.discard is not None)
         return self._discarding(change) if d.name in _used(guards, m.defs) else change
 
@@ -192,7 +192,7 @@ def _used(body: Block, defs: dict[str, Def]) -> set[str]:
             look(part)
         return e
 
-    mapped(body, look)
+    map_expressions(body, look)
     return found
 
 
@@ -201,10 +201,10 @@ def _with_smaller(family: ir.Expr) -> ir.Expr:
     assert isinstance(family.type, types.Set) and isinstance(family.type.elem, types.Set)
     of, member = family.type.elem, family.type.elem.elem
     everyone = ir.Apply(types.Set(member), "all", (), member)
-    q, a = ir.Local(of, fresh("q")), ir.Local(member, fresh("a"))
+    q, a = ir.Local(of, fresh_name("q")), ir.Local(member, fresh_name("a"))
     whole = build("union", (q, apply("set", a)))
     near = ir.Quant(types.BOOL, "exists", a.name, everyone, build("member", (whole, family)))
     return ir.SetOf(family.type, q.name, apply("subsets", everyone), near, q)
 
 
-__all__ = ["KINDS", "Change", "Edit", "changes"]
+__all__ = ["KINDS", "Edit", "SpecMutant", "generate_mutants"]

@@ -8,7 +8,7 @@ from itertools import count
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators.table import FALSE, TRUE, apply, number
-from spectrace.checker.core.traversal import parts, rebuilt, rewrite
+from spectrace.checker.core.traversal import map_parts, parts, rewrite
 from spectrace.checker.report.explain import snippet
 from spectrace.checker.source import Source, Span
 
@@ -27,7 +27,7 @@ class Edit:
     span: Span
 
 
-class Editor:
+class EditEnumerator:
     """Enumerates the edits of a spec's statements and expressions."""
 
     def __init__(self, source: Source) -> None:
@@ -145,10 +145,10 @@ def _without(e: ir.Expr, part: ir.Expr) -> ir.Expr | None:
 def _with_part(e: ir.Expr, at: int, new: ir.Expr) -> ir.Expr:
     """Replaces the child with index `at` by `new`."""
     number = count()
-    return rebuilt(e, lambda part: new if next(number) == at else part)
+    return map_parts(e, lambda part: new if next(number) == at else part)
 
 
-def mapped(body: Block, f: Callable[[ir.Expr], ir.Expr]) -> Block:
+def map_expressions(body: Block, f: Callable[[ir.Expr], ir.Expr]) -> Block:
     """A block with `f` applied to all its expressions."""
     return tuple(_mapped(s, f) for s in body)
 
@@ -167,12 +167,12 @@ def _mapped(s: ir.Stmt, f: Callable[[ir.Expr], ir.Expr]) -> ir.Stmt:
         case ir.Choose():
             return replace(s, domain=f(s.domain), where=f(s.where))
         case ir.IfStmt():
-            return replace(s, cond=f(s.cond), then=mapped(s.then, f), orelse=mapped(s.orelse, f))
+            return replace(s, cond=f(s.cond), then=map_expressions(s.then, f), orelse=map_expressions(s.orelse, f))
         case ir.ForAll():
-            return replace(s, domain=f(s.domain), body=mapped(s.body, f))
+            return replace(s, domain=f(s.domain), body=map_expressions(s.body, f))
         case ir.Send():
             return replace(s, args=tuple(map(f, s.args)), to=optional(s.to), sender=optional(s.sender))
     return s
 
 
-__all__ = ["Block", "Edit", "Editor", "mapped"]
+__all__ = ["Block", "Edit", "EditEnumerator", "map_expressions"]

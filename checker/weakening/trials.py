@@ -10,19 +10,19 @@ from spectrace.checker.core.bind import bind
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.sizes import check_assumptions
-from spectrace.checker.deadline import left
-from spectrace.checker.engines.native.variants import Observed, Variant, Variants
-from spectrace.checker.errors import AssumptionFails, BindError, Mistake
+from spectrace.checker.deadline import seconds_left
+from spectrace.checker.engines.native.variants import Variant, VariantFindings, Variants
+from spectrace.checker.errors import AssumptionFails, BindError, UsageError
 from spectrace.checker.report.display import Display
 from spectrace.checker.settings import Size
 from spectrace.checker.sizing.exploring import explore_with
-from spectrace.checker.stepping.scenarios import follow
+from spectrace.checker.stepping.scenarios import follow_scenario
 from spectrace.checker.verdict import Limits, Result, Verdict
-from spectrace.checker.weakening.changes import Change
+from spectrace.checker.weakening.changes import SpecMutant
 
 
 @dataclass
-class Trial:
+class MutantOutcome:
     """The outcome of a change.
 
     verdict: "noticed", "unnoticed" (all properties hold, but the behaviour differs), "same" (the behaviour is unchanged) or
@@ -30,7 +30,7 @@ class Trial:
     labels of a shortest behaviour to a new state.
     """
 
-    change: Change
+    change: SpecMutant
     verdict: str
     by: list[str] = field(default_factory=list)
     more: bool = False
@@ -38,7 +38,7 @@ class Trial:
     steps: list[str] = field(default_factory=list)
 
 
-class Trials:
+class MutantRunner:
     """Tries changes of an instance.  max_states: the limit for each changed instance.  end: the deadline.  Raises Late,
     KeyboardInterrupt, TooWide, and Mistake if there is no initial state."""
 
@@ -58,19 +58,21 @@ class Trials:
             if not self.original.states:
                 self.variants.close()
                 where = "" if instance.bound is None else " within its bound"
-                raise Mistake(f"{instance.model.name} · {instance.name} has no initial state{where}, so no change can be noticed")
+                raise UsageError(
+                    f"{instance.model.name} · {instance.name} has no initial state{where}, so no change can be noticed"
+                )
             self._check_other_properties(instance, self.original)
         byzantine = [i for i, a in enumerate(instance.actions) if a.kind == "byzantine"]
         self._always = frozenset(byzantine)  # derived from the process's other actions, so any change may affect them
         self._faults = frozenset(range(len(instance.model.actions), len(instance.actions)))
 
     def _limits(self) -> Limits:
-        return Limits(self.max_states, None, None, None if self.end is None else left(self.end))
+        return Limits(self.max_states, None, None, None if self.end is None else seconds_left(self.end))
 
-    def _check_other_properties(self, instance: Instance, seen: Observed) -> None:
+    def _check_other_properties(self, instance: Instance, seen: VariantFindings) -> None:
         """Also checks liveness, refinements and scenarios, and adds their violations to `seen`."""
         if not instance.temporal and not instance.refinements:
-            found = [follow(instance, s, self._limits()) for s in instance.scenarios]
+            found = [follow_scenario(instance, s, self._limits()) for s in instance.scenarios]
             seen.false += [f.scenario.name for f in found if f.status != "unknown" and not f.expected]
             seen.stopped = next((f.stopped_by or "event" for f in found if f.status == "unknown"), None)
         else:
@@ -82,16 +84,16 @@ class Trials:
         if seen.stopped == "interrupt":
             raise KeyboardInterrupt
 
-    def run(self, change: Change) -> Trial:
+    def run(self, change: SpecMutant) -> MutantOutcome:
         """Tries one change."""
         try:
             if change.claims:
                 check_assumptions(Binder(change.claims, self.instance.sizes))
-            instance = bind(replace(change.model, rooms=self.instance.model.rooms), self.instance.name, self.sizes)
+            instance = bind(replace(change.model, capacities=self.instance.model.capacities), self.instance.name, self.sizes)
         except AssumptionFails:
-            return Trial(change, "noticed", ["assumption"])
+            return MutantOutcome(change, "noticed", ["assumption"])
         except BindError:
-            return Trial(change, "noticed", ["no such instance"])
+            return MutantOutcome(change, "noticed", ["no such instance"])
         if not self.variants.fits(instance):
             return self._from_scratch(change, instance)
         if change.conditions:
@@ -104,29 +106,29 @@ class Trials:
         finally:
             variant.close()
 
-    def _judged(self, change: Change, variant: Variant) -> Trial:
+    def _judged(self, change: SpecMutant, variant: Variant) -> MutantOutcome:
         seen = variant.look(self._limits())
         if seen.false:
-            return Trial(change, "noticed", seen.false)
+            return MutantOutcome(change, "noticed", seen.false)
         if seen.stopped:
-            return Trial(change, "undecided")
+            return MutantOutcome(change, "undecided")
         # Even with the same steps: fairness and scenarios also depend on which action takes them.
         self._check_other_properties(variant.instance, seen)
         if seen.false or seen.stopped:
-            return Trial(change, "noticed" if seen.false else "undecided", seen.false)
+            return MutantOutcome(change, "noticed" if seen.false else "undecided", seen.false)
         new, less = self.variants.first_new(variant), self.variants.misses(variant)
         if new is None and not less and self.variants.same_steps(variant):
-            return Trial(change, "same")
-        return Trial(change, "unnoticed", [], new is not None, less, [] if new is None else _labels(variant, new))
+            return MutantOutcome(change, "same")
+        return MutantOutcome(change, "unnoticed", [], new is not None, less, [] if new is None else _labels(variant, new))
 
-    def _from_scratch(self, change: Change, instance: Instance) -> Trial:
+    def _from_scratch(self, change: SpecMutant, instance: Instance) -> MutantOutcome:
         """Explores a change from scratch because it alters the state layout, as when a message is never sent any more."""
         result = explore(replace(instance, view=()), self._limits(), deadlock=self.deadlock)
         if result.verdict is Verdict.UNKNOWN:
-            return Trial(change, "undecided")
+            return MutantOutcome(change, "undecided")
         if result.verdict is Verdict.HOLDS:
-            return Trial(change, "unnoticed", less=True)
-        return Trial(change, "noticed", [_failure_name(result)])
+            return MutantOutcome(change, "unnoticed", less=True)
+        return MutantOutcome(change, "noticed", [_failure_name(result)])
 
     def close(self) -> None:
         self.variants.close()
@@ -143,4 +145,4 @@ def _labels(variant: Variant, state: int) -> list[str]:
     return [display.label(step, before) for step, before in zip(trace.steps, trace.states, strict=False)]
 
 
-__all__ = ["Trial", "Trials"]
+__all__ = ["MutantOutcome", "MutantRunner"]

@@ -10,14 +10,14 @@ from typing import Annotated, Any
 from typer import Argument, Option
 
 from spectrace.checker import arguments
-from spectrace.checker.answer import Answer
+from spectrace.checker.answer import CommandResult
 from spectrace.checker.commands import options
 from spectrace.checker.exits import Exit
-from spectrace.checker.settings import duration
+from spectrace.checker.settings import parse_duration
 
 
 @dataclass
-class Reply(Answer):
+class Reply(CommandResult):
     """The answer of the store.
 
     result: the value for `get` (None if the key is absent), the token for `lock`, a list of answers for `txn`.  It is False, and
@@ -42,7 +42,7 @@ class Reply(Answer):
         return {"verdict": self.verdict, "op": self.request[0], "args": self.request[1:], "result": self.result}
 
 
-@arguments.checked
+@arguments.validate_arguments
 def client(request: Sequence[str | int | None], *, data: str | Path, ttl: float = 10.0, wait: float = 30.0) -> Reply:
     """Sends one request to the replicated store of a running cluster, in a session of its own.
 
@@ -56,9 +56,9 @@ def client(request: Sequence[str | int | None], *, data: str | Path, ttl: float 
     from spectrace.impl.runtime.store.requests import NONE, perform
 
     if not request:
-        raise arguments.WrongArgument("the request is empty", 'for example ["get", "colour"]')
+        raise arguments.InvalidArgumentError("the request is empty", 'for example ["get", "colour"]')
     words = [NONE if word is None else str(word) for word in request]
-    lease, timeout = arguments.seconds(ttl=ttl), arguments.seconds(wait=wait)
+    lease, timeout = arguments.validate_seconds(ttl=ttl), arguments.validate_seconds(wait=wait)
     sessions: list[Session] = []
 
     def connect() -> Session:
@@ -91,4 +91,4 @@ def command(
 
     Exit codes: 1 for a usage error or a refused request (a key has another value, another client holds the lock, a node refuses);
     20 if no node answers, in which case the request may have been executed."""
-    return options.printed(client(request, data=data, ttl=duration(ttl), wait=duration(wait)), json)
+    return options.print_result(client(request, data=data, ttl=parse_duration(ttl), wait=parse_duration(wait)), json)

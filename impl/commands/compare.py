@@ -14,17 +14,17 @@ from typer import Argument, Option
 from spectrace.checker import arguments
 from spectrace.checker.checking.api import model_of
 from spectrace.checker.commands import options
-from spectrace.checker.commands.sweep import answered, run_plan
+from spectrace.checker.commands.sweep import run_and_report, run_plan
 from spectrace.checker.core.model import Model
-from spectrace.checker.errors import Mistake
-from spectrace.checker.settings import Size, checked, defined
-from spectrace.checker.sweeps.kind import Run
-from spectrace.checker.sweeps.plan import Plan, read
-from spectrace.impl.commands.run import planned
+from spectrace.checker.errors import UsageError
+from spectrace.checker.settings import Size, parse_definitions, validate_sizes
+from spectrace.checker.sweeps.kind import SweepRun
+from spectrace.checker.sweeps.plan import SweepPlan, read_plan
+from spectrace.impl.commands.run import plan_cluster
 from spectrace.impl.comparing.cluster import CONDITIONS
 from spectrace.impl.comparing.families import family_of
 from spectrace.impl.comparing.figures import NOTE, SPEC
-from spectrace.impl.runtime.plan import size_of
+from spectrace.impl.runtime.plan import size_name_of
 from spectrace.impl.runtime.protocol import protocol_of
 
 if TYPE_CHECKING:
@@ -35,7 +35,7 @@ NODES = 3  # of each kind of process, unless their sizes are given
 PLOTS = ({"y": "latency"}, {"y": "latency_99", "log": "y"}, {"y": "silence", "log": "y"})
 
 
-@arguments.checked
+@arguments.validate_arguments
 def compare(
     *protocols: str | Path,
     instance: str | None = None,
@@ -56,16 +56,16 @@ def compare(
     name none (default: the first).  nodes: the number of nodes of each kind of process (default: 3).  seed: one or more seeds;
     each gives one run under each condition.  condition: the conditions to measure, named as for `--condition` (default: all).
     sizes: values of sorts and parameters, for the protocols that have them.  jobs: how many runs at the same time (default: one
-    for each core).  store: a SQLite file that keeps the runs.  progress: as for `sweep`.  Raises Mistake."""
+    for each core).  store: a SQLite file that keeps the runs.  progress: as for `sweep`.  Raises UsageError."""
     arguments.check_numbers(1, arguments.MAX_NODES, nodes=nodes)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
     conditions = [condition] if isinstance(condition, str) else list(condition)
-    plan = plan_of([str(p) for p in protocols], instance, nodes, seed, conditions, sizes or {})
+    plan = plan_comparison([str(p) for p in protocols], instance, nodes, seed, conditions, sizes or {})
     return _run(plan, jobs, None if store is None else Path(store), progress)
 
 
 @dataclass(eq=False)
-class Entry:
+class Candidate:
     """One protocol to compare: `raft`, or `raft:pre_vote` for an instance.  `sizes`: the given sizes that its spec has."""
 
     given: str
@@ -77,11 +77,11 @@ class Entry:
     @property
     def nodes(self) -> int | None:
         """The default number of nodes of each kind; None if the given sizes determine it."""
-        return None if any(size_of(p.ident, self.model) in self.sizes for p in self.model.processes.values()) else NODES
+        return None if any(size_name_of(p.ident, self.model) in self.sizes for p in self.model.processes.values()) else NODES
 
 
-def entry(given: str, instance: str | None, sizes: Mapping[str, Size]) -> Entry:
-    """Loads the protocol that a command-line argument names.  Raises Mistake."""
+def load_candidate(given: str, instance: str | None, sizes: Mapping[str, Size]) -> Candidate:
+    """Loads the protocol that a command-line argument names.  Raises UsageError."""
     spec, colon, name = given.rpartition(":")
     if not colon or not name.isidentifier() or Path(given).exists():
         spec, name = given, ""
@@ -89,21 +89,21 @@ def entry(given: str, instance: str | None, sizes: Mapping[str, Size]) -> Entry:
         given, spec = f"{spec} (as {other})", other
     model = model_of(spec)
     own = {n: value for n, value in sizes.items() if n in model.sorts or n in model.params}
-    return Entry(given, spec, name or instance, model, own)
+    return Candidate(given, spec, name or instance, model, own)
 
 
-def plan_of(
+def plan_comparison(
     protocols: list[str], instance: str | None, nodes: int | None, seeds: Any, conditions: list[str], sizes: Mapping[str, Size]
-) -> Plan:
-    """The sweep behind a comparison.  Raises Mistake."""
+) -> SweepPlan:
+    """The sweep behind a comparison.  Raises UsageError."""
     if not protocols:
-        raise Mistake("there is nothing to compare", "for example `spectrace compare raft zab`")
+        raise UsageError("there is nothing to compare", "for example `spectrace compare raft zab`")
     for name in conditions:
         arguments.check_choices([*CONDITIONS, SPEC], condition=name)
-    entries = [entry(given, instance, sizes) for given in dict.fromkeys(protocols)]
-    checked(entries[0].model, {n: v for n, v in sizes.items() if not any(n in e.sizes for e in entries)})
+    entries = [load_candidate(given, instance, sizes) for given in dict.fromkeys(protocols)]
+    validate_sizes(entries[0].model, {n: v for n, v in sizes.items() if not any(n in e.sizes for e in entries)})
     node_counts = {e: nodes or e.nodes for e in entries}
-    families = {e: family_of(planned(e.model, e.instance, node_counts[e], e.sizes)) for e in entries}
+    families = {e: family_of(plan_cluster(e.model, e.instance, node_counts[e], e.sizes)) for e in entries}
     runs = []
     for name in [n for n in (SPEC, *CONDITIONS) if n in conditions or not conditions]:  # slowest first
         for e in entries:
@@ -113,17 +113,17 @@ def plan_of(
                 run |= {} if name == SPEC else {"seed": seeds, **({"nodes": node_counts[e]} if node_counts[e] else {})}
                 runs.append(run)
     if not runs:
-        raise Mistake(f"--condition {', '.join(conditions)}: that means nothing for {' and '.join(protocols)}")
+        raise UsageError(f"--condition {', '.join(conditions)}: that means nothing for {' and '.join(protocols)}")
     try:
-        read({"run": runs[-1]})  # validate one run, so that a wrong setting is reported once
-    except Mistake as why:
-        raise Mistake(f"--{why.text.removeprefix('run 1, ')}", why.hint) from None
+        read_plan({"run": runs[-1]})  # validate one run, so that a wrong setting is reported once
+    except UsageError as why:
+        raise UsageError(f"--{why.text.removeprefix('run 1, ')}", why.hint) from None
     drawn = [p for p in PLOTS if p["y"] != "silence" or any(family.silence for family in families.values())]
     plots = [{"x": "condition", "by": "spec", "kind": "bar", "name": p["y"], "width": 18, **p} for p in drawn]
-    return read({"title": ", ".join(e.given for e in entries), "about": " ".join(NOTE), "run": runs, "plot": plots})
+    return read_plan({"title": ", ".join(e.given for e in entries), "about": " ".join(NOTE), "run": runs, "plot": plots})
 
 
-def _run(plan: Plan, jobs: int | None, store: Path | None, progress: Callable[[int, int, str], None] | None) -> Comparison:
+def _run(plan: SweepPlan, jobs: int | None, store: Path | None, progress: Callable[[int, int, str], None] | None) -> Comparison:
     from spectrace.impl.comparing.result import Comparison
 
     started = time.perf_counter()
@@ -134,11 +134,11 @@ def _run(plan: Plan, jobs: int | None, store: Path | None, progress: Callable[[i
     return answer
 
 
-def _column_key(run: Run) -> tuple[str, str | None]:
+def _column_key(run: SweepRun) -> tuple[str, str | None]:
     return run.source, run.instance
 
 
-def _names(plan: Plan) -> dict[tuple[str, str | None], str]:
+def _names(plan: SweepPlan) -> dict[tuple[str, str | None], str]:
     """A name for each column: the protocol's name, or its path or instance where that would be ambiguous."""
     given = {_column_key(run): run.spec for run in plan.runs.values()}
     names = Counter(plan.models[source].name for source in {source for source, _ in given})
@@ -176,9 +176,9 @@ def command(
     whatever its verdict; 1 usage; 130 interrupted."""
     conditions = [name for name in map(str.strip, condition.split(",")) if name]
     seeds = int(seed) if seed.strip().isdecimal() and len(seed) < 100 else seed
-    plan = plan_of(protocols, instance, nodes, seeds, conditions, defined(define or ()))
+    plan = plan_comparison(protocols, instance, nodes, seeds, conditions, parse_definitions(define or ()))
     go_on = "the same command goes on there" if store else "with --store FILE it goes on there"
-    return answered(plan, lambda bar: _run(plan, jobs, store, bar), output, json, go_on)
+    return run_and_report(plan, lambda bar: _run(plan, jobs, store, bar), output, json, go_on)
 
 
 __all__ = ["command", "compare"]

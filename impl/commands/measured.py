@@ -9,22 +9,34 @@ from typing import Any
 
 from spectrace.checker.commands.measured import sizes_of
 from spectrace.checker.core.model import Model
-from spectrace.checker.deadline import limited, memory_limit
-from spectrace.checker.errors import Mistake
+from spectrace.checker.deadline import enforce_limits, memory_limit
+from spectrace.checker.errors import UsageError
 from spectrace.checker.exits import Exit
-from spectrace.checker.settings import nearest
-from spectrace.checker.sweeps.costs import by_message
-from spectrace.checker.sweeps.kind import Figure, Key, Kind, Row, Run, one_of, seconds, switch, text, whole, word
-from spectrace.impl.commands.run import planned
+from spectrace.checker.settings import suggest_name
+from spectrace.checker.sweeps.costs import message_figures
+from spectrace.checker.sweeps.kind import (
+    Figure,
+    Row,
+    RunKind,
+    SweepRun,
+    SweepSetting,
+    choice_reader,
+    integer_reader,
+    read_bool,
+    read_name,
+    read_seconds,
+    read_text,
+)
+from spectrace.impl.commands.run import plan_cluster
 from spectrace.impl.commands.run import run as run_cluster
 from spectrace.impl.comparing.cluster import CONDITIONS
-from spectrace.impl.comparing.families import measured
+from spectrace.impl.comparing.families import measure_protocol
 from spectrace.impl.comparing.figures import FIGURES, SPEC
 from spectrace.impl.comparing.spec import measure
-from spectrace.impl.runtime.plan import Plan
-from spectrace.impl.runtime.simulation.bugs import simulation
+from spectrace.impl.runtime.plan import ClusterPlan
+from spectrace.impl.runtime.simulation.bugs import simulator_class
 from spectrace.impl.runtime.simulation.clients import WORKLOADS
-from spectrace.impl.runtime.simulation.faults import faults_of, parse_rates
+from spectrace.impl.runtime.simulation.faults import make_fault_rates, parse_rates
 from spectrace.impl.runtime.simulation.result import result_of
 from spectrace.impl.runtime.timers import parse_timers
 
@@ -42,35 +54,35 @@ PARTS = {"median": " (median)", "mean": " (mean)", "99": " (99th percentile)", "
 
 def _faults(value: Any) -> str:
     """Validates a value of --faults."""
-    faults_of(parse_rates(word(value) if value != "" else ""))
+    make_fault_rates(parse_rates(read_name(value) if value != "" else ""))
     return str(value)
 
 
 def _timers(value: Any) -> str:
     """Validates a value of --timers."""
-    parse_timers(text(value))
+    parse_timers(read_text(value))
     return str(value)
 
 
 def _fit_timers(model: Model, value: str) -> None:
-    """Raises Mistake if a timer in `value` names a handler, or an action that the spec does not have."""
+    """Raises UsageError if a timer in `value` names a handler, or an action that the spec does not have."""
     known = [a.name for a in model.actions if not a.receive]
     for name in parse_timers(value):
         if name not in known:
-            raise Mistake(f"{model.name} has no action `{name}`", nearest(name, known) or f"it has {', '.join(known)}")
+            raise UsageError(f"{model.name} has no action `{name}`", suggest_name(name, known) or f"it has {', '.join(known)}")
 
 
 def _bug(value: Any) -> str:
-    simulation(word(value))
+    simulator_class(read_name(value))
     return str(value)
 
 
-def _measure(model: Model, run: Run) -> Row:
+def _measure(model: Model, run: SweepRun) -> Row:
     settings = {"duration": 60.0, **run.settings, "faults": parse_rates(run.settings.get("faults", ""))}
     settings["timers"] = parse_timers(run.settings.get("timers", ""))
     started = time.perf_counter()
     end = None if run.time_limit is None else started + run.time_limit
-    with limited(end, memory_limit(run.max_memory)):
+    with enforce_limits(end, memory_limit(run.max_memory)):
         a = run_cluster(model, run.instance, run.sizes, **settings)
     sizes = sizes_of(a.plan.nodes.instance)
     counts, received = a.outcome.counts, dict[str, int]()
@@ -84,7 +96,7 @@ def _measure(model: Model, run: Run) -> Row:
         # Omit the sizes that the protocol makes unbounded
         "sizes": {n: v for n, v in sizes.items() if n in run.sizes or n not in a.plan.protocol.sizes},
         "steps": a.outcome.steps,
-        **by_message("messages", received),
+        **message_figures("messages", received),
         "simulated_seconds": a.outcome.seconds,
         "run_seconds": time.perf_counter() - started,
         "length": a.outcome.steps if a.exit else None,
@@ -107,18 +119,18 @@ def _times(name: str, found: Sequence[float]) -> Row:
     }
 
 
-RUN = Kind(
+RUN = RunKind(
     ("run", "--simulate"),
     {
-        "nodes": Key("--nodes", whole(1)),
-        "seed": Key("--seed", whole(0)),
-        "faults": Key("--faults", _faults),
-        "timers": Key("--timers", _timers, fits=_fit_timers),
-        "duration": Key("--duration", seconds),
-        "clients": Key("--clients", whole(0)),
-        "workload": Key("--workload", one_of(*WORKLOADS)),
-        "bug": Key("--bug", _bug),
-        "check": Key("--no-check", switch, False),
+        "nodes": SweepSetting("--nodes", integer_reader(1)),
+        "seed": SweepSetting("--seed", integer_reader(0)),
+        "faults": SweepSetting("--faults", _faults),
+        "timers": SweepSetting("--timers", _timers, fits=_fit_timers),
+        "duration": SweepSetting("--duration", read_seconds),
+        "clients": SweepSetting("--clients", integer_reader(0)),
+        "workload": SweepSetting("--workload", choice_reader(*WORKLOADS)),
+        "bug": SweepSetting("--bug", _bug),
+        "check": SweepSetting("--no-check", read_bool, False),
     },
     (
         Figure("steps", "steps"),
@@ -136,26 +148,26 @@ RUN = Kind(
 # ── compare ──────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-PLANS: dict[tuple[str, ...], Plan] = {}  # cache: compiling a plan takes a quarter of a run's time
+PLANS: dict[tuple[str, ...], ClusterPlan] = {}  # cache: compiling a plan takes a quarter of a run's time
 MAX_PLANS = 16
 
 
-def _planned(model: Model, run: Run, nodes: int | None) -> Plan:
+def _planned(model: Model, run: SweepRun, nodes: int | None) -> ClusterPlan:
     key = run.source or model.source.text, str(run.instance), str(nodes), repr(run.sizes)
     if key not in PLANS:
         if len(PLANS) >= MAX_PLANS:
             PLANS.clear()
-        PLANS[key] = planned(model, run.instance, nodes, run.sizes)
+        PLANS[key] = plan_cluster(model, run.instance, nodes, run.sizes)
     return PLANS[key]
 
 
-def _compare(model: Model, run: Run) -> Row:
+def _compare(model: Model, run: SweepRun) -> Row:
     """Measures one run under a condition; for the condition SPEC, the spec itself."""
     settings = {"nodes": None, "seed": 0, "condition": "normal", **run.settings}
     if settings["condition"] == SPEC:
         return {"verdict": "nothing_found", "exit": 0, "sizes": run.sizes, **measure(model, run.instance)}
     plan = _planned(model, run, settings["nodes"])
-    found, cluster = measured(plan, settings["seed"], settings["condition"])
+    found, cluster = measure_protocol(plan, settings["seed"], settings["condition"])
     outcome = cluster.outcome
     result = result_of(plan, outcome, None, None, None)
     # No answer at all, not even during warm-up
@@ -170,12 +182,12 @@ def _compare(model: Model, run: Run) -> Row:
     }
 
 
-COMPARE = Kind(
+COMPARE = RunKind(
     ("compare",),
     {
-        "nodes": Key("--nodes", whole(1)),
-        "seed": Key("--seed", whole(0)),
-        "condition": Key("--condition", one_of(*CONDITIONS, SPEC)),
+        "nodes": SweepSetting("--nodes", integer_reader(1)),
+        "seed": SweepSetting("--seed", integer_reader(0)),
+        "condition": SweepSetting("--condition", choice_reader(*CONDITIONS, SPEC)),
     },
     FIGURES,
     _compare,

@@ -13,35 +13,44 @@ from typer import Option
 
 from spectrace.checker import arguments
 from spectrace.checker.checking.api import model_of
-from spectrace.checker.checking.instances import binding
+from spectrace.checker.checking.instances import locating_errors
 from spectrace.checker.commands import options
 from spectrace.checker.core.model import Model
-from spectrace.checker.errors import BindError, Mistake
-from spectrace.checker.files import replacing
-from spectrace.checker.report.output import emit, say
-from spectrace.checker.settings import Size, checked, checked_name, defined, duration, memory
+from spectrace.checker.errors import BindError, UsageError
+from spectrace.checker.files import open_replacement
+from spectrace.checker.report.output import print_json, print_lines
+from spectrace.checker.settings import (
+    Size,
+    parse_definitions,
+    parse_duration,
+    parse_memory,
+    validate_instance_name,
+    validate_sizes,
+)
 
 if TYPE_CHECKING:
-    from spectrace.impl.runtime.plan import Plan
+    from spectrace.impl.runtime.plan import ClusterPlan
     from spectrace.impl.runtime.simulation.result import Run
 
 
-def planned(model: Model, instance: str | None, nodes: int | None, sizes: Mapping[str, Size], clients: int = 0) -> Plan:
-    """The plan of a cluster.  clients: the number of clients, if they are processes of the spec.  Raises Mistake, BindError."""
-    from spectrace.checker.engines.python.module import NotLocal, TooLarge
+def plan_cluster(
+    model: Model, instance: str | None, nodes: int | None, sizes: Mapping[str, Size], clients: int = 0
+) -> ClusterPlan:
+    """The plan of a cluster.  clients: the number of clients, if they are processes of the spec.  Raises UsageError, BindError."""
+    from spectrace.checker.engines.python.module import DomainTooLarge, NotLocal
     from spectrace.impl.runtime.plan import make_plan
 
     arguments.check_numbers(1, arguments.MAX_NODES, nodes=nodes)
-    given = checked(model, sizes)
+    given = validate_sizes(model, sizes)
     try:
-        with binding(model, bool(given)):
-            return make_plan(model, checked_name(model, instance), nodes, given, clients)
-    except (TooLarge, NotLocal) as why:
-        with binding(model, False):
+        with locating_errors(model, bool(given)):
+            return make_plan(model, validate_instance_name(model, instance), nodes, given, clients)
+    except (DomainTooLarge, NotLocal) as why:
+        with locating_errors(model, False):
             raise BindError(str(why), why.node.span) from None
 
 
-@arguments.checked
+@arguments.validate_arguments
 def run(
     spec: str | Path | Model,
     instance: str | None = None,
@@ -70,10 +79,10 @@ def run(
     check the properties of the spec.  clients: how many clients use the store that the protocol serves, with the `workload`
     "store" or "lock".  bug: a known mistake to put into the runtime.  Raises the same errors as `bind`."""
     from spectrace.impl.runtime.records.record import Recorder
-    from spectrace.impl.runtime.records.states import States
-    from spectrace.impl.runtime.simulation.bugs import simulation
+    from spectrace.impl.runtime.records.states import StateCollector
+    from spectrace.impl.runtime.simulation.bugs import simulator_class
     from spectrace.impl.runtime.simulation.clients import WORKLOADS
-    from spectrace.impl.runtime.simulation.faults import faults_of
+    from spectrace.impl.runtime.simulation.faults import make_fault_rates
     from spectrace.impl.runtime.simulation.result import result_of
     from spectrace.impl.runtime.simulation.shadow import Shadow
     from spectrace.impl.runtime.timers import with_timers
@@ -81,9 +90,9 @@ def run(
     arguments.check_numbers(0, seed=seed)
     arguments.check_numbers(0, arguments.MAX_CLIENTS, clients=clients)
     arguments.check_choices(WORKLOADS, workload=workload)
-    seconds, injected, simulator = arguments.seconds(duration=duration), faults_of(faults), simulation(bug)
+    seconds, injected, simulator = arguments.validate_seconds(duration=duration), make_fault_rates(faults), simulator_class(bug)
     assert seconds
-    plan = with_timers(planned(model_of(spec), instance, nodes, sizes or {}, clients), timers or {})
+    plan = with_timers(plan_cluster(model_of(spec), instance, nodes, sizes or {}, clients), timers or {})
     if plan.protocol.lossy_alone and not clients:
         plan = replace(plan, protocol=replace(plan.protocol, reliable=False))
     if plan.clients:
@@ -91,16 +100,16 @@ def run(
     elif clients and not plan.protocol.service:
         what = f"--clients {clients}: {plan.nodes.instance.model.name} does not serve a key-value store"
         own = "a spec of your own does with `def decided() = …`: see `spectrace docs compare`"
-        raise Mistake(what, plan.protocol.instead or own)
+        raise UsageError(what, plan.protocol.instead or own)
     path = None if record is None else Path(record)
     shadow = Shadow(plan) if check else None
-    states = States(plan) if path and path.name.endswith(".json") else None
+    states = StateCollector(plan) if path and path.name.endswith(".json") else None
     if states and not check:
-        raise Mistake("--record FILE.json writes the states of the whole spec, which --no-check does not compute")
+        raise UsageError("--record FILE.json writes the states of the whole spec, which --no-check does not compute")
     try:
-        with replacing(path) if path else nullcontext() as file:
+        with open_replacement(path) if path else nullcontext() as file:
             recorder = Recorder(plan, file.write, whole_state) if file and not states else None
-            cluster = simulator(plan, arguments.seed_of(seed), injected, recorder, shadow, clients, WORKLOADS[workload])
+            cluster = simulator(plan, arguments.choose_seed(seed), injected, recorder, shadow, clients, WORKLOADS[workload])
             cluster.states = states
             outcome = cluster.run(seconds)
             if file and states:
@@ -108,7 +117,7 @@ def run(
     except BrokenPipeError:
         raise
     except OSError as why:
-        raise Mistake(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
+        raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
     return result_of(plan, outcome, shadow, bug, str(path) if path else None)
 
 
@@ -158,18 +167,18 @@ def command(
     from spectrace.impl.runtime.simulation.faults import parse_rates
     from spectrace.impl.runtime.timers import parse_timers
 
-    sizes, aside = defined(define or ()), str(record) == "-"
+    sizes, aside = parse_definitions(define or ()), str(record) == "-"
     if no_record and record:
-        raise Mistake("--no-record and --record cannot both be")
+        raise UsageError("--no-record and --record cannot both be")
     if json and aside:
-        raise Mistake("--json and --record - both write to standard output", "give a file with --record")
+        raise UsageError("--json and --record - both write to standard output", "give a file with --record")
     if clients and not simulate:
-        raise Mistake("--clients needs --simulate")
+        raise UsageError("--clients needs --simulate")
     if bug and not simulate:
-        raise Mistake("--bug needs --simulate")
+        raise UsageError("--bug needs --simulate")
     if simulate:
         if data:
-            raise Mistake("--data is for real nodes", "leave out --simulate, or --data")
+            raise UsageError("--data is for real nodes", "leave out --simulate, or --data")
         answer = run(
             spec,
             instance,
@@ -178,7 +187,7 @@ def command(
             seed=seed,
             faults=parse_rates(faults),
             timers=parse_timers(timers),
-            duration=duration(duration_ or "60s"),
+            duration=parse_duration(duration_ or "60s"),
             record=record,
             whole_state=whole_state,
             check=not no_check,
@@ -186,23 +195,23 @@ def command(
             workload=workload,
             bug=bug,
         )
-        return options.printed(answer, json, aside)
+        return options.print_result(answer, json, aside)
     if faults or timers:
-        raise Mistake(f"{'--faults' if faults else '--timers'} needs --simulate")
+        raise UsageError(f"{'--faults' if faults else '--timers'} needs --simulate")
     from spectrace.impl.runtime.cluster import launch
 
     def tell(line: str) -> None:
         if not json:
-            say([line], aside)
+            print_lines([line], aside)
 
-    plan, seconds = planned(model_of(spec), instance, nodes, sizes), duration(duration_) if duration_ else None
-    max_bytes = None if no_record else memory(record_size)
+    plan, seconds = plan_cluster(model_of(spec), instance, nodes, sizes), parse_duration(duration_) if duration_ else None
+    max_bytes = None if no_record else parse_memory(record_size)
     summary = launch(plan, spec, instance, tuple(define or ()), nodes, seconds, data, record, whole_state, tell, max_bytes)
     if json:
-        emit(summary)
+        print_json(summary)
     else:
         lines = [f"{name}: {n:,} steps" for name, n in summary["steps"].items()] if summary["verdict"] != "interrupted" else []
         if summary["message"]:
             lines.append(summary["message"] + (f" ({summary['place']})" if summary["place"] else ""))
-        say(lines, aside)
+        print_lines(lines, aside)
     return int(summary["exit"])

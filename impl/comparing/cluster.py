@@ -10,12 +10,12 @@ from collections import Counter
 from dataclasses import replace
 from statistics import median
 
-from spectrace.checker.engines.python.node import Taken
+from spectrace.checker.engines.python.node import LocalStep
 from spectrace.impl.runtime.core import Ready
-from spectrace.impl.runtime.plan import Envelope, Plan
+from spectrace.impl.runtime.plan import ClusterPlan, Envelope
 from spectrace.impl.runtime.protocol import Timer
-from spectrace.impl.runtime.simulation.faults import Faults
-from spectrace.impl.runtime.simulation.simulator import RETRY_DELAY, Node, Simulation
+from spectrace.impl.runtime.simulation.faults import FaultRates
+from spectrace.impl.runtime.simulation.simulator import RETRY_DELAY, SimulatedNode, Simulator
 from spectrace.impl.runtime.wire import ENCODER, pack
 
 CONDITIONS = {  # name: label
@@ -43,15 +43,15 @@ MAX_START = 10_000.0  # without an answer by then, nothing is measured
 DRAIN_TIME = 500.0  # how long to wait for answers after the measurement
 
 
-class Cluster(Simulation):
+class MeasuredCluster(Simulator):
     """A run under one condition.  `begins`: the actions that begin an operation of a user."""
 
     begins: frozenset[str] = frozenset()
 
-    def __init__(self, plan: Plan, seed: int, condition: str) -> None:
-        super().__init__(_same_timers(plan), seed, Faults(loss=LOSS if condition == "loss" else 0.0, delay=DELAY))
+    def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
+        super().__init__(_same_timers(plan), seed, FaultRates(loss=LOSS if condition == "loss" else 0.0, delay=DELAY))
         self.condition, self.equal_delays = condition, condition == "one_client"
-        self.machines: dict[str, list[Node]] = {}
+        self.machines: dict[str, list[SimulatedNode]] = {}
         for node in self.nodes.values():
             self.machines.setdefault(self._machine(node), []).append(node)
         self.machine = {node.address.name: name for name, nodes in self.machines.items() for node in nodes}
@@ -64,7 +64,7 @@ class Cluster(Simulation):
         self.handled: Counter[str] = Counter()  # machine → messages for user requests that it sent or received
         self.types = {m.name: [t for _, t in m.payload.fields] for m in plan.nodes.instance.messages.values()}
 
-    def _machine(self, node: Node) -> str:
+    def _machine(self, node: SimulatedNode) -> str:
         """The machine of a node.  Nodes of different processes share one if the protocol says so."""
         process, shared = self.plan.process(node.address), self.plan.protocol.one_machine
         if process.name not in shared:
@@ -86,14 +86,14 @@ class Cluster(Simulation):
         slower = SLOWDOWN if self.slow in machines else 1.0
         return DELAY * slower * (FIXED_DELAY_SHARE + self.rng.expovariate(1 / (1 - FIXED_DELAY_SHARE)))
 
-    def sync_time(self, node: Node) -> float:
+    def sync_time(self, node: SimulatedNode) -> float:
         if self.equal_delays:
             return 0.0
         return DELAY * self.rng.uniform(*SYNC) * (SLOWDOWN if self.machine[node.address.name] == self.slow else 1.0)
 
     # ── costs ──
 
-    def _take(self, node: Node, ready: Ready, work: bool = True) -> None:
+    def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
         name = node.address.name
         if ready.received:
             for_request = ready.received.id in self.request_messages
@@ -132,18 +132,18 @@ class Cluster(Simulation):
         found = [m for m in self.machines if m != leader] or [leader]
         return self.rng.choice([m for m in found if any(map(self._reports_failure, self.machines[m]))] or found)
 
-    def _reports_failure(self, node: Node) -> bool:
+    def _reports_failure(self, node: SimulatedNode) -> bool:
         """Is the action by which the spec reports a failure enabled at this node?"""
         action = node.core.process.spontaneous.get(str(self.plan.protocol.fails)) if node.core else None
         assert node.core or not action
-        return bool(action) and isinstance(action.first(node.core.state, node.address.identity), Taken)  # type: ignore[union-attr]
+        return bool(action) and isinstance(action.first(node.core.state, node.address.identity), LocalStep)  # type: ignore[union-attr]
 
     def halt(self, machine: str) -> None:
         """Stops all nodes of a machine permanently."""
         for node in self.machines[machine]:
             self._halt(node)
 
-    def _halt(self, node: Node) -> None:
+    def _halt(self, node: SimulatedNode) -> None:
         """Stops a node, after the step by which the spec reports the failure, if there is one."""
         core, last = node.core, self.plan.protocol.fails
         if core and node.writing and last in core.process.spontaneous:
@@ -153,7 +153,7 @@ class Cluster(Simulation):
         elif core:
             self.stop(node)
 
-    def _complete(self, node: Node, ready: Ready, send: bool = True) -> None:
+    def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
         super()._complete(node, ready, send)
         if ready.name == self.plan.protocol.fails and node.core:
             self.stop(node)
@@ -171,7 +171,7 @@ class Cluster(Simulation):
                 self.slow = self.other()
 
 
-def _same_timers(plan: Plan) -> Plan:
+def _same_timers(plan: ClusterPlan) -> ClusterPlan:
     """Gives every protocol the same election timeout."""
     low, high = (t * DELAY for t in TIMEOUT)
     timers = plan.protocol.timers
@@ -185,4 +185,4 @@ def quantile(values: list[float], part: float) -> float:
     return ordered[min(len(ordered) - 1, int(part * len(ordered)))]
 
 
-__all__ = ["CONDITIONS", "DELAY", "Cluster", "median", "quantile"]
+__all__ = ["CONDITIONS", "DELAY", "MeasuredCluster", "median", "quantile"]

@@ -38,7 +38,7 @@ def p_value(a: Sequence[float], b: Sequence[float]) -> float:
     return float(1 + np.count_nonzero(shuffled >= seen - 1e-5 * width)) / (1 + SHUFFLES)
 
 
-def supported(rows: Mapping[Any, Mapping[str, Sequence[float]]]) -> set[Pair]:
+def find_significant(rows: Mapping[Any, Mapping[str, Sequence[float]]]) -> set[Pair]:
     """The significant differences.  `rows`: table row → protocol → its values, one for each run."""
     tested: list[tuple[float, Pair]] = []
     for row, values in rows.items():
@@ -53,7 +53,7 @@ def supported(rows: Mapping[Any, Mapping[str, Sequence[float]]]) -> set[Pair]:
     return found
 
 
-def order(names: Iterable[str], below: set[tuple[str, str]]) -> str:
+def format_ranking(names: Iterable[str], below: set[tuple[str, str]]) -> str:
     """The supported differences of one row as text, such as `a < b, c`.  names: the protocols, the lowest mean first.  below:
     the pairs (lower, higher) whose difference is significant."""
     groups: list[list[str]] = []
@@ -69,4 +69,4 @@ def order(names: Iterable[str], below: set[tuple[str, str]]) -> str:
     return "; ".join(f"{a} < {', '.join(bs)}" for a, bs in higher.items() if bs)
 
 
-__all__ = ["order", "p_value", "supported"]
+__all__ = ["find_significant", "format_ranking", "p_value"]

@@ -9,11 +9,11 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from spectrace.impl.comparing.cluster import DELAY, DIGITS, INTERVAL, Cluster, median, quantile
+from spectrace.impl.comparing.cluster import DELAY, DIGITS, INTERVAL, MeasuredCluster, median, quantile
 from spectrace.impl.runtime.core import Ready
-from spectrace.impl.runtime.plan import Plan
+from spectrace.impl.runtime.plan import ClusterPlan
 from spectrace.impl.runtime.protocol import Timer
-from spectrace.impl.runtime.simulation.simulator import RETRY_DELAY, Node
+from spectrace.impl.runtime.simulation.simulator import RETRY_DELAY, SimulatedNode
 
 TRANSACTIONS = 30  # in a run of `compare`
 DEADLINE = 1000.0  # a transaction without an outcome after this many delays is blocked
@@ -21,14 +21,14 @@ FAULT_WINDOW = 4.0  # the fault strikes at a random time within this many delays
 LOAD = {  # operation → bounds, in delays, of the pause before a node begins it
     "acquire": (20.0, 60.0),
     "release": (1.0, 3.0),
-    "commit": (1e9, 1e9),  # `Transaction` begins it
+    "commit": (1e9, 1e9),  # `TransactionCluster` begins it
 }
 OTHER_LOAD = {"one_client": 5.0, "full_load": 0.02}  # condition → factor for these pauses
 WARM_UP, LENGTH, DRAIN_TIME = 100.0, 800.0, 400.0  # in delays: warm-up, measurement, and time for open operations to finish
 LATENCIES = {"read": "read_latency", "write": "write_latency"}
 
 
-def same_load(plan: Plan, condition: str) -> Plan:
+def with_standard_load(plan: ClusterPlan, condition: str) -> ClusterPlan:
     """The plan with the timers that give every protocol the same load."""
     timers = dict(plan.protocol.timers)
     for name, operation in plan.protocol.operations.items():
@@ -43,11 +43,11 @@ def same_load(plan: Plan, condition: str) -> Plan:
     return replace(plan, protocol=replace(plan.protocol, timers=timers))
 
 
-class Operations(Cluster):
+class OperationCluster(MeasuredCluster):
     """A cluster whose operations are timed.  `waits`: the latencies of finished operations, by kind."""
 
-    def __init__(self, plan: Plan, seed: int, condition: str) -> None:
-        super().__init__(same_load(plan, condition), seed, condition)
+    def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
+        super().__init__(with_standard_load(plan, condition), seed, condition)
         self.watched = plan.protocol.operations
         self.begins = frozenset(name for o in self.watched.values() for name in o.begins)
         self.asks = {o.begins[0] for name, o in self.watched.items() if name != "release"}
@@ -58,7 +58,7 @@ class Operations(Cluster):
         self.last_end, self.silence = 0.0, 0.0
         self.holder: str | None = None  # the node that has acquired the lock
 
-    def _take(self, node: Node, ready: Ready, work: bool = True) -> None:
+    def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
         for name, o in self.watched.items():
             if ready.name in o.begins and node.address.process == o.process and (self.begun is None or self.accepts()):
                 self.open.setdefault((node.address.name, name), self.now)
@@ -69,7 +69,7 @@ class Operations(Cluster):
         """Is an operation that begins now counted?"""
         return self.begun is not None and self.now <= self.begun + LENGTH * DELAY
 
-    def _complete(self, node: Node, ready: Ready, send: bool = True) -> None:
+    def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
         super()._complete(node, ready, send)
         for name, o in self.watched.items():
             key = node.address.name, name
@@ -84,7 +84,7 @@ class Operations(Cluster):
             self.waits[name].append(self.now - began)
             self.results.append(result)
 
-    def _expire(self, node: Node, name: str, number: int) -> None:
+    def _expire(self, node: SimulatedNode, name: str, number: int) -> None:
         if name not in self.asks or self.begun is None or self.accepts():
             super()._expire(node, name, number)
 
@@ -103,7 +103,7 @@ class Operations(Cluster):
         users = {self.machine[n.address.name] for n in self.nodes.values() if n.address.process in self.plan.clients}
         return self.rng.choice([m for m in self.machines if m not in users] or list(self.machines))
 
-    def stop(self, node: Node) -> None:
+    def stop(self, node: SimulatedNode) -> None:
         super().stop(node)
         for key in [k for k in self.open if k[0] == node.address.name]:
             del self.open[key]
@@ -129,10 +129,10 @@ class Operations(Cluster):
         waits = [w for ws in self.waits.values() for w in ws]
         if self.condition != "full_load" and waits:
             found["silence"] = self.silence / DELAY
-        return _rounded({**figures(waits, len(late), [self]), **found})
+        return _rounded({**latency_figures(waits, len(late), [self]), **found})
 
 
-def figures(waits: list[float], late: int, runs: list[Any]) -> dict[str, Any]:
+def latency_figures(waits: list[float], late: int, runs: list[Any]) -> dict[str, Any]:
     """The figures for the latencies `waits`, of which `late` belong to operations that were unfinished at the end."""
     done = len(waits) - late
     found: dict[str, Any] = {"answers": done, "unanswered": late / max(1, len(waits))}
@@ -149,10 +149,10 @@ def figures(waits: list[float], late: int, runs: list[Any]) -> dict[str, Any]:
     return found
 
 
-class Transaction(Operations):
+class TransactionCluster(OperationCluster):
     """A single transaction, or another decision.  It is over when every node that is up knows the outcome."""
 
-    def __init__(self, plan: Plan, seed: int, condition: str) -> None:
+    def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
         super().__init__(plan, seed, condition)
         self.begun = 0.0
         self.duration: float | None = None
@@ -163,7 +163,7 @@ class Transaction(Operations):
                 self.after(0.0, self._ask, node, o.begins[0])
         self.after(self.rng.uniform(0, FAULT_WINDOW) * DELAY, self.inject_fault)
 
-    def _ask(self, node: Node, action: str) -> None:
+    def _ask(self, node: SimulatedNode, action: str) -> None:
         """Makes a node begin the transaction, once it is not waiting for its disk."""
         if node.writing:
             self.after(RETRY_DELAY, self._ask, node, action)
@@ -173,7 +173,7 @@ class Transaction(Operations):
     def accepts(self) -> bool:
         return True
 
-    def _complete(self, node: Node, ready: Ready, send: bool = True) -> None:
+    def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
         super()._complete(node, ready, send)
         (o,) = self.watched.values()
         if node.address.process == o.process and (result := o.result(ready.state)) is not None:
@@ -181,7 +181,7 @@ class Transaction(Operations):
             self.results.append(result)
             self._end_if_decided()
 
-    def stop(self, node: Node) -> None:
+    def stop(self, node: SimulatedNode) -> None:
         super().stop(node)
         self._end_if_decided()
 
@@ -194,17 +194,17 @@ class Transaction(Operations):
             self.end = self.now + 10 * DELAY  # for the last messages
 
 
-def transactions(plan: Plan, seed: int, condition: str) -> tuple[dict[str, Any], Cluster]:
+def measure_transactions(plan: ClusterPlan, seed: int, condition: str) -> tuple[dict[str, Any], MeasuredCluster]:
     """The figures of TRANSACTIONS transactions, and the first run that found something wrong (else the last run)."""
     runs = []
     for n in range(TRANSACTIONS):
-        runs.append(Transaction(plan, seed * TRANSACTIONS + n, condition))
+        runs.append(TransactionCluster(plan, seed * TRANSACTIONS + n, condition))
         runs[-1].run(DEADLINE * DELAY)
         if runs[-1].outcome.finding or runs[-1].outcome.fault:
             break
     waits = [DEADLINE * DELAY if r.duration is None else r.duration for r in runs]
     late = sum(r.duration is None for r in runs)
-    found = figures(waits, late, runs)
+    found = latency_figures(waits, late, runs)
     if "commit" in plan.protocol.operations:
         found["committed"] = sum(r.duration is not None and "committed" in r.results for r in runs) / len(runs)
     return _rounded(found), runs[-1]
@@ -214,4 +214,4 @@ def _rounded(found: dict[str, Any]) -> dict[str, Any]:
     return {name: round(value, DIGITS) for name, value in found.items()}
 
 
-__all__ = ["Operations", "transactions"]
+__all__ = ["OperationCluster", "measure_transactions"]

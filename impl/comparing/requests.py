@@ -13,11 +13,21 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from spectrace.impl.comparing.cluster import DELAY, DIGITS, DRAIN_TIME, INTERVAL, MAX_START, WARM_UP, Cluster, median, quantile
+from spectrace.impl.comparing.cluster import (
+    DELAY,
+    DIGITS,
+    DRAIN_TIME,
+    INTERVAL,
+    MAX_START,
+    WARM_UP,
+    MeasuredCluster,
+    median,
+    quantile,
+)
 from spectrace.impl.runtime.core import Ready
-from spectrace.impl.runtime.plan import Plan
-from spectrace.impl.runtime.simulation.clients import Operation
-from spectrace.impl.runtime.simulation.simulator import Node
+from spectrace.impl.runtime.plan import ClusterPlan
+from spectrace.impl.runtime.simulation.clients import ClientOperation
+from spectrace.impl.runtime.simulation.simulator import SimulatedNode
 from spectrace.impl.runtime.store.kv import Command
 
 KEYS = ("a", "b", "c")
@@ -31,16 +41,16 @@ USUAL_CLIENTS = 8  # clients under other conditions
 RETRY = 20.0  # delays until a client asks another machine
 
 
-class Client:
+class LoadClient:
     """One client, which waits for an answer before it asks again."""
 
-    def __init__(self, name: str, cluster: Store) -> None:
+    def __init__(self, name: str, cluster: StoreCluster) -> None:
         self.name, self.cluster = name, cluster
         self.number = self.tries = 0
         self.arrived = 0.0
-        self.current: Operation | None = None
+        self.current: ClientOperation | None = None
         self.machines = [cluster.rng.choice(role) for role in cluster.roles]  # the machines to ask, one for each role
-        self.history: list[Operation] = []
+        self.history: list[ClientOperation] = []
 
     def begin(self) -> None:
         self.cluster.free(self)
@@ -48,7 +58,7 @@ class Client:
     def ask(self, arrived: float, op: str, args: tuple[Any, ...]) -> None:
         """Begins an operation.  `arrived`: when the request arrived."""
         self.number += 1
-        self.arrived, self.current = arrived, Operation(self.name, op, args, self.cluster.now)
+        self.arrived, self.current = arrived, ClientOperation(self.name, op, args, self.cluster.now)
         self.history.append(self.current)
         self._send()
 
@@ -85,10 +95,10 @@ class Client:
         s.answered(self, o, machine)
 
 
-class Store(Cluster):
+class StoreCluster(MeasuredCluster):
     """A cluster whose clients use the replicated store."""
 
-    def __init__(self, plan: Plan, seed: int, condition: str) -> None:
+    def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
         super().__init__(plan, seed, condition)
         service = plan.protocol.service
         assert service
@@ -99,7 +109,7 @@ class Store(Cluster):
         self.queues: dict[str, deque[Callable[[], None]]] = {name: deque() for name in self.nodes}
         self.closed_loop = condition in CLIENTS  # closed loop: a client asks again at once
         self.length = ARRIVAL_TIMES.get(condition, ARRIVAL_TIME) * DELAY
-        self.idle: deque[Client] = deque()
+        self.idle: deque[LoadClient] = deque()
         self.arrived: deque[float] = deque()  # arrival times of the requests that wait for a free client
         self.warm = False
         self.survived = -1  # machines stopped so far, not counting the latest
@@ -107,7 +117,7 @@ class Store(Cluster):
         self.written = 0
         self.waits: dict[str, list[float]] = {"get": [], "put": []}
         self.answers, self.last_answer, self.silence = 0, 0.0, 0.0
-        self.clients = [Client(f"client{i}", self) for i in range(CLIENTS.get(condition, USUAL_CLIENTS))]  # type: ignore[misc]
+        self.clients = [LoadClient(f"client{i}", self) for i in range(CLIENTS.get(condition, USUAL_CLIENTS))]  # type: ignore[misc]
 
     # ── load ──
 
@@ -149,7 +159,7 @@ class Store(Cluster):
         """How long requests have been waiting without any answer."""
         return self.now - max(self.last_answer, min(self._waiting()))
 
-    def free(self, client: Client) -> None:
+    def free(self, client: LoadClient) -> None:
         """Gives a client without a request its next one, or makes it idle.  Ends the run after the last answer."""
         if self.equal_delays and self.begun is None and self.warm:
             self._begin()  # start between two requests, so that none is counted in part
@@ -163,7 +173,7 @@ class Store(Cluster):
         else:
             self.idle.append(client)
 
-    def _ask(self, client: Client, arrived: float) -> None:
+    def _ask(self, client: LoadClient, arrived: float) -> None:
         key = self.rng.choice(KEYS)
         self.written += 1
         client.ask(arrived, *(("get", (key,)) if self.rng.random() < 0.5 else ("put", (key, f"{VALUE}{self.written}"))))
@@ -206,7 +216,7 @@ class Store(Cluster):
         self.halt(leader if leader in up else self.rng.choice(up))
         self.after(STOP_INTERVAL * DELAY, self._stop_next)
 
-    def answered(self, client: Client, o: Operation, machine: str) -> None:
+    def answered(self, client: LoadClient, o: ClientOperation, machine: str) -> None:
         """Records the answer that a client got, and frees the client."""
         if self.last_server is None:
             self.after(WARM_UP * DELAY, self._warmed_up)
@@ -237,7 +247,7 @@ class Store(Cluster):
         if not nodes:
             refuse()  # nobody listens there
 
-    def _accept(self, node: Node, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]) -> None:
+    def _accept(self, node: SimulatedNode, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]) -> None:
         assert node.core and node.replica
         found = node.replica.request(node.core, command, answer)
         if isinstance(found, Ready):
@@ -245,16 +255,16 @@ class Store(Cluster):
         elif not found:
             refuse()
 
-    def work(self, node: Node) -> None:
+    def work(self, node: SimulatedNode) -> None:
         """Takes all possible steps, and then accepts commands."""
         super().work(node)
         queue = self.queues[node.address.name]
         while queue and node.core and not node.writing:
             queue.popleft()()
 
-    def stop(self, node: Node) -> None:
+    def stop(self, node: SimulatedNode) -> None:
         super().stop(node)
         self.queues[node.address.name].clear()
 
 
-__all__ = ["Store"]
+__all__ = ["StoreCluster"]

@@ -10,13 +10,13 @@ from typing import Any
 
 import msgspec
 
-from spectrace.checker.report.text import count
+from spectrace.checker.report.text import format_count
 from spectrace.checker.sweeps.kind import FAILED
 from spectrace.checker.sweeps.result import Sweep
-from spectrace.checker.sweeps.table import aligned, mean, number, quantity
-from spectrace.impl.comparing.differences import order, supported
+from spectrace.checker.sweeps.table import align_table, compute_mean, format_number, format_quantity
+from spectrace.impl.comparing.differences import find_significant, format_ranking
 from spectrace.impl.comparing.figures import LABELS, NOTE, OMITTED_IF_ZERO, SPEC, TABLES
-from spectrace.impl.comparing.spec import Tolerance, tolerances_of
+from spectrace.impl.comparing.spec import Tolerance, decode_tolerances
 
 DIFFERENCES = "differences"  # heading of the column of differences
 MAX_COLUMNS = 120  # characters
@@ -63,13 +63,13 @@ class Comparison(Sweep):
     @cached_property
     def supported(self) -> set[tuple[Row, str, str]]:
         """The differences that can be claimed: a row of the tables, the protocol with the lower mean, and the other."""
-        return supported({row: self.measured(*row) for row in self._rows()})
+        return find_significant({row: self.measured(*row) for row in self._rows()})
 
     def claimed(self, *row: str) -> str:
         """The supported differences of a row: `raft < zab, multi_paxos`"""
         values = {name: fmean(found) for name, found in self.measured(*row).items() if found}
         below = {(low, high) for of, low, high in self.supported if of == row}
-        return order(sorted(values, key=lambda name: values[name]), below)
+        return format_ranking(sorted(values, key=lambda name: values[name]), below)
 
     # ── tables ──
 
@@ -88,20 +88,20 @@ class Comparison(Sweep):
         for label, condition, figure in cells:
             values = self.measured(family, condition, figure)
             if any(values.values()) and (figure not in OMITTED_IF_ZERO or any(map(any, values.values()))):
-                means = [mean(found) for found in values.values()]
+                means = [compute_mean(found) for found in values.values()]
                 claim = [self.claimed(family, condition, figure)] if len(values) > 1 else []
-                yield [label, *(quantity(m, "") if m else "" for m in means), *claim]
+                yield [label, *(format_quantity(m, "") if m else "" for m in means), *claim]
 
     def _specs(self) -> Iterator[list[str]]:
         for figure in ("lines", "orbits", "proof"):
             values = [found[0] if found else "" for found in self.values(SPEC, figure).values()]
             if any(values):
-                yield [LABELS[figure], *(v if isinstance(v, str) else number(v) for v in values)]
+                yield [LABELS[figure], *(v if isinstance(v, str) else format_number(v) for v in values)]
 
     def _tolerances(self) -> Iterator[list[str]]:
         for protocol, texts in self.values(SPEC, "tolerates").items():
             found: dict[tuple[str, str], dict[str, str]] = {}
-            for t in tolerances_of(texts[0]) if texts else ():
+            for t in decode_tolerances(texts[0]) if texts else ():
                 where = t.instance + (f": {t.sizes}" if t.sizes else "")
                 found.setdefault((_names(t.properties), where), {})[t.fault] = _tolerated(t)
             for (names, instance), faults in found.items():
@@ -120,15 +120,17 @@ class Comparison(Sweep):
         for text, row in list(reversed(wrong.items()))[:MAX_REASONS]:
             lines += ["", f"{row['spec']}: {row['verdict'].replace('_', ' ')}: {text}", f"  {row['repeated_by']}"]
         failed = sum(row["verdict"] in FAILED for row in self.rows)
-        return [*lines, "", count(len(self.rows), "run") + (f", {failed:,} failed" if failed else "")]
+        return [*lines, "", format_count(len(self.rows), "run") + (f", {failed:,} failed" if failed else "")]
 
     def data(self) -> dict[str, Any]:
         compared = [self._compared(*row) for row in self._rows()]
-        tolerated = {name: msgspec.to_builtins(tolerances_of(t[0])) for name, t in self.values(SPEC, "tolerates").items() if t}
+        tolerated = {
+            name: msgspec.to_builtins(decode_tolerances(t[0])) for name, t in self.values(SPEC, "tolerates").items() if t
+        }
         return {**super().data(), "compared": compared, "tolerates": tolerated}
 
     def _compared(self, *row: str) -> dict[str, Any]:
-        means = {name: m for name, found in self.measured(*row).items() if (m := mean(found))}
+        means = {name: m for name, found in self.measured(*row).items() if (m := compute_mean(found))}
         return {
             **dict(zip(("family", "condition", "figure"), row, strict=True)),
             "protocols": {n: {"mean": m.value, "deviation": m.deviation, "runs": m.count} for n, m in means.items()},
@@ -138,10 +140,10 @@ class Comparison(Sweep):
 
 def _shown(cells: list[list[str]]) -> list[str]:
     """The lines of a table.  If it is too wide, the differences go below their rows."""
-    lines = aligned(cells)
+    lines = align_table(cells)
     if cells[0][-1] != DIFFERENCES or max(map(len, lines)) <= MAX_COLUMNS:
         return lines
-    values, claims = aligned([row[:-1] for row in cells]), ["", *(row[-1] for row in cells[1:])]
+    values, claims = align_table([row[:-1] for row in cells]), ["", *(row[-1] for row in cells[1:])]
     return [x for pair in zip(values, claims, strict=True) for x in (pair[0], *([f"    {pair[1]}"] if pair[1] else []))]
 
 

@@ -21,7 +21,7 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.types import card
 from spectrace.checker.errors import Error
-from spectrace.checker.sweeps.kind import text_of
+from spectrace.checker.sweeps.kind import format_value
 from spectrace.checker.verdict import Limits, Result
 
 EXPLORE_SECONDS = 30.0  # seconds for one exploration
@@ -46,7 +46,7 @@ class Tolerance(msgspec.Struct):
     sizes: str = ""
 
 
-def lines_of(model: Model) -> int:
+def count_spec_lines(model: Model) -> int:
     """The number of lines of a spec, not counting instances, comments and empty lines."""
     count, in_instance = 0, False
     for line in model.source.text.splitlines():
@@ -57,7 +57,7 @@ def lines_of(model: Model) -> int:
     return count
 
 
-def holding_instance(model: Model, asks: str | None = None, wanted: str | None = None) -> str | None:
+def find_holding_instance(model: Model, asks: str | None = None, wanted: str | None = None) -> str | None:
     """The first instance that has no `expect`, or expects to hold and is not slow.  asks: a property that the instance must ask
     for.  wanted: an instance to prefer."""
     found = [d for d in model.instances.values() if not d.expect or (d.expect.verdict == "holds" and not d.slow)]
@@ -65,7 +65,7 @@ def holding_instance(model: Model, asks: str | None = None, wanted: str | None =
     return next((d.name for d in found if asks is None or asks in d.asks), None)
 
 
-class Search:
+class ToleranceSearch:
     """Searches for the faults that the properties of a spec tolerate, until a deadline."""
 
     def __init__(self, model: Model, until: float, wanted: str | None = None) -> None:
@@ -76,22 +76,22 @@ class Search:
     def tolerances(self) -> Iterator[Tolerance]:
         model = self.model
         on_request = {name for d in model.instances.values() for name in d.asks}
-        asked = {t.name: holding_instance(model, t.name, self.wanted) for t in model.temporal if t.name in on_request}
+        asked = {t.name: find_holding_instance(model, t.name, self.wanted) for t in model.temporal if t.name in on_request}
         always = [p.name for p in model.properties if p.kind in ("invariant", "step")]
         always += [t.name for t in model.temporal if t.name not in asked]
         if always:
             for fault in ("stop", "crash"):
-                yield from self._tolerated(bind(model, holding_instance(model, None, self.wanted)), fault, always)
+                yield from self._tolerated(bind(model, find_holding_instance(model, None, self.wanted)), fault, always)
         for name, instance in asked.items():
             if instance:
                 yield from self._tolerated(bind(model, instance), "stop", [name])
 
     def _tolerated(self, instance: Instance, fault: str, names: list[str]) -> Iterator[Tolerance]:
         """The faults of one kind that these properties tolerate."""
-        most = {p: identities(instance, p) if fault == "stop" else CRASHES for p in self.model.processes}
+        most = {p: count_identities(instance, p) if fault == "stop" else CRASHES for p in self.model.processes}
         left, name = list(names), instance.name
         given = self.model.instances[name].sizes if name in self.model.instances else {}
-        sizes = ", ".join(f"{n} = {text_of(instance.sizes[n])}" for n in given if isinstance(instance.sizes[n], int))
+        sizes = ", ".join(f"{n} = {format_value(instance.sizes[n])}" for n in given if isinstance(instance.sizes[n], int))
         while left:
             found = self._explored(name, fault, most, left)
             if found is None and fault == "crash" and max(most.values()) > 1:
@@ -132,13 +132,13 @@ class Search:
         return None if found.verdict == "unknown" else found
 
 
-def identities(instance: Instance, process: str) -> int:
+def count_identities(instance: Instance, process: str) -> int:
     """How many processes of a kind there are."""
     found = next((v.type for v in instance.vars.values() if v.process == process and v.keyed), None)
     return card(found.key) if found else 1  # type: ignore[attr-defined]
 
 
-def proved(model: Model) -> str:
+def proof_status(model: Model) -> str:
     """Is there a proof for any size?  "yes", "no", or "unknown" where the solver gave up."""
     from spectrace.checker.commands.prove import prove
 
@@ -152,17 +152,17 @@ def proved(model: Model) -> str:
 def measure(model: Model, instance: str | None = None) -> dict[str, Any]:
     """The figures of a spec."""
     until = time.perf_counter() + TOTAL_SECONDS
-    found: dict[str, Any] = {"lines": lines_of(model), "proof": proved(model)}
-    first = explore(bind(model, holding_instance(model, None, instance)), Limits(time_limit=EXPLORE_SECONDS))
+    found: dict[str, Any] = {"lines": count_spec_lines(model), "proof": proof_status(model)}
+    first = explore(bind(model, find_holding_instance(model, None, instance)), Limits(time_limit=EXPLORE_SECONDS))
     if first.verdict == "holds":
         found["orbits"] = first.distinct_states
-    tolerances = list(Search(model, until, instance).tolerances())
+    tolerances = list(ToleranceSearch(model, until, instance).tolerances())
     return {**found, "tolerates": msgspec.json.encode(tolerances).decode()}
 
 
-def tolerances_of(text: str) -> list[Tolerance]:
+def decode_tolerances(text: str) -> list[Tolerance]:
     """Decodes the value of the figure `tolerates`."""
     return msgspec.json.decode(text, type=list[Tolerance])
 
 
-__all__ = ["Tolerance", "measure", "tolerances_of"]
+__all__ = ["Tolerance", "decode_tolerances", "measure"]

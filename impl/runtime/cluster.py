@@ -21,12 +21,20 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.exits import Exit
-from spectrace.checker.files import replacing
-from spectrace.checker.settings import Mistake
-from spectrace.impl.runtime.folder import Cluster, locked, model_of, plan_of, prepare, runs_text_of, stored
-from spectrace.impl.runtime.plan import Plan
+from spectrace.checker.files import open_replacement
+from spectrace.checker.settings import UsageError
+from spectrace.impl.runtime.folder import (
+    ClusterConfig,
+    load_cluster_model,
+    load_cluster_plan,
+    lock_folder,
+    prepare_folder,
+    read_config,
+    runs_current_spec,
+)
+from spectrace.impl.runtime.plan import ClusterPlan
 from spectrace.impl.runtime.records.journal import RECORD_BYTES
-from spectrace.impl.runtime.records.merge import merged
+from spectrace.impl.runtime.records.merge import merge_records
 
 STOP_TIMEOUT = 10.0  # seconds until a node that does not stop is killed
 RESTART_DELAY = 1.0  # seconds until a killed node is started again
@@ -43,7 +51,7 @@ sys.exit(main())
 """
 
 
-def spawn(folder: Path, name: str) -> subprocess.Popen[bytes]:
+def spawn_node(folder: Path, name: str) -> subprocess.Popen[bytes]:
     """Starts one node.  It ends when this process does, and does not get its Ctrl-C."""
     command = [sys.executable, "-P", "-c", NODE_PROGRAM.format(os.pathsep), os.pathsep.join(sys.path), str(folder), name]
     return subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True)
@@ -64,7 +72,7 @@ def interruptible() -> Iterator[None]:
         signal.signal(sign, handler)
 
 
-def stop(p: subprocess.Popen[bytes]) -> dict[str, Any]:
+def stop_node(p: subprocess.Popen[bytes]) -> dict[str, Any]:
     """Stops a node and returns its last report ({} if none)."""
     with contextlib.suppress(ProcessLookupError):
         p.send_signal(signal.SIGTERM)
@@ -89,7 +97,7 @@ class Supervisor:
     """Starts the nodes of one cluster, restarts those that are killed, and stops them.  `tell` is called with lines for the
     user."""
 
-    def __init__(self, folder: Path, plan: Plan, tell: Callable[[str], None]) -> None:
+    def __init__(self, folder: Path, plan: ClusterPlan, tell: Callable[[str], None]) -> None:
         self.folder, self.plan, self.tell = folder, plan, tell
         self.running: dict[str, subprocess.Popen[bytes]] = {}
         self.reports: queue.Queue[tuple[str, subprocess.Popen[bytes], dict[str, Any] | None]] = queue.Queue()  # None: it ended
@@ -111,7 +119,7 @@ class Supervisor:
         self.started = not waiting
 
     def _start(self, name: str) -> None:
-        p = self.running[name] = spawn(self.folder, name)
+        p = self.running[name] = spawn_node(self.folder, name)
         threading.Thread(target=self._read, args=(name, p), daemon=True).start()
 
     def _read(self, name: str, p: subprocess.Popen[bytes]) -> None:
@@ -200,7 +208,7 @@ class Supervisor:
 
 
 def launch(
-    plan: Plan,
+    plan: ClusterPlan,
     spec: str,
     instance: str | None,
     define: tuple[str, ...],
@@ -217,31 +225,31 @@ def launch(
     `most`: limit of each node's record in bytes; None: no records."""
     if len(plan.addresses) > MAX_PROCESSES:
         text = f"{len(plan.addresses):,} nodes, and a real cluster has at most {MAX_PROCESSES} processes"
-        raise Mistake(text, "--simulate runs more")
+        raise UsageError(text, "--simulate runs more")
     if record:
         check_writable(record)
     with contextlib.ExitStack() as stack:
         folder = data or Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="spectrace-")))
-        stored(folder)  # refuses a folder of a later version before anything is written
-        stack.enter_context(locked(folder))
+        read_config(folder)  # refuses a folder of a later version before anything is written
+        stack.enter_context(lock_folder(folder))
         absolute = str(Path(spec).resolve()) if Path(spec).is_file() else spec
         keep = bool(most and (record or data))
-        given = Cluster(absolute, instance, list(define), nodes, {}, keep, whole, most=most or RECORD_BYTES)
-        made = prepare(plan, folder, given)
-        if not runs_text_of(made, plan.nodes.instance.model):
-            plan = plan_of(made)
+        given = ClusterConfig(absolute, instance, list(define), nodes, {}, keep, whole, most=most or RECORD_BYTES)
+        made = prepare_folder(plan, folder, given)
+        if not runs_current_spec(made, plan.nodes.instance.model):
+            plan = load_cluster_plan(made)
             tell(f"{folder} goes on with {plan.nodes.instance.model.name} as it was when the folder was made")
-        model_of(made)  # warms the cache, so that no node has to parse the spec
+        load_cluster_model(made)  # warms the cache, so that no node has to parse the spec
         cluster = Supervisor(folder, plan, tell)
         with interruptible():
             cluster.start()
             cluster.watch(seconds)
         found = cluster.stop()
         if cluster.failure:
-            raise Mistake(cluster.failure)
+            raise UsageError(cluster.failure)
         if record:
-            with replacing(record) as file:
-                file.writelines(merged([folder / f"{name}.ndjson" for name in plan.addresses]))
+            with open_replacement(record) as file:
+                file.writelines(merge_records([folder / f"{name}.ndjson" for name in plan.addresses]))
     fault = next(((d["fault"], d["place"]) for d in found.values() if d.get("fault")), (None, None))
     lost = [name for name, d in found.items() if not d and name in cluster.listening and name not in cluster.down]
     early = [] if cluster.started else ["interrupted before every node was up"]
@@ -259,14 +267,14 @@ def launch(
 
 
 def check_writable(path: Path) -> None:
-    """Finds out before a long run whether a file can be written.  Raises Mistake."""
+    """Finds out before a long run whether a file can be written.  Raises UsageError."""
     if str(path) == "-" or (path.exists() and not path.is_file()):
         return
     try:
-        with contextlib.suppress(KeyError), replacing(path, sync=False):
+        with contextlib.suppress(KeyError), open_replacement(path, sync=False):
             raise KeyError  # aborts the replacement
     except OSError as why:
-        raise Mistake(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
+        raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
 
 
-__all__ = ["Supervisor", "launch", "spawn", "stop"]
+__all__ = ["Supervisor", "launch", "spawn_node", "stop_node"]

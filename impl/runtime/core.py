@@ -15,12 +15,12 @@ from itertools import islice
 from typing import Any
 
 from spectrace.checker.conformance.following.start import no_initial_state
-from spectrace.checker.core.meaning import Fault
+from spectrace.checker.core.meaning import EvaluationError
 from spectrace.checker.core.types import Sort, Type
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Value
-from spectrace.checker.engines.python.node import Blocked, LocalAction, State, Taken
+from spectrace.checker.engines.python.node import BlockedStep, LocalAction, LocalStep, State
 from spectrace.checker.fast_dataclass import dataclass
-from spectrace.impl.runtime.plan import Address, Envelope, Plan
+from spectrace.impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace.impl.runtime.protocol import Timer
 
 # Limits on the inbox in a set network:
@@ -34,7 +34,7 @@ MAX_CHOICES = 8  # outcomes of `choose` that are computed before one is drawn
 class SpecFault(Exception):
     """A step of this node is a fault of the spec."""
 
-    def __init__(self, node: str, action: str, fault: Fault) -> None:
+    def __init__(self, node: str, action: str, fault: EvaluationError) -> None:
         super().__init__(f"{node}: {action}: {fault.text}")
         self.node, self.action, self.fault = node, action, fault
 
@@ -64,7 +64,7 @@ class Ready:
 class Core:
     """The node at an address.  Call `boot` first."""
 
-    def __init__(self, plan: Plan, address: Address, rng: random.Random) -> None:
+    def __init__(self, plan: ClusterPlan, address: Address, rng: random.Random) -> None:
         self.plan, self.address, self.rng = plan, address, rng
         self.process = plan.process(address)
         self.state: State = {}
@@ -84,10 +84,12 @@ class Core:
         action = self.process.start if stored is None else self.process.restart
         ready = self._run(action, stored, (), None)
         if ready is None and stored is None:
-            blocked = next(w for w in action.ways(None, self.address.identity, (), (), None) if isinstance(w, Blocked))
+            blocked = next(w for w in action.ways(None, self.address.identity, (), (), None) if isinstance(w, BlockedStep))
             raise no_initial_state(self.plan.nodes.instance, blocked.node)
         if ready is None:
-            raise SpecFault(self.address.name, action.action.name, Fault(action.action, "it cannot start: a `require` is false"))
+            raise SpecFault(
+                self.address.name, action.action.name, EvaluationError(action.action, "it cannot start: a `require` is false")
+            )
         return ready
 
     def deliver(self, envelope: Envelope) -> None:
@@ -160,12 +162,12 @@ class Core:
         state: State | None,
         params: tuple[Value, ...],
         e: Envelope | None,
-        wanted: Callable[[Taken], bool],
+        wanted: Callable[[LocalStep], bool],
     ) -> Ready | None:
-        """Takes the first outcome of an action for which `wanted` is true; None if there is none.  Raises Fault."""
+        """Takes the first outcome of an action for which `wanted` is true; None if there is none.  Raises EvaluationError."""
         fields, sender = (e.fields, e.sender) if e else ((), None)
         for way in action.ways(state, self.address.identity, params, fields, sender):
-            if isinstance(way, Taken) and wanted(way):
+            if isinstance(way, LocalStep) and wanted(way):
                 return self._ready(action, way, params, e)
         return None
 
@@ -182,7 +184,7 @@ class Core:
         if len(found) != 1 or found[0].discards is None:
             return False
         way = next(found[0].ways(self.state, self.address.identity, (), e.fields, e.sender))
-        return isinstance(way, Blocked) and way.node is found[0].discards
+        return isinstance(way, BlockedStep) and way.node is found[0].discards
 
     def _run(self, action: LocalAction, state: State | None, params: tuple[Value, ...], e: Envelope | None) -> Ready | None:
         """Runs an action once; None if it is not enabled."""
@@ -192,14 +194,14 @@ class Core:
                 way = action.only(state, self.address.identity, params, fields, sender)
                 return self._ready(action, way, params, e) if way else None
             every = action.ways(state, self.address.identity, params, fields, sender)
-            ways = list(islice((w for w in every if isinstance(w, Taken)), MAX_CHOICES))
-        except Fault as fault:
+            ways = list(islice((w for w in every if isinstance(w, LocalStep)), MAX_CHOICES))
+        except EvaluationError as fault:
             raise SpecFault(self.address.name, action.action.name, fault) from None
         if not ways:
             return None
         return self._ready(action, ways[0] if len(ways) == 1 else self.rng.choice(ways), params, e)
 
-    def _ready(self, action: LocalAction, way: Taken, params: tuple[Value, ...], e: Envelope | None) -> Ready:
+    def _ready(self, action: LocalAction, way: LocalStep, params: tuple[Value, ...], e: Envelope | None) -> Ready:
         """Applies an outcome to the state and vector clock of this node, and returns it as a step."""
         me, before = self.address.name, self.state
         clock = dict(self.clock)  # copy, as the messages of earlier steps share the old dict
@@ -213,7 +215,7 @@ class Core:
         persist = {v: x for v, x in changed.items() if v in self.process.durable}
         return Ready(me, action, params, way.choices, e, way.state, changed, persist, tuple(self._envelopes(way)), clock)
 
-    def _envelopes(self, way: Taken) -> Iterator[Envelope]:
+    def _envelopes(self, way: LocalStep) -> Iterator[Envelope]:
         for s in way.sent:
             for to in self.plan.receivers(s.message, s.to):
                 self.sent += 1

@@ -15,14 +15,14 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.local import bind_local
 from spectrace.checker.core.meaning import render
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.sizes import uses
+from spectrace.checker.core.sizes import used_sizes
 from spectrace.checker.core.types import Int, Sort
 from spectrace.checker.core.values import Id, Rec, Value
-from spectrace.checker.engines.python.node import Nodes, Process
+from spectrace.checker.engines.python.node import CompiledProcess, CompiledProcesses
 from spectrace.checker.fast_dataclass import Same, dataclass
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 from spectrace.impl.runtime.protocol import Protocol
-from spectrace.impl.runtime.run_file import protocol_for, text_of
+from spectrace.impl.runtime.run_file import protocol_for, read_run_file
 
 
 @dataclass(frozen=True)
@@ -53,16 +53,16 @@ class Envelope:
 
 
 @dataclass(frozen=True)
-class Plan:
+class ClusterPlan:
     """The compiled processes of a cluster and the addresses of its nodes."""
 
-    nodes: Nodes
+    nodes: CompiledProcesses
     protocol: Protocol
     addresses: dict[str, Address]
     by_identity: dict[tuple[str, Value], Address] = field(repr=False)
     _receivers: dict[tuple[str, Value], list[Address]] = field(default_factory=dict, repr=False, compare=False)
 
-    def process(self, address: Address) -> Process:
+    def process(self, address: Address) -> CompiledProcess:
         return self.nodes.processes[address.process]
 
     def peers(self, address: Address) -> list[Address]:
@@ -105,32 +105,32 @@ class Plan:
         for v in sorted(p.spontaneous[action].writes & p.vars.keys()):
             t, written = p.vars[v], declared[v].cell
             if isinstance(t, Int) and isinstance(written, Int) and state[v] == t.hi:
-                sizes = sorted(uses(written.hi) & self.nodes.instance.sizes.keys())
+                sizes = sorted(used_sizes(written.hi) & self.nodes.instance.sizes.keys())
                 if sizes:
                     return f"{v} has reached its limit, {t.hi}; raise it with {' or '.join(f'-D {n}=...' for n in sizes)}"
         return None
 
 
-def size_of(ident: Any, model: Model) -> str | None:
+def size_name_of(ident: Any, model: Model) -> str | None:
     """The sort or parameter that says how many identities there are of this type."""
     if isinstance(ident, Sort):
         return ident.name
-    used = sorted(uses(ident.hi) & model.params.keys()) if isinstance(ident, Int) else []
+    used = sorted(used_sizes(ident.hi) & model.params.keys()) if isinstance(ident, Int) else []
     return used[0] if len(used) == 1 else None
 
 
 def _check_node_counts(model: Model, sizes: dict[str, Any]) -> None:
-    """Raises Mistake if a size asks for more nodes than one machine can hold."""
+    """Raises UsageError if a size asks for more nodes than one machine can hold."""
     for process in model.processes.values():
-        name = size_of(process.ident, model)
+        name = size_name_of(process.ident, model)
         count = sizes.get(name) if name else None
         if isinstance(count, int) and count > MAX_NODES:
-            raise Mistake(f"{name} = {count:,}: a cluster has at most {MAX_NODES:,} nodes of a kind")
+            raise UsageError(f"{name} = {count:,}: a cluster has at most {MAX_NODES:,} nodes of a kind")
 
 
 def clients_of(model: Model, protocol: Protocol) -> set[str]:
     """The processes that are clients."""
-    return {p.name for p in model.processes.values() if protocol.clients and size_of(p.ident, model) == protocol.clients}
+    return {p.name for p in model.processes.values() if protocol.clients and size_name_of(p.ident, model) == protocol.clients}
 
 
 def sizes_for(model: Model, nodes: int | None, protocol: Protocol, clients: int = 0) -> dict[str, Any]:
@@ -140,7 +140,7 @@ def sizes_for(model: Model, nodes: int | None, protocol: Protocol, clients: int 
     known |= {n: v(nodes) for n, v in known.items() if callable(v)}
     special = clients_of(model, protocol) if clients else set()
     for p in model.processes.values():
-        size, many = size_of(p.ident, model), clients if p.name in special else nodes
+        size, many = size_name_of(p.ident, model), clients if p.name in special else nodes
         if size and many is not None:
             known[size] = many
     return known
@@ -148,10 +148,10 @@ def sizes_for(model: Model, nodes: int | None, protocol: Protocol, clients: int 
 
 def make_plan(
     model: Model, instance: str | None, nodes: int | None, overrides: dict[str, Any] | None = None, clients: int = 0
-) -> Plan:
+) -> ClusterPlan:
     """A cluster with `nodes` nodes of each process (None: as in the instance), and `clients` nodes of each client process (0:
-    like the others).  Raises BindError, TooLarge, NotLocal, Mistake."""
-    protocol = protocol_for(model, text_of(model))
+    like the others).  Raises BindError, TooLarge, NotLocal, UsageError."""
+    protocol = protocol_for(model, read_run_file(model))
     sizes = {**sizes_for(model, nodes, protocol, clients), **(overrides or {})}
     _check_node_counts(model, sizes)
     plan = plan_for(model, protocol, instance, sizes)
@@ -160,22 +160,22 @@ def make_plan(
             continue
         if nodes is not None and p.identities != (None,) and len(p.identities) != nodes:
             what = f"{p.name} has {len(p.identities)} identities in every such cluster"
-            raise Mistake(f"--nodes {nodes}: {what}", "set the sizes with -D NAME=VALUE instead")
+            raise UsageError(f"--nodes {nodes}: {what}", "set the sizes with -D NAME=VALUE instead")
     return plan
 
 
-def plan_for(model: Model, protocol: Protocol, instance: str | None, sizes: dict[str, Any]) -> Plan:
+def plan_for(model: Model, protocol: Protocol, instance: str | None, sizes: dict[str, Any]) -> ClusterPlan:
     """A cluster with the given sizes.  Raises BindError, TooLarge, NotLocal."""
     compiled = _compiled(Same(bind_local(model, instance, sizes)))
     protocol = protocol.complete(protocol, compiled) if protocol.complete else protocol
     found = [Address(_name(p.name, i), p.name, i) for p in compiled.processes.values() for i in p.identities]
-    return Plan(compiled, protocol, {a.name: a for a in found}, {(a.process, a.identity): a for a in found})
+    return ClusterPlan(compiled, protocol, {a.name: a for a in found}, {(a.process, a.identity): a for a in found})
 
 
 @lru_cache(maxsize=16)
-def _compiled(instance: Same[Instance]) -> Nodes:
+def _compiled(instance: Same[Instance]) -> CompiledProcesses:
     """Cached, as runs with many seeds need the same processes."""
-    return Nodes(instance.it)
+    return CompiledProcesses(instance.it)
 
 
 def _name(process: str, identity: Value) -> str:
@@ -186,4 +186,4 @@ def _name(process: str, identity: Value) -> str:
     return f"{process}-{render(identity)}"
 
 
-__all__ = ["Address", "Envelope", "Plan", "make_plan", "plan_for"]
+__all__ = ["Address", "ClusterPlan", "Envelope", "make_plan", "plan_for"]

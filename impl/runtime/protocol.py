@@ -16,7 +16,7 @@ from spectrace.checker.fast_dataclass import dataclass
 
 if TYPE_CHECKING:
     from spectrace.checker.core.values import Value
-    from spectrace.checker.engines.python.node import Nodes, Process
+    from spectrace.checker.engines.python.node import CompiledProcess, CompiledProcesses
 
 COMMAND_BYTES = 1000  # the longest command of a client
 COMMANDS = 1 << (8 * COMMAND_BYTES + 8)  # the size of a sort whose values are commands
@@ -71,15 +71,15 @@ class Service:
     committed: Callable[[dict[str, Value], int], list[Value]]
     replica: str | None = None
 
-    def accepts(self, process: Process) -> bool:
+    def accepts(self, process: CompiledProcess) -> bool:
         """Do nodes of this process accept commands?"""
         return self.action in process.spontaneous
 
-    def executes(self, process: Process) -> bool:
+    def executes(self, process: CompiledProcess) -> bool:
         """Do nodes of this process execute commands and answer clients?"""
         return process.name == self.replica if self.replica else self.accepts(process)
 
-    def described(self, processes: Iterable[Process]) -> dict[str, Any] | None:
+    def described(self, processes: Iterable[CompiledProcess]) -> dict[str, Any] | None:
         """The service as data for a record; None if `committed` is not an `Entries`."""
         entries = self.committed
         if not isinstance(entries, Entries):
@@ -145,7 +145,7 @@ class Protocol:
     one_machine: tuple[str, ...] = ()
     replaces_leader: tuple[str, ...] = ()
     fails: str | None = None
-    complete: Callable[[Protocol, Nodes], Protocol] | None = None
+    complete: Callable[[Protocol, CompiledProcesses], Protocol] | None = None
     compared_as: str | None = None
 
     def timer(self, action: str) -> Timer:

@@ -17,10 +17,10 @@ from spectrace.checker.conformance.events.toml_file import TomlFile, read_toml
 from spectrace.checker.core.model import Action, Def, Model
 from spectrace.checker.core.types import Bool, Option, Record, Seq, Sort, Type
 from spectrace.checker.core.values import Value
-from spectrace.checker.engines.python.node import Nodes
+from spectrace.checker.engines.python.node import CompiledProcesses
 from spectrace.checker.errors import Error
 from spectrace.checker.library import RUN_FILE, run_file
-from spectrace.checker.settings import Mistake, checked, duration, nearest
+from spectrace.checker.settings import UsageError, parse_duration, suggest_name, validate_sizes
 from spectrace.impl.runtime.protocol import COMMANDS, EAGER, Operation, Protocol, Service, Timer, protocol_of
 
 KEYS = ("timers", "sizes", "accepts", "begins", "replaces_leader", "one_machine")
@@ -28,32 +28,32 @@ TIMER_KEYS = ("after", "resets", "each")
 DECIDED, LEADS = "decided", "leads"
 
 
-def text_of(model: Model) -> str | None:
-    """The text of the file beside a spec, if there is one.  Raises Mistake."""
+def read_run_file(model: Model) -> str | None:
+    """The text of the file beside a spec, if there is one.  Raises UsageError."""
     beside = run_file(model.source.name)
     return read_toml(beside) if beside else None
 
 
 def protocol_for(model: Model, text: str | None = None) -> Protocol:
-    """The Protocol for a spec, from its package in `impl`, the text of NAME.run.toml, and its definitions.  Raises Mistake."""
+    """The Protocol for a spec, from its package in `impl`, the text of NAME.run.toml, and its definitions.  Raises UsageError."""
     protocol = protocol_of(model.name)
-    table = Table(model, text, protocol) if text is not None else None
+    table = RunFile(model, text, protocol) if text is not None else None
     protocol = table.protocol() if table else protocol
-    decided = definition(model, DECIDED)
+    decided = find_definition(model, DECIDED)
     if protocol.service or protocol.operations or decided is None:
         return protocol
     served = table.accepts if table else None
     if isinstance(decided.body.type, Seq):
-        action, sort = accepting(model, decided, served)
+        action, sort = find_accepting_action(model, decided, served)
         sizes = {**protocol.sizes, sort: COMMANDS}
         return replace(protocol, sizes=sizes, complete=lambda p, nodes: _with_service(p, nodes, decided, action, sort))
     if not isinstance(decided.body.type, Bool | Option):
-        raise Mistake(f"{model.place(decided)}: `{DECIDED}` is neither a sequence nor a bool nor an option")
+        raise UsageError(f"{model.place(decided)}: `{DECIDED}` is neither a sequence nor a bool nor an option")
     begins = table.begins if table else ()
     return replace(protocol, complete=lambda p, nodes: _with_operation(p, nodes, decided, begins))
 
 
-def definition(model: Model, name: str) -> Def | None:
+def find_definition(model: Model, name: str) -> Def | None:
     """The definition with this name, if it belongs to a process and has no parameters."""
     found = model.defs.get(name)
     return found if found and found.process and all(n == "self" for n, _ in found.params) else None
@@ -62,8 +62,8 @@ def definition(model: Model, name: str) -> Def | None:
 # ── decisions ────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def accepting(model: Model, decided: Def, name: str | None) -> tuple[str, str]:
-    """The action that takes a command, and the sort of commands.  Raises Mistake."""
+def find_accepting_action(model: Model, decided: Def, name: str | None) -> tuple[str, str]:
+    """The action that takes a command, and the sort of commands.  Raises UsageError."""
     assert isinstance(decided.body.type, Seq)
     held = {t.name for t in _parts(decided.body.type.elem) if isinstance(t, Sort)}
     able = {a.name: t.name for a in model.actions if (t := _parameter_sort(a)) and t.name in held}
@@ -71,7 +71,7 @@ def accepting(model: Model, decided: Def, name: str | None) -> tuple[str, str]:
         able = {n: s for n, s in able.items() if n == name}
     if len(able) != 1:
         why = f"{', '.join(able)} could each take the commands" if able else "no action takes what it holds as its only parameter"
-        raise Mistake(f"{model.place(decided)}: `{DECIDED}`: {why}", f'name it in the file NAME{RUN_FILE}: accepts = "ACTION"')
+        raise UsageError(f"{model.place(decided)}: `{DECIDED}`: {why}", f'name it in the file NAME{RUN_FILE}: accepts = "ACTION"')
     return next(iter(able.items()))
 
 
@@ -87,7 +87,7 @@ def _parts(t: Type) -> list[Type]:
     return [x.elem if isinstance(x, Option) else x for x in inner]
 
 
-def _with_service(p: Protocol, nodes: Nodes, decided: Def, action: str, sort: str) -> Protocol:
+def _with_service(p: Protocol, nodes: CompiledProcesses, decided: Def, action: str, sort: str) -> Protocol:
     value, elem = nodes.definition(decided, True), decided.body.type.elem  # type: ignore[attr-defined]
     part = next(i for i, t in enumerate(_parts(elem)) if isinstance(t, Sort) and t.name == sort)
 
@@ -102,16 +102,16 @@ def _with_service(p: Protocol, nodes: Nodes, decided: Def, action: str, sort: st
     return replace(p, service=Service(action, param, sort, leads, committed, replica), leads=p.leads or _leads(nodes))
 
 
-def _with_operation(p: Protocol, nodes: Nodes, decided: Def, begins: tuple[str, ...]) -> Protocol:
+def _with_operation(p: Protocol, nodes: CompiledProcesses, decided: Def, begins: tuple[str, ...]) -> Protocol:
     process, value = nodes.processes[str(decided.process)], nodes.definition(decided, True)
     every = [*process.spontaneous, *(a.action.name for handlers in process.handlers.values() for a in handlers)]
     operation = Operation(process.name, begins or tuple(every), lambda state: value(state, None) or None)
     return replace(p, operations={DECIDED: operation}, leads=p.leads or _leads(nodes))
 
 
-def _leads(nodes: Nodes) -> Callable[[dict[str, Any], Any], bool] | None:
+def _leads(nodes: CompiledProcesses) -> Callable[[dict[str, Any], Any], bool] | None:
     """`leads()` of a process as a function of the variables of any node."""
-    found = definition(nodes.instance.model, LEADS)
+    found = find_definition(nodes.instance.model, LEADS)
     if found is None:
         return None
     value, own = nodes.definition(found), nodes.processes[str(found.process)].vars.keys()
@@ -122,7 +122,7 @@ def _leads(nodes: Nodes) -> Callable[[dict[str, Any], Any], bool] | None:
 
 
 @dataclass
-class Table:
+class RunFile:
     """The content of NAME.run.toml.  `base`: the settings of the protocol's package, which the file overrides."""
 
     model: Model
@@ -141,13 +141,13 @@ class Table:
         return [a.name for a in self.model.actions if a.receive is None]
 
     def protocol(self) -> Protocol:
-        """`base` with the settings of the file.  Raises Mistake."""
+        """`base` with the settings of the file.  Raises UsageError."""
         timers = self.data.get("timers", {})
         if not isinstance(timers, Mapping) or not isinstance(self.data.get("sizes", {}), Mapping):
             raise self.file.mistake("`timers` and `sizes` are tables", None, 'for example [timers] and Timeout = "150ms..300ms"')
         self._known(timers, self.actions(), "action")
         try:
-            sizes = checked(self.model, self.data.get("sizes", {}))
+            sizes = validate_sizes(self.model, self.data.get("sizes", {}))
         except Error as why:
             raise self.file.mistake(why.text.removeprefix("-D "), "sizes", why.hint) from None
         return replace(
@@ -166,8 +166,8 @@ class Table:
         if after == "eager":
             return EAGER
         try:
-            low, high = (duration(part) for part in (str(after).split("..", 1) * 2)[:2])
-        except Mistake:
+            low, high = (parse_duration(part) for part in (str(after).split("..", 1) * 2)[:2])
+        except UsageError:
             low, high = 1.0, 0.0
         if low > high or not isinstance(each, bool) or not isinstance(resets, list):
             hint = (
@@ -189,8 +189,8 @@ class Table:
         for name in given:
             if name not in known:
                 raise self.file.mistake(
-                    f"there is no {what} `{name}`", name, nearest(name, known) or f"there are {', '.join(known)}"
+                    f"there is no {what} `{name}`", name, suggest_name(name, known) or f"there are {', '.join(known)}"
                 )
 
 
-__all__ = ["protocol_for", "text_of"]
+__all__ = ["protocol_for", "read_run_file"]

@@ -72,7 +72,7 @@ def unpack(d: Any, t: types.Type) -> Value:
             return tuple(unpack(x, e) for x in d)
         case types.Set(e, _):
             return frozenset(unpack(x, e) for x in d)
-        case types.MapOf(k, x) if types.is_vast(t):
+        case types.MapOf(k, x) if types.is_sparse(t):
             return Sparse(unpack(d[0], x), {key: unpack(val, x) for key, val in d[1]})
         case types.MapOf(k, x):
             return Map((unpack(key, k), unpack(val, x)) for key, val in d)
@@ -81,18 +81,18 @@ def unpack(d: Any, t: types.Type) -> Value:
     return d
 
 
-def shape(t: types.Type) -> str:
+def describe_shape(t: types.Type) -> str:
     """A type without its sizes.  Packed values can be read as any type of the same shape."""
     match t:
         case types.Record(name, fields):
-            return f"{name}({', '.join(f'{n}: {shape(f)}' for n, f in fields)})"
+            return f"{name}({', '.join(f'{n}: {describe_shape(f)}' for n, f in fields)})"
         case types.Enum(name, members):
             return f"{name}({', '.join(members)})"
         case types.Sort(name):
             return name
-        case types.MapOf(_, x) if types.is_vast(t):
-            return f"Sparse[{shape(x)}]"
-    inner = ", ".join(map(shape, types.children(t)))
+        case types.MapOf(_, x) if types.is_sparse(t):
+            return f"Sparse[{describe_shape(x)}]"
+    inner = ", ".join(map(describe_shape, types.children(t)))
     return f"{type(t).__name__}[{inner}]" if inner else type(t).__name__
 
 
@@ -104,7 +104,7 @@ def _number_of(d: int | str) -> int:
     return int(d, 16) if isinstance(d, str) else d
 
 
-def frame(data: Any) -> bytes:
+def encode_frame(data: Any) -> bytes:
     """One frame."""
     body = ENCODER.encode(data)
     return len(body).to_bytes(4, "big") + body
@@ -142,7 +142,7 @@ def packed_type(t: types.Type) -> Any:
             return tuple[tuple(map(packed_type, es))]  # type: ignore[misc]
         case types.Seq(e, _) | types.Set(e, _):
             return list[packed_type(e)]  # type: ignore[misc]
-        case types.MapOf(_, x) if types.is_vast(t):
+        case types.MapOf(_, x) if types.is_sparse(t):
             return tuple[packed_type(x), list[tuple[int | str, packed_type(x)]]]  # type: ignore[misc]
         case types.MapOf(k, x):
             return list[tuple[packed_type(k), packed_type(x)]]  # type: ignore[misc]

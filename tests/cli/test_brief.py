@@ -7,7 +7,7 @@ from pathlib import Path
 
 from called import REPO, Command
 
-from spectrace.checker.answer import BRIEF_LINES, shortened
+from spectrace.checker.answer import BRIEF_LINES, shorten_lines
 from spectrace.checker.core.operators import CALLS
 from spectrace.checker.language.instances import COUNTS, FAULTS, VERDICTS
 from spectrace.checker.language.lalr import parser
@@ -26,7 +26,7 @@ def test_a_brief_answer(cli: Command) -> None:
 
 
 def test_a_brief_answer_is_never_long() -> None:
-    lines = shortened([f"line {n} {'x' * n}" for n in range(1000)])
+    lines = shorten_lines([f"line {n} {'x' * n}" for n in range(1000)])
     assert len(lines) == BRIEF_LINES and max(map(len, lines)) <= 240
     assert lines[0].startswith("line 0") and lines[-1].startswith("line 999")
 

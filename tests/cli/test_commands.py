@@ -11,8 +11,8 @@ import pytest
 
 import spectrace
 from spectrace.checker.core.model import Count, Expect
-from spectrace.checker.report.expectations import problems
-from spectrace.checker.report.named_values import unnamed
+from spectrace.checker.report.expectations import find_mismatches
+from spectrace.checker.report.named_values import strip_names
 from spectrace.checker.verdict import Result, Verdict
 
 
@@ -136,7 +136,7 @@ def test_limits_apply_to_each_instance(cli, tmp_path, limit, why, where):
     ],
 )
 def test_expectations(expect, result, wrong):
-    assert len(problems(expect, result)) == wrong
+    assert len(find_mismatches(expect, result)) == wrong
 
 
 # ── simulate ──
@@ -154,7 +154,7 @@ def test_walks_are_behaviours(cli):
     simulation = spectrace.simulate(instance, traces=3, depth=12, seed=1)
     from spectrace.checker.core.meaning import successors
 
-    for trace in map(unnamed, simulation.traces):
+    for trace in map(strip_names, simulation.traces):
         before = trace.initial
         for step in trace.steps:
             (action,) = [a for a in instance.actions if (a.name, a.process) == (step.action, step.process)]

@@ -8,8 +8,8 @@ import spectrace
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.meaning import successors
 from spectrace.checker.core.values import Bag, Id, Map, Rec
-from spectrace.checker.engines.python.explore import as_step, key
-from spectrace.checker.report.display import Display, natural
+from spectrace.checker.engines.python.explore import as_step, state_key
+from spectrace.checker.report.display import Display, natural_sort_key
 
 
 @pytest.fixture
@@ -26,8 +26,8 @@ def labels(instance):
         for action in instance.actions:
             for o in successors(instance, action, state):
                 found.add(display.label(as_step(action, o), state))
-                if key(o.state) not in seen:
-                    seen.add(key(o.state))
+                if state_key(o.state) not in seen:
+                    seen.add(state_key(o.state))
                     frontier.append(o.state)
     return found
 
@@ -92,7 +92,7 @@ instance one:
 
 
 def test_numbers_in_names_sort_by_value():
-    assert sorted(["RM10", "RM9", "RM", "3", "x2y1"], key=natural) == ["3", "RM", "RM9", "RM10", "x2y1"]
+    assert sorted(["RM10", "RM9", "RM", "3", "x2y1"], key=natural_sort_key) == ["3", "RM", "RM9", "RM10", "x2y1"]
 
 
 def test_copies_of_a_message_are_counted(cli):

@@ -6,8 +6,8 @@ import pytest
 
 import spectrace
 from spectrace.checker.report.explain import Explainer
-from spectrace.checker.report.named_values import unnamed
-from spectrace.checker.report.stuck import Stuck
+from spectrace.checker.report.named_values import strip_names
+from spectrace.checker.report.stuck import StuckStateExplainer
 from spectrace.checker.verdict import Trace
 
 BUSY = (
@@ -38,7 +38,7 @@ def as_tuples(parts):
 def why(cli):
     """The instance, and a trace of two steps."""
     instance = spectrace.bind("why.spec")
-    found = unnamed(spectrace.simulate(instance, traces=1, depth=0, deadlock=False).traces[0])
+    found = strip_names(spectrace.simulate(instance, traces=1, depth=0, deadlock=False).traces[0])
     from spectrace.checker.core.meaning import successors
     from spectrace.checker.engines.python.explore import as_step
 
@@ -80,15 +80,15 @@ def test_a_true_property_has_no_false_part(why):
 def test_each_action_says_what_stops_it(cli):
     result = spectrace.check("stuck.spec", engine="python")
     instance = spectrace.bind("stuck.spec")
-    rows = {b.action: b.why for b in Stuck(instance).blocked(result.trace.steps[-1].state)}
+    rows = {b.action: b.why for b in StuckStateExplainer(instance).blocked(result.trace.steps[-1].state)}
     assert rows["First"] == "line 11: `left == nobody` is false, as left = first"
     assert rows["SecondThen"] == "line 25: `left == nobody` is false, as left = first"
 
 
 def test_what_cannot_be_received(cli):
     instance = spectrace.bind("lock.spec")
-    initial = unnamed(spectrace.simulate(instance, traces=1, depth=0).traces[0]).initial
-    rows = {b.action: (b.who, b.why) for b in Stuck(instance).blocked(initial)}
+    initial = strip_names(spectrace.simulate(instance, traces=1, depth=0).traces[0]).initial
+    rows = {b.action: (b.who, b.why) for b in StuckStateExplainer(instance).blocked(initial)}
     assert rows["on Ask"] == (["Server"], "no Ask to receive")
     assert rows["Release"] == (["alice", "bob"], "line 36: `phase == holding` is false, as phase = idle")
     assert "Request" not in rows

@@ -22,7 +22,7 @@ def test_letters_that_an_encoding_does_not_have(tmp_path: Path, monkeypatch: pyt
     def shown(*how: str) -> str:
         written = io.BytesIO()
         monkeypatch.setattr(sys, "stdout", io.TextIOWrapper(written, encoding="ascii"))
-        output.streams()
+        output.prepare_streams()
         assert run(["show", str(spec), *how]) == 0
         sys.stdout.flush()
         return written.getvalue().decode("ascii")

@@ -208,26 +208,26 @@ class Terminal(io.StringIO):
 
 def test_the_first_run_says_what_takes_time(monkeypatch, tmp_path):
     from spectrace.checker.caching import cache
-    from spectrace.checker.report.text import Ticker
+    from spectrace.checker.report.text import ProgressLine
 
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     monkeypatch.setenv("TMPDIR", str(tmp_path))
     said = []
     for _ in range(2):
         monkeypatch.setattr(sys, "stderr", Terminal())
-        Ticker().first_run()
+        ProgressLine().first_run()
         said.append(sys.stderr.getvalue())
         cache.write("a", b"code")
     assert said == ["first run: the search is compiled, once\n", ""]
 
 
 def test_progress_is_for_terminals(monkeypatch):
-    from spectrace.checker.report.text import Ticker
+    from spectrace.checker.report.text import ProgressLine
     from spectrace.checker.verdict import Progress
 
     seen = Terminal()
     monkeypatch.setattr(sys, "stderr", seen)
-    ticker = Ticker()
+    ticker = ProgressLine()
     ticker(Progress(2_000_000, 9_000_000, 1_000, 12, 2.0, 48_000_000))
     assert "2,000,000 states · 1.0 M/s · frontier 1,000 · depth 12 · 48.0 MB · 2.00 s" in seen.getvalue()
     ticker.done()

@@ -7,7 +7,7 @@ import signal
 import pytest
 import z3
 
-from spectrace.checker.deadline import Full, Late, interruptible
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, interruptible
 from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded
 from spectrace.checker.verdict import Limits
@@ -282,7 +282,7 @@ def test_found_lemmas_are_shown_as_lines_of_a_spec(prove):
 
 def test_the_first_proof_is_shown_if_no_lemmas_are_found(prove, monkeypatch):
     def late(_):
-        raise Late
+        raise TimeLimitExceeded
 
     monkeypatch.setattr("spectrace.checker.proving.lemmas.find.Finder._search", late)
     found = prove("tokens.spec", "--find-lemmas")
@@ -290,7 +290,9 @@ def test_the_first_proof_is_shown_if_no_lemmas_are_found(prove, monkeypatch):
     assert "no proof found: the time was over" in found.out and "tried: " in found.out
 
 
-@pytest.mark.parametrize(("over", "limit"), [(Late, ["--time-limit", "5m"]), (Full, ["--max-memory", "4G"])])
+@pytest.mark.parametrize(
+    ("over", "limit"), [(TimeLimitExceeded, ["--time-limit", "5m"]), (MemoryLimitExceeded, ["--max-memory", "4G"])]
+)
 def test_what_was_proved_before_a_limit_is_shown(cli, monkeypatch, over, limit):
     found = cli("prove", "two_phase_commit", "--time-limit", "1ms")
     assert found.code == 20 and "the time was over before the questions were written" in found.err

@@ -14,7 +14,7 @@ from spectrace.checker import library
 from spectrace.checker.checking import ci_reports
 from spectrace.checker.checking.testing import Case
 from spectrace.checker.errors import Diagnostic
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 from spectrace.checker.source import Source, Span
 
 SPEC = "protocol p\nvar x: 0..1 = 0\naction Up\n    x := 1\nterminal: true\ninstance one:\n    expect holds\n"
@@ -59,12 +59,12 @@ def test_each_spec_once(tree: Path) -> None:
         "sub/commented.spec",
         "./plain.spec",
     ]
-    assert library.specs_to_test(["raft", str(library.shipped()["raft"]), "./venv"]).specs == ["raft", "venv/lib/a.spec"]
+    assert library.specs_to_test(["raft", str(library.shipped_specs()["raft"]), "./venv"]).specs == ["raft", "venv/lib/a.spec"]
 
 
 def test_a_folder_without_specs(tree: Path) -> None:
     (tree / "sub" / "commented.spec").write_text("a = 1")
-    with pytest.raises(Mistake, match="no specs in it") as why:
+    with pytest.raises(UsageError, match="no specs in it") as why:
         library.specs_to_test(["sub"])
     assert "commented.spec does not begin with `protocol`" in str(why.value.hint)
 

@@ -7,7 +7,7 @@ import re
 import pytest
 
 from spectrace.checker import library
-from spectrace.checker.settings import Mistake, duration, memory
+from spectrace.checker.settings import UsageError, parse_duration, parse_memory
 
 
 @pytest.mark.parametrize(
@@ -15,26 +15,26 @@ from spectrace.checker.settings import Mistake, duration, memory
     [("1000", 1000), ("4K", 4096), ("500M", 500 << 20), ("4G", 4 << 30), ("1.5GiB", 3 << 29), ("2 gb", 2 << 30)],
 )
 def test_memory(text, n):
-    assert memory(text) == n
+    assert parse_memory(text) == n
 
 
 @pytest.mark.parametrize(
     ("text", "s"), [("30", 30), ("30s", 30), ("2m", 120), ("1h", 3600), ("200ms", 0.2), ("1h30m", 5400), ("1.5m", 90)]
 )
 def test_duration(text, s):
-    assert duration(text) == s
+    assert parse_duration(text) == s
 
 
 @pytest.mark.parametrize("text", ["", "G", "-1G", "4X", "4 4", "0", "1e9"])
 def test_not_memory(text):
-    with pytest.raises(Mistake):
-        memory(text)
+    with pytest.raises(UsageError):
+        parse_memory(text)
 
 
 @pytest.mark.parametrize("text", ["", "s", "-1s", "4x", "0s", "1h x", "5 5"])
 def test_not_a_duration(text):
-    with pytest.raises(Mistake):
-        duration(text)
+    with pytest.raises(UsageError):
+        parse_duration(text)
 
 
 def test_shipped_specs_go_by_the_name_of_their_folder(tmp_path, monkeypatch):
@@ -43,15 +43,15 @@ def test_shipped_specs_go_by_the_name_of_their_folder(tmp_path, monkeypatch):
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text("protocol p\n")
     monkeypatch.setattr(library, "HERE", tmp_path)  # as inside a wheel
-    assert set(library.shipped()) == {"paxos", "paxos/naive", "lock"}
+    assert set(library.shipped_specs()) == {"paxos", "paxos/naive", "lock"}
     assert library.read("paxos/naive").text == "protocol p\n"
-    with pytest.raises(Mistake) as found:
+    with pytest.raises(UsageError) as found:
         library.find("naiv")
     assert found.value.hint == "did you mean `naive`?"
 
 
 def test_a_checkout_ships_its_specs():
-    assert "two_phase_commit" in library.shipped()
+    assert "two_phase_commit" in library.shipped_specs()
 
 
 def test_a_file_takes_precedence_over_a_shipped_name(tmp_path, monkeypatch):

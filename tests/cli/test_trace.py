@@ -9,8 +9,8 @@ import pytest
 
 import spectrace
 from spectrace.checker.core.types import BagOf, Bool, Enum, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Union, values
-from spectrace.checker.report.trace import Itf, frames, itf_text, states_from_itf, to_itf
-from spectrace.checker.settings import Mistake
+from spectrace.checker.report.trace import ItfCodec, itf_text, read_frames, states_from_itf, to_itf
+from spectrace.checker.settings import UsageError
 
 NODE, COLOUR, SMALL = Sort("Node", 2), Enum("Colour", ("red", "green")), Int(-1, 2)
 MARK = Record("Mark", (("at", NODE), ("n", Int(0, 3))))
@@ -43,7 +43,7 @@ def instance(cli):
 
 @pytest.mark.parametrize("t", TYPES, ids=str)
 def test_every_value_reads_back(instance, t):
-    itf = Itf(instance)
+    itf = ItfCodec(instance)
     found = list(itertools.islice(values(t), 3000))
     for v in found:
         through_text = json.loads(json.dumps(itf.encode(t, v)))
@@ -60,7 +60,7 @@ def test_a_behaviour_reads_back(instance):
 
 
 def test_identities_go_by_their_names(instance):
-    assert Itf(instance).encode(NODE, next(values(NODE))) == "left"
+    assert ItfCodec(instance).encode(NODE, next(values(NODE))) == "left"
 
 
 @pytest.mark.parametrize(
@@ -76,12 +76,12 @@ def test_identities_go_by_their_names(instance):
     ],
 )
 def test_a_value_of_another_type_is_a_mistake(instance, t, bad):
-    with pytest.raises(Mistake):
-        Itf(instance).decode(t, bad)
+    with pytest.raises(UsageError):
+        ItfCodec(instance).decode(t, bad)
 
 
 def test_unknown_variable_is_a_mistake(instance):
-    with pytest.raises(Mistake, match="`z`"):
+    with pytest.raises(UsageError, match="`z`"):
         states_from_itf(instance, {"states": [{"z": True}]})
 
 
@@ -103,7 +103,7 @@ def test_traces_of_other_tools(cli, tmp_path):
             },
         ],
     }
-    first, second = frames(data)
+    first, second = read_frames(data)
     assert first.values == {"balances[alice]": "0", "balances[bob]": "0", "q": "[]"}
     assert second.values["q"] == "[(1, a)]"
     file = tmp_path / "t.itf.json"

@@ -12,14 +12,14 @@ from shipped import load
 import spectrace
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.sizes import declaration
-from spectrace.checker.engines.python.explore import Explorer
+from spectrace.checker.core.sizes import find_declaration
+from spectrace.checker.engines.python.explore import ReferenceSearch
 from spectrace.checker.language import load_model
-from spectrace.checker.sizing.widening import is_narrow
+from spectrace.checker.sizing.widening import has_overflowed
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result
-from spectrace.checker.weakening.changes import KINDS, changes
-from spectrace.checker.weakening.trials import Trials
+from spectrace.checker.weakening.changes import KINDS, generate_mutants
+from spectrace.checker.weakening.trials import MutantRunner
 
 ROOT = Path(__file__).parents[2]
 GATE = """protocol gate
@@ -111,7 +111,7 @@ def test_what_cannot_be_weakened(cli, tmp_path: Path) -> None:
 
 def states(instance: Instance) -> tuple[Result, set[object]]:
     """The result of the reference engine, and the states that it finds."""
-    explorer = Explorer(instance, Limits(max_states=2000))
+    explorer = ReferenceSearch(instance, Limits(max_states=2000))
     return explorer.run(), {*explorer.states}
 
 
@@ -137,7 +137,7 @@ def test_changes_are_judged_as_the_definition_does(name: str, step: int) -> None
     spec = load_model(Source("everything.spec", EVERYTHING)) if name == "everything" else load(name)
     instance = bind(spec)
     _, known = states(instance)
-    trials, todo = Trials(instance, {}, True, 2000, None), changes(spec, declaration(spec, None))
+    trials, todo = MutantRunner(instance, {}, True, 2000, None), generate_mutants(spec, find_declaration(spec, None))
     assert name != "everything" or {c.edit.kind for c in todo} == {*KINDS}
     assert name != "everything" or "`len(seen) * 2 > 2` with a member less" in {c.edit.text for c in todo}
     for change in todo[::step]:
@@ -147,7 +147,7 @@ def test_changes_are_judged_as_the_definition_does(name: str, step: int) -> None
         result, found = states(bind(change.model))
         if result.verdict == "unknown":  # too large for the definition
             continue
-        if is_narrow(result):  # a size that the spec leaves out was outgrown, which no property has noticed
+        if has_overflowed(result):  # a size that the spec leaves out was outgrown, which no property has noticed
             assert trial.verdict == "undecided", change.edit
             continue
         assert (trial.verdict == "noticed") == (result.verdict != "holds"), change.edit

@@ -9,7 +9,7 @@ from written import write
 
 import spectrace
 from spectrace.checker.report.explain import Explainer
-from spectrace.checker.report.stuck import Stuck
+from spectrace.checker.report.stuck import StuckStateExplainer
 
 SPEC = """
 var load: map 0..1 -> 0..3 = {{k: k + 1 for k in 0..1}}
@@ -37,7 +37,7 @@ action Go(n: 0..0)
 def test_why_an_action_is_blocked(tmp_path: Path, condition: str, why: str) -> None:
     file = write(tmp_path, SPEC.format(condition))
     state = spectrace.check(file, engine="python").trace.initial
-    (blocked,) = Stuck(spectrace.bind(file)).blocked(state)
+    (blocked,) = StuckStateExplainer(spectrace.bind(file)).blocked(state)
     assert blocked.why == f"line 6: {why}"
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from spectrace.checker.failures import fitted
+from spectrace.checker.failures import wrap_for_terminal
 
 TEXT = """error[E103]: a line cannot begin with `Init` here, whatever stands behind it
  --> other.spec:7:1
@@ -14,7 +14,7 @@ TEXT = """error[E103]: a line cannot begin with `Init` here, whatever stands beh
 
 
 def test_mistakes() -> None:
-    lines = fitted(TEXT, 60).split("\n")
+    lines = wrap_for_terminal(TEXT, 60).split("\n")
     assert lines[:2] == ["error[E103]: a line cannot begin with `Init` here, whatever", "    stands behind it"]
     assert "7 | Init == x = 0 and a long line of a spec, which stays as it is: the marks are below" in lines
     assert all(len(line) < 60 for line in lines if " | " not in line)
@@ -22,4 +22,4 @@ def test_mistakes() -> None:
 
 
 def test_a_wide_terminal_changes_nothing() -> None:
-    assert fitted(TEXT, 200) == TEXT
+    assert wrap_for_terminal(TEXT, 200) == TEXT

@@ -12,7 +12,7 @@ from itertools import permutations
 from typing import Any, NamedTuple
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import Outcome, State, World, evaluate, in_network
+from spectrace.checker.core.meaning import ActionOutcome, EvaluationScope, State, evaluate, messages_in_network
 from spectrace.checker.core.values import Rec
 
 from .drawn_logs import HANDLERS, Line, Setup, actor, as_json, identity, outcomes, start_states
@@ -73,7 +73,7 @@ class BruteForce:
     checks_properties: bool = True
     extra_step_before: int | None = None
     attempts: dict[int, list[Point]] = field(default_factory=dict)  # where each line was tried
-    steps: dict[Any, list[Outcome]] = field(default_factory=dict)
+    steps: dict[Any, list[ActionOutcome]] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         features = self.setup.spec.features
@@ -112,13 +112,17 @@ class BruteForce:
 
     def _holds(self, before: State | None, after: State) -> bool:
         for p in self.instance.properties if self.checks_properties else ():
-            if p.kind == "invariant" and not evaluate(p.expr, {}, World(self.instance, after)):
+            if p.kind == "invariant" and not evaluate(p.expr, {}, EvaluationScope(self.instance, after)):
                 return False
-            if p.kind == "step" and before is not None and not evaluate(p.expr, {}, World(self.instance, before, after)):
+            if (
+                p.kind == "step"
+                and before is not None
+                and not evaluate(p.expr, {}, EvaluationScope(self.instance, before, after))
+            ):
                 return False
         return True
 
-    def _steps(self, point: Point, name: str, node: str | None) -> Iterator[tuple[Point, Outcome]]:
+    def _steps(self, point: Point, name: str, node: str | None) -> Iterator[tuple[Point, ActionOutcome]]:
         """The steps of an action, by one node or any, that violate no property."""
         if (name, point.values) not in self.steps:
             state = self.state(point)
@@ -172,7 +176,7 @@ class BruteForce:
         state = self.state(point)
         if self.instance.network == "bag":
             return int(state["network"][message])
-        return in_network(World(self.instance, state), message.name).count(message)
+        return messages_in_network(EvaluationScope(self.instance, state), message.name).count(message)
 
     def _about_to_restart(self, point: Point) -> Iterator[str]:
         for node in self.setup.spec.nodes if self.setup.unlogged else ():

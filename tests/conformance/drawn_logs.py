@@ -14,7 +14,7 @@ from typing import Any
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import Outcome, State, successors
+from spectrace.checker.core.meaning import ActionOutcome, State, successors
 from spectrace.checker.core.values import Id, Rec
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
@@ -228,14 +228,14 @@ def draw_setup(rng: Random, spec: Spec) -> Setup:
 # ── logs ──
 
 
-def outcomes(instance: Instance, name: str, state: State) -> Iterator[Outcome]:
+def outcomes(instance: Instance, name: str, state: State) -> Iterator[ActionOutcome]:
     """The outcomes of the actions of a name, by the reference interpreter."""
     for action in instance.actions:
         if action.name.split("#")[0] == name:
             yield from (outcome for outcome in successors(instance, action, state) if outcome.state is not None)
 
 
-def actor(outcome: Outcome) -> str | None:
+def actor(outcome: ActionOutcome) -> str | None:
     nodes = [NAMES[value.index] for name, value in outcome.choices if name.split("#")[0] in ("self", "who")]
     return nodes[0] if nodes else None
 
@@ -283,7 +283,7 @@ class Run:
             name = self.rng.choice([*ACTIONS, "A"])
             self._log(name, self._take([name]))
 
-    def _take(self, names: list[str], nodes: set[str] | None = None) -> Outcome | None:
+    def _take(self, names: list[str], nodes: set[str] | None = None) -> ActionOutcome | None:
         allowed = nodes or {None, *self.setup.spec.nodes} - self.killed
         choices = [x for name in names for x in outcomes(self.instance, name, self.state) if actor(x) in allowed]
         if not choices:
@@ -308,7 +308,7 @@ class Run:
                 break
         return self.last_ids[message]
 
-    def _log(self, name: str, outcome: Outcome | None) -> None:
+    def _log(self, name: str, outcome: ActionOutcome | None) -> None:
         if outcome is None:
             return
         node = str(actor(outcome))

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from spectrace.checker.conformance.logs.lines import Line
+from spectrace.checker.conformance.logs.lines import LogLine
 from spectrace.checker.conformance.mutation.mutants import Mutant, Sampler
 
 EVENTS = [{"up": True, "n": 0, "seen": ["a", "a"]}, {"up": False, "n": 1, "seen": []}]
 
 
 def draw(limit: int) -> list[Mutant]:
-    lines = [Line("log", number, data) for number, data in enumerate(EVENTS, 1)]
+    lines = [LogLine("log", number, data) for number, data in enumerate(EVENTS, 1)]
     return Sampler([lines], 0, lambda _: False).draw("field", limit)
 
 

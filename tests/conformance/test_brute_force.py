@@ -18,8 +18,8 @@ from typing import Any
 import pytest
 
 from spectrace.checker.commands.validate import validate
-from spectrace.checker.conformance.events.binding import parse
-from spectrace.checker.core.meaning import World, deliverable, in_network
+from spectrace.checker.conformance.events.binding import parse_binding
+from spectrace.checker.core.meaning import EvaluationScope, deliverable_messages, messages_in_network
 
 from .brute_force import BruteForce, order_of
 from .drawn_logs import Line, Setup, draw_files, draw_setup, draw_spec, identity
@@ -43,7 +43,7 @@ class Case:
             self.by_place |= {f"{path}:{number}": line for number, line in enumerate(file, 1)}
         self.lines = [line for line in self.by_place.values() if line["ev"] != "banner"]
         self.before = order_of(setup, files)
-        self.answer: Any = validate(setup.spec.model, paths, parse(setup.toml()))
+        self.answer: Any = validate(setup.spec.model, paths, parse_binding(setup.toml()))
         self.strict = self.brute_force()
 
     def __str__(self) -> str:
@@ -82,7 +82,7 @@ class Case:
         """A reason has to be true at some point where the line can be next.  Returns its kind."""
         points = witness.attempts[line["n"]]
         me = identity(line["node"])
-        worlds = [World(witness.instance, witness.state(point)) for point in points]
+        worlds = [EvaluationScope(witness.instance, witness.state(point)) for point in points]
         if said := re.match(r"after the step `(\w).*` is (\d) in the spec, but (\d) in the log", text):
             unchecked = self.brute_force(checks_properties=False)  # the step may violate a property as well
             states = (witness.state(after) for point in points for after in unchecked.after_line(point, line, compares=False))
@@ -97,11 +97,11 @@ class Case:
             assert any(all(message_id != int(said[1]) for message_id, _ in point.ids) for point in points)
             return "unknown id"
         if said := re.search(r"no message (\w).* is on its way here", text):
-            assert any(not any(witness.fits(m, line) for m in in_network(world, said[1])) for world in worlds)
+            assert any(not any(witness.fits(m, line) for m in messages_in_network(world, said[1])) for world in worlds)
             return "no message"
         if said := re.search(r": (\w).* is on its way, but not the first in its channel", text):
             decl = witness.instance.messages[said[1]]
-            queued = (set(in_network(world, said[1])) - set(deliverable(world, decl, me)) for world in worlds)
+            queued = (set(messages_in_network(world, said[1])) - set(deliverable_messages(world, decl, me)) for world in worlds)
             assert any(witness.fits(m, line) for messages in queued for m in messages)
             return "not first"
         if said := re.search(r"the message (\d+) was already received at (\S+), and", text):

@@ -10,13 +10,13 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.checker.conformance.following.clauses import clauses, common, is_cheap
-from spectrace.checker.conformance.following.properties import Properties
+from spectrace.checker.conformance.following.clauses import common_prefix_length, is_cheap, split_into_clauses
+from spectrace.checker.conformance.following.properties import PropertyChecker
 from spectrace.checker.conformance.following.steps import Valuations
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import Fault, State, World, evaluate
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, State, evaluate
 from spectrace.checker.core.values import Id, Map
 
 SPEC = """
@@ -84,7 +84,7 @@ def changes(state: State, rng: random.Random) -> Iterator[State]:
 
 def test_clauses_agree_with_the_definition(instance: Instance) -> None:
     (p,) = instance.properties
-    properties = Properties(Valuations(instance), [])
+    properties = PropertyChecker(Valuations(instance), [])
     assert any(c.scan or c.prefix for c in properties.clauses) or "moves" in p.name
     before = next(initial_states(instance))
     seen = {True: 0, False: 0}
@@ -92,8 +92,8 @@ def test_clauses_agree_with_the_definition(instance: Instance) -> None:
     for after in changes(before, random.Random(1)):
         at, then = (before, after) if p.kind == "step" else (after, None)
         try:
-            want = bool(evaluate(p.expr, {}, World(instance, at, then)))
-        except Fault:
+            want = bool(evaluate(p.expr, {}, EvaluationScope(instance, at, then)))
+        except EvaluationError:
             want = False
         last = before if seen[True] % 3 or p.kind == "step" else None  # sometimes check all rows, as for an initial state
         found = properties.breach(last, after)
@@ -108,11 +108,11 @@ def test_an_invariant_with_a_sum_is_not_cheap(tmp_path: Path) -> None:
     file = tmp_path / "logs.spec"
     file.write_text(SPEC.format(properties="invariant P: forall a: Node. sum(x for x in {i for i in indices(log[a])}) <= 50"))
     i = bind(load(str(file)), "three")
-    assert not any(is_cheap(c) for c in clauses(i, i.properties[0]))
+    assert not any(is_cheap(c) for c in split_into_clauses(i, i.properties[0]))
 
 
 @pytest.mark.parametrize(
     ("a", "b", "n"), [("", "", 0), ("ab", "ab", 2), ("ab", "abc", 2), ("xbc", "abc", 0), ("abcd", "abxd", 2)]
 )
 def test_common_prefix_length(a: str, b: str, n: int) -> None:
-    assert common(tuple(a), tuple(b)) == common(tuple(b), tuple(a)) == n
+    assert common_prefix_length(tuple(a), tuple(b)) == common_prefix_length(tuple(b), tuple(a)) == n

@@ -10,7 +10,7 @@ import pytest
 
 from spectrace.checker.commands.validate import validate
 from spectrace.checker.conformance.events import order
-from spectrace.checker.conformance.events.binding import parse
+from spectrace.checker.conformance.events.binding import parse_binding
 from spectrace.checker.conformance.explaining.validate import Validation
 from spectrace.checker.conformance.logs import lines as log_lines
 from spectrace.checker.language import load_model
@@ -90,7 +90,7 @@ def write(path: Path, lines: list[dict[str, Any]]) -> str:
 def run(tmp_path: Path) -> Any:
     def run(lines: list[dict[str, Any]], more: str = "", head: str = "", **options: Any) -> Any:
         (tmp_path / "log").unlink(missing_ok=True)
-        return validate(MODEL, [write(tmp_path / "log", lines)], parse(head + BINDING + more), **options)
+        return validate(MODEL, [write(tmp_path / "log", lines)], parse_binding(head + BINDING + more), **options)
 
     return run
 
@@ -181,7 +181,7 @@ def test_a_growing_log_waits_for_a_concurrent_line(tmp_path: Path, monkeypatch: 
     lines = concurrent([event("p", "Sell"), event("q", "Restock"), event("q", "Serve", served=5)])
     path = write(tmp_path / "log", [lines.pop(0)])
     monkeypatch.setattr(log_lines.time, "sleep", lambda _: write(tmp_path / "log", [lines.pop(0)]))
-    binding = parse(BINDING.replace('"shift[self]" = "shift"\n', "") + CLOCKS)
+    binding = parse_binding(BINDING.replace('"shift[self]" = "shift"\n', "") + CLOCKS)
     result = Validation(MODEL, binding, [log_lines.Log(path)]).run(follow=True)
     assert result.verdict == "reject" and result.stopped and result.stopped.event.place.endswith(":3")
 

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from spectrace.checker.conformance.events import regex
-from spectrace.checker.conformance.events.extract import extract, read_rules
-from spectrace.checker.settings import Mistake
+from spectrace.checker.conformance.events.extract import extract_events, read_rules
+from spectrace.checker.settings import UsageError
 from spectrace.cli import run
 
 ROOT = Path(__file__).parents[2]
@@ -63,7 +63,7 @@ def folder(tmp_path: Path) -> Path:
 
 
 def events(folder: Path, *logs: str) -> list[dict[str, Any]]:
-    return list(extract(read_rules(folder / "rules.toml"), [folder / x for x in logs]))
+    return list(extract_events(read_rules(folder / "rules.toml"), [folder / x for x in logs]))
 
 
 def test_events_of_two_logs(folder: Path) -> None:
@@ -108,13 +108,13 @@ def test_the_command(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
 def test_mistakes(folder: Path, old: str, new: str, said: str) -> None:
     assert old in RULES
     (folder / "rules.toml").write_text(RULES.replace(old, new, 1))
-    with pytest.raises(Mistake) as why:
+    with pytest.raises(UsageError) as why:
         events(folder, "a.log")
     assert said in why.value.text
 
 
 def test_a_missing_log(folder: Path) -> None:
-    with pytest.raises(Mistake, match="no such file"):
+    with pytest.raises(UsageError, match="no such file"):
         events(folder, "c.log")
 
 
@@ -137,7 +137,7 @@ def test_zookeepers_lines(tmp_path: Path) -> None:
     ]
     log = tmp_path / "zk1.log"
     log.write_text("".join(f"2026-11-25 13:35:11,72{i} - INFO  {x}\n" for i, x in enumerate(lines)))
-    _, *found = extract(read_rules(ROOT / "traces/zookeeper/extract.toml"), [log])
+    _, *found = extract_events(read_rules(ROOT / "traces/zookeeper/extract.toml"), [log])
     told = [{k: v for k, v in e.items() if k not in ("i", "ts", "node", "at")} for e in found]
     assert told == [
         {"ev": "Start"},
@@ -174,7 +174,7 @@ def extracted(folder: Path, logs: dict[str, bytes], rules: str = PLAIN) -> list[
     for name, content in logs.items():
         (folder / name).parent.mkdir(exist_ok=True, parents=True)
         (folder / name).write_bytes(content)
-    return list(extract(read_rules(folder / "rules.toml"), [folder / name for name in logs]))
+    return list(extract_events(read_rules(folder / "rules.toml"), [folder / name for name in logs]))
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "latin-1"])
@@ -195,16 +195,16 @@ def test_encodings_of_the_rules(tmp_path: Path, encoding: str, end: str) -> None
     file, log = tmp_path / "rules.toml", tmp_path / "n1.log"
     log.write_bytes(LOG.encode())
     file.write_bytes(PLAIN.replace("\n", end).encode(encoding))
-    assert len(list(extract(read_rules(file), [log]))) == 3
+    assert len(list(extract_events(read_rules(file), [log]))) == 3
     file.write_bytes(PLAIN.replace("line", "lines", 1).replace("\n", end).encode(encoding))
-    with pytest.raises(Mistake, match=r"rules.toml:\d+: the file has no `lines`"):
+    with pytest.raises(UsageError, match=r"rules.toml:\d+: the file has no `lines`"):
         read_rules(file)
 
 
 def test_an_encoding_in_the_rules(tmp_path: Path) -> None:
     _, *found = extracted(tmp_path, {"n1.log": "1 A user Ørsted has 1\n".encode("cp865")}, 'encoding = "cp865"\n' + PLAIN)
     assert [e["who"] for e in found] == ["Ørsted"]
-    with pytest.raises(Mistake, match=r"rules.toml:1: `klingon` is no encoding"):
+    with pytest.raises(UsageError, match=r"rules.toml:1: `klingon` is no encoding"):
         extracted(tmp_path, {}, 'encoding = "klingon"\n' + PLAIN)
 
 
@@ -255,12 +255,12 @@ def test_several_patterns(tmp_path: Path) -> None:
 )  # fmt: skip
 def test_finding_nothing_is_a_mistake(tmp_path: Path, old: str, new: str, said: str) -> None:
     assert old in PLAIN
-    with pytest.raises(Mistake, match=said):
+    with pytest.raises(UsageError, match=said):
         extracted(tmp_path, {"n1.log": LOG.encode()}, PLAIN.replace(old, new))
 
 
 def test_empty_logs_are_a_mistake(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    with pytest.raises(Mistake, match=r"there is nothing in n1\.log, n2\.log"):
+    with pytest.raises(UsageError, match=r"there is nothing in n1\.log, n2\.log"):
         extracted(tmp_path, {"n1.log": b"", "n2.log": b"\n \r\n"})
     assert run(["extract", str(tmp_path / "rules.toml"), str(tmp_path / "n1.log")]) == 1
     assert "there is nothing in n1.log" in capsys.readouterr().err
@@ -274,7 +274,7 @@ def test_a_slow_pattern_is_stopped(tmp_path: Path, monkeypatch: pytest.MonkeyPat
         ("[[event]]", "[[event]]\nmatch = { text = '^(a|a)+$' }\n[[event]]"),
         ("(?P<text>.*)$", "(?P<text>(\\w+ ?)+)$"),
     ):
-        with pytest.raises(Mistake, match=r"^n1.log:2: .*rules.toml:\d+: the regular expression `.*` takes too long"):
+        with pytest.raises(UsageError, match=r"^n1.log:2: .*rules.toml:\d+: the regular expression `.*` takes too long"):
             extracted(tmp_path, {"n1.log": line}, PLAIN.replace(old, new, 1))
 
 

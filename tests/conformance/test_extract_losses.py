@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 from spectrace.cli import run
 
 RULES = r"""line = '^(?P<time>\d+) (?P<text>.*)$'
@@ -87,7 +87,7 @@ def test_warnings_for_json(extract: Any) -> None:
     ],
 )
 def test_a_name_that_no_line_can_have(extract: Any, old: str, new: str, message: str) -> None:
-    with pytest.raises(Mistake, match=message):
+    with pytest.raises(UsageError, match=message):
         extract(RULES.replace(old, new), "1 put 5\n")
 
 
@@ -103,7 +103,7 @@ def test_events_of_two_lines(extract: Any, end: str) -> None:
     result = extract(rules, 'banner\n\nsend\np {"p": 1}\nstray\nstop\np {"p": 2}'.replace("\n", end))
     assert [(e["ev"], e["vc"], e["at"]) for e in result.events] == [("send", {"p": 1}, "a:3"), ("stop", {"p": 2}, "a:6")]
     assert (result.counts["lines"], result.counts["unreadable"]) == (6, 2)
-    with pytest.raises(Mistake, match=r"a:1: no line matches `line`.* is not in `\[1\]`"):
+    with pytest.raises(UsageError, match=r"a:1: no line matches `line`.* is not in `\[1\]`"):
         extract(rules, "send\np [1]\n")
 
 

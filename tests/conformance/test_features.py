@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.commands.validate import Answer, validate
-from spectrace.checker.conformance.events.binding import parse
-from spectrace.checker.settings import Mistake
+from spectrace.checker.commands.validate import CommandResult, validate
+from spectrace.checker.conformance.events.binding import parse_binding
+from spectrace.checker.settings import UsageError
 
 SPEC = """
 protocol counters
@@ -97,7 +97,7 @@ def run(tmp_path: Path) -> Any:
 
     def run(
         lines: Any, *parts: str, network: str = "bag capacity 2", faults: str = "[]", head: str = "", names: str = ""
-    ) -> Answer:
+    ) -> CommandResult:
         spec = tmp_path / "counters.spec"
         spec.write_text(SPEC.replace("NETWORK", network))
         files = []
@@ -106,7 +106,7 @@ def run(tmp_path: Path) -> Any:
             path.write_text("".join(json.dumps(x) + "\n" for x in file))
             files.append(str(path))
         base = BASE.replace("FAULTS", faults).replace("[after]", f"{names}[after]")
-        binding = parse(head + base + "\n".join(parts), "binding.toml")
+        binding = parse_binding(head + base + "\n".join(parts), "binding.toml")
         return validate(spectrace.load(spec), files, binding)
 
     return run
@@ -124,7 +124,7 @@ def recv(node: str, src: str, k: int, mid: int, **more: Any) -> dict[str, Any]:
     return {"ev": "recv", "node": node, "src": src, "k": k, "id": mid, **more}
 
 
-def line(answer: Answer) -> int:
+def line(answer: CommandResult) -> int:
     """The number of the line at which the log is rejected."""
     assert answer.result.verdict == "reject" and answer.result.stopped
     return answer.result.stopped.event.lines[0].number
@@ -300,11 +300,11 @@ def test_a_violated_property_is_named(run: Any, tmp_path: Path) -> None:
     spec, log = tmp_path / "counters.spec", tmp_path / "log.ndjson"
     spec.write_text(SPEC.replace("NETWORK", "set"))
     log.write_text("".join(json.dumps(up("a", n)) + "\n" for n in (1, 2)))
-    answer = validate(spectrace.load(spec), [str(log)], parse(binding))
+    answer = validate(spectrace.load(spec), [str(log)], parse_binding(binding))
     assert (
         line(answer) == 2 and answer.diagnosis and (answer.diagnosis.about, answer.diagnosis.property) == ("property", "NotBad")
     )
-    assert validate(spectrace.load(spec), [str(log)], parse("skip = ['NotBad']\n" + binding)).exit == 0
+    assert validate(spectrace.load(spec), [str(log)], parse_binding("skip = ['NotBad']\n" + binding)).exit == 0
 
 
 # ── order ──
@@ -393,7 +393,7 @@ def test_files_are_merged_by_time_if_the_binding_says_so(run: Any) -> None:
         assert run(logs, IDS, RULES, "[order]\nmerge = true\n", head=head).exit == 0
         assert run(logs, IDS, RULES, head=head).exit == 14
     untimed = [[{k: v for k, v in x.items() if k != "ts"} for x in file] for file in files]
-    with pytest.raises(Mistake, match="neither a number nor a date"):
+    with pytest.raises(UsageError, match="neither a number nor a date"):
         run(untimed, IDS, RULES, "[order]\nmerge = true\n", head=head)
     assert run(untimed[0][:2], IDS, RULES, "[order]\nmerge = true\n", head=head).exit == 0
 
@@ -421,7 +421,7 @@ def test_agree_rejects_lines_that_differ(run: Any) -> None:
     assert "`what` is [1] here, but [2] at" in answer.diagnosis.reasons[0] and "log0.ndjson:3" in answer.diagnosis.reasons[0]
     lines.insert(2, {"header": 1, "id": 8, "what": [3]})
     assert line(run(lines, IDS, RULES, agree, head="ignore = ['has(header)']\n")) == 5
-    with pytest.raises(Mistake, match="has no `fields`"):
+    with pytest.raises(UsageError, match="has no `fields`"):
         run(lines, IDS, RULES, agree.replace("field", "fields"))
 
 
@@ -464,7 +464,7 @@ def test_a_compressed_log(run: Any, tmp_path: Path) -> None:
     run([up("a", 1)], RULES)
     packed = tmp_path / "log.ndjson.gz"
     packed.write_bytes(gzip.compress((tmp_path / "log0.ndjson").read_bytes()))
-    binding = parse(BASE.replace("FAULTS", "[]") + RULES)
+    binding = parse_binding(BASE.replace("FAULTS", "[]") + RULES)
     assert validate(spectrace.load(tmp_path / "counters.spec"), [str(packed)], binding).exit == 0
     packed.write_bytes(packed.read_bytes()[:-9])
     with pytest.raises(spectrace.Mistake):
@@ -473,7 +473,7 @@ def test_a_compressed_log(run: Any, tmp_path: Path) -> None:
 
 def test_a_last_line_that_is_cut_off_is_left_out(run: Any, tmp_path: Path) -> None:
     run([up("a", 1)], RULES)
-    log, binding = tmp_path / "log0.ndjson", parse(BASE.replace("FAULTS", "[]") + RULES)
+    log, binding = tmp_path / "log0.ndjson", parse_binding(BASE.replace("FAULTS", "[]") + RULES)
     log.write_text(log.read_text() + '{"ev": "up", "no')
     answer = validate(spectrace.load(tmp_path / "counters.spec"), [str(log)], binding)
     assert answer.exit == 0 and answer.data()["warnings"][0].endswith("log0.ndjson:2: this last line is cut off, and left out")
@@ -512,10 +512,10 @@ def test_a_crash_or_a_loss_is_guessed(run: Any) -> None:
 
 
 def test_in_flight_behaves_like_a_dict() -> None:
-    from spectrace.checker.conformance.explaining.in_flight import InFlight
+    from spectrace.checker.conformance.explaining.in_flight import MessagesInFlight
     from spectrace.checker.core.values import Rec
 
-    pairs, plain = InFlight(), {}
+    pairs, plain = MessagesInFlight(), {}
     for i in range(3000):
         gone = i // 2 if i % 3 == 0 and i // 2 in plain else None
         pairs, plain[i] = pairs.changed({i: Rec("M", (i,))}, gone), Rec("M", (i,))
@@ -539,7 +539,8 @@ def test_a_binding_without_self_gets_a_warning(tmp_path: Path, run: Any) -> None
     spec, log = tmp_path / "counters.spec", tmp_path / "log0.ndjson"
     nobody = '[sizes]\nNode = ["a"]\ntop = 9\n[[event]]\nwhen = "ev == \'up\'"\ndo = "Up"\n'
     assert any(
-        "which process takes Up" in w for w in validate(spectrace.load(spec), [str(log)], parse(nobody, "b.toml")).warnings()
+        "which process takes Up" in w
+        for w in validate(spectrace.load(spec), [str(log)], parse_binding(nobody, "b.toml")).warnings()
     )
 
 
@@ -589,7 +590,9 @@ def test_the_id_of_a_broadcast_fixes_sender_and_receiver(
     sent = [{"type": "Hello", "id": n, "to": to} for n, to in enumerate("abc")]
     got = {"type": "Hello", "id": 1, **({"by": by} if by else {})}
     (tmp_path / "log").write_text(json.dumps({"node": "a", "sent": sent}) + "\n" + json.dumps({"node": node, "got": got}))
-    answer = validate(spectrace.load(tmp_path / "crowd.spec"), [str(tmp_path / "log")], parse(BROADCAST_BINDING, "crowd.toml"))
+    answer = validate(
+        spectrace.load(tmp_path / "crowd.spec"), [str(tmp_path / "log")], parse_binding(BROADCAST_BINDING, "crowd.toml")
+    )
     assert (line(answer) if answer.exit else 0) == wrong
     if wrong and network == "set":  # in a bag, the spec's copies name their receivers
         assert ("was sent to b" if node == "c" else "was sent by a") in "\n".join(answer.lines(False))

@@ -14,7 +14,7 @@ import pytest
 
 import spectrace
 from spectrace.checker.commands.validate import validate
-from spectrace.checker.conformance.events.binding import load
+from spectrace.checker.conformance.events.binding import load_binding
 from spectrace.checker.conformance.logs.lines import Log
 from spectrace.cli import run
 
@@ -115,7 +115,7 @@ def test_a_log_ends_when_follow_is_switched_off(tmp_path: Path) -> None:
 
 
 def test_coverage_counts_guards_and_finds_no_unread_field() -> None:
-    answer = validate(spectrace.load("two_phase_commit"), [str(GOOD)], load(BINDING))
+    answer = validate(spectrace.load("two_phase_commit"), [str(GOOD)], load_binding(BINDING))
     data = answer.coverage.data()
     held = sum(n["held"] or 0 for text, n in data["guards"].items() if "require rm_state == working" in text)
     assert held == data["actions"]["Prepare"] + data["actions"]["ChooseToAbort"] == 3

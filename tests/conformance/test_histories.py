@@ -9,10 +9,10 @@ from typing import Any
 import pytest
 
 from spectrace.checker.commands.linearizable import linearizable
-from spectrace.checker.conformance.logs.edn import NotEdn, forms, plain
+from spectrace.checker.conformance.logs.edn import NotEdn, parse_forms, to_json
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.objects.histories import read
-from spectrace.checker.settings import Mistake
+from spectrace.checker.conformance.objects.histories import read_history
+from spectrace.checker.settings import UsageError
 from spectrace.cli import run
 
 
@@ -47,7 +47,7 @@ def test_edn_as_lines_a_vector_or_a_list(write: Any, seen: str, said: str) -> No
     text = EDN % seen
     assert verdict(write(text)) == said
     assert verdict(write(f"[{text}]")) == verdict(write(f"({text})")) == said
-    assert read(Log(write(text))).ignored == 1
+    assert read_history(Log(write(text))).ignored == 1
 
 
 def test_edn_with_independent_keys_and_places(write: Any) -> None:
@@ -64,7 +64,7 @@ def test_edn_with_independent_keys_and_places(write: Any) -> None:
 
 def test_forms_are_read_as_json() -> None:
     text = '{:a 1, "b" [2.5 -3N nil true], :c #{x}, :d (), :e #inst "2020-01-01", :f \\a, :g 1/2} :z'
-    first, last = [plain(x) for _, x in forms(text)]
+    first, last = [to_json(x) for _, x in parse_forms(text)]
     assert first == {
         "a": 1, "b": [2.5, -3, None, True], "c": ["x"], "d": [], "e": "2020-01-01", "f": "a", "g": "1/2"
     }  # fmt: skip
@@ -74,7 +74,7 @@ def test_forms_are_read_as_json() -> None:
 @pytest.mark.parametrize("text", ["{:a 1", "{:a]}", "{:a 1 :b}", '{:a "', "[1 2", "\n\n}"])
 def test_invalid_edn_is_reported_with_its_line(write: Any, text: str, capsys: Any) -> None:
     with pytest.raises(NotEdn):
-        list(forms(text))
+        list(parse_forms(text))
     assert run(["linearizable", write(text)]) == 1
     assert "history:" in capsys.readouterr().err
 
@@ -173,7 +173,7 @@ def test_events_that_are_grouped_by_client_are_ordered_by_their_times(write: Any
     numbered = [{**x, "index": i} for i, x in enumerate([*one, *op(1, "write", 2, 2, 30, 40)])]
     assert verdict(write(numbered)) == "reject"
     early = [*one, *op(1, "write", 2, 2, 40, 30)]
-    with pytest.raises(Mistake, match="comes before its call"):
+    with pytest.raises(UsageError, match="comes before its call"):
         verdict(write(early))
 
 
@@ -208,7 +208,7 @@ def test_a_record_is_a_history(write: Any) -> None:
     assert verdict(write([*rows, {**answer, "result": "y"}])) == "accept"
     assert verdict(write([*rows, {**answer, "result": "x"}])) == "reject"
     assert verdict(write([*rows, answer])) == "reject"  # a `get` without a result has read null
-    assert read(Log(write([*rows, answer]))).ignored == 2
+    assert read_history(Log(write([*rows, answer]))).ignored == 2
 
 
 def lock(process: int, kind: str, f: str) -> dict[str, Any]:
@@ -268,14 +268,14 @@ def test_discarded_edn_forms_are_skipped(write: Any) -> None:
     {:process 0 #_#_:time [1 {:a 2}] :type :invoke :f :write :value #_2 1}
     #_ #inst "2026-01-01" {:process 0 :type :ok :f :write :value 1}
     """
-    found = read(Log(write(left_out)))
+    found = read_history(Log(write(left_out)))
     assert [(o.f, o.given, o.known) for o in found.operations] == [("write", 1, True)]
 
 
 def test_cas_under_independent_keys(write: Any) -> None:
     def keys(*values: Any) -> list[Any]:
         rows = [{"process": 0, "type": t, "f": "cas", "value": v} for v in values for t in ("invoke", "ok")]
-        return [(o.key, o.given) for o in read(Log(write("\n".join(map(json.dumps, rows))))).operations]
+        return [(o.key, o.given) for o in read_history(Log(write("\n".join(map(json.dumps, rows))))).operations]
 
     assert keys([7, [None, 1]], ["k", [1, 2]]) == [(7, [None, 1]), ("k", [1, 2])]
     assert keys([1, 2], [2, 3]) == [(None, [1, 2]), (None, [2, 3])]

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 from spectrace.cli import run
 
 Rows = list[dict[str, Any]]
@@ -78,7 +78,7 @@ READ_TXN = [["r", "a", None]]
     ],
 )
 def test_a_result_that_is_not_understood_is_an_error(check: Any, rows: Rows, message: str) -> None:
-    with pytest.raises(Mistake, match=rf"h:2: .*{message}"):
+    with pytest.raises(UsageError, match=rf"h:2: .*{message}"):
         check(rows)
 
 
@@ -194,7 +194,7 @@ def test_placeholders_and_spellings_in_tables(check: Any) -> None:
     assert verdict("append,1.0,", "append,5,", "get,,1.05") == "accept"
     assert verdict(f"append,{10**30},", f"get,,{10**30}") == "accept"
     assert verdict("append,1,", "append,23,", "get,,231") == "reject"
-    with pytest.raises(Mistake, match=r"h:2: `Value` is 4.20001E\+15: a spreadsheet has rounded"):
+    with pytest.raises(UsageError, match=r"h:2: `Value` is 4.20001E\+15: a spreadsheet has rounded"):
         verdict("put,4.20001E+15,")
 
 
@@ -227,7 +227,7 @@ def test_times_keep_their_order(check: Any, form: str) -> None:
     ],
 )
 def test_times_without_an_order_are_refused(check: Any, start: Any, end: Any, message: str) -> None:
-    with pytest.raises(Mistake, match=f"h:1: .*{message}"):
+    with pytest.raises(UsageError, match=f"h:1: .*{message}"):
         check([op("put", 1, start=start, end=end)])
 
 

@@ -7,17 +7,17 @@ from collections import deque
 from typing import Any
 
 from spectrace.checker.conformance.events.causality import CausalOrder
-from spectrace.checker.conformance.events.event import Event
+from spectrace.checker.conformance.events.event import LogEvent
 from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.following.layered import MIN_LAYERED_KEYS, Layered, layered
-from spectrace.checker.conformance.logs.lines import Line
+from spectrace.checker.conformance.following.layered import MIN_LAYERED_KEYS, LayeredMap, layer_large_maps
+from spectrace.checker.conformance.logs.lines import LogLine
 from spectrace.checker.core.values import Map
 
 
 def test_layered_maps_are_maps() -> None:
     r = random.Random(1)
     keys = range(MIN_LAYERED_KEYS)
-    plain, quick = Map(dict.fromkeys(keys, 0)), layered({"x": Map(dict.fromkeys(keys, 0))})["x"]
+    plain, quick = Map(dict.fromkeys(keys, 0)), layer_large_maps({"x": Map(dict.fromkeys(keys, 0))})["x"]
     past: list[tuple[Map, Any]] = []
     for _ in range(600):
         past.append((plain, quick))
@@ -27,7 +27,7 @@ def test_layered_maps_are_maps() -> None:
         else:
             k, v = r.choice(keys), r.randrange(3)
             plain, quick = plain.set(k, v), quick.set(k, v)
-        assert isinstance(quick, Layered)
+        assert isinstance(quick, LayeredMap)
         k = r.choice(keys)
         assert quick[k] == plain[k] == quick.get(k) and k in quick and len(quick) == len(plain) and -1 not in quick
         other, quick_other = r.choice(past[-12:])
@@ -41,7 +41,7 @@ def test_layered_maps_are_maps() -> None:
 def test_a_layered_map_copies_few_keys() -> None:
     """An update copies about the square root of the number of keys, on average."""
     n = 10_000
-    x: Any = Layered(dict.fromkeys(range(n), 0))
+    x: Any = LayeredMap(dict.fromkeys(range(n), 0))
     copied = 0
     for k in range(n):
         y = x.set(k, 1)
@@ -54,33 +54,33 @@ class NaiveOrder:
     """Finds the next event by scanning all queues."""
 
     def __init__(self, by: str) -> None:
-        self.by, self.queues, self.last, self.ids = by, dict[Any, deque[Event]](), dict[str, int](), set[Any]()
+        self.by, self.queues, self.last, self.ids = by, dict[Any, deque[LogEvent]](), dict[str, int](), set[Any]()
 
-    def is_ready(self, e: Event) -> bool:
+    def is_ready(self, e: LogEvent) -> bool:
         if self.by == "pairs":
             return e.data.get("got", MISSING) is MISSING or e.data["got"] in self.ids
         return all(self.last.get(n, 0) >= k or n == str(e.node) for n, k in e.clock.items())
 
-    def first(self) -> Event | None:
+    def first(self) -> LogEvent | None:
         heads = [q[0] for q in self.queues.values() if q]
         return min((e for e in heads if self.is_ready(e)), key=lambda e: (e.time, e.seq), default=None)
 
-    def has_queued_cause(self, e: Event) -> bool:
+    def has_queued_cause(self, e: LogEvent) -> bool:
         others = (f for q in self.queues.values() for f in q if f.clock and f.node != e.node)
         return any(f.clock[str(f.node)] <= e.clock.get(str(f.node), 0) for f in others)
 
-    def forced(self) -> Event | None:
+    def forced(self) -> LogEvent | None:
         heads = sorted((q[0] for q in self.queues.values() if q), key=lambda e: e.seq)
         return next((e for e in heads if e.clock and not self.has_queued_cause(e)), heads[0] if heads else None)
 
-    def take(self, e: Event) -> None:
+    def take(self, e: LogEvent) -> None:
         next(q for q in self.queues.values() if q and q[0] is e).popleft()
         self.ids |= {e.data["sent"]} if "sent" in e.data else set()
         if e.clock:
             self.last[str(e.node)] = e.clock[str(e.node)]
 
 
-def random_events(r: random.Random, by: str) -> list[Event]:
+def random_events(r: random.Random, by: str) -> list[LogEvent]:
     """Events of nodes that exchange messages.  A few are missing, and the rest may be reordered."""
     clocks: dict[int, dict[str, int]] = {n: {} for n in range(r.randint(1, 6))}
     on_way: list[tuple[int, dict[str, int]]] = []
@@ -95,7 +95,7 @@ def random_events(r: random.Random, by: str) -> list[Event]:
         if r.random() < 0.5:
             data["sent"] = i
             on_way.append((i, clock))
-        e = Event([Line("log", i + 1, data)], data, node, clock=clock if by == "clock" else {})
+        e = LogEvent([LogLine("log", i + 1, data)], data, node, clock=clock if by == "clock" else {})
         e.time = r.choice([0.0, float(i)])
         if r.random() < 0.95:
             out.append(e)

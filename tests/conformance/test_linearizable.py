@@ -18,9 +18,9 @@ from tried import tried
 from spectrace.checker.commands import linearizable as command
 from spectrace.checker.commands.linearizable import linearizable
 from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.logs.lines import Line
-from spectrace.checker.conformance.objects.histories import NEVER, Operation
-from spectrace.checker.conformance.objects.linearize import Found, Part, steps
+from spectrace.checker.conformance.logs.lines import LogLine
+from spectrace.checker.conformance.objects.histories import NEVER, ClientOperation
+from spectrace.checker.conformance.objects.linearize import LinearizationResult, Subhistory, steps
 from spectrace.checker.conformance.objects.spec_object import SpecObject
 from spectrace.cli import run
 
@@ -64,7 +64,7 @@ def write(tmp_path: Path) -> Any:
 # ── against the definition ──
 
 
-def effect(o: Operation, value: Any) -> tuple[bool, Any]:
+def effect(o: ClientOperation, value: Any) -> tuple[bool, Any]:
     """Whether an operation fits a register with this value, and the value after it."""
     if o.f == "read":
         return not o.known or o.answer == value, value
@@ -76,7 +76,7 @@ def effect(o: Operation, value: Any) -> tuple[bool, Any]:
     return True, new if value == old else value
 
 
-def by_definition(ops: list[Operation], effect_of: Any = effect, initial: Any = None) -> bool:
+def by_definition(ops: list[ClientOperation], effect_of: Any = effect, initial: Any = None) -> bool:
     """Is there an order of the answered operations and some others that respects real time and explains the answers?"""
     return any(
         _fits(order, effect_of, initial)
@@ -86,11 +86,11 @@ def by_definition(ops: list[Operation], effect_of: Any = effect, initial: Any = 
     )
 
 
-def _has_all_answered(order: tuple[Operation, ...], ops: list[Operation]) -> bool:
+def _has_all_answered(order: tuple[ClientOperation, ...], ops: list[ClientOperation]) -> bool:
     return all(any(o is x for x in order) for o in ops if o.known)
 
 
-def _fits(order: tuple[Operation, ...], effect_of: Any = effect, value: Any = None) -> bool:
+def _fits(order: tuple[ClientOperation, ...], effect_of: Any = effect, value: Any = None) -> bool:
     for i, o in enumerate(order):
         fits, value = effect_of(o, value)
         if not fits or any(later.ret < o.call for later in order[i + 1 :]):
@@ -99,7 +99,7 @@ def _fits(order: tuple[Operation, ...], effect_of: Any = effect, value: Any = No
 
 
 @st.composite
-def histories(draw: Any) -> list[Operation]:
+def histories(draw: Any) -> list[ClientOperation]:
     n = draw(st.integers(1, 5))
     ops = []
     times = draw(st.permutations(range(2 * n)))
@@ -109,17 +109,17 @@ def histories(draw: Any) -> list[Operation]:
         given = {"read": None, "write": draw(st.integers(1, 2)), "cas": [draw(st.integers(1, 2)), draw(st.integers(1, 3))]}[f]
         answer = draw(st.sampled_from([None, 1, 2, 3])) if f == "read" else draw(st.booleans())
         known = draw(st.integers(0, 3)) > 0
-        ops.append(Operation(f, None, given, i, call, Line("h", i, {}), answer, True, ret if known else NEVER))
+        ops.append(ClientOperation(f, None, given, i, call, LogLine("h", i, {}), answer, True, ret if known else NEVER))
     return sorted(ops, key=lambda o: o.call)
 
 
 @tried(150, 1500, histories())
-def test_the_search_finds_an_order_if_there_is_one(ops: list[Operation]) -> None:
-    found = Part(SpecObject(REGISTER, ops), ops).search(10**6)
+def test_the_search_finds_an_order_if_there_is_one(ops: list[ClientOperation]) -> None:
+    found = Subhistory(SpecObject(REGISTER, ops), ops).search(10**6)
     assert found.verdict == ("accept" if by_definition(ops) else "reject")
 
 
-def queue_effect(o: Operation, items: Any) -> tuple[bool, Any]:
+def queue_effect(o: ClientOperation, items: Any) -> tuple[bool, Any]:
     """`effect` for a queue."""
     if o.f == "enqueue":
         return True, (*items, o.given)
@@ -128,7 +128,7 @@ def queue_effect(o: Operation, items: Any) -> tuple[bool, Any]:
 
 
 @st.composite
-def queues(draw: Any) -> list[Operation]:
+def queues(draw: Any) -> list[ClientOperation]:
     """Histories of a queue; most are linearizable."""
     n = draw(st.integers(2, 6))
     times = draw(st.permutations(range(2 * n)))
@@ -138,7 +138,7 @@ def queues(draw: Any) -> list[Operation]:
     for i, (call, ret) in enumerate(calls):
         f, known = draw(st.sampled_from(["enqueue", "dequeue"])), draw(st.integers(0, 4)) > 0
         given = values[i] if f == "enqueue" else MISSING
-        ops.append(Operation(f, None, given, i, call, Line("h", i, {}), None, True, ret if known else NEVER))
+        ops.append(ClientOperation(f, None, given, i, call, LogLine("h", i, {}), None, True, ret if known else NEVER))
     items: Any = ()
     for o in sorted(ops, key=lambda o: o.call + draw(st.integers(0, 3))):
         o.answer = items[0] if o.f == "dequeue" and items else None
@@ -147,19 +147,19 @@ def queues(draw: Any) -> list[Operation]:
 
 
 @tried(40, 400, queues())
-def test_queues(ops: list[Operation]) -> None:
+def test_queues(ops: list[ClientOperation]) -> None:
     obj = command._object("fifo_queue", ops, None, command.Initial())
     (part,) = command._parts(obj, {"": ops}, command.Initial()).values()
     assert part.search(10**6).verdict == ("accept" if by_definition(ops, queue_effect, ()) else "reject")
 
 
-def text_effect(o: Operation, text: str) -> tuple[bool, str]:
+def text_effect(o: ClientOperation, text: str) -> tuple[bool, str]:
     """`effect` for a text with `append`."""
     return (not o.known or o.answer == text, text) if o.f == "get" else (True, o.given if o.f == "put" else text + o.given)
 
 
 @st.composite
-def texts(draw: Any) -> list[Operation]:
+def texts(draw: Any) -> list[ClientOperation]:
     """Histories of a text; most are linearizable."""
     n = draw(st.integers(1, 6))
     times = draw(st.permutations(range(2 * n)))
@@ -170,7 +170,7 @@ def texts(draw: Any) -> list[Operation]:
         given = None if f == "get" else draw(st.sampled_from(pieces))
         call, ret = sorted(times[2 * i : 2 * i + 2])
         known = draw(st.integers(0, 4)) > 0
-        ops.append(Operation(f, None, given, i, call, Line("h", i, {}), None, True, ret if known else NEVER))
+        ops.append(ClientOperation(f, None, given, i, call, LogLine("h", i, {}), None, True, ret if known else NEVER))
     value = ""
     for o in sorted(ops, key=lambda o: o.call + draw(st.integers(0, 2))):
         _, value = text_effect(replace(o, ret=NEVER), value)
@@ -179,10 +179,10 @@ def texts(draw: Any) -> list[Operation]:
 
 
 @tried(60, 600, texts())
-def test_merging_unread_texts_keeps_the_verdict(ops: list[Operation]) -> None:
+def test_merging_unread_texts_keeps_the_verdict(ops: list[ClientOperation]) -> None:
     obj = SpecObject(TEXT, ops)
     assert obj.single_value is not None and obj.single_value.text
-    assert Part(obj, ops).search(10**6).verdict == ("accept" if by_definition(ops, text_effect, "") else "reject")
+    assert Subhistory(obj, ops).search(10**6).verdict == ("accept" if by_definition(ops, text_effect, "") else "reject")
 
 
 def test_states_are_not_merged_if_the_length_is_read(write: Any, tmp_path: Path) -> None:
@@ -199,27 +199,27 @@ def test_states_are_not_merged_if_the_length_is_read(write: Any, tmp_path: Path)
 
 @settings(max_examples=30, deadline=None)
 @given(st.lists(histories(), min_size=2, max_size=3))
-def test_a_brief_first_try_changes_no_verdict(parts: list[list[Operation]]) -> None:
-    every = {str(i): Part(SpecObject(REGISTER, ops), ops) for i, ops in enumerate(parts)}
+def test_a_brief_first_try_changes_no_verdict(parts: list[list[ClientOperation]]) -> None:
+    every = {str(i): Subhistory(SpecObject(REGISTER, ops), ops) for i, ops in enumerate(parts)}
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(command, "FIRST_SEARCH_STATES", 1)
-        found = {k: Found("inconclusive", 0) for k in every}
+        found = {k: LinearizationResult("inconclusive", 0) for k in every}
         command._search(every, 10**6, found)
     good = all(by_definition(ops) for ops in parts)
     assert {f.verdict for f in found.values()} == {"accept"} if good else "reject" in {f.verdict for f in found.values()}
 
 
-def dense(n: int, clients: int, values: int, unknown: float) -> list[Operation]:
+def dense(n: int, clients: int, values: int, unknown: float) -> list[ClientOperation]:
     """A linearizable history of `n` overlapping operations on one register.  `clients`, `values`: how many there are.  `unknown`:
     the share of operations without an answer."""
-    r, ops, busy, value, at = random.Random(1), list[Operation](), dict[int, Operation](), None, 0
+    r, ops, busy, value, at = random.Random(1), list[ClientOperation](), dict[int, ClientOperation](), None, 0
     done: set[int] = set()
     while len(ops) < n or busy:
         at, c = at + 1, r.randrange(clients)
         if c not in busy and len(ops) < n:
             f = r.choice(["read", "write", "cas"])
             given = {"read": None, "write": r.randrange(values), "cas": [r.randrange(values), r.randrange(values)]}[f]
-            busy[c] = Operation(f, None, given, c, at, Line("h", at, {}), None, True, NEVER)
+            busy[c] = ClientOperation(f, None, given, c, at, LogLine("h", at, {}), None, True, NEVER)
             ops.append(busy[c])
         elif c in busy and c not in done:
             o, before = busy[c], value
@@ -236,13 +236,13 @@ def dense(n: int, clients: int, values: int, unknown: float) -> list[Operation]:
 @pytest.mark.parametrize(("clients", "values"), [(20, 5), (50, 5), (5, 10_000)])
 def test_many_concurrent_operations_need_few_configurations(clients: int, values: int) -> None:
     ops = dense(500, clients, values, 0.05)
-    found = Part(SpecObject(REGISTER, ops), ops).search(10_000)
+    found = Subhistory(SpecObject(REGISTER, ops), ops).search(10_000)
     assert found.verdict == "accept"
 
 
 @tried(50, 500, histories())
-def test_leaving_out_an_operation_agrees_with_the_definition(ops: list[Operation]) -> None:
-    part = Part(SpecObject(REGISTER, ops), ops)
+def test_leaving_out_an_operation_agrees_with_the_definition(ops: list[ClientOperation]) -> None:
+    part = Subhistory(SpecObject(REGISTER, ops), ops)
     found = part.search(10**6)
     if found.verdict == "reject":
         for x in part.levels[: found.level + 1]:

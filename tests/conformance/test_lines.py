@@ -11,9 +11,9 @@ import pytest
 
 import spectrace
 from spectrace.checker.commands.validate import validate
-from spectrace.checker.conformance.events.binding import load, parse
+from spectrace.checker.conformance.events.binding import load_binding, parse_binding
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 ROWS = [{"ev": "up", "n": 1, "ok": True}, {"ev": "up", "n": -2.5, "who": "Müller, A."}, {"ev": "down", "more": [1, {"a": 2}]}]
 NDJSON = """{"ev": "up", "n": 1, "ok": true}
@@ -61,15 +61,15 @@ def test_shapes_and_encodings(tmp_path: Path, shape: str, encoding: str, end: st
 def test_encodings_of_a_binding(tmp_path: Path, encoding: str) -> None:
     file = tmp_path / "binding.toml"
     file.write_bytes('spec = "räft"\n[[event]]\ndo = "Tick"\n'.encode(encoding))
-    found = load(file)
+    found = load_binding(file)
     assert (found.spec, found.event[0].do, found.event[0].at) == ("räft", "Tick", 2)
 
 
 def test_a_binding_that_is_no_text(tmp_path: Path) -> None:
     file = tmp_path / "binding.toml"
     file.write_bytes('spec = "räft"\n'.encode("latin-1"))
-    with pytest.raises(Mistake, match=r"binding.toml is not UTF-8 text"):
-        load(file)
+    with pytest.raises(UsageError, match=r"binding.toml is not UTF-8 text"):
+        load_binding(file)
 
 
 def test_nan_repeated_fields_and_a_truncated_line(tmp_path: Path) -> None:
@@ -95,7 +95,7 @@ def test_nan_repeated_fields_and_a_truncated_line(tmp_path: Path) -> None:
 def test_a_file_that_is_no_log(tmp_path: Path, text: str, said: str, hint: str) -> None:
     file = tmp_path / "log"
     file.write_bytes(text.encode(errors="surrogateescape"))
-    with pytest.raises(Mistake, match=said) as why:
+    with pytest.raises(UsageError, match=said) as why:
         read(file)
     assert hint in (why.value.hint or "")
 
@@ -112,5 +112,5 @@ instance i: top = 3
 """)
     file = tmp_path / "log"
     file.write_text("".join(f'{{"x": "{n}"}}\n' for n in range(1, 13)))
-    binding = parse("[sizes]\ntop = { max = 'x' }\n[after]\nx = 'x'\n[[event]]\ndo = 'Up'\n")
+    binding = parse_binding("[sizes]\ntop = { max = 'x' }\n[after]\nx = 'x'\n[[event]]\ndo = 'Up'\n")
     assert validate(spectrace.load(str(tmp_path / "up.spec")), [str(file)], binding).exit == 0

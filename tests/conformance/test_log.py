@@ -13,9 +13,9 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.commands.validate import Answer, validate
+from spectrace.checker.commands.validate import CommandResult, validate
 from spectrace.checker.conformance import EventLog
-from spectrace.checker.conformance.events.binding import load
+from spectrace.checker.conformance.events.binding import load_binding
 
 ROOT = Path(__file__).parents[2]
 
@@ -73,7 +73,7 @@ def test_it_imports_only_the_standard_library() -> None:
 # ── PySyncObj, installed from the package index ──
 
 
-def recorded(folder: Path, version: str, *options: str) -> Answer:
+def recorded(folder: Path, version: str, *options: str) -> CommandResult:
     target, out = folder / "lib", folder / "run.ndjson"
     pip = [sys.executable, "-m", "pip", "install", "-q", "--no-deps", "--target", str(target), f"pysyncobj=={version}"]
     try:
@@ -85,7 +85,7 @@ def recorded(folder: Path, version: str, *options: str) -> Answer:
     environment = {**os.environ, "PYTHONPATH": f"{target}{os.pathsep}{ROOT}"}
     recorder = ROOT / "traces/recorders/record_pysyncobj.py"
     subprocess.run([sys.executable, str(recorder), str(out), *options], env=environment, check=True, timeout=120)
-    return validate(spectrace.load("pysyncobj"), [str(out)], load(ROOT / "traces/pysyncobj/binding.toml"))
+    return validate(spectrace.load("pysyncobj"), [str(out)], load_binding(ROOT / "traces/pysyncobj/binding.toml"))
 
 
 @pytest.mark.slow

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from spectrace.checker.commands.linearizable import linearizable
-from spectrace.checker.conformance.events.extract import extract, read_rules
-from spectrace.checker.settings import Mistake
+from spectrace.checker.conformance.events.extract import extract_events, read_rules
+from spectrace.checker.settings import UsageError
 
 EVENT = """
 [[event]]
@@ -28,7 +28,7 @@ def events(tmp_path: Path) -> Any:
     def found(rules: str, text: str, name: str = "n1.log") -> list[dict[str, Any]]:
         (tmp_path / "rules.toml").write_text(rules)
         (tmp_path / name).write_text(text)
-        return list(extract(read_rules(tmp_path / "rules.toml"), [tmp_path / name]))[1:]
+        return list(extract_events(read_rules(tmp_path / "rules.toml"), [tmp_path / name]))[1:]
 
     return found
 
@@ -107,7 +107,7 @@ def test_rotated_files_are_one_log(tmp_path: Path) -> None:
     (tmp_path / "b.log-20261222").write_text("peer 1 is a\n")
     (tmp_path / "b.log-20261223").write_text("to 1\n")
     (tmp_path / "b.log").write_text("to 1\n")
-    found = list(extract(read_rules(tmp_path / "rules.toml"), sorted(tmp_path.glob("?.log*"))))[1:]
+    found = list(extract_events(read_rules(tmp_path / "rules.toml"), sorted(tmp_path.glob("?.log*"))))[1:]
     assert [e["to"] for e in found if e["node"] == "a"] == ["b", "c", "b", "d"]
     assert [e["to"] for e in found if e["node"] == "b"] == ["a", "a"]
     assert found[0]["at"] == "a.log.2.gz:2"
@@ -123,7 +123,7 @@ def test_two_formats_of_time(events: Any) -> None:
     """
     found = events(rules, "2026-12-23 08:33:01 one\nraft2026/12/23 08:33:02 two\n")
     assert [(e["ts"], e["text"]) for e in found] == [(int(AT), "one"), (int(AT) + 1, "two")]
-    with pytest.raises(Mistake, match=r"as `time_format` says: iso or %Y"):
+    with pytest.raises(UsageError, match=r"as `time_format` says: iso or %Y"):
         events(rules, "raftmonday morning two\n")
 
 
@@ -137,6 +137,6 @@ def test_two_formats_of_time(events: Any) -> None:
     ],
 )
 def test_mistakes(events: Any, rules: str, text: str, said: str) -> None:
-    with pytest.raises(Mistake) as why:
+    with pytest.raises(UsageError) as why:
         events(rules + EVENT % ("msg", "term"), text)
     assert said in why.value.text

@@ -8,8 +8,8 @@ import pytest
 
 import spectrace
 from spectrace.checker.commands.validate import validate
-from spectrace.checker.conformance.events.binding import parse
-from spectrace.checker.settings import Mistake
+from spectrace.checker.conformance.events.binding import parse_binding
+from spectrace.checker.settings import UsageError
 
 GOOD = """
 [sizes]
@@ -61,8 +61,8 @@ BINDINGS = {
 def error_text(folder: Path, log: str, binding: str) -> str:
     file = folder / "log.ndjson"
     file.write_bytes(log.encode(errors="surrogateescape"))
-    with pytest.raises(Mistake) as why:
-        validate(spectrace.load("two_phase_commit"), [str(file)], parse(binding, "binding.toml"))
+    with pytest.raises(UsageError) as why:
+        validate(spectrace.load("two_phase_commit"), [str(file)], parse_binding(binding, "binding.toml"))
     return why.value.text
 
 
@@ -75,7 +75,7 @@ def test_log(name: str, tmp_path: Path) -> None:
 def test_a_byte_order_mark(tmp_path: Path) -> None:
     file = tmp_path / "log.ndjson"
     file.write_text(LINE, "utf-8-sig")
-    assert validate(spectrace.load("two_phase_commit"), [str(file)], parse(GOOD, "binding.toml")).exit == 0
+    assert validate(spectrace.load("two_phase_commit"), [str(file)], parse_binding(GOOD, "binding.toml")).exit == 0
 
 
 @pytest.mark.parametrize("name", BINDINGS)
@@ -85,5 +85,5 @@ def test_binding(name: str, tmp_path: Path) -> None:
 
 
 def test_no_such_file() -> None:
-    with pytest.raises(Mistake, match="no such file"):
-        validate(spectrace.load("two_phase_commit"), ["nowhere.ndjson"], parse(GOOD))
+    with pytest.raises(UsageError, match="no such file"):
+        validate(spectrace.load("two_phase_commit"), ["nowhere.ndjson"], parse_binding(GOOD))

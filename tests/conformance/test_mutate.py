@@ -11,9 +11,9 @@ import pytest
 
 from spectrace.checker.commands.mutate import Scores, mutate
 from spectrace.checker.commands.validate import validate
-from spectrace.checker.conformance.logs.lines import Line, Log
-from spectrace.checker.conformance.mutation.mutants import Sampler, named, places
-from spectrace.checker.settings import Mistake
+from spectrace.checker.conformance.logs.lines import Log, LogLine
+from spectrace.checker.conformance.mutation.mutants import Sampler, format_path, mutable_fields
+from spectrace.checker.settings import UsageError
 from spectrace.cli import run
 
 TRACES = Path(__file__).parents[2] / "traces"
@@ -41,7 +41,7 @@ def test_outcomes_agree_with_validate(name: str, tmp_path: Path) -> None:
         file.write_text("".join(json.dumps(x.data) + "\n" for x in new))
         try:
             verdict = validate(name, [str(file)], str(folder / "binding.toml"), None).data()["verdict"]
-        except Mistake:
+        except UsageError:
             verdict = "reject"
         assert (verdict == "reject") == (o.is_ == "rejected"), o
         seen[o.is_] += 1
@@ -91,7 +91,7 @@ def test_distances_are_counted_from_the_change() -> None:
 
 def test_names_of_fields() -> None:
     line = {"a": {"b": 1}, "ops": [["set", 2], ["send", {"x": []}]]}
-    assert [named(p) for p, _ in places(line)] == [
+    assert [format_path(p) for p, _ in mutable_fields(line)] == [
         "a.b", "ops[][0]", "ops[][1]", "ops[]", "ops[][0]", "ops[][1].x", "ops[]", "ops"
     ]  # fmt: skip
 
@@ -111,7 +111,7 @@ def test_a_changed_time_counts_as_read(tmp_path: Path) -> None:
 def test_rows_keep_their_length_and_lists_do_not() -> None:
     """An array with the same length in all lines is taken as a tuple: mutants change its items, but not its length."""
     rows: list[dict[str, Any]] = [{"row": [1, n], "list": [7] * n} for n in range(1, 6)]
-    lines = [Line("f", n, r) for n, r in enumerate(rows, 1)]
+    lines = [LogLine("f", n, r) for n, r in enumerate(rows, 1)]
     drawn = Sampler([lines], 0, lambda _: False).draw("field", 100)
     assert {m.field for m in drawn if isinstance(m.old, list)} == {"list"}
     assert all(m.old != m.new for m in drawn)
@@ -126,7 +126,7 @@ def test_changed_fields_of_a_trace_of_etcd_are_found() -> None:
 
 def test_it_needs_a_log_that_is_accepted() -> None:
     bad = str(TRACES / "paxos/rejected/promise_lost.ndjson")
-    with pytest.raises(Mistake, match=r"promise_lost.ndjson:8: the log is not accepted"):
+    with pytest.raises(UsageError, match=r"promise_lost.ndjson:8: the log is not accepted"):
         mutate("paxos", [bad], kinds=["field"], limit=5, seed=0, jobs=1)
 
 

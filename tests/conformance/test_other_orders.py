@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.conformance.events.binding import parse
-from spectrace.checker.conformance.explaining.search import Search
+from spectrace.checker.conformance.events.binding import parse_binding
+from spectrace.checker.conformance.explaining.search import LogSearch
 from spectrace.checker.conformance.explaining.validate import Validation
 from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.language import load_model
@@ -45,14 +45,14 @@ def test_equivalent_orders_are_tried_once(tmp_path: Path, monkeypatch: pytest.Mo
     (tmp_path / "log").write_text("\n".join(map(json.dumps, [*lines, {"ts": 1.5, "node": "n7", "value": 5}])))
     calls = 0
 
-    def counted(self: Search, *args: Any) -> Any:
+    def counted(self: LogSearch, *args: Any) -> Any:
         nonlocal calls
         calls += 1
         return explain(self, *args)
 
-    explain = Search.explain
-    monkeypatch.setattr(Search, "explain", counted)
-    found = Validation(load_model(Source("steps.spec", SPEC)), parse(BINDING), [Log(str(tmp_path / "log"))]).run()
+    explain = LogSearch.explain
+    monkeypatch.setattr(LogSearch, "explain", counted)
+    found = Validation(load_model(Source("steps.spec", SPEC)), parse_binding(BINDING), [Log(str(tmp_path / "log"))]).run()
     assert found.verdict == "reject"
     assert calls < 1_200  # there are 120 orders of five events, but only 32 sets of them
 
@@ -65,7 +65,7 @@ SILENT, UNLOGGED = '[[silent]]\ndo = "Skip"\n', '[unlogged]\nwhen = "ev == \'res
 def validated(tmp_path: Path, binding: str, *events: tuple[float, str, str, int]) -> Any:
     lines = [dict(zip(("ts", "node", "ev", "value"), e, strict=True)) for e in events]
     (tmp_path / "log").write_text("\n".join(map(json.dumps, lines)))
-    return Validation(load_model(Source("steps.spec", HIDDEN)), parse(binding), [Log(str(tmp_path / "log"))]).run()
+    return Validation(load_model(Source("steps.spec", HIDDEN)), parse_binding(binding), [Log(str(tmp_path / "log"))]).run()
 
 
 @pytest.mark.parametrize(("more", "then"), [(SILENT, ("up", 3)), (UNLOGGED, ("restart", 1))])

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.commands.validate import Answer, validate
-from spectrace.checker.conformance.events.binding import parse
+from spectrace.checker.commands.validate import CommandResult, validate
+from spectrace.checker.conformance.events.binding import parse_binding
 
 SPEC = """
 protocol votes
@@ -70,12 +70,12 @@ complete = false
 
 @pytest.fixture
 def validated(tmp_path: Path) -> Any:
-    def validated(lines: list[dict[str, Any]], more: str = "") -> Answer:
+    def validated(lines: list[dict[str, Any]], more: str = "") -> CommandResult:
         (tmp_path / "votes.spec").write_text(SPEC)
         (tmp_path / "log.ndjson").write_text("".join(json.dumps(x) + "\n" for x in lines))
         binding = BINDING.replace('from = "src"', 'from = "src"\nid = "id"') if "[send]" in more else BINDING
         log = str(tmp_path / "log.ndjson")
-        return validate(spectrace.load(str(tmp_path / "votes.spec")), [log], parse(binding + more, "binding.toml"))
+        return validate(spectrace.load(str(tmp_path / "votes.spec")), [log], parse_binding(binding + more, "binding.toml"))
 
     return validated
 

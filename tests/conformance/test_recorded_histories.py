@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from spectrace.checker.commands.linearizable import linearizable
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 from spectrace.cli import run
 
 Rows = list[dict[str, Any]]
@@ -86,7 +86,7 @@ def test_compressed(tmp_path: Path, pack: Any) -> None:
     (tmp_path / "h").write_bytes(pack(table(history("7")).encode()))
     assert verdict(str(tmp_path / "h")) == "reject"
     (tmp_path / "h").write_bytes(pack(table(history("7")).encode())[:-20])
-    with pytest.raises(Mistake, match="h: "):
+    with pytest.raises(UsageError, match="h: "):
         verdict(str(tmp_path / "h"))
 
 
@@ -109,7 +109,7 @@ def test_a_write_whose_outcome_is_not_known(write: Any, told: dict[str, Any], la
     [('{"client": 1, "what": "write"}', "The first one has `client`, `what`"), ("12:00 INFO write x 1\n", "spectrace extract")],
 )
 def test_hints_for_a_file_that_is_no_history(write: Any, text: str, hint: str) -> None:
-    with pytest.raises(Mistake) as why:
+    with pytest.raises(UsageError) as why:
         verdict(write(text))
     assert hint in (why.value.hint or "")
 
@@ -141,7 +141,7 @@ def test_several_files_and_clocks_that_differ(write: Any) -> None:
     assert verdict(one, two, uncertainty="500ns") == "reject"
     assert verdict(one, two, uncertainty="1.5us") == "accept"
     events = [{"client": 0, "event": "start", "op": "set", "value": 1}, {"client": 0, "event": "end", "op": "set"}]
-    with pytest.raises(Mistake, match="need a time"):
+    with pytest.raises(UsageError, match="need a time"):
         verdict(write(events), write(events, "two"))
     assert run(["linearizable", one, two, "--uncertainty", "soon"]) == 1
 

@@ -11,10 +11,10 @@ from typing import Any
 import pytest
 
 from spectrace.checker.conformance.events import functions, regex
-from spectrace.checker.conformance.events.compiler import Formula, Names, parsed
-from spectrace.checker.conformance.events.expressions import MISSING, Reader, Round
-from spectrace.checker.conformance.events.regex import limited_searches
-from spectrace.checker.settings import Mistake
+from spectrace.checker.conformance.events.compiler import FieldDefinitions, Formula, parse_expression
+from spectrace.checker.conformance.events.expressions import MISSING, FieldCompiler, Round
+from spectrace.checker.conformance.events.regex import limit_search_time
+from spectrace.checker.settings import UsageError
 from spectrace.cli import run
 
 LINE: dict[str, Any] = {"ev": "go", "text": "a" * 60 + "!", "n": 7, "xs": list(range(1000)), "deep": {"er": [1, {"est": 2}]}}
@@ -102,8 +102,8 @@ def is_json_like(x: Any, depth: int = 0) -> bool:
 def test_known_escapes_are_harmless(text: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     try:
-        found = Reader({"other": "xs[0]"}).read(text)(dict(LINE))
-    except Mistake:
+        found = FieldCompiler({"other": "xs[0]"}).read(text)(dict(LINE))
+    except UsageError:
         found = None
     assert is_json_like(found), found
     assert not list(tmp_path.iterdir())
@@ -173,14 +173,14 @@ class RandomExpressions:
 
 def test_generated_code_uses_only_known_names() -> None:
     """The generated code has no attribute access and no name from the text."""
-    reader = Reader()
+    reader = FieldCompiler()
     ours = re.compile(r"v\d+")
     taken = 0
     for seed in range(2000):
         text = ast.unparse(ast.fix_missing_locations(RandomExpressions(seed).expr(random.Random(seed).randrange(1, 4))))
         try:
-            body = Formula(text, parsed(text), Names({}), reader.budget.functions).body
-        except Mistake:
+            body = Formula(text, parse_expression(text), FieldDefinitions({}), reader.budget.functions).body
+        except UsageError:
             continue
         taken += 1
         for node in ast.walk(body):
@@ -215,19 +215,19 @@ COSTLY = [
 @pytest.mark.parametrize("text", COSTLY)
 def test_costly_expressions_are_stopped(text: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(functions, "MAX_ITEMS", 1_000_000)
-    with pytest.raises(Mistake, match=r"takes too much for this line|is not possible"):
-        Reader().read(text)(dict(LINE))
+    with pytest.raises(UsageError, match=r"takes too much for this line|is not possible"):
+        FieldCompiler().read(text)(dict(LINE))
 
 
 def test_exponential_named_fields_are_stopped(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(functions, "MAX_ITEMS", 1_000_000)
     for first, op in (("xs", "+"), ("n", "*"), ("text", "+")):
         fields = {"f0": first} | {f"f{i}": f"f{i - 1} {op} f{i - 1}" for i in range(1, 60)}
-        with pytest.raises(Mistake, match="too"):
-            Reader(fields).read("f59")(dict(LINE))
+        with pytest.raises(UsageError, match="too"):
+            FieldCompiler(fields).read("f59")(dict(LINE))
     by_round = {"f0": "i"} | {f"f{i}": f"f{i - 1} - f{i - 1}" for i in range(1, 60)}
-    with pytest.raises(Mistake, match="too"):
-        Reader(by_round).read("f59 == 0")(Round(dict(LINE), 1))
+    with pytest.raises(UsageError, match="too"):
+        FieldCompiler(by_round).read("f59 == 0")(Round(dict(LINE), 1))
 
 
 @pytest.mark.parametrize(
@@ -236,23 +236,23 @@ def test_exponential_named_fields_are_stopped(monkeypatch: pytest.MonkeyPatch) -
      "[" * 90 + "]" * 90 + "+ " * 300 + "1", "1" + " + n" * 4000, "x" * 1_000_000, "0 if n else " * 1000 + "1", "'" * 9999],
 )  # fmt: skip
 def test_nested_too_deep(text: str) -> None:
-    with pytest.raises(Mistake) as why:
-        Reader().read(text)(dict(LINE))
+    with pytest.raises(UsageError) as why:
+        FieldCompiler().read(text)(dict(LINE))
     assert len(why.value.text) < 600
 
 
 def test_a_slow_regular_expression_is_stopped(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(regex, "TIMER_SECONDS", 0.025)
     monkeypatch.setattr(regex, "SEARCH_SECONDS", 0.05)
-    with limited_searches(), pytest.raises(Mistake, match=r"the regular expression `\(a\+\)\+b` takes too long"):
-        Reader().read("matches(text, '(a+)+b')")(dict(LINE))
+    with limit_search_time(), pytest.raises(UsageError, match=r"the regular expression `\(a\+\)\+b` takes too long"):
+        FieldCompiler().read("matches(text, '(a+)+b')")(dict(LINE))
 
 
 @pytest.mark.parametrize("pattern", ["(", "a{99999999999}", "(" * 3000 + ")" * 3000, "*", "(?P<a>x)(?P<a>y)"])
 def test_an_invalid_regular_expression(pattern: str) -> None:
-    with pytest.raises(Mistake, match="regular expression"):
-        Reader().read(f"matches(text, '{pattern}')")
-    assert Reader().read("matches(text, pattern)")({"text": "a", "pattern": pattern}) is False
+    with pytest.raises(UsageError, match="regular expression"):
+        FieldCompiler().read(f"matches(text, '{pattern}')")
+    assert FieldCompiler().read("matches(text, pattern)")({"text": "a", "pattern": pattern}) is False
 
 
 # ── values of valid expressions ──
@@ -288,7 +288,7 @@ def test_an_invalid_regular_expression(pattern: str) -> None:
     ],
 )
 def test_values(text: str, value: Any) -> None:
-    found = Reader().read(text)(dict(LINE))
+    found = FieldCompiler().read(text)(dict(LINE))
     assert found is MISSING if value is MISSING else found == value
 
 
@@ -299,7 +299,7 @@ def test_fields_named_like_python_keywords() -> None:
         "lambda == 'try'": True,
         "[try for try in [7, 8]]": [7, 8], "'class try'": "class try", "1 if try else 2": 1, "_.in": 5,
     }.items():  # fmt: skip
-        assert Reader().read(text)(line) == value, text
-    assert Reader({"x": "[x for x in xs[:2] if x]"}).read("x")(dict(LINE)) == [1]
-    assert Reader({"with": "try + 1"}).read("with * 2")(line) == 4
-    assert Reader().field("in")(line) == 5 and Reader({"in": "async"}).field("try")(line) == 1
+        assert FieldCompiler().read(text)(line) == value, text
+    assert FieldCompiler({"x": "[x for x in xs[:2] if x]"}).read("x")(dict(LINE)) == [1]
+    assert FieldCompiler({"with": "try + 1"}).read("with * 2")(line) == 4
+    assert FieldCompiler().field("in")(line) == 5 and FieldCompiler({"in": "async"}).field("try")(line) == 1

@@ -11,13 +11,13 @@ from hypothesis import strategies as st
 from tried import tried
 
 import spectrace
-from spectrace.checker.conformance.events.binding import parse
+from spectrace.checker.conformance.events.binding import parse_binding
 from spectrace.checker.conformance.explaining.validate import Validation
 from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import successors
-from spectrace.checker.report.trace import Plain
+from spectrace.checker.report.trace import JsonEncoder
 
 from .walks import Lines, walk, write
 
@@ -47,7 +47,7 @@ def binding(case: str) -> str:
 
 def matches(instance: Instance, line: dict[str, Any], name: str, choices: dict[str, Any], state: Any) -> bool:
     """Does a step of the spec match a line?"""
-    plain = Plain(instance)
+    plain = JsonEncoder(instance)
     if line.get("action") not in (None, name):
         return False
     if line.get("action") and line.get("self") and plain.value(choices.get("self")) not in (None, line["self"]):
@@ -68,10 +68,10 @@ def naive(case: str, instance: Instance, lines: Lines) -> tuple[int, set[Any]]:
                     yield a.name, dict(o.choices), o.state
 
     def holds(state: Any) -> bool:
-        from spectrace.checker.core.meaning import World, evaluate
+        from spectrace.checker.core.meaning import EvaluationScope, evaluate
 
         kinds = ("invariant", "lemma")
-        return all(evaluate(p.expr, {}, World(instance, state)) for p in instance.properties if p.kind in kinds)
+        return all(evaluate(p.expr, {}, EvaluationScope(instance, state)) for p in instance.properties if p.kind in kinds)
 
     front = {(tuple(s[k] for k in key), 0) for s in initial_states(instance)}
     for n, line in enumerate(lines):
@@ -122,7 +122,7 @@ def test_the_same_states_explain_a_log(log: tuple[str, Lines]) -> None:
         return
     with tempfile.TemporaryDirectory() as folder:
         file = write(Path(folder) / "log.ndjson", lines)
-        validation = Validation(spectrace.load(spec), parse(binding(case)), [Log(file)])
+        validation = Validation(spectrace.load(spec), parse_binding(binding(case)), [Log(file)])
         explained, states = naive(case, validation.instance, lines)
         result = validation.run()
         thorough = validation._search(True)
@@ -139,4 +139,4 @@ def test_unchanged_walks_are_accepted(case: str, tmp_path: Path) -> None:
     spec, name, sizes, _, _, _ = CASES[case]
     for seed in range(5):
         file = write(tmp_path / "log.ndjson", walk(spectrace.bind(spec, name, sizes), 30, seed))
-        assert Validation(spectrace.load(spec), parse(binding(case)), [Log(file)]).run().verdict == "accept"
+        assert Validation(spectrace.load(spec), parse_binding(binding(case)), [Log(file)]).run().verdict == "accept"

@@ -1,4 +1,4 @@
-"""A `Shared` sequence behaves like the tuple of its items."""
+"""A `SharedSequence` sequence behaves like the tuple of its items."""
 
 # ruff: noqa: RUF005, SIM202 - these tests are about + and !=
 
@@ -10,14 +10,14 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.conformance.following.clauses import common
-from spectrace.checker.conformance.following.shared import Shared, root
+from spectrace.checker.conformance.following.clauses import common_prefix_length
+from spectrace.checker.conformance.following.shared import SharedSequence, new_root
 from spectrace.checker.core.sequences import _common
 
 
 def grown(rng: random.Random, n: int) -> list[tuple[Any, tuple[Any, ...]]]:
     """Sequences derived from one another, each with the tuple that it should equal."""
-    found: list[tuple[Any, tuple[Any, ...]]] = [(root(), ())]
+    found: list[tuple[Any, tuple[Any, ...]]] = [(new_root(), ())]
     for _ in range(n):
         s, t = rng.choice(found[-8:])
         match rng.randrange(4):
@@ -41,7 +41,7 @@ def test_it_is_the_tuple_of_its_items(seed: int) -> None:
     rng = random.Random(seed)
     found = grown(rng, 60)
     for s, t in found:
-        assert type(s) is Shared and tuple(s) == t and len(s) == len(t) and bool(s) == bool(t) and repr(s) == repr(t)
+        assert type(s) is SharedSequence and tuple(s) == t and len(s) == len(t) and bool(s) == bool(t) and repr(s) == repr(t)
         assert s == t and t == s and not s != t and hash(s) == hash(t) and {s: 1}[t] == 1
         assert [s[i] for i in range(-len(t), len(t))] == [t[i] for i in range(-len(t), len(t))]
         a, b = rng.randint(0, len(t)), rng.randint(0, len(t))
@@ -51,15 +51,15 @@ def test_it_is_the_tuple_of_its_items(seed: int) -> None:
             s[len(t)]
     for s, t in rng.choices(found, k=60):
         r, u = rng.choice(found)
-        assert (s == r) == (t == u) and (s != r) == (t != u) and common(s, r) == _common(t, u, 0)
+        assert (s == r) == (t == u) and (s != r) == (t != u) and common_prefix_length(s, r) == _common(t, u, 0)
 
 
 def test_equal_sequences_share_a_chain_and_unused_chains_are_freed() -> None:
-    empty = root()
+    empty = new_root()
     a, b = empty + (1, 2, 3), empty + (1, 2, 4)
     assert (empty + (1, 2) + (4,)).chain is b.chain and (b[:2] + (3, 5)).chain is a.chain
     fork = [r for rs in a.chain.forks.values() for r in rs]
     assert len(fork) == 1 and fork[0]() is b.chain
     del b
     assert fork[0]() is None
-    assert root() + (1,) == empty + (1,) and common(root() + (1, 2), a) == 2
+    assert new_root() + (1,) == empty + (1,) and common_prefix_length(new_root() + (1, 2), a) == 2

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.conformance.events.binding import parse
+from spectrace.checker.conformance.events.binding import parse_binding
 
 SPEC = """protocol p
 record R(v: int)
@@ -20,7 +20,7 @@ single process P
 instance one:
 """
 HUGE = "1000000000000 * 1000000000000"
-BINDING = parse("[[event]]\ndo = 'A'")
+BINDING = parse_binding("[[event]]\ndo = 'A'")
 
 
 @pytest.fixture(autouse=True)

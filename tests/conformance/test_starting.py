@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.checker.conformance import EventLog
-from spectrace.checker.conformance.events.binding import parse
+from spectrace.checker.conformance.events.binding import parse_binding
 from spectrace.cli import run
 
 TRACES = Path(__file__).parents[2] / "traces"
@@ -22,7 +22,7 @@ def test_it_finds_events_fields_variables_and_clocks(capsys: Any) -> None:
     assert found["after"]["term[self]"] == "post.term" and found["names"]["self"] == "Server = node"
     assert [e["when"] for e in found["event"]][:2] == ["ev == 'recv'", "ev == 'tick'"]
     assert "# 22 lines" in text and 'post.role                            40  text: "follower"' in text
-    parse(text)
+    parse_binding(text)
 
 
 def test_it_finds_actions_by_their_names(tmp_path: Path, capsys: Any) -> None:
@@ -33,7 +33,7 @@ def test_it_finds_actions_by_their_names(tmp_path: Path, capsys: Any) -> None:
     rules = {e["when"]: e.get("do", "") for e in tomllib.loads(out.read_text())["event"]}
     assert "Prepare" in rules["event == 'prepare'"] and rules["event == 'decide_commit'"] == "DecideCommit"
     assert run(["new", "--binding", str(log)]) == 0
-    parse(capsys.readouterr().out)
+    parse_binding(capsys.readouterr().out)
 
 
 def test_mistakes(tmp_path: Path, capsys: Any) -> None:

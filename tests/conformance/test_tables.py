@@ -9,7 +9,7 @@ import pytest
 
 import spectrace
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 ROWS = [{"ev": "up", "n": 1, "ok": True}, {"ev": "a, b", "n": 2}]
 
@@ -52,7 +52,7 @@ def test_dialects(read: Any, text: str) -> None:
     ],
 )
 def test_errors(read: Any, text: str, message: str) -> None:
-    with pytest.raises(Mistake, match=message):
+    with pytest.raises(UsageError, match=message):
         read(text)
 
 

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.conformance.logs.times import AnyTimes, Times
-from spectrace.checker.settings import Mistake
+from spectrace.checker.conformance.logs.times import AnyTimeReader, TimeReader
+from spectrace.checker.settings import UsageError
 
 AT = 1795613711.729
 
@@ -47,33 +47,33 @@ AT = 1795613711.729
     ],
 )
 def test_times(format: str, zone: str, text: Any, seconds: float | None) -> None:
-    found = Times(format, zone).read(text)
+    found = TimeReader(format, zone).read(text)
     assert found == (None if seconds is None else pytest.approx(seconds, abs=2e-6))
 
 
 def test_without_a_zone_it_is_that_of_the_machine() -> None:
-    assert Times().read("2026-11-25 13:35:11") == datetime(2026, 11, 25, 13, 35, 11).timestamp()
+    assert TimeReader().read("2026-11-25 13:35:11") == datetime(2026, 11, 25, 13, 35, 11).timestamp()
 
 
 def test_the_first_number_decides_the_unit() -> None:
-    times = Times()
+    times = TimeReader()
     assert [times.read(x) for x in ("99999999999000", "100000000001000")] == [99999999999.0, 100000000001.0]
 
 
 def test_times_without_a_year_or_day_wrap_around() -> None:
-    times = Times("%b %d %H:%M:%S", "UTC")
+    times = TimeReader("%b %d %H:%M:%S", "UTC")
     last = times.read("Feb 29 12:00:00")  # without a year, a leap year is assumed
     assert last is not None
     end = times.after("Dec 31 23:59:59", last)
     assert end is not None and times.after("Jan  1 00:00:01", end) == end + 2
-    clock = Times("%H:%M:%S", "UTC")
+    clock = TimeReader("%H:%M:%S", "UTC")
     late = clock.read("23:59:59")
     assert late is not None and clock.after("00:00:01", late) == late + 2 == clock.after("00:00:01", late - 1)
 
 
 def test_an_unknown_zone() -> None:
-    with pytest.raises(Mistake, match="`Mars` is no time zone"):
-        Times(zone="Mars")
+    with pytest.raises(UsageError, match="`Mars` is no time zone"):
+        TimeReader(zone="Mars")
 
 
 @pytest.mark.parametrize(
@@ -84,12 +84,12 @@ def test_an_unknown_zone() -> None:
     ],
 )  # fmt: skip
 def test_usual_formats(text: str) -> None:
-    assert AnyTimes([""], "UTC").after(text, 0.0) == 1795613711
-    assert AnyTimes(["%H"], "UTC").after(text, 0.0) is None
+    assert AnyTimeReader([""], "UTC").after(text, 0.0) == 1795613711
+    assert AnyTimeReader(["%H"], "UTC").after(text, 0.0) is None
 
 
 def test_the_usual_format_without_a_year() -> None:
-    times = AnyTimes([""], "UTC")
+    times = AnyTimeReader([""], "UTC")
     first = times.after("Dec 31 23:59:59", 0.0)
     assert first is not None and times.after("Jan  1 00:00:00", first) == first + 1
 
@@ -99,6 +99,6 @@ def test_the_usual_format_without_a_year() -> None:
     [("1231 23:59:59.5", "0101 00:00:00.5"), ("23:59:59,5", "00:00:00,5"), ("Dec 31 23:59:59", "Jan  1 00:00:00")],
 )
 def test_usual_formats_without_a_year_or_day(before: str, after: str) -> None:
-    times = AnyTimes([""], "UTC")
+    times = AnyTimeReader([""], "UTC")
     first = times.after(before, 0.0)
     assert first is not None and times.after(after, first) == first + 1

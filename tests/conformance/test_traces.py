@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.commands.validate import Answer, RecordAnswer, validate
-from spectrace.checker.conformance.events.binding import load
-from spectrace.checker.conformance.explaining.validate import binding_beside
+from spectrace.checker.commands.validate import CommandResult, RecordAnswer, validate
+from spectrace.checker.conformance.events.binding import load_binding
+from spectrace.checker.conformance.explaining.validate import find_binding
 from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.conformance.records.record import is_record
 
@@ -33,12 +33,12 @@ def header(path: Path) -> dict[str, Any]:
     return dict(json.loads(text.split(b"\n")[0]))
 
 
-def answer(path: Path) -> Answer | RecordAnswer:
+def answer(path: Path) -> CommandResult | RecordAnswer:
     shown = str(path.relative_to(TRACES.parent))
     if is_record(Log(shown)):
         return validate(path.parents[1].name, [shown], None, None)
-    file = Path(binding_beside(path.parents[1].name, [shown]))
-    binding = load(file.relative_to(TRACES.parent))  # relative, as long lines of a report are cut
+    file = Path(find_binding(path.parents[1].name, [shown]))
+    binding = load_binding(file.relative_to(TRACES.parent))  # relative, as long lines of a report are cut
     return validate(spectrace.load(binding.spec or path.parents[1].name), [shown], binding, INSTANCES.get(path.stem))
 
 
@@ -91,5 +91,5 @@ def test_a_killed_process_may_have_sent_an_unlogged_message(index: int, exit_cod
     before = [x for i, x in enumerate(lines[:receipt]) if i < restart or b'"node":"n2"' not in x]
     log = tmp_path / "log.ndjson"
     log.write_bytes(b"\n".join([*before, lines[receipt].replace(b'"log_idx":126', f'"log_idx":{index}'.encode())]) + b"\n")
-    binding = load("traces/pysyncobj/binding.toml")
+    binding = load_binding("traces/pysyncobj/binding.toml")
     assert validate(spectrace.load("pysyncobj"), [str(log)], binding).exit == exit_code

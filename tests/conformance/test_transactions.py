@@ -14,22 +14,22 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from spectrace.checker.commands.linearizable import linearizable
-from spectrace.checker.conformance.logs.lines import Line
-from spectrace.checker.conformance.objects.histories import Operation
-from spectrace.checker.conformance.objects.linearize import Part
-from spectrace.checker.conformance.objects.store import Store, components
+from spectrace.checker.conformance.logs.lines import LogLine
+from spectrace.checker.conformance.objects.histories import ClientOperation
+from spectrace.checker.conformance.objects.linearize import Subhistory
+from spectrace.checker.conformance.objects.store import StoreObject, components
 from spectrace.checker.conformance.objects.transactions import execute
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 # ── against the definition ──
 
 
-def conditional(o: Operation) -> bool:
+def conditional(o: ClientOperation) -> bool:
     """Is it of the form [conditions, steps]?"""
     return not all(part and isinstance(part[0], str) for part in o.given)
 
 
-def effect(o: Operation, state: dict[str, Any]) -> dict[str, Any] | None:
+def effect(o: ClientOperation, state: dict[str, Any]) -> dict[str, Any] | None:
     """The state after an operation, None if it does not fit."""
     new, read = dict(state), []
     expects, body = o.given if conditional(o) else ([], o.given)
@@ -45,13 +45,13 @@ def effect(o: Operation, state: dict[str, Any]) -> dict[str, Any] | None:
     return new if not o.known or answer == o.answer else None
 
 
-def by_definition(ops: list[Operation]) -> bool:
+def by_definition(ops: list[ClientOperation]) -> bool:
     known = {i for i, o in enumerate(ops) if o.known}
     every = range(len(ops))
     return any(known <= set(p) and _fits([ops[i] for i in p]) for n in range(len(ops) + 1) for p in permutations(every, n))
 
 
-def _fits(order: list[Operation]) -> bool:
+def _fits(order: list[ClientOperation]) -> bool:
     state: dict[str, Any] | None = {}
     for i, o in enumerate(order):
         if any(later.ret < o.call for later in order[i + 1 :]):
@@ -73,10 +73,10 @@ def parts(kinds: tuple[str, ...]) -> tuple[Any, Any]:
 
 
 @st.composite
-def histories(draw: Any, kinds: list[str], conditions: bool) -> list[Operation]:
+def histories(draw: Any, kinds: list[str], conditions: bool) -> list[ClientOperation]:
     """Four transactions that may overlap, with random answers of the right form; some have no answer."""
     events = draw(st.permutations([i for i in range(4) for _ in range(2)]))
-    ops: dict[int, Operation] = {}
+    ops: dict[int, ClientOperation] = {}
     values = values_of(kinds)
     steps, expected = parts(tuple(kinds))
     for at, i in enumerate(events):
@@ -84,7 +84,7 @@ def histories(draw: Any, kinds: list[str], conditions: bool) -> list[Operation]:
             given: Any = [[f, k, None if f == "r" else v] for f, k, v in draw(steps)]
             if draw(st.booleans()) and conditions:
                 given = [draw(expected), given]
-            ops[i] = Operation("txn", None, given, i, at, Line("", at, {}))
+            ops[i] = ClientOperation("txn", None, given, i, at, LogLine("", at, {}))
         elif draw(st.integers(0, 3)):
             o, o_body = ops[i], ops[i].given[1] if conditional(ops[i]) else ops[i].given
             o.ret, o.answer = at, [[f, k, draw(st.sampled_from(values)) if f == "r" else v] for f, k, v in o_body]
@@ -99,10 +99,10 @@ def histories(draw: Any, kinds: list[str], conditions: bool) -> list[Operation]:
 def test_the_search_finds_an_order_if_there_is_one(kind: str, conditions: bool, examples: int) -> None:
     @settings(max_examples=examples, deadline=None)
     @given(histories([kind], conditions))
-    def agrees(ops: list[Operation]) -> None:
-        store = Store(ops)
+    def agrees(ops: list[ClientOperation]) -> None:
+        store = StoreObject(ops)
         found = components(store, list(filter(store.matters, ops)))
-        assert all(Part(store, part).search(100_000).verdict == "accept" for part in found) == by_definition(ops)
+        assert all(Subhistory(store, part).search(100_000).verdict == "accept" for part in found) == by_definition(ops)
 
     agrees()
 
@@ -184,7 +184,7 @@ def test_transactions_of_our_own_store(write: Any) -> None:
 
 @pytest.mark.parametrize("value", [[["r"]], [["x", 1, 2]], "x", [5], {"a": 1}])
 def test_an_invalid_transaction_is_reported_with_its_line(write: Any, value: Any) -> None:
-    with pytest.raises(Mistake, match=r"h.ndjson:1: `txn` of .* is no transaction"):
+    with pytest.raises(UsageError, match=r"h.ndjson:1: `txn` of .* is no transaction"):
         linearizable(write([{"process": 0, "type": "invoke", "f": "txn", "value": value}]), None)
 
 

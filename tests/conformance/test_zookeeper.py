@@ -13,9 +13,9 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.commands.validate import Answer, validate
-from spectrace.checker.conformance.events.binding import load
-from spectrace.checker.conformance.events.extract import extract, packed, read_rules
+from spectrace.checker.commands.validate import CommandResult, validate
+from spectrace.checker.conformance.events.binding import load_binding
+from spectrace.checker.conformance.events.extract import encode_events, extract_events, read_rules
 
 ROOT = Path(__file__).parents[2]
 FOLDER = ROOT / "traces/zookeeper"
@@ -35,7 +35,7 @@ def recorded(recorder: ModuleType, tmp_path_factory: pytest.TempPathFactory) -> 
     if lacking := recorder.missing():
         pytest.skip(f"ZooKeeper cannot be run: {lacking}")
     logs = recorder.record(tmp_path_factory.mktemp("run"), 3, "write 10; kill leader; write 10; start; wait 3; write 3; wait 1")
-    return list(extract(read_rules(FOLDER / "extract.toml"), logs))
+    return list(extract_events(read_rules(FOLDER / "extract.toml"), logs))
 
 
 def shipped(name: str) -> list[dict[str, Any]]:
@@ -43,10 +43,10 @@ def shipped(name: str) -> list[dict[str, Any]]:
         return [json.loads(line) for line in file]
 
 
-def answer(events: list[dict[str, Any]], tmp_path: Path) -> Answer:
+def answer(events: list[dict[str, Any]], tmp_path: Path) -> CommandResult:
     log = tmp_path / "run.ndjson"
-    log.write_bytes(packed(events, log.name))
-    return validate(spectrace.load("zookeeper"), [str(log)], load(FOLDER / "binding.toml"))
+    log.write_bytes(encode_events(events, log.name))
+    return validate(spectrace.load("zookeeper"), [str(log)], load_binding(FOLDER / "binding.toml"))
 
 
 @pytest.mark.slow
@@ -193,7 +193,7 @@ def test_logs_of_each_version_and_pattern(tmp_path: Path, pattern: str, notifica
             for i, (a, b, c) in enumerate(rows)
         )
     )
-    said = list(extract(read_rules(FOLDER / "extract.toml"), [log]))[1:]
+    said = list(extract_events(read_rules(FOLDER / "extract.toml"), [log]))[1:]
     assert [(e["node"], e["ev"]) for e in said] == [(2, "Start"), (2, "FLE.Send")]
     assert {n: said[1][n] for n in ("to", "vote", "zxid", "round", "epoch")} == {
         "to": 1,

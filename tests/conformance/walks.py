@@ -8,7 +8,7 @@ from typing import Any
 
 import spectrace
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.report.trace import Plain
+from spectrace.checker.report.trace import JsonEncoder
 
 Lines = list[dict[str, Any]]
 
@@ -16,7 +16,7 @@ Lines = list[dict[str, Any]]
 def walk(instance: Instance, depth: int, seed: int) -> Lines:
     """The steps of one random walk as lines: action, self, choices, received, sent, post."""
     trace = spectrace.simulate(instance, traces=1, depth=depth, seed=seed, deadlock=False).traces[0]
-    steps = Plain(instance).trace(trace) or []
+    steps = JsonEncoder(instance).trace(trace) or []
     keep = ("action", "self", "choices", "received", "sent")
     return [{"i": n, **{k: d[k] for k in keep}, "post": d["state"]} for n, d in enumerate(steps[1:], 1)]
 

@@ -35,7 +35,7 @@ def test_written_data_is_read_back(folder: Path, capsys: pytest.CaptureFixture[s
 
 
 def test_the_lock_is_exclusive(folder: Path):
-    with cache.alone("a"):
+    with cache.lock_entry("a"):
         (lock,) = folder.glob("*.lock")
         with open(lock) as file, pytest.raises(BlockingIOError):
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -45,7 +45,7 @@ def test_the_lock_is_exclusive(folder: Path):
 
 def test_the_lock_does_not_block_without_a_folder(folder: Path, tmp_path: Path):
     (tmp_path / "made").write_text("no folder")
-    with cache.alone("a"), cache.alone("a"):
+    with cache.lock_entry("a"), cache.lock_entry("a"):
         pass
 
 

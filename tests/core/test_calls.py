@@ -7,7 +7,7 @@ import pytest
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.binder import Binder
-from spectrace.checker.core.rooms import Room, has_rooms
+from spectrace.checker.core.rooms import Capacity, has_capacities
 from spectrace.checker.errors import BindError
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
@@ -21,7 +21,7 @@ def test_each_call_has_the_types_of_its_arguments() -> None:
         return binder._body(model.defs["f"], (t,)).type
 
     assert [result(types.Int(0, hi)) for hi in (3, 5, 3)] == [types.Int(0, 3), types.Int(0, 5), types.Int(0, 3)]
-    assert has_rooms(result(types.Int(0, Room(3, "most x")))) and not has_rooms(result(types.Int(0, 3)))
+    assert has_capacities(result(types.Int(0, Capacity(3, "most x")))) and not has_capacities(result(types.Int(0, 3)))
 
 
 def test_a_primed_call_does_not_prime_other_calls() -> None:

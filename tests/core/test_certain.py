@@ -8,7 +8,7 @@ from random import Random
 import pytest
 
 from spectrace.checker.core.bind import bind
-from spectrace.checker.core.certain import Known
+from spectrace.checker.core.certain import KnownFacts
 from spectrace.checker.core.ir import Apply, Check, Const, Expr, If, Let, Local, Quant, SetOf
 from spectrace.checker.core.lower import lower
 from spectrace.checker.core.meaning import evaluate
@@ -67,7 +67,7 @@ def assignments() -> list[dict[str, int]]:
 def test_proved_conditions_are_true(examples: int) -> None:
     proved = 0
     for seed in range(examples):
-        rng, known = Random(seed), Known()
+        rng, known = Random(seed), KnownFacts()
         assumed = [(conditions(rng, RANGES), rng.random() < 0.5) for _ in range(rng.randint(0, 3))]
         cond = conditions(rng, RANGES)
         for e, truth in assumed:
@@ -81,7 +81,7 @@ def test_proved_conditions_are_true(examples: int) -> None:
 
 
 def test_a_divided_inequality_is_rounded_correctly() -> None:
-    a, known = Local(RANGES["a"], "a"), Known()
+    a, known = Local(RANGES["a"], "a"), KnownFacts()
     known.learn(apply("lt", apply("add", a, a), Const(Int(4, 4), 4)))
     assert known.implies(apply("lt", a, Const(Int(2, 2), 2)))
     assert not known.implies(apply("lt", a, Const(Int(1, 1), 1)))

@@ -14,7 +14,15 @@ import pytest
 
 from spectrace.checker import deadline
 from spectrace.checker.core.types import Int, values
-from spectrace.checker.deadline import Full, Late, held, limited, paused, until, within
+from spectrace.checker.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    cap_timeout,
+    enforce_deadline,
+    enforce_limits,
+    memory_in_use,
+    suspend_limits,
+)
 
 
 def expire_in(seconds: float) -> None:
@@ -24,26 +32,26 @@ def expire_in(seconds: float) -> None:
 
 
 def test_a_loop_is_interrupted() -> None:
-    with pytest.raises(Late), until(time.perf_counter() + 0.01):
+    with pytest.raises(TimeLimitExceeded), enforce_deadline(time.perf_counter() + 0.01):
         while True:
             pass
 
 
 def test_none_sets_no_timer() -> None:
-    with until(None):
+    with enforce_deadline(None):
         assert signal.getitimer(signal.ITIMER_REAL)[0] == 0
-    assert within(None, None) is None and within(None, 3.0) == 3.0
+    assert cap_timeout(None, None) is None and cap_timeout(None, 3.0) == 3.0
 
 
 def test_a_block_past_its_limit_does_not_start() -> None:
-    with pytest.raises(Late), until(time.perf_counter() - 1):
+    with pytest.raises(TimeLimitExceeded), enforce_deadline(time.perf_counter() - 1):
         raise AssertionError("begun")
 
 
 def test_nested_limits() -> None:
     """When the inner block ends, the alarm of the outer one is set again."""
-    with pytest.raises(Late), until(time.perf_counter() + 0.05):
-        with until(time.perf_counter() + 100):
+    with pytest.raises(TimeLimitExceeded), enforce_deadline(time.perf_counter() + 0.05):
+        with enforce_deadline(time.perf_counter() + 100):
             pass
         while True:
             pass
@@ -53,14 +61,14 @@ def test_nested_limits() -> None:
 def test_no_alarm_while_paused() -> None:
     finished = False
     try:
-        with until(time.perf_counter() + 1000):
+        with enforce_deadline(time.perf_counter() + 1000):
             expire_in(0.2)
-            with paused():
+            with suspend_limits():
                 end = time.perf_counter() + 0.25
                 while time.perf_counter() < end:
                     pass
                 finished = True
-    except Late:
+    except TimeLimitExceeded:
         pass
     assert finished and signal.getitimer(signal.ITIMER_REAL)[0] == 0
 
@@ -78,7 +86,7 @@ def test_not_raised_in_a_finalizer() -> None:
                 pass
             Slow.ended = True
 
-    with pytest.raises(Late), until(time.perf_counter() + 1000):
+    with pytest.raises(TimeLimitExceeded), enforce_deadline(time.perf_counter() + 1000):
         Slow()
         while True:
             pass
@@ -87,7 +95,7 @@ def test_not_raised_in_a_finalizer() -> None:
 
 def test_too_much_memory() -> None:
     kept = []
-    with pytest.raises(Full), limited(None, held() + (64 << 20)):
+    with pytest.raises(MemoryLimitExceeded), enforce_limits(None, memory_in_use() + (64 << 20)):
         while True:
             kept.append(bytes(range(256)) * 4096)
     assert len(kept) < 1024
@@ -104,7 +112,7 @@ def test_an_alarm_while_the_block_ends(monkeypatch: pytest.MonkeyPatch) -> None:
             signal.raise_signal(signal.SIGALRM)
 
     monkeypatch.setattr(signal, "setitimer", with_alarm)
-    with limited(time.perf_counter() + 1000, 1 << 50):
+    with enforce_limits(time.perf_counter() + 1000, 1 << 50):
         pass
     assert not deadline.ACTIVE_LIMITS
     assert signal.getitimer(signal.ITIMER_REAL)[0] == 0 and signal.getsignal(signal.SIGALRM) is signal.SIG_DFL
@@ -119,7 +127,7 @@ def test_not_raised_in_a_weak_reference_callback(monkeypatch: pytest.MonkeyPatch
     ignored: list[object] = []
     monkeypatch.setattr(sys, "unraisablehook", ignored.append)
     for _ in range(20):
-        with pytest.raises(Late), until(time.perf_counter() + 0.002):
+        with pytest.raises(TimeLimitExceeded), enforce_deadline(time.perf_counter() + 0.002):
             while True:
                 things = [Thing() for _ in range(100)]
                 kept = weakref.WeakSet(things)
@@ -127,21 +135,21 @@ def test_not_raised_in_a_weak_reference_callback(monkeypatch: pytest.MonkeyPatch
     assert not ignored and not kept
 
 
-@pytest.mark.parametrize(("number", "raised"), [(signal.SIGALRM, Late), (signal.SIGINT, KeyboardInterrupt)])
+@pytest.mark.parametrize(("number", "raised"), [(signal.SIGALRM, TimeLimitExceeded), (signal.SIGINT, KeyboardInterrupt)])
 def test_not_raised_in_a_garbage_collector_callback(number: int, raised: type[BaseException]) -> None:
     """Python would print and ignore an exception there.  The alarm would come again, but Ctrl-C would be lost."""
     ended = []
 
     def callback(phase: str, _: object) -> None:
         if phase == "stop" and not ended:
-            if raised is Late:
+            if raised is TimeLimitExceeded:
                 deadline.ACTIVE_LIMITS[-1].end = 0.0
             signal.raise_signal(number)
             ended.append(phase)
 
     before = signal.signal(signal.SIGINT, signal.default_int_handler)
     try:
-        with pytest.raises(raised), deadline.interruptible(), until(time.perf_counter() + 1000):
+        with pytest.raises(raised), deadline.interruptible(), enforce_deadline(time.perf_counter() + 1000):
             gc.callbacks.append(callback)
             gc.collect(0)
     finally:
@@ -151,14 +159,18 @@ def test_not_raised_in_a_garbage_collector_callback(number: int, raised: type[Ba
 
 
 def test_the_outer_limit_holds_in_an_inner_block() -> None:
-    with pytest.raises(Late), until(time.perf_counter() + 0.05), limited(time.perf_counter() + 1000, 1 << 50):
+    with (
+        pytest.raises(TimeLimitExceeded),
+        enforce_deadline(time.perf_counter() + 0.05),
+        enforce_limits(time.perf_counter() + 1000, 1 << 50),
+    ):
         while True:
             pass
     assert signal.getitimer(signal.ITIMER_REAL)[0] == 0
 
 
 def test_listing_a_vast_type_ends_at_a_limit() -> None:
-    with pytest.raises(Late), until(time.perf_counter() + 0.05):
+    with pytest.raises(TimeLimitExceeded), enforce_deadline(time.perf_counter() + 0.05):
         frozenset(values(Int(0, 10**30)))
 
 
@@ -169,7 +181,7 @@ def test_the_timer_of_the_caller_is_restored() -> None:
     started = time.perf_counter()
     try:
         signal.setitimer(signal.ITIMER_REAL, 0.2)
-        with until(started + 100):
+        with enforce_deadline(started + 100):
             time.sleep(0.05)
         while not alarms and time.perf_counter() < started + 10:
             time.sleep(0.01)
@@ -200,7 +212,7 @@ with until(time.perf_counter() + 0.01):
 def test_an_import_is_finished_first(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "expiring.py").write_text(EXPIRING_MODULE)
     monkeypatch.syspath_prepend(tmp_path)
-    with pytest.raises(Late), until(time.perf_counter() + 1000):
+    with pytest.raises(TimeLimitExceeded), enforce_deadline(time.perf_counter() + 1000):
         import_module("expiring")
     assert sys.modules.pop("expiring").complete
 
@@ -208,7 +220,7 @@ def test_an_import_is_finished_first(tmp_path: Path, monkeypatch: pytest.MonkeyP
 def test_a_block_in_a_module_that_is_being_imported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "limited_module.py").write_text(LIMITED_MODULE)
     monkeypatch.syspath_prepend(tmp_path)
-    with pytest.raises(Late):
+    with pytest.raises(TimeLimitExceeded):
         import_module("limited_module")
 
 
@@ -218,5 +230,5 @@ def test_not_wrapped_while_a_class_is_made() -> None:
             deadline.ACTIVE_LIMITS[-1].end = 0.0
             signal.raise_signal(signal.SIGALRM)
 
-    with pytest.raises(Late), until(time.perf_counter() + 1000):
+    with pytest.raises(TimeLimitExceeded), enforce_deadline(time.perf_counter() + 1000):
         type("Made", (), {"field": Descriptor()})

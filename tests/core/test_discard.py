@@ -7,7 +7,7 @@ import pytest
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.meaning import render
 from spectrace.checker.engines.native.run import explore as native
-from spectrace.checker.engines.python.explore import Explorer
+from spectrace.checker.engines.python.explore import ReferenceSearch
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits
@@ -40,7 +40,7 @@ instance two: P = 2
 LARGE = "(t: 1..2, pad: 0..100000)"
 
 
-def states(word: str, end: str = "", large: bool = False) -> Explorer:
+def states(word: str, end: str = "", large: bool = False) -> ReferenceSearch:
     """Explores SPEC with both engines, asserts that they agree, and returns the reference engine.  `word`, `end`: the text before
     and after the condition of each handler.  `large`: gives the messages a large extra field."""
     text = SPEC.format(word=word, end=end, capacity=" capacity 6" if large else "")
@@ -52,7 +52,7 @@ def states(word: str, end: str = "", large: bool = False) -> Explorer:
             .replace("(t) from", "(t, _) from")
         )
     instance = bind(load_model(Source("terms.spec", text)))
-    oracle = Explorer(instance, Limits(), deadlock=False)
+    oracle = ReferenceSearch(instance, Limits(), deadlock=False)
     expected = oracle.run()
     for symmetry in (False, True):
         found = native(instance, symmetry=symmetry, deadlock=False)
@@ -61,7 +61,7 @@ def states(word: str, end: str = "", large: bool = False) -> Explorer:
     return oracle
 
 
-def process_states(oracle: Explorer) -> set[str]:
+def process_states(oracle: ReferenceSearch) -> set[str]:
     return {f"{render(s['term'])} {render(s['acks'])}" for _, _, s in oracle.states.values()}
 
 

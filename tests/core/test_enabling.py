@@ -11,10 +11,10 @@ import pytest
 
 import spectrace
 from spectrace.checker.core import ir
-from spectrace.checker.core.bind import bind, expression
+from spectrace.checker.core.bind import bind, bind_expression
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import Fault, State, World, evaluate, successors
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, State, evaluate, successors
 from spectrace.checker.core.types import BOOL
 from spectrace.checker.errors import BindError
 from spectrace.checker.language import load_model
@@ -43,7 +43,9 @@ def test_enabled_with_a_quorum_parameter() -> None:
     """A quorum parameter is a choice in the body of the action, unlike other parameters."""
     instance = bind(load_model(Source("quorum.spec", QUORUM)))
     seen = some_states(instance)
-    assert len(seen) > 2 and all(evaluate(p.expr, {}, World(instance, state)) for state in seen for p in instance.properties)
+    assert len(seen) > 2 and all(
+        evaluate(p.expr, {}, EvaluationScope(instance, state)) for state in seen for p in instance.properties
+    )
 
 
 MAX_STATES = 12  # states of each spec
@@ -73,7 +75,7 @@ def compare_enabled(instance: Instance) -> int:
         fields = instance.model.messages[name].payload.fields if own[0].receive else own[0].params
         keyed = process is not None and instance.model.processes[process].ident is not None
         try:
-            e = expression(instance, ir.Enabled(BOOL, name, process, (None,) * (len(fields) + keyed)), {})
+            e = bind_expression(instance, ir.Enabled(BOOL, name, process, (None,) * (len(fields) + keyed)), {})
         except BindError as why:
             assert "cannot be told" in why.text
             continue
@@ -83,8 +85,8 @@ def compare_enabled(instance: Instance) -> int:
             if any(o.fault for o in outcomes):
                 continue
             try:
-                assert evaluate(e, {}, World(instance, state)) == bool(outcomes), f"{name} in {state}"
-            except Fault:  # `enabled` may evaluate a condition that the action never reaches
+                assert evaluate(e, {}, EvaluationScope(instance, state)) == bool(outcomes), f"{name} in {state}"
+            except EvaluationError:  # `enabled` may evaluate a condition that the action never reaches
                 continue
             compared += 1
     return compared

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.checker.files import replace, replacing
+from spectrace.checker.files import open_replacement, replace
 
 
 def test_replaces_and_keeps_mode_and_link(tmp_path):
@@ -34,7 +34,7 @@ def test_a_new_file_has_the_usual_mode(tmp_path):
 def test_an_exception_leaves_the_old_file(tmp_path):
     file = tmp_path / "a"
     file.write_text("old")
-    with pytest.raises(KeyboardInterrupt), replacing(file) as out:
+    with pytest.raises(KeyboardInterrupt), open_replacement(file) as out:
         out.write(b"half")
         raise KeyboardInterrupt
     assert file.read_text() == "old"

@@ -15,11 +15,11 @@ import spectrace
 from spectrace.checker import language, model_cache
 from spectrace.checker.caching import origin
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.recent import Recent
+from spectrace.checker.core.recent import RecentCache
 from spectrace.checker.engines.native import run
 from spectrace.checker.engines.native.codegen import compile
 from spectrace.checker.library import read
-from spectrace.checker.source import unpacked
+from spectrace.checker.source import unpack_source
 
 SPEC = "protocol p\nvar n: 0..{most} = 0\naction Add\n    n := n + 1\ninstance one:\n"
 
@@ -112,13 +112,13 @@ def test_the_key_of_a_program_includes_the_abstract_spec(tmp_path: Path) -> None
 
 def test_a_changed_instance_has_no_name_in_the_cache() -> None:
     bound = spectrace.bind("two_phase_commit")
-    assert origin.name_of(bound) == origin.name_of(spectrace.bind("two_phase_commit")) is not None
-    assert origin.name_of(replace(bound)) is None and origin.name_of(bound.without("Consistent")) is None
+    assert origin.get_cache_key(bound) == origin.get_cache_key(spectrace.bind("two_phase_commit")) is not None
+    assert origin.get_cache_key(replace(bound)) is None and origin.get_cache_key(bound.without("Consistent")) is None
     bound.sizes["wait_for_all"] = False
-    assert origin.name_of(bound) is None
+    assert origin.get_cache_key(bound) is None
     bound = spectrace.bind("two_phase_commit")
     bound.actions = bound.actions[1:]  # type: ignore[misc]
-    assert origin.name_of(bound) is None
+    assert origin.get_cache_key(bound) is None
 
 
 def test_changed_code_has_another_version(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -139,7 +139,7 @@ def test_a_stored_text_is_read_once_for_each_text_of_its_modules(tmp_path: Path,
     stored = []
     for most in (1, 2):
         (tmp_path / "top.spec").write_text(f"type Top = 0..{most}\n")
-        stored.append(unpacked("p.spec", load(tmp_path / "p.spec").source.packed))
+        stored.append(unpack_source("p.spec", load(tmp_path / "p.spec").source.packed))
     first = [model_cache.model_of(source, refined=False) for source in stored]
     monkeypatch.delattr(language, "load_model")
     assert [model_cache.model_of(source, refined=False) for source in stored] == first
@@ -147,7 +147,7 @@ def test_a_stored_text_is_read_once_for_each_text_of_its_modules(tmp_path: Path,
 
 
 def test_recent_results_are_told_apart_by_model_and_arguments() -> None:
-    model, recent, made = load("paxos"), Recent[int](), count()
+    model, recent, made = load("paxos"), RecentCache[int](), count()
     asked = [(model, 1), (model, True), (replace(model), 1), (model, 1), (model, True)]
     assert [recent.get(m, given, lambda: next(made)) for m, given in asked] == [0, 1, 2, 0, 1]
 
@@ -160,4 +160,4 @@ def test_fresh_names_differ_from_those_of_a_cached_instance(tmp_path, monkeypatc
     spectrace.bind("raft")
     monkeypatch.setattr(table, "_fresh", 0)
     taken = re.findall(r"#_(\d+)", repr(spectrace.bind("raft").actions))
-    assert int(table.fresh("x").removeprefix("x#_")) > max(map(int, taken))
+    assert int(table.fresh_name("x").removeprefix("x#_")) > max(map(int, taken))

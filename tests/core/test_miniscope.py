@@ -7,7 +7,7 @@ from hypothesis import given, settings
 from worlds import formulas, lowered, states
 
 from spectrace.checker.core.ir import Expr, Quant
-from spectrace.checker.core.meaning import World, evaluate
+from spectrace.checker.core.meaning import EvaluationScope, evaluate
 from spectrace.checker.core.miniscope import miniscope
 from spectrace.checker.core.traversal import parts
 
@@ -21,7 +21,7 @@ def compare(formula: str) -> None:
     e, instance = lowered(formula)
     moved = miniscope(e)
     for state in states(instance):
-        world = World(instance, state)
+        world = EvaluationScope(instance, state)
         assert evaluate(moved, {}, world) == evaluate(e, {}, world), formula
 
 

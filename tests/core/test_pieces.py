@@ -11,10 +11,10 @@ import spectrace
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.ir import Let
 from spectrace.checker.core.lower import lower
-from spectrace.checker.core.meaning import World, evaluate
+from spectrace.checker.core.meaning import EvaluationScope, evaluate
 from spectrace.checker.core.miniscope import miniscope
 from spectrace.checker.core.packing import state_layout
-from spectrace.checker.core.pieces import footprint, pieces
+from spectrace.checker.core.pieces import footprint, split_disjunction
 from spectrace.checker.core.traversal import reads, rewrite, subst
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
@@ -28,14 +28,14 @@ def test_a_piece_changes_only_with_its_footprint(examples: int) -> None:
 
 def compare(formula: str) -> None:
     e, instance = lowered(formula)
-    found = pieces(miniscope(e))
+    found = split_disjunction(miniscope(e))
     layout = state_layout({name: v.type for name, v in instance.vars.items()})
     where = [footprint(layout, piece) for piece in found]
     for piece, mask in zip(found, where, strict=True):
         assert not any(m & ~own for m, own in zip(mask, layout.mask(reads(piece)), strict=True)), formula
     seen = []
     for state in states(instance):
-        world = World(instance, state)
+        world = EvaluationScope(instance, state)
         held = [evaluate(piece, {}, world) for piece in found]
         assert any(held) == evaluate(e, {}, world), formula
         seen.append((layout.pack(state), held))
@@ -48,9 +48,9 @@ def compare(formula: str) -> None:
 def test_pieces_have_small_disjoint_footprints() -> None:
     e, instance = lowered("forall x, y: A. Msg(x, y) in t implies p[x]")
     layout = state_layout({name: v.type for name, v in instance.vars.items()})
-    first, second = (footprint(layout, piece)[0] for piece in pieces(e, 2))
+    first, second = (footprint(layout, piece)[0] for piece in split_disjunction(e, 2))
     assert (first.bit_count(), second.bit_count(), first & second) == (3, 3, 0)
-    assert len(pieces(e)) == 4
+    assert len(split_disjunction(e)) == 4
 
 
 NESTED = """

@@ -13,9 +13,9 @@ import spectrace
 from spectrace.checker.commands import export
 from spectrace.checker.core import types
 from spectrace.checker.core.bind import bind
-from spectrace.checker.core.depth import at_most
-from spectrace.checker.core.meaning import Fault, World, evaluate
-from spectrace.checker.core.rooms import UNLIMITED_ROOMS
+from spectrace.checker.core.depth import limit_call_depth
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, evaluate
+from spectrace.checker.core.rooms import UNLIMITED_CAPACITIES
 from spectrace.checker.core.values import Id
 from spectrace.checker.errors import BindError
 from spectrace.checker.language import load_model
@@ -95,13 +95,13 @@ def test_unfolded_calls_have_the_value_of_the_calls(name: str) -> None:
     for i, parent in enumerate(islice(types.values(INSTANCE.vars["parent"].type), 0, None, 3)):
         x = i % 7
         try:
-            with at_most(60):
+            with limit_call_depth(60):
                 expected = EXPECTED[name](parent, x)
         except RecursionError:
-            with pytest.raises(Fault, match="without end"):
-                evaluate(e, {}, World(INSTANCE, {"parent": parent, "x": x}))
+            with pytest.raises(EvaluationError, match="without end"):
+                evaluate(e, {}, EvaluationScope(INSTANCE, {"parent": parent, "x": x}))
             continue
-        assert evaluate(e, {}, World(INSTANCE, {"parent": parent, "x": x})) == expected
+        assert evaluate(e, {}, EvaluationScope(INSTANCE, {"parent": parent, "x": x})) == expected
         ends += 1
     assert ends
 
@@ -134,20 +134,20 @@ def test_calls_are_unfolded_as_deep_as_the_states_need(tmp_path) -> None:
 
 def with_unlimited_rooms(definition: str, x: int) -> Any:
     model = load_model(Source("t.spec", f"var x: int = 0\n{definition}\ninvariant I: f(x) == 0\ninstance main:\n"))
-    instance = bind(replace(model, rooms=UNLIMITED_ROOMS))
-    return evaluate(instance.properties[0].expr.args[0], {}, World(instance, {"x": x}))
+    instance = bind(replace(model, capacities=UNLIMITED_CAPACITIES))
+    return evaluate(instance.properties[0].expr.args[0], {}, EvaluationScope(instance, {"x": x}))
 
 
 def test_without_stored_states_calls_go_to_any_depth() -> None:
     assert with_unlimited_rooms("def f(n: int): int = 0 if n == 0 else n + f(n - 1)", 7000) == sum(range(7001))
-    with pytest.raises(Fault, match="without end"):
+    with pytest.raises(EvaluationError, match="without end"):
         with_unlimited_rooms("def f(n: int): int = g(-n)\ndef g(n: int): int = f(n)", 1)
 
 
 def test_too_many_calls_are_refused() -> None:
     text = "var x: 0..99 = 0\ndef f(n: 0..99): int = f(n - 1) + f(n - 2) if n > 1 else 0\ninvariant I: f(x) == 0\ninstance i:\n"
     with pytest.raises(BindError, match="too often"):
-        bind(replace(load_model(Source("t.spec", text)), rooms={"depth of f": 30}))
+        bind(replace(load_model(Source("t.spec", text)), capacities={"depth of f": 30}))
 
 
 def test_a_constant_map_as_an_argument() -> None:
@@ -210,4 +210,4 @@ def test_an_export_is_as_deep_as_the_states_need_on_a_slow_machine(monkeypatch) 
     instance = bind(load_model(Source("t.spec", ONES + "invariant Few: total(q) < 10\ninstance i:\n")))
     monkeypatch.setattr(trial, "SIZING_LIMITS", replace(trial.SIZING_LIMITS, time_limit=1e-9))
     warnings = []
-    assert export.tla(instance, warnings)["t.tla"].count("SubSeq") >= 9 and not warnings
+    assert export.export_tla(instance, warnings)["t.tla"].count("SubSeq") >= 9 and not warnings

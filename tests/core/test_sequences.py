@@ -5,7 +5,7 @@ from __future__ import annotations
 from random import Random
 
 from spectrace.checker.core import sequences, types
-from spectrace.checker.core.sequences import common, record_prefix
+from spectrace.checker.core.sequences import common_prefix_length, record_prefix
 
 
 def common_by_comparison(a: tuple[int, ...], b: tuple[int, ...]) -> int:
@@ -22,7 +22,9 @@ def test_common_agrees_with_a_full_comparison() -> None:
         record_prefix(new, old, keep)
         known.append(new)
         a, b = rng.choice(known[-20:]), rng.choice((new, rng.choice(known[-20:])))
-        assert common(a, b) == common_by_comparison(a, b) and common(old, new) == common_by_comparison(old, new)
+        assert common_prefix_length(a, b) == common_by_comparison(a, b) and common_prefix_length(
+            old, new
+        ) == common_by_comparison(old, new)
     assert len(sequences.PREFIX_RECORDS) <= sequences.MAX_RECORDS
 
 
@@ -36,4 +38,4 @@ def test_only_a_few_long_sequences_are_recorded() -> None:
 def test_a_sequence_with_none_is_not_a_sequence_of_numbers() -> None:
     """`x in S` asks this where x has a wider type than the elements."""
     numbers = types.Seq(types.Int(0, 2), 2)
-    assert [types.member(v, numbers) for v in ((1, None), (None,), (1, 2))] == [False, False, True]
+    assert [types.is_member(v, numbers) for v in ((1, None), (None,), (1, 2))] == [False, False, True]

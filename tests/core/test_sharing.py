@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import spectrace
-from spectrace.checker.core.recursion import calls
-from spectrace.checker.core.sharing import shared
+from spectrace.checker.core.recursion import find_calls
+from spectrace.checker.core.sharing import share_calls
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 
@@ -22,7 +22,7 @@ terminal: true
 
 def test_only_unconditional_calls_are_shared() -> None:
     model = load_model(Source("top.spec", SPEC))
-    assert [len(list(calls(shared(d.body, model.defs)))) for d in model.defs.values()] == [1, 2]
+    assert [len(list(find_calls(share_calls(d.body, model.defs)))) for d in model.defs.values()] == [1, 2]
 
 
 def test_the_values_are_the_same() -> None:

@@ -15,19 +15,19 @@ from hypothesis import strategies as st
 from shipped import load
 
 from spectrace import bind
-from spectrace.checker.conformance.records.values import NoValue, PlainReader
+from spectrace.checker.conformance.records.values import NotAValue, PlainReader
 from spectrace.checker.core import types
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Const, Local
 from spectrace.checker.core.ir import Mapping as IrMapping
 from spectrace.checker.core.meaning import evaluate, successors
-from spectrace.checker.core.types import Int, MapOf, Option, member
+from spectrace.checker.core.types import Int, MapOf, Option, is_member
 from spectrace.checker.core.values import Map, Rec, Sparse, Value
-from spectrace.checker.engines.python.compiled import Compiled
+from spectrace.checker.engines.python.compiled import CompiledInstance
 from spectrace.checker.report.display import Display
-from spectrace.checker.report.trace import Itf, Plain
-from spectrace.impl.runtime.node.disk import Batch, Disk
+from spectrace.checker.report.trace import ItfCodec, JsonEncoder
+from spectrace.impl.runtime.node.disk import Disk, WriteBatch
 from spectrace.impl.runtime.records.encode import Encode, Encoders
 from spectrace.impl.runtime.wire import pack, unpack
 
@@ -37,7 +37,7 @@ VAST = MapOf(Int(0, 1 << 40), Option(Int(0, 9)))
 @cache
 def instance_and_encoder() -> tuple[Instance, Encode]:
     instance = bind(load("paxos"), "small")
-    return instance, Encoders(Plain(instance)).value(VAST)
+    return instance, Encoders(JsonEncoder(instance)).value(VAST)
 
 
 PAIRS = st.dictionaries(st.integers(0, 30), st.none() | st.integers(0, 9), max_size=30)
@@ -52,7 +52,7 @@ def test_operations_agree_with_a_dense_map(pairs: dict[int, Any], rest: Any, key
         assert a == Sparse(rest, dict(b)) and hash(a) == hash(Sparse(rest, dict(b))) and a != b
         assert set(a.other(value, 3, 20)) >= set(b.other(value, 3, 20))
         assert list(a.other(rest, 3, 20)) == b.other(rest, 3, 20)
-        assert a.image() >= b.image() and member(a, VAST)
+        assert a.image() >= b.image() and is_member(a, VAST)
         old = Sparse(rest, {key: value})
         assert old.among(dict(a.new(old))) == a
 
@@ -62,9 +62,9 @@ def test_operations_agree_with_a_dense_map(pairs: dict[int, Any], rest: Any, key
 def test_encodings_round_trip(pairs: dict[int, Any], rest: Any) -> None:
     v, (instance, write) = Sparse(rest, pairs), instance_and_encoder()
     assert unpack(pack(v, VAST), VAST) == v
-    assert PlainReader(instance).read(VAST, Plain(instance).value(v)) == v
-    assert Itf(instance).decode(VAST, Itf(instance).encode(VAST, v)) == v
-    assert msgspec.json.decode(write(v)) == Plain(instance).value(v)
+    assert PlainReader(instance).read(VAST, JsonEncoder(instance).value(v)) == v
+    assert ItfCodec(instance).decode(VAST, ItfCodec(instance).encode(VAST, v)) == v
+    assert msgspec.json.decode(write(v)) == JsonEncoder(instance).value(v)
     assert Display(instance).value(v, VAST).endswith(f"else: {'none' if rest is None else rest}}}")
 
 
@@ -72,7 +72,7 @@ def test_encodings_round_trip(pairs: dict[int, Any], rest: Any) -> None:
     "wrong", [{"else": None, "-1": 2}, {"else": None, "01": 2}, {"else": None, "x": 2}, {"else": None, "1": None}, {"1": 2}]
 )
 def test_a_malformed_encoding_is_refused(wrong: Any) -> None:
-    with pytest.raises(NoValue):
+    with pytest.raises(NotAValue):
         PlainReader(bind(load("paxos"), "small")).read(VAST, wrong)
 
 
@@ -88,9 +88,9 @@ def test_the_store_returns_the_last_written_map(tmp_path: Path) -> None:
     store.started()
     for k, x in [(5, 1), (7, 2), (5, None), (1 << 35, 3)]:
         v = v.set(k, x)
-        store.commit(Batch({"m": v}))
+        store.commit(WriteBatch({"m": v}))
     for now in (v, Sparse(4, {1: 2}), Sparse(4, {})):
-        store.commit(Batch({"m": now}))
+        store.commit(WriteBatch({"m": now}))
         assert Disk(tmp_path / "node.db", {"m": VAST}).state() == {"m": now}
 
 
@@ -122,7 +122,7 @@ def test_sparse_and_dense_maps_reach_the_same_states(all_sparse: Any, compiled: 
 
     def reached() -> set[Any]:
         instance = bind(load("multi_paxos"), "small", sizes)
-        engine = Compiled(instance) if compiled else None
+        engine = CompiledInstance(instance) if compiled else None
         found = {frozenset((n, dense(v, 2)) for n, v in s.items()) for s in initial_states(instance)}
         todo = list(initial_states(instance))
         while todo:

@@ -5,7 +5,7 @@ from itertools import product
 import spectrace
 from spectrace.checker.core import symmetry
 from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.renaming import renamed
+from spectrace.checker.core.renaming import rename_identities
 from spectrace.checker.core.values import Id
 
 SPEC = """protocol chain
@@ -46,4 +46,4 @@ def test_free_parameters_start_as_any_distinct_identities(tmp_path):
     assert spectrace.explore(free, symmetry=False).distinct_states == 12 * 4
     for state in states:
         names = symmetry.display_names(instance, state)
-        assert [{var: renamed(v, names) for var, v in state.items()}] == list(initial_states(instance))
+        assert [{var: rename_identities(v, names) for var, v in state.items()}] == list(initial_states(instance))

@@ -8,8 +8,8 @@ from dataclasses import replace
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators.table import apply, number
-from spectrace.checker.core.rooms import Room, has_rooms
-from spectrace.checker.core.traversal import free
+from spectrace.checker.core.rooms import Capacity, has_capacities
+from spectrace.checker.core.traversal import free_names
 
 X, Y = ir.Local(types.BOOL, "x"), ir.Local(types.BOOL, "y")
 
@@ -24,16 +24,16 @@ def test_equal_trees_have_equal_hashes() -> None:
 
 def test_a_changed_copy_has_names_and_a_hash_of_its_own() -> None:
     e = apply("eq", X, Y)
-    assert free(e) == {"x", "y"} and hash(e)
+    assert free_names(e) == {"x", "y"} and hash(e)
     changed = replace(e, args=(X, number(1)))
-    assert free(changed) == {"x"} and hash(changed) != hash(e)
+    assert free_names(changed) == {"x"} and hash(changed) != hash(e)
 
 
 def test_a_pickle_has_no_hash() -> None:
     """Hashes of strings differ from process to process."""
     e = apply("eq", X, Y)
     before = pickle.dumps(e)
-    hash(e), free(e)
+    hash(e), free_names(e)
     assert pickle.dumps(e) == before
     for again in (pickle.loads(before), copy.copy(e), copy.deepcopy(e)):
         assert again == e and "_hash" not in vars(again) and hash(again) == hash(e)
@@ -41,15 +41,15 @@ def test_a_pickle_has_no_hash() -> None:
 
 def test_free_names() -> None:
     some = apply("all", attr=types.BOOL)
-    assert free(ir.Quant(types.BOOL, "forall", "x", some, apply("eq", X, Y))) == {"y"}
-    assert free(ir.Let(types.BOOL, "x", X, Y)) == {"x", "y"}
-    assert free(ir.SetOf(types.Set(types.BOOL), "x", some, X, ir.Read(types.BOOL, "v"))) == {""}
+    assert free_names(ir.Quant(types.BOOL, "forall", "x", some, apply("eq", X, Y))) == {"y"}
+    assert free_names(ir.Let(types.BOOL, "x", X, Y)) == {"x", "y"}
+    assert free_names(ir.SetOf(types.Set(types.BOOL), "x", some, X, ir.Read(types.BOOL, "v"))) == {""}
 
 
 def test_equal_types_do_not_share_cached_results() -> None:
     """Equal types may differ in their rooms."""
-    plain, roomy = types.Int(0, 3), types.Int(0, Room(3, "most x"))
+    plain, roomy = types.Int(0, 3), types.Int(0, Capacity(3, "most x"))
     before = pickle.dumps(roomy)
-    assert plain == roomy and not has_rooms(plain) and has_rooms(roomy) and not has_rooms(replace(roomy, hi=3))
+    assert plain == roomy and not has_capacities(plain) and has_capacities(roomy) and not has_capacities(replace(roomy, hi=3))
     assert types.card(roomy) == 4 and list(types.values(replace(roomy, hi=1))) == [0, 1]
     assert pickle.dumps(roomy) == before

@@ -4,22 +4,25 @@ import pytest
 
 from spectrace.checker.core import types
 from spectrace.checker.core.layout import layout
-from spectrace.checker.core.rooms import Room, wider
-from spectrace.checker.core.whole_words import rounded_rooms
+from spectrace.checker.core.rooms import Capacity, enlarge_capacities
+from spectrace.checker.core.whole_words import round_capacities
 
 
 def list_type(bits, room):
-    return types.Seq(types.Int(0, 2**bits - 1), Room(room, "log"))
+    return types.Seq(types.Int(0, 2**bits - 1), Capacity(room, "log"))
 
 
 @pytest.mark.parametrize("bits", [1, 9, 16, 33, 80])
 def test_a_room_holds_what_is_needed_and_takes_no_more_words(bits):
     for need in range(1, 70):
-        rooms = wider({"other": 5}, {"log": need})
-        found = rounded_rooms(rooms, {"log": need}, [types.MapOf(types.BOOL, list_type(bits, 1))])
+        capacities = enlarge_capacities({"other": 5}, {"log": need})
+        found = round_capacities(capacities, {"log": need}, [types.MapOf(types.BOOL, list_type(bits, 1))])
         assert found["other"] == 5 and found["log"] > need
-        assert layout(list_type(bits, found["log"])).words <= layout(list_type(bits, rooms["log"])).words
+        assert layout(list_type(bits, found["log"])).words <= layout(list_type(bits, capacities["log"])).words
 
 
 def test_elements_and_length_fill_whole_words():
-    assert [rounded_rooms(wider({}, {"log": n}), {"log": n}, [list_type(16, 1)])["log"] for n in (8, 9)] == [11, 15]
+    assert [round_capacities(enlarge_capacities({}, {"log": n}), {"log": n}, [list_type(16, 1)])["log"] for n in (8, 9)] == [
+        11,
+        15,
+    ]

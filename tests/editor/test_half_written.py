@@ -11,11 +11,11 @@ from spectrace.checker.editor.completion import complete, signature
 from spectrace.checker.editor.hover import hover
 from spectrace.checker.editor.renaming import rename
 from spectrace.checker.editor.specs import Specs
-from spectrace.checker.errors import Mistake
-from spectrace.checker.library import shipped
+from spectrace.checker.errors import UsageError
+from spectrace.checker.library import shipped_specs
 
 SPECS = [
-    shipped()[name].read_text(encoding="utf-8")
+    shipped_specs()[name].read_text(encoding="utf-8")
     for name in ("two_phase_commit", "lock_server", "lock_queue", "redlock", "peterson")
 ]
 
@@ -35,7 +35,7 @@ def half_written(draw: st.DrawFn) -> tuple[str, int]:
 @tried(10, 300, half_written())
 def test_no_request_crashes(given: tuple[str, int]) -> None:
     specs, (text, offset) = Specs(), given
-    path = str(shipped()["two_phase_commit"].parent / "half_written.spec")
+    path = str(shipped_specs()["two_phase_commit"].parent / "half_written.spec")
     specs.change(path, text)
     document = specs.document(path)
     place = document.places.at(offset)
@@ -47,7 +47,7 @@ def test_no_request_crashes(given: tuple[str, int]) -> None:
         specs.origin(document, name)
         try:
             rename(specs, document, name, "new_name")
-        except Mistake as why:
+        except UsageError as why:
             assert why.text
 
 

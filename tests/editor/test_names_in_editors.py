@@ -11,7 +11,7 @@ from spectrace.checker import library
 from spectrace.checker.editor.document import Document
 from spectrace.checker.editor.renaming import applied, rename
 from spectrace.checker.editor.specs import Specs
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 from spectrace.checker.language import load_model
 from spectrace.checker.language.instances import COUNTS, FAULTS, VERDICTS
 from spectrace.checker.language.lalr import parser
@@ -83,9 +83,11 @@ def unknown(document: Document) -> list[str]:
     return [x for x in found if x.split()[1] not in WORDS]
 
 
-@pytest.mark.parametrize("name", [pytest.param(n, marks=[] if n in QUICK_SPECS else pytest.mark.slow) for n in library.shipped()])
+@pytest.mark.parametrize(
+    "name", [pytest.param(n, marks=[] if n in QUICK_SPECS else pytest.mark.slow) for n in library.shipped_specs()]
+)
 def test_every_name_of_a_spec_is_known(name: str) -> None:
-    path = library.shipped()[name]
+    path = library.shipped_specs()[name]
     assert unknown(Document(str(path), path.read_text(encoding="utf-8"))) == []
 
 
@@ -146,5 +148,5 @@ def test_renaming_uses_unsaved_text(specs: Specs, tmp_path: Path) -> None:
     ],
 )
 def test_a_name_that_would_change_the_meaning_is_refused(specs: Specs, tmp_path: Path, place: str, new: str, why: str) -> None:
-    with pytest.raises(Mistake, match=why):
+    with pytest.raises(UsageError, match=why):
         renamed(specs, tmp_path, "leased.spectrace", place, new)

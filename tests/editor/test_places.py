@@ -6,16 +6,16 @@ import pytest
 from hypothesis import strategies as st
 from tried import tried
 
-from spectrace.checker.editor.places import Place, Places
-from spectrace.checker.language.pasted import normalized, without_tabs
+from spectrace.checker.editor.places import Place, PositionConverter
+from spectrace.checker.language.pasted import normalize, without_tabs
 from spectrace.checker.source import Source
 
 TEXT = 'var x\u00a0: int\t= 1 # 🦀\r\n"🦀" y\u200bz ≤ “é”\rrest\u2028more\n'
 
 
 def test_the_text_is_normalized_as_for_the_parser() -> None:
-    places = Places(TEXT)
-    assert places.read == without_tabs(normalized(Source("", TEXT)))[0].text
+    places = PositionConverter(TEXT)
+    assert places.read == without_tabs(normalize(Source("", TEXT)))[0].text
 
 
 @tried(
@@ -24,8 +24,8 @@ def test_the_text_is_normalized_as_for_the_parser() -> None:
     st.text(st.sampled_from(['"', "#", "a", "é", "🦀", "\t", "\n", "\r", "\u200b", "“", "”", "–", "\u2028", "\x0b", " "])),
 )
 def test_positions_round_trip(text: str) -> None:
-    places = Places(text)
-    assert places.read == without_tabs(normalized(Source("", text)))[0].text
+    places = PositionConverter(text)
+    assert places.read == without_tabs(normalize(Source("", text)))[0].text
     for offset, char in enumerate(text):
         if char in 'a"#🦀':
             at = places.at(offset)
@@ -36,5 +36,5 @@ def test_positions_round_trip(text: str) -> None:
 
 @pytest.mark.parametrize(("encoding", "column"), [("utf-16", 4), ("utf-8", 6), ("utf-32", 3)])
 def test_columns_count_code_units(encoding: str, column: int) -> None:
-    places = Places("# é\n# 🦀x", encoding)
+    places = PositionConverter("# é\n# 🦀x", encoding)
     assert places.at(7) == Place(1, column) and places.parsed(Place(1, column)) == (2, 4)

@@ -16,7 +16,7 @@ from called import REPO, command, environment
 from spectrace.checker.language.instances import COUNTS, FAULTS, VERDICTS
 from spectrace.checker.language.lalr import parser
 from spectrace.checker.language.resolve import NETWORKS
-from spectrace.checker.library import shipped
+from spectrace.checker.library import shipped_specs
 
 FOLDER = REPO / "editors" / "vscode"
 NAMED = {"bool", "int", *NETWORKS, *COUNTS, *FAULTS, *VERDICTS}  # names to the parser, but highlighted as keywords by context
@@ -41,7 +41,7 @@ def words(text: str) -> list[dict[str, Any]]:
 @pytest.mark.slow
 @pytest.mark.skipif(not shutil.which("npm") or not (FOLDER / "node_modules").is_dir(), reason="npm ci in editors/vscode")
 def test_the_extension(tmp_path: Path) -> None:
-    specs = [{"name": name, "text": path.read_text(encoding="utf-8")} for name, path in shipped().items()]
+    specs = [{"name": name, "text": path.read_text(encoding="utf-8")} for name, path in shipped_specs().items()]
     file = tmp_path / "tokens.json"
     file.write_text(json.dumps([{**spec, "words": words(spec["text"])} for spec in specs]))
     given = {"SPECTRACE_TOKENS": str(file), "SPECTRACE_SERVER": json.dumps(command("lsp"))}

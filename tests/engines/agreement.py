@@ -14,10 +14,10 @@ from typing import Any
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
-from spectrace.checker.core.meaning import Fault, Outcome, State, World, evaluate, successors
+from spectrace.checker.core.meaning import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
 from spectrace.checker.core.values import Bag, Id, Map, Rec
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.python.explore import Explorer, key
+from spectrace.checker.engines.python.explore import ReferenceSearch, state_key
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Finding, Limits, Result, Trace, Verdict
@@ -30,12 +30,12 @@ class TooLarge(Exception):
     """The oracle would exceed its step limit before it finishes its level."""
 
 
-class Oracle(Explorer):
+class Oracle(ReferenceSearch):
     """The reference engine with a limit on its steps."""
 
     max_steps: float = MAX_STEPS
 
-    def _check_step(self, state: State, action: Transition, outcome: Outcome) -> None:
+    def _check_step(self, state: State, action: Transition, outcome: ActionOutcome) -> None:
         if self.transitions > self.max_steps:
             raise TooLarge
         super()._check_step(state, action, outcome)
@@ -78,7 +78,7 @@ def agree(text: str, max_states: int = MAX_STATES) -> Comparison:
     return Comparison(result, len(oracle.states), orbits)
 
 
-def explored(instance: Instance, deadlock: bool, max_states: int) -> tuple[Explorer, Result, Limits]:
+def explored(instance: Instance, deadlock: bool, max_states: int) -> tuple[ReferenceSearch, Result, Limits]:
     """Explores with the oracle to the end of a level.  Also returns the limits that make another engine stop there."""
     oracle = Oracle(instance, Limits(max_states=max_states), deadlock)
     result = oracle.run()
@@ -93,10 +93,10 @@ def explored(instance: Instance, deadlock: bool, max_states: int) -> tuple[Explo
 # ── without symmetry ─────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def compare_plain(native: Exploration, oracle: Explorer, expected: Result, limits: Limits) -> None:
+def compare_plain(native: Exploration, oracle: ReferenceSearch, expected: Result, limits: Limits) -> None:
     found = native.run(limits)
     assert_equal(numbers(found), numbers(expected), "native and oracle")
-    assert {key(s) for s in native.states()} == set(oracle.states)
+    assert {state_key(s) for s in native.states()} == set(oracle.states)
     assert_same_end(native, oracle, found)
     native.close()
     assert_equal(numbers(native.run(limits, threads=2)), numbers(expected), "with 2 threads")
@@ -125,7 +125,7 @@ def numbers(r: Result) -> dict[str, Any]:
     }
 
 
-def assert_same_end(native: Exploration, oracle: Explorer, found: Result) -> None:
+def assert_same_end(native: Exploration, oracle: ReferenceSearch, found: Result) -> None:
     instance = native.instance
     if found.trace is not None:
         assert_behaviour(instance, found.trace)
@@ -139,12 +139,12 @@ def assert_same_end(native: Exploration, oracle: Explorer, found: Result) -> Non
 
 def assert_behaviour(instance: Instance, trace: Trace) -> None:
     """Asserts that the trace starts in an initial state, and that each step is one of the definition."""
-    assert key(trace.initial) in {key(s) for s in initial_states(instance)}
+    assert state_key(trace.initial) in {state_key(s) for s in initial_states(instance)}
     state = trace.initial
     for step in trace.steps:
         actions = [a for a in instance.actions if a.name == step.action]
-        after = {key(o.state) for a in actions for o in successors(instance, a, state) if o.state is not None}
-        assert key(step.state) in after, f"{step.action} does not lead there"
+        after = {state_key(o.state) for a in actions for o in successors(instance, a, state) if o.state is not None}
+        assert state_key(step.state) in after, f"{step.action} does not lead there"
         state = step.state
 
 
@@ -154,10 +154,10 @@ def last(trace: Trace) -> dict[str, Any]:
 
 def holds(instance: Instance, name: str, state: dict[str, Any], after: dict[str, Any] | None = None) -> bool:
     expr = next(p.expr for p in instance.properties if p.name == name)
-    return bool(evaluate(expr, {}, World(instance, state, after)))
+    return bool(evaluate(expr, {}, EvaluationScope(instance, state, after)))
 
 
-def assert_end(instance: Instance, oracle: Explorer, found: Result) -> None:
+def assert_end(instance: Instance, oracle: ReferenceSearch, found: Result) -> None:
     """Asserts that the end of the trace matches the verdict."""
     trace = found.trace
     assert trace is not None
@@ -174,7 +174,7 @@ def assert_end(instance: Instance, oracle: Explorer, found: Result) -> None:
         assert not holds(instance, found.property, end)
 
 
-def faults(oracle: Explorer, steps: int) -> set[tuple[str, str | None]]:
+def faults(oracle: ReferenceSearch, steps: int) -> set[tuple[str, str | None]]:
     """The spec faults that the oracle found after this number of steps."""
     return {(f.text, f.place) for f in oracle.findings if f.rank == Finding.RANKS["fault"] and f.steps == steps}
 
@@ -182,13 +182,13 @@ def faults(oracle: Explorer, steps: int) -> set[tuple[str, str | None]]:
 # ── with symmetry ────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def compare_symmetric(native: Exploration, oracle: Explorer, expected: Result, limits: Limits) -> int:
+def compare_symmetric(native: Exploration, oracle: ReferenceSearch, expected: Result, limits: Limits) -> int:
     orbits = count_orbits(native.instance, oracle)
     found = native.run(limits)
     assert found.distinct_states == orbits, f"{found.distinct_states} orbits, {orbits} by brute force"
     same = ("verdict", "property", "depth", "stopped by", "exhaustive", "witnesses", "length")
     assert_equal({k: numbers(found)[k] for k in same}, {k: numbers(expected)[k] for k in same}, "with symmetry")
-    assert has_sort_param(native.instance) or {key(s) for s in native.states()} <= set(oracle.states)
+    assert has_sort_param(native.instance) or {state_key(s) for s in native.states()} <= set(oracle.states)
     assert_same_end(native, oracle, found)
     native.close()
     assert_equal(numbers(native.run(limits, threads=2)), numbers(found), "with symmetry and 2 threads")
@@ -200,7 +200,7 @@ def has_sort_param(instance: Instance) -> bool:
     return any(v.constant for v in instance.model.vars.values())
 
 
-def count_orbits(instance: Instance, oracle: Explorer) -> int:
+def count_orbits(instance: Instance, oracle: ReferenceSearch) -> int:
     """The number of states up to renaming.  Asserts that every renaming of a state is reachable, unless a `param` has a sort as
     its type."""
     seen: set[Any] = set()
@@ -209,7 +209,7 @@ def count_orbits(instance: Instance, oracle: Explorer) -> int:
         if k in seen:
             continue
         orbits += 1
-        images = {key({v: renamed(x, how) for v, x in state.items()}) for how in renamings(instance.sorts)}
+        images = {state_key({v: renamed(x, how) for v, x in state.items()}) for how in renamings(instance.sorts)}
         assert has_sort_param(instance) or images <= set(oracle.states), "a renamed state is not reachable"
         seen |= images
     return orbits
@@ -238,4 +238,4 @@ def renamed(v: Any, how: dict[Id, Id]) -> Any:
     return v
 
 
-__all__ = ["Comparison", "Fault", "TooLarge", "agree", "instance_of"]
+__all__ = ["Comparison", "EvaluationError", "TooLarge", "agree", "instance_of"]

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from spectrace.checker.core.forgetting import Forgetting
+from spectrace.checker.core.forgetting import Reduction
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import Fault, State, World, evaluate
-from spectrace.checker.engines.replay import is_stuck, outcomes
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, State, evaluate
+from spectrace.checker.engines.replay import is_deadlock, outcomes
 
 MAX_STATES, MAX_STEPS = 400, 4000
 
@@ -15,7 +15,7 @@ class TooLarge(Exception):
     """A state has more than MAX_STEPS steps."""
 
 
-def check(instance: Instance, forgetting: Forgetting, max_states: int = MAX_STATES) -> tuple[int, int]:
+def check(instance: Instance, forgetting: Reduction, max_states: int = MAX_STATES) -> tuple[int, int]:
     """Asserts that each state and its representative agree on all properties, and that their successors have the same
     representatives.  Returns the numbers of states and of representatives that were visited."""
     seen: dict[frozenset, State] = {}
@@ -39,14 +39,14 @@ def check(instance: Instance, forgetting: Forgetting, max_states: int = MAX_STAT
         theirs, _ = observed(other)
         assert mine == theirs, f"{state}\nis not like\n{other}\n{mine ^ theirs}"
         if forgetting.exact and other != state and not any(terminal_faults(instance, x) for x in (state, other)):
-            assert is_stuck(instance, state) == is_stuck(instance, other), f"{state}\nis stuck, or\n{other}"
+            assert is_deadlock(instance, state) == is_deadlock(instance, other), f"{state}\nis stuck, or\n{other}"
         todo += after
     return len(seen), len(representatives)
 
 
 def terminal_faults(instance: Instance, state: State) -> bool:
     """Does evaluating `terminal` fault?"""
-    return isinstance(value(instance, instance.terminal, state), Fault)
+    return isinstance(value(instance, instance.terminal, state), EvaluationError)
 
 
 def key(state: State) -> frozenset:
@@ -55,23 +55,23 @@ def key(state: State) -> frozenset:
 
 def value(instance: Instance, e: object, state: State, after: State | None = None) -> object:
     try:
-        return evaluate(e, {}, World(instance, state, after))
-    except Fault as fault:
+        return evaluate(e, {}, EvaluationScope(instance, state, after))
+    except EvaluationError as fault:
         return fault
 
 
-def observations(instance: Instance, forgetting: Forgetting, state: State) -> tuple[set, list[State]]:
+def observations(instance: Instance, forgetting: Reduction, state: State) -> tuple[set, list[State]]:
     """What a state and its representative must agree on (values of properties, faults, and the steps that lead to another
     representative), and the state's successors within the bound."""
     found, after = set(), []
     for p, index in instance.asked():
         x = value(instance, p.expr, state)
-        found.add((index, "fault" if isinstance(x, Fault) else x))
+        found.add((index, "fault" if isinstance(x, EvaluationError) else x))
     steps = [p for p in instance.properties if p.kind == "step"]
     here = key(forgetting.light(state))
     for p in steps:
         x = value(instance, p.expr, state, state)
-        found.add((p.name, isinstance(x, Fault) or x))
+        found.add((p.name, isinstance(x, EvaluationError) or x))
     for n, (a, o) in enumerate(outcomes(instance, state)):
         if n == MAX_STEPS:
             raise TooLarge
@@ -81,7 +81,7 @@ def observations(instance: Instance, forgetting: Forgetting, state: State) -> tu
         after.append(o.state)
         if within_bound(instance, o.state):
             there = key(forgetting.light(o.state))
-            judged = tuple(isinstance(x := value(instance, p.expr, state, o.state), Fault) or x for p in steps)
+            judged = tuple(isinstance(x := value(instance, p.expr, state, o.state), EvaluationError) or x for p in steps)
             if there != here or (forgetting.exact and not all(judged)):
                 found.add((a.name, there, judged))
     return found, [s for s in after if within_bound(instance, s)]

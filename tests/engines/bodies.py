@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from phrases import Impossible, Phrases, Place, differ_in_capacity, literal, parts
 
-from spectrace.checker.core.subtyping import shapes
+from spectrace.checker.core.subtyping import union_shapes
 from spectrace.checker.core.types import BagOf, Int, MapOf, Option, Record, Seq, Set, Type
 
 if TYPE_CHECKING:
@@ -157,7 +157,7 @@ class Body:
     def let(self) -> list[str]:
         t, name = self.w.types.small(64, 1), self.world.fresh("y")
         # `none`, `{}` and `[]` have no type of their own, and a record of a union has a narrower type
-        says_little = isinstance(t, Set | Seq | BagOf | Option) or bool(shapes(t))
+        says_little = isinstance(t, Set | Seq | BagOf | Option) or bool(union_shapes(t))
         value = self.phrases.place_of(t) if says_little else self.phrases.value(t, 2)
         if value is None:
             raise Impossible

@@ -21,7 +21,7 @@ from spectrace.checker.core.bounds import BEYOND
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import ErrorKind, Expr
-from spectrace.checker.core.meaning import Fault, State, World, evaluate, in_network, successors
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, State, evaluate, messages_in_network, successors
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import (
@@ -40,7 +40,7 @@ from spectrace.checker.core.types import (
     Union,
     card,
 )
-from spectrace.checker.engines.python.explore import key
+from spectrace.checker.engines.python.explore import state_key
 from spectrace.checker.engines.smt.unbounded import names, sequences
 from spectrace.checker.engines.smt.unbounded.formula import (
     FALSE,
@@ -55,7 +55,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     unknown,
 )
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded
-from spectrace.checker.engines.smt.unbounded.shapes import Members, Opt, Parts, Table, Term, Value
+from spectrace.checker.engines.smt.unbounded.shapes import Members, Opt, Parts, SymbolicMap, Term, Value
 from spectrace.checker.engines.smt.unbounded.state import Net
 from spectrace.checker.errors import BindError
 
@@ -78,15 +78,15 @@ def events(instance: Instance) -> Iterator[Event]:
     """The initial states, steps and faults of an instance, up to the limits MAX_STATES and MAX_STEPS."""
     frontier = list(initial_states(instance))[:MAX_STATES]
     yield from (Event(instance, None, None, s) for s in frontier)
-    seen, taken = {key(s) for s in frontier}, 0
+    seen, taken = {state_key(s) for s in frontier}, 0
     while frontier and len(seen) < MAX_STATES and taken < MAX_STEPS:
         state = frontier.pop(0)
         for a in instance.actions:
             for after in _outcomes(instance, a, state):
                 taken += 1
                 yield Event(instance, state, a.name, after)
-                if after is not None and key(after) not in seen:
-                    seen.add(key(after))
+                if after is not None and state_key(after) not in seen:
+                    seen.add(state_key(after))
                     frontier.append(after)
 
 
@@ -163,14 +163,14 @@ class Concrete:
                 return self._map(k, [(self.value(k, x), self.value(e, y)) for x, y in v.items()])
         raise AssertionError(t)
 
-    def _map(self, k: Type, pairs: list[tuple[Value, Value]]) -> Table:
+    def _map(self, k: Type, pairs: list[tuple[Value, Value]]) -> SymbolicMap:
         def at(x: Value) -> Value:
             *rest, (_, out) = pairs
             for y, v in rest:
                 out = self.w.merge(self.w.equal(x, y), v, out)
             return out
 
-        return Table(k, at)
+        return SymbolicMap(k, at)
 
     def equals_state(self, said: dict[str, Value], net: Net, state: State) -> Iterator[F]:
         """Formulas that make the encoding's variables (`said`) and network (`net`) equal to those of `state`."""
@@ -183,7 +183,7 @@ class Concrete:
         """The formula that the network has exactly this state's messages of one kind."""
         m, fields = self.instance.messages[name], self.w.relations.fields(name)
         known = [n for n, _ in m.full.fields]
-        rows = [dict(zip(known, x.values, strict=True)) for x in in_network(World(self.instance, state), name)]
+        rows = [dict(zip(known, x.values, strict=True)) for x in messages_in_network(EvaluationScope(self.instance, state), name)]
         messages = [[self.value(t, row[n]) for n, t in fields] for row in rows]
         out = []
         for pattern in self.w.relations.whole(name):
@@ -247,8 +247,8 @@ def _literal(f: F, true: bool) -> F:
 def _truth_value(e: Expr, where: Instance, state: State, after: State | None = None) -> bool | None:
     """The truth value of an expression; None if it faults."""
     try:
-        return bool(evaluate(e, {}, World(where, state, after)))
-    except Fault:
+        return bool(evaluate(e, {}, EvaluationScope(where, state, after)))
+    except EvaluationError:
         return None
 
 

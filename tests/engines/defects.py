@@ -15,9 +15,9 @@ from spectrace.checker.core.types import Int, Type
 from spectrace.checker.engines.smt import always
 from spectrace.checker.engines.smt.cells import Row
 from spectrace.checker.engines.smt.unbounded import arithmetic, comparisons, induction, names, values
-from spectrace.checker.engines.smt.unbounded.expr import Expressions, Theory
+from spectrace.checker.engines.smt.unbounded.expr import Theory, UnboundedExpressions
 from spectrace.checker.engines.smt.unbounded.formula import TRUE
-from spectrace.checker.engines.smt.unbounded.steps import Runner
+from spectrace.checker.engines.smt.unbounded.steps import SymbolicExecutor
 from spectrace.checker.engines.smt.unbounded.values import World
 from spectrace.checker.engines.smt.unbounded.ways import steps
 
@@ -34,7 +34,7 @@ def _one_range(w: World, t: Type, original: Any = World.sort) -> Any:
     return next(iter(w.ordered.values()))[1] if isinstance(t, Int) and w.ordered else original(w, t)
 
 
-def _nothing_sent(r: Runner, s: Any, way: Any, env: Any, old: Any, original: Any = Runner._sent) -> Any:
+def _nothing_sent(r: SymbolicExecutor, s: Any, way: Any, env: Any, old: Any, original: Any = SymbolicExecutor._sent) -> Any:
     return original(r, s, replace(way, net=old), env, old)
 
 
@@ -48,16 +48,18 @@ ANY_SIZE = {
         24, ((comparisons, "join", lambda a, _: a), (values, "join", lambda a, _: a))
     ),
     "to stop is no step": Defect(5, ((induction, "steps", lambda m, d: [s for s in steps(m, d) if s.kind != "stop"]),)),
-    "nothing was sent before a `for`": Defect(2250, ((Runner, "_sent", _nothing_sent),)),
+    "nothing was sent before a `for`": Defect(2250, ((SymbolicExecutor, "_sent", _nothing_sent),)),
     "a parameter has the name of something else": Defect(
         2430, ((names, "inside", lambda _: "members"), (names, "param", lambda name: name))
     ),
     "a remainder goes round once at most": Defect(
         728, ((arithmetic, "_remainder", lambda x, y: z3.If(z3.And(x >= 0, x < y), x, x - y)),)
     ),
-    "all survives a crash": Defect(2, ((Runner, "durable", lambda *_: True), (Runner, "_reset", lambda _, __, way: [way]))),
+    "all survives a crash": Defect(
+        2, ((SymbolicExecutor, "durable", lambda *_: True), (SymbolicExecutor, "_reset", lambda _, __, way: [way]))
+    ),
     "every number fits": Defect(9, ((Theory, "in_range", lambda *_: TRUE),)),
-    "every position is inside": Defect(185, ((Expressions, "within_sequence", lambda *_: TRUE),)),
+    "every position is inside": Defect(185, ((UnboundedExpressions, "within_sequence", lambda *_: TRUE),)),
 }
 ONE_SIZE = {
     "nobody has stopped": Defect(1, ((always, "_budgets", lambda i, _: [not i.model.instances[i.name].faults]),)),

@@ -13,7 +13,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.checker.core.subtyping import ordered
+from spectrace.checker.core.subtyping import is_ordered
 from spectrace.checker.core.types import (
     BOOL,
     BagOf,
@@ -330,7 +330,7 @@ class Phrases:
     def unwrapped(self, t: Type, depth: int) -> str | None:
         """A t taken from a set, a union, an option or a sequence, if there is one."""
         d = self.dice
-        among = self.pick_place(lambda x: isinstance(x, Set) and x.elem == t) if ordered(t) else None
+        among = self.pick_place(lambda x: isinstance(x, Set) and x.elem == t) if is_ordered(t) else None
         if among and not isinstance(t, Bool) and d.chance(50):
             if d.chance(30):
                 return self.guarded(f"len({among}) == 1", f"only({among})", self.value(t, depth - 1))
@@ -464,7 +464,7 @@ class Phrases:
         x, d = self.world.fresh("x"), self.dice
         if d.chance(25):
             return f"reversed({text})"
-        if ordered(t.elem) and not isinstance(t.elem, Bool) and d.chance(30):
+        if is_ordered(t.elem) and not isinstance(t.elem, Bool) and d.chance(30):
             return f"sorted({text})"
         with self.in_scope(Place(x, t.elem)):
             body = x if d.chance(60) else self.value(t.elem, depth - 1)
@@ -704,7 +704,7 @@ class Phrases:
         return f"{x} {self.dice.pick(['in', 'not in'])} {self.read((place, path))}"
 
     def _ordered(self, depth: int) -> str:
-        found = self.matching(lambda x: isinstance(x, Enum) or (isinstance(x, Option | Tuple) and ordered(x)))
+        found = self.matching(lambda x: isinstance(x, Enum) or (isinstance(x, Option | Tuple) and is_ordered(x)))
         if not found:
             return self.equality(depth)
         place, path = self.dice.pick(found)

@@ -329,5 +329,7 @@ def test_abstract_fairness_that_is_checked_for_the_parameter_only(write, monkeyp
 def test_a_refinement_that_is_not_checked(write, monkeypatch):
     write(VISITS.format(name="tour", parameter="", visit="\n        visited := Town", claim="").replace("fair ", ""))
     spec = home_only(write, "refines tour")
-    monkeypatch.setattr("spectrace.checker.engines.native.refinement.judge", lambda _exploration, result, *_, **__: result)
+    monkeypatch.setattr(
+        "spectrace.checker.engines.native.refinement.check_refinements", lambda _exploration, result, *_, **__: result
+    )
     assert_stopped(spec, "tour does not allow the last step")

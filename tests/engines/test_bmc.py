@@ -11,12 +11,12 @@ from models import specs
 import spectrace
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.values import Id
-from spectrace.checker.engines.python.explore import Explorer
+from spectrace.checker.engines.python.explore import ReferenceSearch
 from spectrace.checker.engines.smt.bmc import check
 from spectrace.checker.engines.smt.order import demand
 from spectrace.checker.engines.smt.terms import TooLarge
 from spectrace.checker.errors import BindError
-from spectrace.checker.sizing.trial import with_trial_rooms
+from spectrace.checker.sizing.trial import with_trial_capacities
 from spectrace.checker.verdict import Limits, Result, Verdict
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
@@ -50,7 +50,7 @@ def compare(text: str) -> None:
     event(f"verdict {found.verdict}")
 
 
-def agree(instance: Instance, oracle: Explorer, expected: Result, found: Result) -> None:
+def agree(instance: Instance, oracle: ReferenceSearch, expected: Result, found: Result) -> None:
     within = expected.trace is not None and len(expected.trace) <= DEPTH
     if not within:
         assert found.trace is None, f"{found.verdict} {found.property or found.message}, {expected.verdict} expected"
@@ -98,7 +98,7 @@ SHIPPED = [
 
 @pytest.mark.parametrize(("spec", "name"), SHIPPED)
 def test_bmc_agrees_with_check(spec: str, name: str) -> None:
-    instance, _ = with_trial_rooms(spectrace.bind(spec, name))
+    instance, _ = with_trial_capacities(spectrace.bind(spec, name))
     explored, found = spectrace.explore(instance), check(instance, 20)
     assert found.trace is not None and explored.trace is not None
     assert (found.verdict, found.property, len(found.trace)) == (explored.verdict, explored.property, len(explored.trace))
@@ -202,4 +202,4 @@ def test_of_two_faults_at_one_depth_the_same_is_reported() -> None:
         "var q: seq[bool, 1] = []\naction Fill\n    q := [true]\nstep Kept: q[0] or q'[0]\n"
         "reachable First: q == []\nreachable Second: q[0]\n"
     )
-    assert check(instance, 2).place == Explorer(instance).run().place
+    assert check(instance, 2).place == ReferenceSearch(instance).run().place

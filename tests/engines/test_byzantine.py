@@ -13,7 +13,7 @@ from spectrace.checker.core.meaning import successors
 from spectrace.checker.engines.python.explore import as_step, explore
 from spectrace.checker.errors import BindError
 from spectrace.checker.report.display import Display
-from spectrace.checker.report.stuck import Stuck
+from spectrace.checker.report.stuck import StuckStateExplainer
 from spectrace.checker.verdict import Step
 
 SPEC = """
@@ -85,7 +85,7 @@ def test_all_byzantine_and_nothing_can_happen() -> None:
     instance = gossip("bag capacity 1", 3)
     state = next(s for s in initial_states(instance) if len(s["byzantine Node"]) == 3)
     assert not [o for a in instance.actions for o in successors(instance, a, state)]
-    why = {(b.action, b.why) for b in Stuck(instance).blocked(state)}
+    why = {(b.action, b.why) for b in StuckStateExplainer(instance).blocked(state)}
     assert ("Say", "it is Byzantine") in why
     assert ("byzantine Node Word", "it is Byzantine, or nobody who sends this is") in why
 

@@ -9,9 +9,9 @@ import pytest
 from spectrace.checker.core import functions
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.meaning import successors
-from spectrace.checker.core.rooms import UNLIMITED_ROOMS
+from spectrace.checker.core.rooms import UNLIMITED_CAPACITIES
 from spectrace.checker.engines.python import called
-from spectrace.checker.engines.python.compiled import Compiled
+from spectrace.checker.engines.python.compiled import CompiledInstance
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 
@@ -47,9 +47,9 @@ def test_compiled_calls_have_the_same_values_and_faults(monkeypatch: pytest.Monk
     monkeypatch.setattr(called, "CACHED_CALLS", 4)
     for module in (called, functions):
         monkeypatch.setattr(module, "MAX_NESTED", 50)
-    instance = bind(replace(load_model(Source("called.spec", SPEC)), rooms=UNLIMITED_ROOMS))
-    compiled, faults = Compiled(instance), set()
-    assert any(isinstance(x, called.Called) for x in compiled.module.space.values())
+    instance = bind(replace(load_model(Source("called.spec", SPEC)), capacities=UNLIMITED_CAPACITIES))
+    compiled, faults = CompiledInstance(instance), set()
+    assert any(isinstance(x, called.CompiledFunction) for x in compiled.module.space.values())
     (state,) = compiled.initial()
     for step in range(24):
         for action in instance.actions:

@@ -14,8 +14,8 @@ import pytest
 from machine import System
 from system_fields import PERMUTED, REFINED, ROW_BITS, SORT_STARTS
 
-from spectrace.checker.engines.native.searching.plan import Plan
-from spectrace.checker.engines.native.searching.search import Kernel, Limits, Search
+from spectrace.checker.engines.native.searching.plan import CanonicalPlan
+from spectrace.checker.engines.native.searching.search import Kernel, Limits, MemorySearch
 
 SYSTEM = System()
 
@@ -28,8 +28,8 @@ def set_shape(sorts: tuple[int, ...], row_bits: int) -> None:
 
 
 @cache
-def plan(sorts: tuple[int, ...]) -> Plan:
-    return Plan(sum(sorts), sorts, SYSTEM.address("graph_refine"), SYSTEM.address("graph_permute"))
+def plan(sorts: tuple[int, ...]) -> CanonicalPlan:
+    return CanonicalPlan(sum(sorts), sorts, SYSTEM.address("graph_refine"), SYSTEM.address("graph_permute"))
 
 
 def form(graph: Graph, *sorts: int) -> Graph:
@@ -193,7 +193,7 @@ def test_random_graphs_share_a_form_only_within_an_orbit(sorts: tuple[int, ...])
 
 
 def test_with_keys_the_form_is_sorted_within_each_sort() -> None:
-    sort_bytes = Plan(1, (5, 3), 0, SYSTEM.address("permute_bytes"), SYSTEM.address("byte_keys"))
+    sort_bytes = CanonicalPlan(1, (5, 3), 0, SYSTEM.address("permute_bytes"), SYSTEM.address("byte_keys"))
     rng = random.Random(17)
     for _ in range(200):
         data = [rng.choice((0, 1, 200, rng.randrange(256))) for _ in range(8)]
@@ -204,9 +204,9 @@ def test_with_keys_the_form_is_sorted_within_each_sort() -> None:
 
 def test_symmetry_without_its_functions_is_an_error() -> None:
     with pytest.raises(ValueError, match="permute"):
-        Plan(1, (3,), SYSTEM.address("graph_refine"), 0)
+        CanonicalPlan(1, (3,), SYSTEM.address("graph_refine"), 0)
     with pytest.raises(ValueError, match="refine"):
-        Plan(1, (3,), 0, SYSTEM.address("graph_permute"))
+        CanonicalPlan(1, (3,), 0, SYSTEM.address("graph_permute"))
 
 
 @pytest.mark.parametrize(("n", "count"), [(3, 104), (4, 3044)])
@@ -224,7 +224,7 @@ def test_a_search_over_graphs_meets_every_orbit_once(threads: int, n: int, count
         SYSTEM.address("graph_permute"),
     )
     kernel = Kernel(1, 1, *spec)
-    search = Search(kernel, Limits(), threads)
+    search = MemorySearch(kernel, Limits(), threads)
     outcome = search.run()
     assert (outcome.distinct, outcome.transitions) == (count, count * n * n)
     assert outcome.depth == n * n

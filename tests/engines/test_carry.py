@@ -25,19 +25,21 @@ def carried(monkeypatch: pytest.MonkeyPatch) -> list[int]:
     monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 8)
     monkeypatch.setattr(finished, "PIECE_BYTES", 400)
-    found, run = [], search.Search.run
+    found, run = [], search.MemorySearch.run
 
-    def counted(self: search.Search) -> search.Outcome:
+    def counted(self: search.MemorySearch) -> search.SearchOutcome:
         outcome = run(self)
         found.append(self.carried_states)
         return outcome
 
-    monkeypatch.setattr(search.Search, "run", counted)
+    monkeypatch.setattr(search.MemorySearch, "run", counted)
     return found
 
 
-def explored(text: str, rooms: dict[str, int] | None = None, limits: Limits | None = None, **settings) -> Result:
-    return spectrace.explore(bind(replace(load_model(Source("open.spec", text)), rooms=rooms or {})), limits, **settings)
+def explored(text: str, capacities: dict[str, int] | None = None, limits: Limits | None = None, **settings) -> Result:
+    return spectrace.explore(
+        bind(replace(load_model(Source("open.spec", text)), capacities=capacities or {})), limits, **settings
+    )
 
 
 def facts(r: Result) -> tuple[object, ...]:
@@ -48,7 +50,7 @@ def facts(r: Result) -> tuple[object, ...]:
 def agree(text: str, **settings) -> Result:
     """Explores, and asserts that a search that starts with the final rooms gives the same result."""
     found = explored(text, witnesses=["Soon"], **settings)
-    again = explored(text, dict(found.reporter.instance.model.rooms), symmetry=settings.get("symmetry", True))
+    again = explored(text, dict(found.reporter.instance.model.capacities), symmetry=settings.get("symmetry", True))
     assert facts(found) == facts(again), text
     assert len(found.witness_traces["Soon"]) == found.witnesses["Soon"]
     return found
@@ -150,7 +152,7 @@ def test_a_saved_search_is_carried_over(carried: list[int], tmp_path: Path, thre
     assert explored(LATE, limits=Limits(max_depth=7), resume=tmp_path, **settings).stopped_by == "depth" and carried[-1]
     assert not list(tmp_path.glob("*.new"))
     found = explored(LATE, resume=tmp_path, **settings)
-    assert facts(found) == facts(explored(LATE, dict(found.reporter.instance.model.rooms), **settings))
+    assert facts(found) == facts(explored(LATE, dict(found.reporter.instance.model.capacities), **settings))
 
 
 def test_saved_levels_outlast_a_conversion_that_is_stopped(carried: list[int], tmp_path: Path, monkeypatch) -> None:
@@ -160,7 +162,7 @@ def test_saved_levels_outlast_a_conversion_that_is_stopped(carried: list[int], t
 
     explored(LATE, limits=Limits(max_depth=4), save=tmp_path)
     with monkeypatch.context() as patched:
-        patched.setattr(finished.Carried, "pieces", interrupted)
+        patched.setattr(finished.CarriedLevels, "pieces", interrupted)
         found = explored(LATE, resume=tmp_path)
     assert found.stopped_by == "interrupt" and found.message.startswith("--resume")
     assert explored(LATE, resume=tmp_path).property == "Little"

@@ -77,7 +77,7 @@ def test_folders_of_the_user_stay(tmp_path: Path) -> None:
     for name in ("proof-of-concept/index", "1-of-3/notes", "0-of-3/index", "0-of-2/index"):
         (tmp_path / name).parent.mkdir()
         (tmp_path / name).touch()
-    copies.tidy(tmp_path, 2)
+    copies.remove_stale_copies(tmp_path, 2)
     assert {path.parent.name for path in tmp_path.glob("*/*")} == {"proof-of-concept", "1-of-3", "0-of-2"}
 
 

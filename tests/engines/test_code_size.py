@@ -50,14 +50,14 @@ instance i: Node = 3
 
 def test_optimised_code_does_what_the_draft_does() -> None:
     """Only optimised code unrolls loops, but fault sites must have the same numbers in both."""
-    draft = Exploration(bind(load_model(Source("faulty.spec", FAULTY))))
-    first = draft.run()
-    draft.compiled.improve()
-    better = Exploration(draft.instance)
-    better.__dict__["compiled"] = draft.compiled
-    for again in (better, Exploration(draft.instance)):  # the second finds the optimised code in the cache
+    unoptimised = Exploration(bind(load_model(Source("faulty.spec", FAULTY))))
+    first = unoptimised.run()
+    unoptimised.compiled.optimise()
+    better = Exploration(unoptimised.instance)
+    better.__dict__["compiled"] = unoptimised.compiled
+    for again in (better, Exploration(unoptimised.instance)):  # the second finds the optimised code in the cache
         second = again.run()
-        assert again.compiled.worthwhile == math.inf
+        assert again.compiled.break_even_seconds == math.inf
         assert (first.verdict, first.message, first.place) == (second.verdict, second.message, second.place)
         assert (first.distinct_states, first.transitions, first.fired) == (
             second.distinct_states,
@@ -66,4 +66,4 @@ def test_optimised_code_does_what_the_draft_does() -> None:
         )
         again.close()
     assert first.message and first.place
-    draft.close()
+    unoptimised.close()

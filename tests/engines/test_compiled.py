@@ -17,16 +17,16 @@ from spectrace import bind
 from spectrace.checker.conformance.following.follow import MessageLog
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Assign, base_name
-from spectrace.checker.core.local import NotRunnable, bind_local, obstacles
-from spectrace.checker.core.meaning import Fault, Outcome, State, World, evaluate, successors
+from spectrace.checker.core.local import NotRunnable, bind_local, find_obstacles
+from spectrace.checker.core.meaning import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
 from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.types import values
 from spectrace.checker.core.values import Map, Rec
-from spectrace.checker.engines.python.compiled import Compiled
-from spectrace.checker.engines.python.node import Blocked, LocalAction, Nodes, Sending, Taken
+from spectrace.checker.engines.python.compiled import CompiledInstance
+from spectrace.checker.engines.python.node import BlockedStep, CompiledProcesses, LocalAction, LocalStep, SentMessage
 from spectrace.checker.errors import BindError
 from spectrace.checker.language import load_model
-from spectrace.checker.library import shipped
+from spectrace.checker.library import shipped_specs
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits
 
@@ -34,7 +34,7 @@ STEPS = 2_000  # most steps in a random spec
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 
 
-def comparable(o: Outcome) -> Any:
+def comparable(o: ActionOutcome) -> Any:
     """The parts of an outcome that must agree: not which of several faults comes first, nor the order in which a `for` sends."""
     after = None if o.state is None else frozenset(o.state.items())
     return o.choices, o.received, frozenset(Counter(o.sent).items()) if after is not None else (), after
@@ -43,15 +43,15 @@ def comparable(o: Outcome) -> Any:
 def value(ask: Any, *args: Any) -> Any:
     try:
         return bool(ask(*args))
-    except Fault:
+    except EvaluationError:
         return "fault"
 
 
 def agree(instance: Instance, states: list[State]) -> int:
     """Compares the compiled form with the definition in these states; returns the number of outcomes."""
-    compiled, n = Compiled(instance), 0
+    compiled, n = CompiledInstance(instance), 0
     for state in states:
-        world = World(instance, state)
+        world = EvaluationScope(instance, state)
         for action in instance.actions:
             expected = [comparable(o) for o in successors(instance, action, state)]
             found = [comparable(o) for o in compiled.successors(action, state)]
@@ -90,7 +90,7 @@ def check(text: str, most: int) -> None:
 def local_agree(instance: Instance, states: list[State]) -> int:
     """Asserts that each step of a process, executed by its node, has the same choices, variables and messages as in the instance.
     Skips actions that share their name.  Returns the number of steps compared."""
-    nodes, compiled, n = Nodes(bind_local(instance.model)), Compiled(instance), 0
+    nodes, compiled, n = CompiledProcesses(bind_local(instance.model)), CompiledInstance(instance), 0
     whole = {a.name: a for a in instance.actions}
     for action in nodes.actions:
         a = action.action
@@ -107,7 +107,7 @@ def local_agree(instance: Instance, states: list[State]) -> int:
     return n
 
 
-def outcome(nodes: Nodes, action: LocalAction, state: State, o: Outcome) -> Any:
+def outcome(nodes: CompiledProcesses, action: LocalAction, state: State, o: ActionOutcome) -> Any:
     """The step of the node that matches the outcome `o`; "fault" if both fault; None if nothing matches."""
     a, given = action.action, dict(o.choices)
     me = given.get("self")
@@ -118,21 +118,21 @@ def outcome(nodes: Nodes, action: LocalAction, state: State, o: Outcome) -> Any:
     known = {base_name(c): x for c, x in o.choices}
     try:
         ways = list(action.ways(mine, me, params, fields, sender, known))
-    except Fault:
+    except EvaluationError:
         return "fault" if o.fault else None
     for way in ways:
-        if isinstance(way, Taken) and o.state is not None:
+        if isinstance(way, LocalStep) and o.state is not None:
             after = {v: cell(nodes, v, o.state[v], me) for v in mine}
             if way.state == after and Counter(r for s in way.sent for r in messages_of(nodes, s, me)) == Counter(o.sent):
                 return way
     return None
 
 
-def cell(nodes: Nodes, var: str, value: Any, me: Any) -> Any:
+def cell(nodes: CompiledProcesses, var: str, value: Any, me: Any) -> Any:
     return value[me] if nodes.instance.vars[var].keyed else value
 
 
-def messages_of(nodes: Nodes, s: Sending, me: Any) -> list[Rec]:
+def messages_of(nodes: CompiledProcesses, s: SentMessage, me: Any) -> list[Rec]:
     """The messages in the network that one `send` stands for."""
     m = nodes.instance.messages[s.message]
     to = [()] if m.to is None else [(s.to,)] if s.to is not None else [(v,) for v in values(m.to)]
@@ -141,7 +141,7 @@ def messages_of(nodes: Nodes, s: Sending, me: Any) -> list[Rec]:
 
 
 def runnable() -> list[str]:
-    return [name for name in shipped() if not obstacles(load(name))]
+    return [name for name in shipped_specs() if not find_obstacles(load(name))]
 
 
 @pytest.mark.parametrize("name", runnable())
@@ -163,7 +163,7 @@ def test_many_random_specs(text: str) -> None:
     check(text, 100)
 
 
-@pytest.mark.parametrize("name", shipped())
+@pytest.mark.parametrize("name", shipped_specs())
 def test_shipped_specs(name: str) -> None:
     instance = bind(load(name))
     assert agree(instance, reached(instance, 30))
@@ -171,7 +171,7 @@ def test_shipped_specs(name: str) -> None:
 
 def test_given_parameters_restrict_the_successors() -> None:
     instance = bind(load("two_phase_commit"))
-    compiled = Compiled(instance)
+    compiled = CompiledInstance(instance)
     (state,) = compiled.initial()
     every = list(compiled.successors("Prepare", state))
     assert len(every) == 3
@@ -185,7 +185,7 @@ def test_given_parameters_restrict_the_successors() -> None:
 
 
 def test_what_blocks_an_action_is_named() -> None:
-    compiled = Compiled(bind(load("two_phase_commit")))
+    compiled = CompiledInstance(bind(load("two_phase_commit")))
     (state,) = compiled.initial()
     ((_, node),) = compiled.blocked("DecideCommit", state)
     assert node.span is not None and "require tm == init" in compiled.instance.model.source.line(node.span.line)
@@ -216,19 +216,19 @@ def check_nodes(text: str) -> None:
 
 def test_nodes_run_with_huge_bounds() -> None:
     """No domain is enumerated, so ballots, values and sequence lengths can have huge bounds."""
-    nodes = Nodes(bind_local(load("paxos"), None, {"rounds": 2**60, "Value": 2**80}))
+    nodes = CompiledProcesses(bind_local(load("paxos"), None, {"rounds": 2**60, "Value": 2**80}))
     proposer, acceptor = nodes.processes["Proposer"], nodes.processes["Acceptor"]
     started = proposer.start.first(None, 1)
-    assert isinstance(started, Taken)
+    assert isinstance(started, LocalStep)
     begun = proposer.spontaneous["Begin"].first({**started.state, "ballot": 2**59 + 1}, 1)
-    assert isinstance(begun, Taken) and begun.sent == (Sending("Prepare", (2**59 + 3,)),)
+    assert isinstance(begun, LocalStep) and begun.sent == (SentMessage("Prepare", (2**59 + 3,)),)
     me = acceptor.identities[0]
     empty = acceptor.start.first(None, me)
-    assert isinstance(empty, Taken)
+    assert isinstance(empty, LocalStep)
     (on_prepare,) = acceptor.handlers["Prepare"]
     promised = on_prepare.first(empty.state, me, fields=(2**59 + 3,))
-    assert isinstance(promised, Taken) and promised.state["promised"] == 2**59 + 3
-    assert isinstance(on_prepare.first(promised.state, me, fields=(7,)), Blocked)
+    assert isinstance(promised, LocalStep) and promised.state["promised"] == 2**59 + 3
+    assert isinstance(on_prepare.first(promised.state, me, fields=(7,)), BlockedStep)
 
 
 GHOSTS = """\
@@ -250,10 +250,10 @@ def test_a_node_has_no_ghosts() -> None:
     """A missing key in a ghost variable is a spec fault, but a node still takes the step."""
     instance = bind(load_model(Source("ghosts", GHOSTS)))
     states = reached(instance, 20)
-    assert any(o.fault for s in states for o in Compiled(instance).successors("Count", s))
+    assert any(o.fault for s in states for o in CompiledInstance(instance).successors("Count", s))
     assert local_agree(instance, states)
-    process = Nodes(bind_local(instance.model)).processes["Node"]
-    assert isinstance(process.spontaneous["Count"].first({"n": 0}, process.identities[0], (-2,)), Taken)
+    process = CompiledProcesses(bind_local(instance.model)).processes["Node"]
+    assert isinstance(process.spontaneous["Count"].first({"n": 0}, process.identities[0], (-2,)), LocalStep)
 
 
 def test_a_global_action_cannot_run_on_a_node() -> None:
@@ -300,7 +300,7 @@ instance small: P = 2
 def test_loop_invariants_are_hoisted() -> None:
     """A hoisted expression must fault exactly when the original would."""
     instance = bind(load_model(Source("loops", LOOPS)))
-    compiled, rng = Compiled(instance), Random(1)
+    compiled, rng = CompiledInstance(instance), Random(1)
     (first,) = compiled.initial()
     assert "is NEW" in compiled.module.source and "places(" in compiled.module.source
     says: dict[str, set[Any]] = {}
@@ -310,7 +310,7 @@ def test_loop_invariants_are_hoisted() -> None:
         agreed = tuple(rng.choices(items + [x for s in log.values() for x in 3 * s], k=rng.randrange(4)))
         done = {p: rng.randrange(min(4, len(log[p]) + 2)) for p in log}
         state = {**first, "log": Map(log), "agreed": agreed, "done": Map(done), "level": rng.choice(("low", "middle", "high"))}
-        world = World(instance, state)
+        world = EvaluationScope(instance, state)
         for p in compiled.predicates:
             expected = value(evaluate, p.property.expr, {}, world)
             assert value(p.holds, state, state, None) == expected, (p.property.name, state)
@@ -324,7 +324,7 @@ def test_properties_over_an_indexed_message_log(name: str, monkeypatch: pytest.M
     """Properties over a message log visit only the messages that matter, with the same results for arbitrary messages."""
     monkeypatch.setattr("spectrace.checker.engines.python.loops.MAX_TRIED", 0)
     instance, rng = bind(load(name)), Random(1)
-    compiled, says = Compiled(instance, log=True), set[Any]()
+    compiled, says = CompiledInstance(instance, log=True), set[Any]()
     assert "LOG.having(" in compiled.module.source
     kinds = {m: [list(values(t)) for _, t in m.full.fields] for m in instance.messages.values()}
     (state,) = compiled.initial()
@@ -336,7 +336,7 @@ def test_properties_over_an_indexed_message_log(name: str, monkeypatch: pytest.M
         for x in sorted((x for xs in found.values() for x in xs), key=repr):
             log.add(x, 2)
             log.add(x, -1)
-        world = World(instance, {**state, **{m.var: frozenset(xs) for m, xs in found.items()}})
+        world = EvaluationScope(instance, {**state, **{m.var: frozenset(xs) for m, xs in found.items()}})
         for p in compiled.predicates:
             if p.property.kind != "step":
                 expected = value(evaluate, p.property.expr, {}, world)

@@ -14,7 +14,7 @@ from models import specs
 from typer.testing import CliRunner
 
 import spectrace
-from spectrace.checker.deadline import Late
+from spectrace.checker.deadline import TimeLimitExceeded
 from spectrace.checker.engines.smt.bits import negation
 from spectrace.checker.engines.smt.template import Template
 from spectrace.checker.errors import BindError
@@ -69,14 +69,14 @@ def test_skipped_parts_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     rules = Template._rules_and_faults
 
     def late(_: Template) -> Any:
-        raise Late
+        raise TimeLimitExceeded
 
     monkeypatch.setattr(Template, "_rules_and_faults", property(late))
     found = crosscheck(instance)
     assert (found.left_out, found.properties, found.actions, found.disagreements) == (True, 7, 0, [])
     assert "0 actions (the others take too long to write) in 80 reachable states" in str(found.lines(instance)[0])
     monkeypatch.setattr(Template, "_rules_and_faults", rules)
-    monkeypatch.setattr("spectrace.checker.engines.smt.judge.left", lambda end: 1.0 if next(asked) < 20 else late(end))
+    monkeypatch.setattr("spectrace.checker.engines.smt.judge.seconds_left", lambda end: 1.0 if next(asked) < 20 else late(end))
     asked = count()
     found = crosscheck(instance)
     assert (found.states, found.chosen) == (20, 80) and "in 20 of 80 reachable states" in str(found.lines(instance)[0])
@@ -88,9 +88,9 @@ def test_no_time_for_machine_code(monkeypatch: pytest.MonkeyPatch) -> None:
     """No state is found, and the sample of states is empty."""
 
     def late(*_: Any, **__: Any) -> Any:
-        raise Late
+        raise TimeLimitExceeded
 
-    monkeypatch.setattr("spectrace.checker.engines.native.codegen.compile.prepare", late)
+    monkeypatch.setattr("spectrace.checker.engines.native.codegen.compile.generate_ir", late)
     instance = replace(spectrace.bind("two_phase_commit", "three"))  # a copy has nothing cached
     found = crosscheck(instance)
     assert (found.states, found.chosen) == (0, 0)

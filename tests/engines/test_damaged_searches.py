@@ -8,8 +8,8 @@ import pytest
 
 import spectrace
 from spectrace.checker.engines.native.searching.blockfile import BlockFile
-from spectrace.checker.engines.native.searching.checksums import Unusable
-from spectrace.checker.engines.native.searching.external import External
+from spectrace.checker.engines.native.searching.checksums import CheckpointError
+from spectrace.checker.engines.native.searching.external import DiskSearch
 
 REQUEST = {"spec": "two_phase_commit", "sizes": {"RM": 6}, "symmetry": False}
 SAVES = {
@@ -76,7 +76,7 @@ def test_a_file_of_another_search_is_refused(tmp_path):
 
 
 def test_damage_during_a_search_from_disk_is_noticed(tmp_path, monkeypatch):
-    expand = External._expand
+    expand = DiskSearch._expand
 
     def damage_and_expand(search, level):
         if level == 14:
@@ -84,7 +84,7 @@ def test_damage_during_a_search_from_disk_is_noticed(tmp_path, monkeypatch):
         expand(search, level)
 
     spectrace.check(**REQUEST, **SAVES["disk"][0], save=tmp_path)
-    monkeypatch.setattr(External, "_expand", damage_and_expand)
+    monkeypatch.setattr(DiskSearch, "_expand", damage_and_expand)
     with pytest.raises(spectrace.Error, match="sorted is damaged"):
         spectrace.check(**REQUEST, resume=tmp_path)
 
@@ -97,7 +97,7 @@ def test_every_bit_of_a_block_is_covered(words, tmp_path):
     for at in range(file.size - 8):  # the rest is padding
         for bit in range(8):
             flip(file.path, at, bit)
-            with pytest.raises(Unusable):
+            with pytest.raises(CheckpointError):
                 file.rows(index)
             flip(file.path, at, bit)
     assert np.array_equal(file.rows(index), rows)

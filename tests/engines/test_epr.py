@@ -10,14 +10,14 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.engines.smt.unbounded.epr import cycles
 from spectrace.checker.proving.any_size import prepare
 from spectrace.checker.proving.induction import Settings
-from spectrace.checker.report.epr import Epr, epr
+from spectrace.checker.report.epr import EprReport, build_epr_report
 
 
-def graph(instance: Instance) -> Epr:
-    return epr(instance, prepare(instance, Settings())[1])
+def graph(instance: Instance) -> EprReport:
+    return build_epr_report(instance, prepare(instance, Settings())[1])
 
 
-def pairs(found: Epr) -> set[tuple[str, str]]:
+def pairs(found: EprReport) -> set[tuple[str, str]]:
     return {(e.source, e.target) for e in found.edges}
 
 

@@ -14,11 +14,11 @@ import pytest
 from test_search import LATTICE, lattice, successors, summary, two_phase, two_phase_kernel
 
 from spectrace.checker.engines.native.searching import blockfile, external, partition
-from spectrace.checker.engines.native.searching.checkpoint import Folder
-from spectrace.checker.engines.native.searching.external import Clock, External
-from spectrace.checker.engines.native.searching.levels import Levels
-from spectrace.checker.engines.native.searching.search import Kernel, Limits, Outcome, Search
-from spectrace.checker.engines.native.searching.temporary import beside_the_cache
+from spectrace.checker.engines.native.searching.checkpoint import SearchFolder
+from spectrace.checker.engines.native.searching.external import DiskSearch, SearchClock
+from spectrace.checker.engines.native.searching.levels import DiskLevels
+from spectrace.checker.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
+from spectrace.checker.engines.native.searching.temporary import make_temporary_folder
 
 
 @pytest.fixture(params=[1, 3])
@@ -33,20 +33,20 @@ def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> 
     return int(request.param)
 
 
-def from_disk(kernel: Kernel, path: Path, threads: int, **limits: Any) -> tuple[External, Outcome]:
-    first = Search(kernel, Limits(max_depth=0))
+def from_disk(kernel: Kernel, path: Path, threads: int, **limits: Any) -> tuple[DiskSearch, SearchOutcome]:
+    first = MemorySearch(kernel, Limits(max_depth=0))
     first.run()
-    now = Clock(time.perf_counter(), time.process_time(), None)
-    levels = Levels(Folder(path, False, {}, {}, ""), kernel.words, "")
+    now = SearchClock(time.perf_counter(), time.process_time(), None)
+    levels = DiskLevels(SearchFolder(path, False, {}, {}, ""), kernel.words, "")
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(partition, "MAX_IDS", 3000)
-        search = External(kernel, Limits(**limits), threads, threads << 24, levels, first.known(), now)
+        search = DiskSearch(kernel, Limits(**limits), threads, threads << 24, levels, first.known(), now)
         assert search.take(first.hand_over()) is None
         return search, search.run()
 
 
-def in_memory(kernel: Kernel, **limits: Any) -> tuple[Search, Outcome]:
-    search = Search(kernel, Limits(**limits))
+def in_memory(kernel: Kernel, **limits: Any) -> tuple[MemorySearch, SearchOutcome]:
+    search = MemorySearch(kernel, Limits(**limits))
     return search, search.run()
 
 
@@ -109,9 +109,9 @@ def test_more_states_than_allowed(tmp_path: Path, threads: int) -> None:
 
 def test_a_new_folder_is_left_alone_and_that_of_an_ended_process_is_removed(tmp_path, monkeypatch):
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
-    new = beside_the_cache("lock", {}, {}, "").path
+    new = make_temporary_folder("lock", {}, {}, "").path
     with subprocess.Popen([sys.executable, "-S", "-c", ""]) as ended:
         old = new.with_name(f"lock-{ended.pid}-x")
     old.mkdir()
-    beside_the_cache("lock", {}, {}, "")
+    make_temporary_folder("lock", {}, {}, "")
     assert new.is_dir() and not old.exists()

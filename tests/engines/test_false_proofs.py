@@ -20,17 +20,17 @@ from spectrace.checker.checking.api import explore
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import ErrorKind
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.rooms import UNLIMITED_ROOMS
-from spectrace.checker.engines.python.explore import Explorer
+from spectrace.checker.core.rooms import UNLIMITED_CAPACITIES
+from spectrace.checker.engines.python.explore import ReferenceSearch
 from spectrace.checker.engines.replay import Disagreement
 from spectrace.checker.engines.smt.bmc import check as bmc
 from spectrace.checker.engines.smt.terms import TooLarge
 from spectrace.checker.engines.smt.unbounded.induction import encode
-from spectrace.checker.engines.smt.unbounded.shapes import Refused
-from spectrace.checker.errors import BindError, SpecErrors, Unable
+from spectrace.checker.engines.smt.unbounded.shapes import NotEncodable
+from spectrace.checker.errors import BindError, SpecErrors, UnsupportedError
 from spectrace.checker.language import load_model
 from spectrace.checker.proving.induction import Attempt, Settings
-from spectrace.checker.sizing.widening import unlimited
+from spectrace.checker.sizing.widening import with_unlimited_capacities
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result, Verdict
 
@@ -54,9 +54,9 @@ def excluded_event(seed: int, write=write) -> str | None:
         return None
     try:
         encoded = encode(model, next(iter(model.instances.values())), {})
-    except Refused:
+    except NotEncodable:
         return None
-    for instance in instances(replace(model, rooms=UNLIMITED_ROOMS), [*spec.sorts, *spec.numbers], rng, 3):
+    for instance in instances(replace(model, capacities=UNLIMITED_CAPACITIES), [*spec.sorts, *spec.numbers], rng, 3):
         for e in sample(list(events(instance)), rng):
             if (what := excluded(encoded, e)) is not None:
                 return f"{what} at {instance.sizes}, from {e.before} to {e.after}\n\n{spec.text}"
@@ -76,7 +76,7 @@ def violated_instance(seed: int, write) -> tuple[Instance, Result] | None:
         return None
     for _ in range(len(model.properties)):
         for instance in instances(model, [*spec.sorts, *spec.numbers], rng, 3):
-            result = Explorer(instance, Limits(max_states=MAX_STATES), deadlock=False).run()
+            result = ReferenceSearch(instance, Limits(max_states=MAX_STATES), deadlock=False).run()
             if result.trace is not None and result.error_kind not in (ErrorKind.NETWORK_FULL, ErrorKind.OVERFLOW):
                 break
         else:
@@ -116,10 +116,10 @@ def native_difference(seed: int, write) -> str | None:
         return None
     for instance in instances(model, [], random.Random(seed), 1):
         limits = Limits(max_depth=3)
-        expected = Explorer(unlimited(instance), replace(limits, max_states=300), deadlock=False).run()
+        expected = ReferenceSearch(with_unlimited_capacities(instance), replace(limits, max_states=300), deadlock=False).run()
         if expected.stopped_by == "states" or "without end" in expected.message:
             return None
-        with suppress(Unable, BindError):
+        with suppress(UnsupportedError, BindError):
             found = explore(instance, limits, deadlock=False, symmetry=False)
             ours, theirs = (("step", len(r.trace)) if r.trace is not None else r.distinct_states for r in (found, expected))
             return None if ours == theirs else f"{ours}, not {theirs}\n\n{model.source.text}"

@@ -16,7 +16,7 @@ from hypothesis import strategies as st
 from machine import compile_search
 
 from spectrace.checker.core.lower import lower
-from spectrace.checker.engines.native.codegen.filters import is_filter, settled
+from spectrace.checker.engines.native.codegen.filters import find_redundant_filters, is_filter
 
 COMMON = settings(
     deadline=None, database=None, derandomize=True, phases=[Phase.generate], suppress_health_check=list(HealthCheck)
@@ -218,13 +218,13 @@ def own_cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.Monk
 
 
 def compare_many(examples: int, seen: list[Any]) -> None:
-    """Compares the engines on random specs.  For each, appends to `seen` whether it has a filter, and a `settled` one."""
+    """Compares the engines on random specs.  For each, appends to `seen` whether it has a filter, and a `find_redundant_filters` one."""
 
     @settings(COMMON, max_examples=examples)
     @given(st.one_of(specs(), discards()))
     def run(text: str) -> None:
         program = lower(instance_of(text))
-        seen.append((any(is_filter(s) for a in program.actions for s in a.body), bool(settled(program))))
+        seen.append((any(is_filter(s) for a in program.actions for s in a.body), bool(find_redundant_filters(program))))
         with suppress(TooLarge):
             agree(text)
 
@@ -257,6 +257,6 @@ def test_filters_of_sets_that_other_filters_read(examples: int) -> None:
 def test_a_filter_is_settled_only_if_every_action_ends_with_it() -> None:
     parts = {"most": 2, "capacity": 3, "more": "", "filling": "", "rest": "", "to": "", "total": "in_flight"}
     text = DISCARDS.format(**parts, condition="m <= x")
-    assert settled(lower(instance_of(text)))
+    assert find_redundant_filters(lower(instance_of(text)))
     own = SPEC.format(most=2, capacity=3, more="", filling="", condition="m[e.a] <= x", nodes=1, each="", after="")
-    assert not settled(lower(instance_of(own)))
+    assert not find_redundant_filters(lower(instance_of(own)))

@@ -19,10 +19,10 @@ import spectrace
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Assign, Send
-from spectrace.checker.core.meaning import World, evaluate, successors
+from spectrace.checker.core.meaning import EvaluationScope, evaluate, successors
 from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.types import card, values
-from spectrace.checker.engines.replay import judged
+from spectrace.checker.engines.replay import evaluate_property
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.cti import find
 from spectrace.checker.engines.smt.direct import variable
@@ -65,10 +65,10 @@ class BruteForce:
         return few and any(all(s[v] == first[v] for v in s if v not in assigned) for first in initial_states(self.instance))
 
     def within_bound(self, s: dict[str, Any]) -> bool:
-        return self.instance.bound is None or bool(evaluate(self.instance.bound, {}, World(self.instance, s)))
+        return self.instance.bound is None or bool(evaluate(self.instance.bound, {}, EvaluationScope(self.instance, s)))
 
     def holds(self, names: Any, s: dict[str, Any]) -> bool:
-        return all(judged(self.instance, self.props[n], s) is True for n in names)
+        return all(evaluate_property(self.instance, self.props[n], s) is True for n in names)
 
     def possible(self, q: Query) -> bool:
         """Is the query satisfiable?"""
@@ -84,16 +84,18 @@ class BruteForce:
                 return any(self.within_bound(s) and not self.holds([q.target], s) for s in new)
             case p.STEP:
                 assert prop
-                return any(o.state is not None and judged(self.instance, prop, s, o.state) is not True for s, o in outcomes)
+                return any(
+                    o.state is not None and evaluate_property(self.instance, prop, s, o.state) is not True for s, o in outcomes
+                )
             case p.FAULT:
                 return any(o.fault for _, o in outcomes)
             case p.DEFINED:
                 assert prop
-                return any(not isinstance(judged(self.instance, prop, s), bool) for s in self.good)
+                return any(not isinstance(evaluate_property(self.instance, prop, s), bool) for s in self.good)
             case p.DEADLOCK:
                 moving = {id(s) for found in self.after.values() for s, _ in found}
                 stuck = [s for s in self.good if id(s) not in moving]
-                return any(not evaluate(self.instance.terminal, {}, World(self.instance, s)) for s in stuck)
+                return any(not evaluate(self.instance.terminal, {}, EvaluationScope(self.instance, s)) for s in stuck)
         return any(o.state is not None for _, o in outcomes)
 
 

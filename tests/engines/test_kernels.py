@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from spectrace.checker.engines.native.kernels import kernel_code
-from spectrace.checker.engines.native.kernels.kernel_code import generated, generated_file, hash_of
+from spectrace.checker.engines.native.kernels.kernel_code import generated_file, hash_sources, read_generated_ir
 
 WRITER = runpy.run_path(str(Path(__file__).parent.parent / "generate_kernels.py"))
 SOURCES: list[Path] = WRITER["SOURCES"]
@@ -20,7 +20,7 @@ def test_every_file_with_kernels_is_listed() -> None:
 
 @pytest.mark.parametrize("source", SOURCES, ids=lambda source: source.stem)
 def test_generated_kernels_are_those_of_their_sources(source: Path) -> None:
-    assert generated(source, hash_of(source)), "run: python tests/generate_kernels.py"
+    assert read_generated_ir(source, hash_sources(source)), "run: python tests/generate_kernels.py"
 
 
 @pytest.mark.parametrize("line", ["from .numbers import ONE", "from . import numbers as n", "from numbers import ONE"])
@@ -30,7 +30,7 @@ def test_a_change_of_what_kernels_use_is_noticed(line: str, tmp_path: Path) -> N
     hashes = set()
     for value in (1, 2):
         (tmp_path / "numbers.py").write_text(f"ONE = {value}\n")
-        hashes.add(hash_of(tmp_path / "loops.py"))
+        hashes.add(hash_sources(tmp_path / "loops.py"))
     assert len(hashes) == 2
 
 

@@ -16,12 +16,12 @@ from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 from machine import compile_search
 
-from spectrace.checker.core.meaning import World, evaluate
+from spectrace.checker.core.meaning import EvaluationScope, evaluate
 from spectrace.checker.core.packing import unrank
 from spectrace.checker.core.types import MapOf, Set, Type, card
 from spectrace.checker.core.values import Map, Value
 from spectrace.checker.engines.native.codegen import expressions
-from spectrace.checker.engines.native.judge import Judge
+from spectrace.checker.engines.native.judge import NativeEvaluator
 from spectrace.checker.engines.native.run import Exploration
 
 COMMON = settings(
@@ -133,10 +133,10 @@ def compare_text(text: str, seed: int) -> None:
     """Compares the machine code of the invariants and guards with the definition, in random states."""
     instance = instance_of(text)
     exploration = Exploration(instance, symmetry=False)
-    judge, random = Judge(exploration), Random(seed)
+    judge, random = NativeEvaluator(exploration), Random(seed)
     for _ in range(8):
         state = {name: some_value(t, random) for name, t in exploration.program.vars.items()}
-        world = World(instance, state)
+        world = EvaluationScope(instance, state)
         expected = [evaluate(p.expr, {}, world) for p in exploration.program.predicates]
         judged = judge(state)
         assert judged.hits == expected, f"{text}\n{state}"
@@ -220,8 +220,8 @@ def lane_results(monkeypatch: pytest.MonkeyPatch) -> list[object]:
         found.append(original(*args, **how))
         return found[-1]
 
-    original = expressions.in_lanes
-    monkeypatch.setattr(expressions, "in_lanes", in_lanes)
+    original = expressions.evaluate_in_lanes
+    monkeypatch.setattr(expressions, "evaluate_in_lanes", in_lanes)
     return found
 
 

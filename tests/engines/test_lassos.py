@@ -7,8 +7,8 @@ import pytest
 
 from spectrace.checker.core.bind import bind
 from spectrace.checker.engines.native.kernels import graph_fields as g
-from spectrace.checker.engines.native.liveness.edges import Edges
-from spectrace.checker.engines.native.liveness.lassos import Lassos
+from spectrace.checker.engines.native.liveness.edges import LivenessGraph
+from spectrace.checker.engines.native.liveness.lassos import LassoFinder
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
@@ -41,12 +41,12 @@ def test_steps_are_left_out(tick: str, back: str, without: str | None, steps: in
     try:
         exploration.run()
         with exploration.search.halting():
-            edges = Edges(exploration)
+            edges = LivenessGraph(exploration)
             hours = np.array([edges.state(n)["hour"] for n in range(edges.count)])
             ticks = hours[edges.targets] == (hours[edges.sources] + 1) % 4
             left_out = {"Tick": ticks, "Back": ~ticks, None: None}[without]
             marks = np.full(edges.count, g.BEGINS | g.STAYS | g.VISITS, np.uint8)
-            found = Lassos(edges).find(marks, left_out=left_out)
+            found = LassoFinder(edges).find(marks, left_out=left_out)
         assert (found and len(found[0].cycle)) == steps
     finally:
         exploration.close()

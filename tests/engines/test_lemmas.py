@@ -18,7 +18,7 @@ from spectrace.checker.library import read
 from spectrace.checker.proving.any_size import prove_any
 from spectrace.checker.proving.induction import Settings, prove
 from spectrace.checker.proving.lemmas.covers import Covers, Rows
-from spectrace.checker.proving.lemmas.find import Finder, Found
+from spectrace.checker.proving.lemmas.find import Finder, FoundLemmas
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Verdict
 
@@ -36,12 +36,12 @@ def without_lemmas(spec: str) -> Source:
     return Source(source.name, "\n".join(lines))
 
 
-def find_lemmas(source: Source, instance: str | None, unbounded: bool, seconds: float = 100.0) -> tuple[Instance, Found]:
+def find_lemmas(source: Source, instance: str | None, unbounded: bool, seconds: float = 100.0) -> tuple[Instance, FoundLemmas]:
     bound = bind(load_model(source), instance)
     return bound, Finder(bound, Settings(deadlock=not unbounded), unbounded, seconds).run()
 
 
-def pasted(source: Source, found: Found, instance: Instance) -> Instance:
+def pasted(source: Source, found: FoundLemmas, instance: Instance) -> Instance:
     return bind(load_model(Source(source.name, "\n".join([source.text, *found.lemmas, ""]))), instance.name)
 
 

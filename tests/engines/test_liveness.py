@@ -16,12 +16,12 @@ from phrases import Dice, Impossible
 from spectrace import Limits, Verdict
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.liveness import cases, graph, lost, violation
+from spectrace.checker.core.liveness import build_graph, find_unrecoverable_states, find_violation, quantifier_cases
 from spectrace.checker.engines.native.liveness import edges, endless, lassos, survey
-from spectrace.checker.engines.native.liveness.endless import Judge
+from spectrace.checker.engines.native.liveness.endless import LivenessChecker
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.native.searching import search
-from spectrace.checker.engines.python.explore import Explorer
+from spectrace.checker.engines.python.explore import ReferenceSearch
 from spectrace.checker.errors import BindError
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
@@ -152,7 +152,7 @@ def passing_text(number: int) -> str:
 
 def small(instance: Instance) -> bool:
     """Can the definition explore it completely, without a fault?"""
-    found = Explorer(instance, Limits(max_states=150), deadlock=False).run()
+    found = ReferenceSearch(instance, Limits(max_states=150), deadlock=False).run()
     return found.verdict is Verdict.HOLDS
 
 
@@ -169,7 +169,7 @@ def agree(text: str, threads: int = 1) -> dict[str, bool] | None:
         exploration = Exploration(instance, symmetry, deadlock=False)
         try:
             exploration.run(threads=threads)
-            judge = Judge(exploration)
+            judge = LivenessChecker(exploration)
             with exploration.search.halting():
                 for t in instance.temporal:
                     trace = judge.counterexample(t)
@@ -182,9 +182,13 @@ def agree(text: str, threads: int = 1) -> dict[str, bool] | None:
 
 def meaning(instance: Instance) -> dict[str, bool]:
     """Whether each property holds, by the definition."""
-    g = graph(instance)
+    g = build_graph(instance)
     return {
-        t.name: not (lost(instance, g, t) if t.kind == "recoverable" else any(violation(instance, g, t, e) for e in cases(t)))
+        t.name: not (
+            find_unrecoverable_states(instance, g, t)
+            if t.kind == "recoverable"
+            else any(find_violation(instance, g, t, e) for e in quantifier_cases(t))
+        )
         for t in instance.temporal
     }
 

@@ -53,7 +53,7 @@ def eager(small_tables, monkeypatch):
 
     def optimised(self):
         if not self.compiled.addresses["successors"]:
-            self.compiled.improve()
+            self.compiled.optimise()
         return kernel(self)
 
     monkeypatch.setattr(Exploration, "_kernel", optimised)
@@ -122,10 +122,10 @@ def test_a_property_that_reads_too_much_for_a_key_is_evaluated_in_every_state(ea
 
 def test_optimised_code_of_another_version_is_not_used(tmp_path, monkeypatch):
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
-    objects.load("define i64 @f() { ret i64 1 }", name="its draft")
-    assert objects.kept("its draft", draft=True)
+    objects.load_module("define i64 @f() { ret i64 1 }", name="its draft")
+    assert objects.load_cached_module("its draft", unoptimised=True)
     monkeypatch.setattr(objects, "code_version", lambda: "later")
-    assert not objects.kept("its draft", draft=True)
+    assert not objects.load_cached_module("its draft", unoptimised=True)
 
 
 MESSAGES = """# deadlock: off
@@ -172,7 +172,7 @@ def assert_like_draft(shape, addressed):
         assert len(exploration.witness("Last")) == result.witnesses["Last"]
         exploration.close()
         if not exploration.compiled.addresses["successors"]:
-            exploration.compiled.improve()
+            exploration.compiled.optimise()
 
 
 @pytest.mark.parametrize(
@@ -181,8 +181,8 @@ def assert_like_draft(shape, addressed):
     indirect=["extracts"],
 )
 def test_each_receiver_has_its_own_table(small_tables, shape, addressed, extracts, monkeypatch):
-    made, reserved = [], filter_memos.reserved
-    monkeypatch.setattr(filter_memos, "reserved", lambda *args: made.append(reserved(*args)) or made[-1])
+    made, reserved = [], filter_memos.reserve_tables
+    monkeypatch.setattr(filter_memos, "reserve_tables", lambda *args: made.append(reserved(*args)) or made[-1])
     assert_like_draft(shape, addressed)
     (tables,) = made
     by_elements = shape.startswith("elements")

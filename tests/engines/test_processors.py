@@ -25,10 +25,10 @@ for file in sys.argv[2:]:
 
 @pytest.mark.parametrize("triple", ["arm64-apple-darwin", "aarch64-unknown-linux-gnu"])
 def test_the_search_of_raft(triple, tmp_path, monkeypatch):
-    monkeypatch.setattr(compile, "extracts", lambda: False)
+    monkeypatch.setattr(compile, "has_fast_bmi2", lambda: False)
     files = sorted((kernel_code.HERE / "generated").glob("*.ll"))
     assert files
-    for i, module in enumerate(compile.prepare(lower(spectrace.bind("raft", "four_terms")), symmetry=True)[1]):
+    for i, module in enumerate(compile.generate_ir(lower(spectrace.bind("raft", "four_terms")), symmetry=True)[1]):
         files.append(tmp_path / f"{i}.ll")
         files[-1].write_text(module)
     done = subprocess.run([sys.executable, "-c", EMIT, triple, *files], capture_output=True, text=True)

@@ -16,7 +16,7 @@ from spectrace.checker.engines.smt.template import Template
 from spectrace.checker.engines.smt.unbounded import induction, steps
 from spectrace.checker.engines.smt.unbounded.formula import TRUE, all_of
 from spectrace.checker.engines.smt.unbounded.writing import Writer
-from spectrace.checker.errors import AuditError, BindError, Mistake
+from spectrace.checker.errors import AuditError, BindError, UsageError
 from spectrace.checker.language.load import load_model
 from spectrace.checker.proving.lemmas import find
 from spectrace.checker.source import Source
@@ -248,5 +248,5 @@ def test_the_audit_is_reproducible_and_follows_its_budget() -> None:
     whole = audit("full")
     assert whole["complete"] and whole["states"] == 288 > short["states"]
     assert audit("off") is None
-    with pytest.raises(Mistake, match="--audit"):
+    with pytest.raises(UsageError, match="--audit"):
         audit("sometimes")

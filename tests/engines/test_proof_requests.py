@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.deadline import Late
+from spectrace.checker.deadline import TimeLimitExceeded
 from spectrace.checker.proving import induction
 from spectrace.checker.proving.any_size import AttemptAny
 
@@ -91,7 +91,7 @@ def test_k_induction_is_unknown_if_there_was_no_time_for_its_base(tmp_path: Path
     assert prove(path, method="k-induction").verdict == "violated"
 
     def run_out_of_time(*_: object) -> None:
-        raise Late
+        raise TimeLimitExceeded
 
     monkeypatch.setattr(induction, "bmc", run_out_of_time)
     assert prove(path, method="k-induction", time_limit=600).verdict == "unknown"
@@ -104,7 +104,7 @@ def test_a_proof_whose_encoding_was_cut_short_asks_its_queries_later(tmp_path: P
 
     def encode_too_late() -> None:
         encode()
-        raise Late
+        raise TimeLimitExceeded
 
     with monkeypatch.context() as patch:
         patch.setattr(attempt, "encode", encode_too_late)

@@ -14,9 +14,9 @@ from models import specs
 import spectrace
 from spectrace.checker.core.meaning import successors
 from spectrace.checker.engines.native.jit import compiled
-from spectrace.checker.engines.python.explore import Explorer, key
+from spectrace.checker.engines.python.explore import ReferenceSearch, state_key
 from spectrace.checker.errors import BindError
-from spectrace.checker.report.named_values import unnamed
+from spectrace.checker.report.named_values import strip_names
 from spectrace.checker.verdict import Limits, Verdict
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck), phases=[Phase.generate])
@@ -29,7 +29,7 @@ def compare(text: str) -> None:
         instance = instance_of(text)
     except BindError:
         reject()
-    explorer = Explorer(instance, Limits(max_states=STATES), True)
+    explorer = ReferenceSearch(instance, Limits(max_states=STATES), True)
     whole = explorer.run()
     found = spectrace.simulate(instance, traces=30, depth=8, seed=len(text))
     if whole.verdict is Verdict.HOLDS or (whole.verdict is Verdict.VIOLATED and whole.trace is None):
@@ -38,9 +38,9 @@ def compare(text: str) -> None:
         assert all(found.result.witnesses[name] >= n for name, n in whole.witnesses.items() if name in found.result.witnesses), (
             text
         )
-        for trace in map(unnamed, found.traces[:3]):
-            assert all(key(state) in explorer.states for state in trace.states), text
-            assert all(key(a) != key(b) for a, b in pairwise(trace.states)), text
+        for trace in map(strip_names, found.traces[:3]):
+            assert all(state_key(state) in explorer.states for state in trace.states), text
+            assert all(state_key(a) != state_key(b) for a, b in pairwise(trace.states)), text
             if len(trace) < 8 and instance.bound is None:  # a walk ends early only where no step changes the state
                 last = trace.states[-1]
                 assert all(o.state == last for a in instance.actions for o in successors(instance, a, last)), text
@@ -135,13 +135,13 @@ def test_the_code_is_optimised_if_many_walks_are_left(monkeypatch: pytest.Monkey
     """Optimised code fires each action as often as the draft does."""
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     instance, improved = instance_of(UNEVEN_ACTIONS.replace("1000", "999")), []
-    improve = compiled.Compiled.improve
-    monkeypatch.setattr(compiled.Compiled, "improve", lambda self: improved.append(improve(self)))
+    improve = compiled.MachineCode.optimise
+    monkeypatch.setattr(compiled.MachineCode, "optimise", lambda self: improved.append(improve(self)))
     monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 1e3)
-    draft = spectrace.simulate(instance, traces=100, depth=100, seed=3)
+    unoptimised = spectrace.simulate(instance, traces=100, depth=100, seed=3)
     assert not improved
     monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)
-    assert spectrace.simulate(instance, traces=100, depth=100, seed=3).result.fired == draft.result.fired
+    assert spectrace.simulate(instance, traces=100, depth=100, seed=3).result.fired == unoptimised.result.fired
     assert len(improved) == 1
 
 

@@ -10,8 +10,8 @@ import pytest
 
 import spectrace
 from spectrace.checker.distributed import exploration
-from spectrace.checker.distributed.cluster import connected
-from spectrace.checker.distributed.search import Spread
+from spectrace.checker.distributed.cluster import connect
+from spectrace.checker.distributed.search import DistributedSearch
 from spectrace.checker.distributed.worker import Workers
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.verdict import Limits
@@ -36,12 +36,12 @@ def test_one_process_and_several_find_the_same(monkeypatch: pytest.MonkeyPatch) 
     monkeypatch.setattr(Workers, "all", all_of)
     holds = spectrace.bind("two_phase_commit", sizes={"RM": 6})
     fails = spectrace.bind("two_phase_commit", "hasty", sizes={"RM": 6})
-    with connected("local", 2) as cluster:
+    with connect("local", 2) as cluster:
         for instance, symmetry, lost in ((holds, False, 1), (fails, False, 0)):
             expected = Exploration(instance, symmetry).run(Limits())
-            search = exploration.Distributed(instance, cluster, symmetry)
+            search = exploration.DistributedExploration(instance, cluster, symmetry)
             found = search.run(Limits())
-            assert isinstance(search.search, Spread) and search.search.lost == lost
+            assert isinstance(search.search, DistributedSearch) and search.search.lost == lost
             search.close()
             for name in ("verdict", "property", "distinct_states", "transitions", "levels", "fired", "witnesses", "warnings"):
                 assert getattr(found, name) == getattr(expected, name)

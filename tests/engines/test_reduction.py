@@ -17,17 +17,17 @@ from shipped import NAMES, load
 from small_protocols import protocol
 
 import spectrace
-from spectrace.checker.checking.testing import case
+from spectrace.checker.checking.testing import run_case
 from spectrace.checker.core.bind import bind
-from spectrace.checker.core.forgetting import Forgetting
+from spectrace.checker.core.forgetting import Reduction
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.types import Set
 from spectrace.checker.core.values import Id, Sparse
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.errors import BindError, SpecErrors
 from spectrace.checker.language import load_model
-from spectrace.checker.reduction.build import forgetting
-from spectrace.checker.reduction.explore import explored
+from spectrace.checker.reduction.build import build_reduction
+from spectrace.checker.reduction.explore import explore_reduced
 from spectrace.checker.reduction.renaming import exchange
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits
@@ -68,7 +68,7 @@ def check_reductions(seeds: Iterable[int]) -> int:
     for seed in seeds:
         if (instance := spec(seed)) is not None:
             for exact in (False, True):
-                found, _ = forgetting(instance, exact)
+                found, _ = build_reduction(instance, exact)
                 if not found.kinds and all(s == t for p in found.processes for s, (t, _) in p.states.items()):
                     continue  # each state is its own representative
                 try:
@@ -99,7 +99,7 @@ def test_thousands_of_small_protocols(chunk: int) -> None:
     for seed in range(SEED + 100 * chunk, SEED + 100 * (chunk + 1)):
         instance = bind(load_model(Source("small", protocol(seed))))
         try:
-            states, representatives = check(instance, forgetting(instance, seed % 3 == 0)[0], 20)
+            states, representatives = check(instance, build_reduction(instance, seed % 3 == 0)[0], 20)
         except AssertionError as why:
             raise AssertionError(f"seed {seed}: {why}\n\n{protocol(seed)}") from None
         merged += representatives < states
@@ -129,7 +129,7 @@ def test_reduced_state_counts(name: str, instance: str, most: int) -> None:
 @pytest.mark.parametrize("name", ["paxos", "viewstamped_replication"])  # messages stored as a bit mask, and as a list
 def test_the_native_engine_forgets_what_the_definition_does(name: str) -> None:
     instance = bind(load(name), "small")
-    found, _ = forgetting(instance)
+    found, _ = build_reduction(instance)
     unreduced, reducing = Exploration(instance, symmetry=False), Exploration(instance, symmetry=False, forgetting=found)
     unreduced.run(), reducing.run()
     representatives = {reducing.search.canonical(row).tobytes() for block in unreduced.search.states() for row in block}
@@ -147,7 +147,7 @@ def assert_same_verdict(name: str, decl: str) -> None:
     unreduced = Exploration(instance)
     full = unreduced.run(limits)
     unreduced.close()
-    reducing, reduced = explored(instance, limits, True, True, 1, None)
+    reducing, reduced = explore_reduced(instance, limits, True, True, 1, None)
     reducing.close()
     if full.stopped_by in (None, "event"):
         assert [summary(reduced), reduced.distinct_states <= full.distinct_states] == [summary(full), True]
@@ -206,7 +206,7 @@ def test_identities_are_renamed_in_maps_with_vast_ranges_of_keys() -> None:
     assert exchange(a, b)(Sparse(a, {7: b})).rest == b
 
 
-def broken(found: Forgetting) -> Forgetting:
+def broken(found: Reduction) -> Reduction:
     """The analysis with an injected bug: every message counts as useless."""
     processes = tuple(replace(p, states={s: (t, frozenset()) for s, (t, _) in p.states.items()}) for p in found.processes)
     return replace(found, processes=processes)
@@ -214,7 +214,7 @@ def broken(found: Forgetting) -> Forgetting:
 
 def test_a_mistake_of_the_analysis_is_noticed() -> None:
     instance = bind(load("paxos"), "small")
-    found, _ = forgetting(instance)
+    found, _ = build_reduction(instance)
     check(instance, found)
     with pytest.raises(AssertionError, match="is not like"):
         check(instance, broken(found))
@@ -249,7 +249,7 @@ terminal: true
 def test_a_list_that_only_others_keep_short_is_given_up_early(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.checker.reduction.graph.MAX_STEPS", 3000)
     monkeypatch.setattr("spectrace.checker.reduction.graph.MAX_LOCAL", 1000)  # reached first if all steps counted alike
-    _, obstacles = forgetting(instance_of(GROWING))
+    _, obstacles = build_reduction(instance_of(GROWING))
     assert obstacles == ["too much can get into `jobs` if Worker receives messages in any order and again"]
 
 
@@ -268,6 +268,6 @@ def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPa
 def test_large_instances_are_merged_if_no_counts_are_expected(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.checker.checking.testing.MIN_STATES_TO_REDUCE", 100)
     model = load("paxos")
-    found = {d: case(model, replace(model.instances[d], expect=None)) for d in ("small",)}
+    found = {d: run_case(model, replace(model.instances[d], expect=None)) for d in ("small",)}
     assert (found["small"].status, found["small"].orbits) == ("ok", None)
-    assert case(model, model.instances["small"]).orbits == 1582
+    assert run_case(model, model.instances["small"]).orbits == 1582

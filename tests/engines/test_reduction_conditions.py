@@ -13,8 +13,8 @@ from bisimilar import check
 from spectrace.checker.core import ir
 from spectrace.checker.core.operators.table import TRUE
 from spectrace.checker.reduction import build, local
-from spectrace.checker.reduction.build import forgetting
-from spectrace.checker.reduction.classes import Classes
+from spectrace.checker.reduction.build import build_reduction
+from spectrace.checker.reduction.classes import BisimulationClasses
 
 HEAD = "protocol one\nnetwork set\n"
 END = "terminal: true\ninstance one:"
@@ -142,7 +142,7 @@ def without(name: str) -> Callable[..., Any]:
     return lambda *args: replace(whole(*args), **{name: frozenset()})
 
 
-def without_sends(self: Classes, n: int, old: int, whole: Any = Classes._non_stuttering) -> Any:
+def without_sends(self: BisimulationClasses, n: int, old: int, whole: Any = BisimulationClasses._non_stuttering) -> Any:
     """A replacement for `_non_stuttering` that ignores what steps send."""
     return ((name, received, 0, to) for name, received, _, to in whole(self, n, old) if to != self.of[n])
 
@@ -158,13 +158,13 @@ def without_sends(self: Classes, n: int, old: int, whole: Any = Classes._non_stu
         pytest.param(SENT_BY_OTHERS, build, "_foreign_kinds", lambda *_: set(), id="messages of others"),
         pytest.param(RESTART, local, "OWN_KINDS", ("action", "handler"), id="crashes"),
         pytest.param(DISCARDED, build, "_discarded", lambda _, graphs, __: [[None] * len(g.of) for g in graphs], id="discard"),
-        pytest.param(SENT, Classes, "_non_stuttering", without_sends, id="what a step sends"),
+        pytest.param(SENT, BisimulationClasses, "_non_stuttering", without_sends, id="what a step sends"),
     ],
 )
 def test_each_condition_matters(text: str, place: Any, name: str, other: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     fault = " fault crash(P) <= 1" if text == RESTART else ""
     instance = instance_of(HEAD + text + END + fault)
-    check(instance, forgetting(instance)[0])
+    check(instance, build_reduction(instance)[0])
     monkeypatch.setattr(place, name, other)
     with pytest.raises(AssertionError):
-        check(instance, forgetting(instance)[0])
+        check(instance, build_reduction(instance)[0])

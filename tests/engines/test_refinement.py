@@ -13,9 +13,15 @@ from shipped import load as shipped
 from spectrace import Verdict, explore
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.refinement import allowed, broken, mapped, neglected, violation
+from spectrace.checker.core.refinement import (
+    find_broken_fairness,
+    find_fairness_violation,
+    find_violation,
+    is_abstract_step,
+    map_state,
+)
 from spectrace.checker.language import load_model
-from spectrace.checker.report.named_values import unnamed
+from spectrace.checker.report.named_values import strip_names
 from spectrace.checker.source import Source
 
 VARIABLES = {
@@ -91,20 +97,20 @@ def load(folder: Path, concrete: str, abstract: str) -> Instance:
 def agree(instance: Instance, **options: bool) -> bool:
     """Asserts that the engines agree; returns whether the refinement is violated."""
     (r,) = instance.refinements
-    expected = violation(instance, r)
-    unfair = expected is None and neglected(instance, r) is not None
+    expected = find_violation(instance, r)
+    unfair = expected is None and find_fairness_violation(instance, r) is not None
     found = explore(instance, **options)  # type: ignore[arg-type]
     assert (found.verdict is Verdict.VIOLATED) == (expected is not None or unfair)
-    found.trace = None if found.trace is None else unnamed(found.trace)
+    found.trace = None if found.trace is None else strip_names(found.trace)
     if unfair:
         assert found.property == r.name and found.trace is not None and found.trace.loop is not None
         cycle = found.trace.states[found.trace.loop :]
-        assert cycle[0] == cycle[-1] and is_fair(instance, found.trace, cycle) and broken(instance, r, cycle)
+        assert cycle[0] == cycle[-1] and is_fair(instance, found.trace, cycle) and find_broken_fairness(instance, r, cycle)
     if expected is not None:
         assert found.property == r.name and found.trace is not None
-        images = [mapped(instance, r, s) for s in found.trace.states]
+        images = [map_state(instance, r, s) for s in found.trace.states]
         steps = list(zip([None, *images], images, strict=False))
-        assert [allowed(r, *step) for step in steps] == [True] * (len(steps) - 1) + [False]
+        assert [is_abstract_step(r, *step) for step in steps] == [True] * (len(steps) - 1) + [False]
         assert len(found.trace.states) == len(expected)
     return expected is not None or unfair
 
@@ -184,4 +190,4 @@ def test_every_wrong_mapping_of_two_phase_commit_is_found() -> None:
             ["refines atomic_commit", *lines, "    stopped = {}", "instance here: RM = 2, asks atomic_commit", ""]
         )
         instance = bind(load_model(Source(source.name, text + refines)), "here")
-        assert (violation(instance, instance.refinements[0]) is None) == (mapping is right), mapping
+        assert (find_violation(instance, instance.refinements[0]) is None) == (mapping is right), mapping

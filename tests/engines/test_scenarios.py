@@ -10,7 +10,7 @@ import pytest
 import spectrace
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.engines.python.explore import key
+from spectrace.checker.engines.python.explore import state_key
 from spectrace.checker.engines.replay import as_step, outcomes
 from spectrace.checker.language import load_model
 from spectrace.checker.report.display import Display
@@ -77,7 +77,7 @@ def instance(kind: str) -> Instance:
 def walk(kind: str, rnd: random.Random, length: int) -> list[str]:
     """The printed steps of a random behaviour."""
     state, labels = rnd.choice(list(initial_states(instance(kind)))), list[str]()
-    while len(labels) < length and (found := steps(kind, key(state))):
+    while len(labels) < length and (found := steps(kind, state_key(state))):
         text, state = rnd.choice(found)
         labels.append(text)
     return labels
@@ -85,14 +85,14 @@ def walk(kind: str, rnd: random.Random, length: int) -> list[str]:
 
 def possible(kind: str, lines: list[str]) -> bool:
     """The definition: is there a behaviour whose printed steps are these, with any steps where `...` stands?"""
-    todo = [(key(s), 0) for s in initial_states(instance(kind))]
+    todo = [(state_key(s), 0) for s in initial_states(instance(kind))]
     seen = set(todo)
     for state, at in todo:
         if at == len(lines):
             return True
         loose = lines[at] == "..."
         following = [(state, at + 1)] if loose else []
-        following += [(key(s), at if loose else at + 1) for text, s in steps(kind, state) if loose or text == lines[at]]
+        following += [(state_key(s), at if loose else at + 1) for text, s in steps(kind, state) if loose or text == lines[at]]
         for x in following:
             if x not in seen:
                 seen.add(x)

@@ -23,7 +23,7 @@ from system_fields import ABORTED, LATTICE_SETTINGS, MANAGERS
 from spectrace.checker.engines.native.searching import partition
 from spectrace.checker.engines.native.searching import search as native
 from spectrace.checker.engines.native.searching.memory import address_of
-from spectrace.checker.engines.native.searching.search import Kernel, Limits, Outcome, Search
+from spectrace.checker.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
 
 # -- two-phase commit ----------------------------------------------------------------------------------------------------------
 
@@ -60,14 +60,14 @@ def lattice(**settings: int) -> Iterator[Callable[..., Kernel]]:
     yield lambda **changes: Kernel(3, 3, *functions, **{"stop": 0, "watch": 0, "check_deadlock": False, "faults": 64, **changes})
 
 
-def explore(kernel: Kernel, threads: int = 1, **limits: Any) -> Outcome:
-    search = Search(kernel, Limits(**limits), threads)
+def explore(kernel: Kernel, threads: int = 1, **limits: Any) -> SearchOutcome:
+    search = MemorySearch(kernel, Limits(**limits), threads)
     outcome = search.run()
     search.close()
     return outcome
 
 
-def summary(outcome: Outcome) -> tuple[Any, ...]:
+def summary(outcome: SearchOutcome) -> tuple[Any, ...]:
     """The parts of an outcome that must not depend on threads: everything except ids, times and memory."""
     events = [(e.kind, e.which, e.depth) for e in outcome.events]
     witnesses = {bit: depth for bit, (_, depth) in outcome.witnesses.items()}
@@ -105,7 +105,7 @@ def test_two_phase_commit_has_the_known_number_of_orbits(threads: int, symmetry:
 
 def test_words_counts_and_levels_of_the_lattice(threads: int) -> None:
     with lattice() as kernel:
-        search = Search(kernel(), Limits(), threads)
+        search = MemorySearch(kernel(), Limits(), threads)
         outcome = search.run()
         assert (outcome.distinct, outcome.transitions, outcome.depth) == (6**3, 3 * 36 * 5, 15)
         sums = [sum(point) for point in itertools.product(range(6), repeat=3)]
@@ -152,7 +152,7 @@ def test_tables_grow_from_almost_nothing(monkeypatch: pytest.MonkeyPatch, thread
 
 def test_without_reserved_memory_arrays_are_copied(monkeypatch: pytest.MonkeyPatch, threads: int) -> None:
     monkeypatch.setattr("spectrace.checker.engines.native.searching.memory._reserve", lambda size, huge_pages: None)
-    search = Search(two_phase_kernel(6), Limits(), threads)
+    search = MemorySearch(two_phase_kernel(6), Limits(), threads)
     assert search.run().distinct == 50816
     assert search.find(np.zeros(1, np.uint64)) is not None
 
@@ -162,7 +162,7 @@ def test_without_reserved_memory_arrays_are_copied(monkeypatch: pytest.MonkeyPat
 
 def test_a_stopping_predicate_ends_the_search_after_its_level(threads: int) -> None:
     with lattice() as kernel:
-        search = Search(kernel(stop=1, watch=2), Limits(), threads)
+        search = MemorySearch(kernel(stop=1, watch=2), Limits(), threads)
         outcome = search.run()
     assert outcome.stopped_by == "event"
     assert not outcome.exhausted
@@ -199,7 +199,7 @@ def test_an_initial_state_that_hits_a_stopping_predicate_is_not_expanded(threads
 
 def test_a_deadlock_is_found_at_its_depth(threads: int) -> None:
     with lattice() as kernel:
-        search = Search(kernel(check_deadlock=True), Limits(), threads)
+        search = MemorySearch(kernel(check_deadlock=True), Limits(), threads)
         outcome = search.run()
     assert [(e.kind, e.which, e.depth) for e in outcome.events] == [("deadlock", 0, 15)]
     assert search.path(outcome.events[0].state_id)[-1].tolist() == [5, 5, 5]
@@ -214,7 +214,7 @@ def test_a_terminal_state_is_no_deadlock(threads: int) -> None:
 
 def test_every_fault_site_has_its_least_state(threads: int) -> None:
     with lattice(FAULT_SUM=3) as kernel:
-        search = Search(kernel(check_deadlock=True), Limits(), threads)
+        search = MemorySearch(kernel(check_deadlock=True), Limits(), threads)
         outcome = search.run()
     found = {(e.kind, e.which, e.depth): search.path(e.state_id)[-1].tolist() for e in outcome.events}
     assert found == {("fault", a, 3): [a, 0, 3 - a] for a in range(4)}
@@ -230,7 +230,7 @@ def test_a_fault_in_the_initial_states_has_no_state() -> None:
 
 def test_a_violated_step_property_names_the_source(threads: int) -> None:
     with lattice(STEP_SUM=6) as kernel:
-        search = Search(kernel(), Limits(), threads)
+        search = MemorySearch(kernel(), Limits(), threads)
         outcome = search.run()
     found = {(e.kind, e.which, e.depth): search.path(e.state_id)[-1].tolist() for e in outcome.events}
     assert found == {("step", 0, 6): [0, 1, 5], ("step", 1, 6): [0, 1, 5], ("step", 2, 6): [0, 2, 4]}
@@ -301,7 +301,7 @@ def test_time_ends_the_search(threads: int) -> None:
 def test_ctrl_c_ends_the_search_and_the_counts_stay_true(threads: int) -> None:
     before = signal.signal(signal.SIGINT, signal.default_int_handler)  # background jobs of a shell ignore SIGINT
     explore(two_phase_kernel(9), threads, max_depth=3)  # so that nothing is left to compile in the search below
-    search = Search(two_phase_kernel(9), Limits(), threads)
+    search = MemorySearch(two_phase_kernel(9), Limits(), threads)
 
     def press() -> None:
         while search._halt._watcher is None:  # on a busy machine the search may begin late
@@ -338,7 +338,7 @@ def successors(kernel: Kernel, row: Any) -> set[int]:
 
 def test_every_path_is_a_shortest_behaviour(threads: int, monkeypatch: pytest.MonkeyPatch) -> None:
     kernel = two_phase_kernel(5)
-    search = Search(kernel, Limits(), threads)
+    search = MemorySearch(kernel, Limits(), threads)
     search.run()
     levels = search.level_sizes
     lengths = np.zeros(len(levels), int)
@@ -361,7 +361,7 @@ def test_every_path_is_a_shortest_behaviour(threads: int, monkeypatch: pytest.Mo
 
 
 def test_find_returns_only_reached_states(threads: int) -> None:
-    search = Search(two_phase_kernel(5), Limits(), threads)
+    search = MemorySearch(two_phase_kernel(5), Limits(), threads)
     search.run()
     for rows in search.states():
         ids = [search.find(row) for row in rows[::97]]
@@ -370,7 +370,7 @@ def test_find_returns_only_reached_states(threads: int) -> None:
 
 
 def test_find_takes_any_member_of_an_orbit() -> None:
-    search = Search(two_phase_kernel(5, "refine"), Limits(), 1)
+    search = MemorySearch(two_phase_kernel(5, "refine"), Limits(), 1)
     search.run()
     one_aborted = [np.array([ABORTED << 2 * r], np.uint64) for r in range(5)]
     assert len({search.find(row) for row in one_aborted}) == 1
@@ -378,7 +378,7 @@ def test_find_takes_any_member_of_an_orbit() -> None:
 
 
 def test_sweep_checks_all_states(threads: int) -> None:
-    search = Search(two_phase_kernel(5), Limits(), threads)
+    search = MemorySearch(two_phase_kernel(5), Limits(), threads)
     search.run()
     check = two_phase(5).address("two_phase_check")
     assert search.sweep(check, 0b111) == 0b110  # never both committed and aborted
@@ -395,7 +395,7 @@ def test_progress_is_reported_from_the_calling_thread(monkeypatch: pytest.Monkey
         seen.append(now)
         callers.add(threading.get_ident())
 
-    outcome = Search(two_phase_kernel(6), Limits(), threads, progress).run()
+    outcome = MemorySearch(two_phase_kernel(6), Limits(), threads, progress).run()
     assert callers == {threading.get_ident()}
     assert [p.distinct for p in seen] == sorted(p.distinct for p in seen)
     assert 0 < seen[-1].distinct <= outcome.distinct
@@ -410,7 +410,7 @@ def test_optimised_functions_are_installed_once(threads: int) -> None:
         return kernel
 
     without_check = replace(kernel, check=0)  # never called, since nothing is watched yet
-    search = Search(replace(without_check, watch=0), Limits(), threads, better=(0.0, better))
+    search = MemorySearch(replace(without_check, watch=0), Limits(), threads, better=(0.0, better))
     search._slice = 300
     outcome = search.run()
     assert len(calls) == 1
@@ -421,7 +421,7 @@ def test_optimised_functions_are_installed_once(threads: int) -> None:
 @pytest.mark.parametrize("run", range(2))
 def test_a_search_is_the_same_every_time(run: int, threads: int) -> None:
     """With the same number of threads even the ids are equal, because rounds do not depend on time."""
-    first, second = (Search(two_phase_kernel(5, watch=6), Limits(), threads) for _ in range(2))
+    first, second = (MemorySearch(two_phase_kernel(5, watch=6), Limits(), threads) for _ in range(2))
     second._slice = 300
     a, b = first.run(), second.run()
     assert summary(a) == summary(b)
@@ -442,7 +442,7 @@ def test_threads_agree_on_everything_but_ids(monkeypatch: pytest.MonkeyPatch) ->
         with lattice(**settings) as kernel:
             results = []
             for count in (1, 2, 3, 4):
-                search = Search(kernel(**changes), Limits(**limits), count)
+                search = MemorySearch(kernel(**changes), Limits(**limits), count)
                 outcome = search.run()
                 rows = [search.path(e.state_id)[-1].tolist() for e in outcome.events]
                 rows += [search.path(i)[-1].tolist() for i, _ in outcome.witnesses.values()]
@@ -452,4 +452,4 @@ def test_threads_agree_on_everything_but_ids(monkeypatch: pytest.MonkeyPatch) ->
 
 def test_no_threads_is_an_error() -> None:
     with pytest.raises(ValueError, match="thread"):
-        Search(two_phase_kernel(3), Limits(), 0)
+        MemorySearch(two_phase_kernel(3), Limits(), 0)

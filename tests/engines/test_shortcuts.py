@@ -13,7 +13,7 @@ from models import Dice, Impossible, write
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lower import lower
-from spectrace.checker.engines.native.codegen.compile import Compiler
+from spectrace.checker.engines.native.codegen.compile import ProgramCompiler
 from spectrace.checker.engines.native.codegen.shortcuts import ALL, Shortcuts
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.errors import BindError
@@ -73,7 +73,7 @@ def compare(text: str, each_alone: bool) -> None:
 
 def test_every_shortcut_changes_the_code() -> None:
     instance = instance_of(SPEC)
-    code = {s: tuple(Compiler(lower(instance, s.certain), True, s).build()) for s in (ALL, *WITHOUT.values())}
+    code = {s: tuple(ProgramCompiler(lower(instance, s.certain), True, s).build()) for s in (ALL, *WITHOUT.values())}
     del code[WITHOUT["touched"]]  # this one changes the search, not the code
     assert len(set(code.values())) == len(code)
 

@@ -11,7 +11,7 @@ from test_liveness import circling_text, passing_text, small
 
 import spectrace
 from spectrace.checker.core.bind import bind
-from spectrace.checker.core.liveness import graph
+from spectrace.checker.core.liveness import build_graph
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 
@@ -33,7 +33,7 @@ def graph_spec(seed: int) -> str:
 
 def has_counterexample(instance, length: int) -> bool:
     """Tries every lasso with this number of steps."""
-    g = graph(instance)
+    g = build_graph(instance)
     met = {(a, b): conditions for a, steps in enumerate(g.steps) for b, conditions, _ in steps}
     paths = [[n] for n in g.initial]
     for _ in range(length):

@@ -11,7 +11,7 @@ from spectrace.checker.core import types
 from spectrace.checker.core.lower import lower
 from spectrace.checker.core.values import Bag, Map, Rec
 from spectrace.checker.engines.native.codegen.compile import compile_program
-from spectrace.checker.engines.native.searching.plan import Plan
+from spectrace.checker.engines.native.searching.plan import CanonicalPlan
 
 SPEC = """
 sort A, B, One
@@ -63,8 +63,10 @@ def test_an_orbit_has_one_form(shapes, optimised):
     code = compile_program(program, True)
     for improved in range(1 + optimised):
         if improved:
-            code.improve()
-        plans.append(Plan(code.layout.words, code.sorts, *(code.addresses[name] for name in ("refine", "permute", "key"))))
+            code.optimise()
+        plans.append(
+            CanonicalPlan(code.layout.words, code.sorts, *(code.addresses[name] for name in ("refine", "permute", "key")))
+        )
     for _ in range(300 if optimised else 40):
         state = {name: random_value(t, rng) for name, t in program.vars.items()}
         orbit = {tuple(code.layout.pack({n: renamed(v, how) for n, v in state.items()})) for how in renamings(instance.sorts)}

@@ -14,15 +14,15 @@ import pytest
 from test_search import lattice, successors, two_phase_kernel
 
 from spectrace.checker.distributed import search as distributed
-from spectrace.checker.distributed.copies import Copy, repartitioned
-from spectrace.checker.distributed.search import Lost, Spread
-from spectrace.checker.distributed.share import Share, reopened, split_by_owner
+from spectrace.checker.distributed.copies import ShareCopy, repartition
+from spectrace.checker.distributed.search import DistributedSearch, ShareLost
+from spectrace.checker.distributed.share import Share, reopen_levels, split_by_owner
 from spectrace.checker.engines.native.searching import blockfile, external, partition
-from spectrace.checker.engines.native.searching.checkpoint import Folder
-from spectrace.checker.engines.native.searching.external import Clock
-from spectrace.checker.engines.native.searching.findings import Known
-from spectrace.checker.engines.native.searching.levels import Levels
-from spectrace.checker.engines.native.searching.search import Kernel, Limits, Outcome, Search
+from spectrace.checker.engines.native.searching.checkpoint import SearchFolder
+from spectrace.checker.engines.native.searching.external import SearchClock
+from spectrace.checker.engines.native.searching.findings import SearchCounters
+from spectrace.checker.engines.native.searching.levels import DiskLevels
+from spectrace.checker.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
 
 MEMORY = 16 << 20
 exchange = Share.exchange
@@ -38,12 +38,12 @@ class LocalShares:
 
     def __init__(self, kernel: Kernel, path: Path, count: int, known: Any, losses: Iterator[int]) -> None:
         self.kernel, self.count, self.known, self.losses = kernel, count, known, losses
-        self.folders = [Folder(path / str(me), False, {}, {}, "") for me in range(count)]
-        self.shares = [self._new_share(me, Levels(folder, kernel.words, "")) for me, folder in enumerate(self.folders)]
+        self.folders = [SearchFolder(path / str(me), False, {}, {}, "") for me in range(count)]
+        self.shares = [self._new_share(me, DiskLevels(folder, kernel.words, "")) for me, folder in enumerate(self.folders)]
         self.calls_until_loss = next(losses, -1)
         self.pool = ThreadPoolExecutor(count)
 
-    def _new_share(self, me: int, levels: Levels) -> Share:
+    def _new_share(self, me: int, levels: DiskLevels) -> Share:
         return Share(
             self.kernel, 1 + me % 2, MEMORY, levels, me, self.count, self.known, lambda to, p: self.shares[to].receive(p)
         )
@@ -52,7 +52,7 @@ class LocalShares:
         self.calls_until_loss -= 1
         if self.calls_until_loss == 0:
             self.shares[0].close()
-            raise Lost
+            raise ShareLost
         return list(self.pool.map(lambda share: getattr(share, step)(*args), self.shares))
 
     def one(self, owner: int, step: str, *args: Any) -> Any:
@@ -62,7 +62,7 @@ class LocalShares:
         for me, share in enumerate(self.shares):
             if me:
                 share.close()
-            self.shares[me] = self._new_share(me, reopened(self.folders[me], self.kernel.words, "", levels))
+            self.shares[me] = self._new_share(me, reopen_levels(self.folders[me], self.kernel.words, "", levels))
         self.calls_until_loss = next(self.losses, -1)
 
     def close(self) -> None:
@@ -83,16 +83,16 @@ def narrow(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def spread(
     kernel: Kernel, path: Path, count: int = 3, losses: tuple[int, ...] = (), record: Any = None, **limits: Any
-) -> tuple[Spread, Outcome]:
-    first = Search(kernel, Limits(max_depth=0))
+) -> tuple[DistributedSearch, SearchOutcome]:
+    first = MemorySearch(kernel, Limits(max_depth=0))
     first.run()
-    known, now = first.known(), Clock(time.perf_counter(), time.process_time(), None)
+    known, now = first.known(), SearchClock(time.perf_counter(), time.process_time(), None)
     shares = LocalShares(kernel, path, count, next(first.states())[0].copy(), iter(losses))
-    search = Spread(kernel, Limits(**limits), shares, known, now, record=record)
+    search = DistributedSearch(kernel, Limits(**limits), shares, known, now, record=record)
     return search, search.run(first.hand_over())
 
 
-def summary(search: Any, outcome: Outcome) -> tuple[Any, ...]:
+def summary(search: Any, outcome: SearchOutcome) -> tuple[Any, ...]:
     """The parts of a result that must be equal."""
     ends = [(e.kind, e.which, e.depth, search.path(e.state_id).tolist()) for e in outcome.events]
     ends += [(which, depth, search.path(state).tolist()) for which, (state, depth) in sorted(outcome.witnesses.items())]
@@ -101,7 +101,7 @@ def summary(search: Any, outcome: Outcome) -> tuple[Any, ...]:
 
 
 def single_search(kernel: Kernel, **limits: Any) -> tuple[Any, ...]:
-    search = Search(kernel, Limits(**limits))
+    search = MemorySearch(kernel, Limits(**limits))
     found = summary(search, search.run())
     search.close()
     return found
@@ -151,7 +151,7 @@ def test_rows_are_split_evenly() -> None:
 
 def test_repeated_losses_in_the_same_level_end_the_search(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(distributed, "CHECKPOINT_SHARE", 1e9)  # after each level
-    with pytest.raises(Lost, match="again and again in level 3"):
+    with pytest.raises(ShareLost, match="again and again in level 3"):
         spread(two_phase_kernel(3), tmp_path, losses=(11, 2, 2, 2))
 
 
@@ -170,10 +170,10 @@ def test_an_event_of_a_level_that_a_limit_has_ended(tmp_path: Path, monkeypatch:
 def test_a_later_search_resumes_from_copies(tmp_path: Path) -> None:
     """It uses only the copies, not the original folders, with the same number of shares and with a different one."""
     kernel, kept = two_phase_kernel(5, watch=6), tmp_path / "kept"
-    records: list[tuple[list[int], Known]] = []
+    records: list[tuple[list[int], SearchCounters]] = []
     search, _ = spread(kernel, tmp_path / "first", 2, max_depth=9, record=lambda *what: records.append(what))
     for me, share in enumerate(search.shares.shares):  # type: ignore[attr-defined]
-        Copy(kept, me, 2).update(share.levels.folder.path)
+        ShareCopy(kept, me, 2).update(share.levels.folder.path)
     search.close()
     sizes, known = records[-1]
     for count in (2, 3):
@@ -181,11 +181,11 @@ def test_a_later_search_resumes_from_copies(tmp_path: Path) -> None:
         for me, share in enumerate(shares.shares):
             if count == 2:
                 share.close()
-                Copy(kept, me, 2).fetch(shares.folders[me].path)
-                shares.shares[me] = shares._new_share(me, reopened(shares.folders[me], 1, "", len(sizes)))
+                ShareCopy(kept, me, 2).fetch(shares.folders[me].path)
+                shares.shares[me] = shares._new_share(me, reopen_levels(shares.folders[me], 1, "", len(sizes)))
             else:
-                assert share.take(repartitioned(kept, 2, 1, "", len(sizes), me, count)) is None
-        now = Clock(time.perf_counter(), time.process_time(), None)
-        search = Spread(kernel, Limits(), shares, known, now, sizes=sizes)
+                assert share.take(repartition(kept, 2, 1, "", len(sizes), me, count)) is None
+        now = SearchClock(time.perf_counter(), time.process_time(), None)
+        search = DistributedSearch(kernel, Limits(), shares, known, now, sizes=sizes)
         assert summary(search, search.run(())) == single_search(kernel)
         search.close()

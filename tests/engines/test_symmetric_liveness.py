@@ -11,7 +11,7 @@ import pytest
 from spectrace import Verdict, explore
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.engines.native.liveness.endless import Judge
+from spectrace.checker.engines.native.liveness.endless import LivenessChecker
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
@@ -76,7 +76,7 @@ def holds_without_renamings(instance: Instance) -> bool:
     exploration = Exploration(instance, deadlock=False)
     try:
         exploration.run()
-        judge, (t,) = Judge(exploration), instance.temporal
+        judge, (t,) = LivenessChecker(exploration), instance.temporal
         with exploration.search.halting():
             judge.edges.permutations[:] = np.arange(len(judge.edges.elements))
             return not any(judge.lassos.find(judge.marks(t, envs).reshape(-1), moves) for envs, moves in judge.cases(t))

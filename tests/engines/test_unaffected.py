@@ -8,10 +8,10 @@ import pytest
 from agreement import instance_of
 
 from spectrace.checker.core.lower import lower
-from spectrace.checker.core.meaning import World, evaluate
-from spectrace.checker.core.traversal import assigned
+from spectrace.checker.core.meaning import EvaluationScope, evaluate
+from spectrace.checker.core.traversal import assigned_variables
 from spectrace.checker.core.types import values
-from spectrace.checker.engines.native.codegen.unaffected import unaffected
+from spectrace.checker.engines.native.codegen.unaffected import is_unaffected
 
 SPEC = """
 sort Node
@@ -31,7 +31,7 @@ action Move(a: Node)
 instance small: Node = 2
 """
 
-PROPERTIES = {  # for each property, the actions after which `unaffected` lets it be skipped
+PROPERTIES = {  # for each property, the actions after which `is_unaffected` lets it be skipped
     "n <= n'": {"Hold", "Log", "Move"},
     "n < n' + 1": set(),
     "held subset held'": {"Count", "Log", "Move"},
@@ -49,7 +49,7 @@ PROPERTIES = {  # for each property, the actions after which `unaffected` lets i
 def test_what_an_action_cannot_make_false(text: str) -> None:
     program = lower(instance_of(f"{SPEC}step P: {text}\n"))
     (step,) = program.steps
-    found = {a.name: assigned(a.body) for a in program.actions if unaffected(step, assigned(a.body))}
+    found = {a.name: assigned_variables(a.body) for a in program.actions if is_unaffected(step, assigned_variables(a.body))}
     assert set(found) == PROPERTIES[text]
     names = list(program.vars)
     states = [dict(zip(names, x, strict=True)) for x in product(*(values(t) for t in program.vars.values()))]
@@ -57,4 +57,4 @@ def test_what_an_action_cannot_make_false(text: str) -> None:
         for state in states[::3]:
             for after in states[::5]:
                 kept = {x: after[x] if x in written else state[x] for x in names}
-                assert evaluate(step.expr, {}, World(program.instance, state, kept))
+                assert evaluate(step.expr, {}, EvaluationScope(program.instance, state, kept))

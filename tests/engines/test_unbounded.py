@@ -19,7 +19,7 @@ from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.terms import TooLarge
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded, encode
-from spectrace.checker.engines.smt.unbounded.shapes import Refused
+from spectrace.checker.engines.smt.unbounded.shapes import NotEncodable
 from spectrace.checker.errors import BindError
 from spectrace.checker.language.load import load_model
 from spectrace.checker.proving.any_size import prove_any
@@ -140,7 +140,7 @@ REFUSED = {
 @pytest.mark.parametrize("case", REFUSED)
 def test_what_cannot_be_encoded_is_refused_with_its_place(case: str) -> None:
     text, said, line = REFUSED[case]
-    with pytest.raises(Refused, match=said) as why:
+    with pytest.raises(NotEncodable, match=said) as why:
         encoded(bind_text(text))
     assert why.value.node is not None and why.value.node.span.line == line
 
@@ -276,7 +276,7 @@ def compare(text: str) -> None:
     try:
         instance = instance_of(text)
         unbounded, finite = encoded(instance), Induction(instance, deadlock=False)
-    except (BindError, Refused, TooLarge) as why:
+    except (BindError, NotEncodable, TooLarge) as why:
         event(type(why).__name__)
         return
     names = [a.name for a in finite.instance.actions]

@@ -15,7 +15,7 @@ from spectrace.checker.core.bind import bind
 from spectrace.checker.engines.native import carry, viewed
 from spectrace.checker.engines.native.jit import compiled
 from spectrace.checker.engines.replay import outcomes
-from spectrace.checker.errors import BindError, Mistake, SpecErrors
+from spectrace.checker.errors import BindError, SpecErrors, UsageError
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result
@@ -95,7 +95,7 @@ def test_an_identity_of_a_parameter_stays_apart() -> None:
 
 @pytest.mark.parametrize("flag", ["reduce", "save", "resume", "disk", "ray"])
 def test_incompatible_flags_are_refused(flag: str, tmp_path: Path) -> None:
-    with pytest.raises(Mistake, match=f"--{flag} does not go with the `view`"):
+    with pytest.raises(UsageError, match=f"--{flag} does not go with the `view`"):
         check(CLOCKS, **{flag: {"reduce": True, "ray": "local"}.get(flag, tmp_path)})
 
 

@@ -79,10 +79,10 @@ def test_same_states_as_with_large_sizes(narrow: None, name: str) -> None:
 
 def test_a_long_search_begins_again_with_what_is_needed(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(widening, "TRIAL", Limits(max_states=100))
-    wide = widening.rooms_of(instance_of(OPEN))
+    wide = widening.capacities_of(instance_of(OPEN))
     found = spectrace.explore(instance_of(OPEN))
     assert found.verdict == "holds" and found.exhaustive
-    tight = widening.rooms_of(found.reporter.instance)  # type: ignore[union-attr]
+    tight = widening.capacities_of(found.reporter.instance)  # type: ignore[union-attr]
     assert all(tight[name] <= wide[name] for name in wide if ".spec" not in name) and tight["network"] < wide["network"]
 
 
@@ -129,7 +129,7 @@ def test_the_second_run_begins_with_what_was_needed(tmp_path: object, monkeypatc
     with open(file, "w") as out:
         out.write(OPEN)
     first = spectrace.check(file)
-    monkeypatch.setattr(widening, "widened", None)
+    monkeypatch.setattr(widening, "widen", None)
     assert spectrace.check(file).distinct_states == first.distinct_states
 
 
@@ -198,7 +198,7 @@ def test_growing_sizes_are_named_if_a_limit_follows_a_restart() -> None:
     def explore(instance: Instance, limits: Limits, again: bool) -> Result:
         return Exploration(instance).run(Limits(time_limit=0) if again else limits)
 
-    _, found = widening.explored(counter, Limits(), explore)
+    _, found = widening.explore_with_widening(counter, Limits(), explore)
     assert (found.verdict, found.stopped_by, found.distinct_states) == ("unknown", "time", 64)
     assert list(found.growing.values()) == [64]
 
@@ -242,16 +242,16 @@ def test_weaken_does_not_count_lack_of_room_as_noticed() -> None:
 def test_sizes_near_their_room_grow_together() -> None:
     text = "var a: seq[0..1] = [1]\nvar b: seq[bool] = []\naction A\n    require len(b) < 9\n    a += [1]\n    b += [true]\n"
     model = load_model(Source("two.spec", text + "terminal: true\ninstance i:\n"))
-    instance = bind(replace(model, rooms=dict.fromkeys(widening.rooms_of(bind(model)), 8)))
+    instance = bind(replace(model, capacities=dict.fromkeys(widening.capacities_of(bind(model)), 8)))
     searched = []
 
     def explore(instance, limits, _):
         searched.append(instance)
         with explore_with(instance, limits, False, grows=False) as (exploration, result):
-            return result.with_(needed=widening.used(exploration, result)[0])
+            return result.with_(needed=widening.measure_usage(exploration, result)[0])
 
-    assert len(widening.rooms_of(instance)) == 2
-    assert widening.explored(instance, Limits(), explore)[1].distinct_states == 10 and len(searched) == 2
+    assert len(widening.capacities_of(instance)) == 2
+    assert widening.explore_with_widening(instance, Limits(), explore)[1].distinct_states == 10 and len(searched) == 2
 
 
 CHOSEN_STARTS = """var seed: int in 0..200 where seed > 198

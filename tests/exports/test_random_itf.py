@@ -17,7 +17,7 @@ import spectrace
 from spectrace.checker.core.bind import bind
 from spectrace.checker.errors import BindError
 from spectrace.checker.language import load_model
-from spectrace.checker.report.trace import frames, states_from_itf, to_itf
+from spectrace.checker.report.trace import read_frames, states_from_itf, to_itf
 from spectrace.checker.source import Source
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
@@ -124,7 +124,7 @@ def check_round_trip(seed: int) -> None:
         assert types.keys() == set(data["vars"])
         for state in data["states"]:
             assert [n for n, t in types.items() if not fits(state[n], t)] == [], text
-        assert len(frames(data)) == len(trace) + 1
+        assert len(read_frames(data)) == len(trace) + 1
 
 
 @pytest.mark.filterwarnings("ignore::hypothesis.errors.HypothesisDeprecationWarning")

@@ -7,11 +7,11 @@ import re
 import pytest
 import z3
 
-from spectrace.checker.commands.export import command, smt2
+from spectrace.checker.commands.export import command, export_smt2
 from spectrace.checker.commands.prove import prove
-from spectrace.checker.deadline import Late
-from spectrace.checker.errors import Unable
-from spectrace.checker.settings import Mistake
+from spectrace.checker.deadline import TimeLimitExceeded
+from spectrace.checker.errors import UnsupportedError
+from spectrace.checker.settings import UsageError
 
 
 def z3_answer(text: str) -> str:
@@ -29,19 +29,19 @@ def status(text: str) -> str:
 
 
 def test_the_proof_of_an_instance() -> None:
-    files = smt2("two_phase_commit", "three", {"RM": 2})
+    files = export_smt2("two_phase_commit", "three", {"RM": 2})
     assert {status(t) for t in files.values()} == {z3_answer(t) for t in files.values()} == {"unsat"}
     assert sum("preserved" in n for n in files) == 5 * 7  # lemmas, actions
 
 
 def test_what_is_refuted_is_satisfiable() -> None:
-    files = smt2("two_phase_commit", "hasty", {"RM": 2})
+    files = export_smt2("two_phase_commit", "hasty", {"RM": 2})
     answers = {n: (status(t), z3_answer(t)) for n, t in files.items()}
     assert ("sat", "sat") in answers.values() and all(a == b for a, b in answers.values())
 
 
 def test_the_proof_for_any_size() -> None:
-    files = smt2("two_phase_commit", unbounded=True)
+    files = export_smt2("two_phase_commit", unbounded=True)
     assert {status(t) for t in files.values()} == {"unsat"}
     assert {z3_answer(t) for n, t in files.items() if "DecisionIsSent" in n} == {"unsat"}
     text = next(t for n, t in files.items() if "implied_Consistent" in n)
@@ -51,28 +51,28 @@ def test_the_proof_for_any_size() -> None:
 @pytest.mark.parametrize("unbounded", [False, True])
 def test_unanswered_queries_are_written_as_unknown(unbounded: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     def late(*_: object, **__: object) -> None:
-        raise Late
+        raise TimeLimitExceeded
 
     monkeypatch.setattr("spectrace.checker.proving.induction.ask_all", late)
     monkeypatch.setattr("spectrace.checker.engines.smt.unbounded.induction.Unbounded._check", late)
-    files = smt2("mutex", unbounded=unbounded)
+    files = export_smt2("mutex", unbounded=unbounded)
     assert any("preserved" in n for n in files)
     assert {status(t) for t in files.values()} == {"unknown"}
 
 
 @pytest.mark.parametrize("unbounded", [False, True])
 def test_no_time_to_write_the_questions(unbounded: bool) -> None:
-    with pytest.raises(Unable, match="the time was over before the questions were written"):
-        smt2("lock_server", unbounded=unbounded, seconds=1e-9)
+    with pytest.raises(UnsupportedError, match="the time was over before the questions were written"):
+        export_smt2("lock_server", unbounded=unbounded, seconds=1e-9)
 
 
 def test_no_time_to_draw_the_quantifier_graph() -> None:
-    with pytest.raises(Unable, match="the time was over before"):
+    with pytest.raises(UnsupportedError, match="the time was over before"):
         prove("lock_server", unbounded=True, show="epr", time_limit=1e-9)
 
 
 def test_witness_is_refused_for_smt2() -> None:
-    with pytest.raises(Mistake, match="--witness is for --to itf"):
+    with pytest.raises(UsageError, match="--witness is for --to itf"):
         command("two_phase_commit", "smt2", witness="Committed")
 
 
@@ -105,5 +105,5 @@ SHIPPED = ["two_phase_commit", "lock_server", "raft_election", "flexible_paxos",
 @pytest.mark.slow
 @pytest.mark.parametrize("spec", SHIPPED)
 def test_another_solver_confirms_the_shipped_proofs(spec: str) -> None:
-    files = smt2(spec, unbounded=True)
+    files = export_smt2(spec, unbounded=True)
     assert [n for n, t in files.items() if not confirmed(t)] == []

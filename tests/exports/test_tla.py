@@ -28,7 +28,7 @@ from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.language import load_model
-from spectrace.checker.library import shipped
+from spectrace.checker.library import shipped_specs
 from spectrace.checker.report.tla import Exporter, export
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Result, Verdict
@@ -175,7 +175,7 @@ def largest_orbit(instance: Instance) -> int:
     return math.prod(math.factorial(n) for n in instance.sorts.values())
 
 
-INSTANCES = [(s, n) for s in shipped() for n in load(s).instances]
+INSTANCES = [(s, n) for s in shipped_specs() for n in load(s).instances]
 
 
 def expected_counts(spec: str) -> dict[str, int]:

@@ -13,7 +13,7 @@ import pytest
 from test_tla import run_tlc
 from tlc import jar
 
-from spectrace.checker.core.refinement import neglected, violation
+from spectrace.checker.core.refinement import find_fairness_violation, find_violation
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from test_refinement import load, pair
@@ -30,7 +30,7 @@ def test_tlc_agrees_on_refinements(chunk: int, fair: bool, tmp_path: Path) -> No
     for number in range(SEED * SPECS + chunk, (SEED + 1) * SPECS, CHUNKS):
         instance = load(tmp_path, *pair(number, fair))
         (r,) = instance.refinements
-        expected = violation(instance, r)
+        expected = find_violation(instance, r)
         tlc = run_tlc(instance, False, tmp_path, deadlock=False)
-        assert tlc.holds == (expected is None and neglected(instance, r) is None), f"{number}: {tlc.text[-1500:]}"
+        assert tlc.holds == (expected is None and find_fairness_violation(instance, r) is None), f"{number}: {tlc.text[-1500:]}"
         assert expected is None or tlc.steps == len(expected) - 1, f"{number}: {tlc.text[-1500:]}"

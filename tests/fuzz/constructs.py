@@ -15,7 +15,7 @@ from lark import Lark, Token
 
 from spectrace.checker.core import ir
 from spectrace.checker.language.lalr import GRAMMAR
-from spectrace.checker.language.layout import Layout
+from spectrace.checker.language.layout import IndentationLayout
 
 # Rules of the grammar, its keywords and signs in quotes, and its other terminals.
 SYNTAX = """
@@ -79,7 +79,7 @@ OTHER_FLAGS = {  # those of `check` and `prove` that no mode stands for
 @cache
 def _parser() -> Lark:
     text = "\n".join(path.read_text(encoding="utf-8") for path in sorted(GRAMMAR.glob("*.lark")))
-    return Lark(text, parser="lalr", keep_all_tokens=True, maybe_placeholders=False, postlex=Layout())
+    return Lark(text, parser="lalr", keep_all_tokens=True, maybe_placeholders=False, postlex=IndentationLayout())
 
 
 @cache

@@ -12,10 +12,10 @@ from engines.agreement import renamed, renamings
 import spectrace
 from spectrace.checker.checking.instances import with_faults
 from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.meaning import Fault, World, evaluate, successors
-from spectrace.checker.engines.python.explore import as_step, key
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, evaluate, successors
+from spectrace.checker.engines.python.explore import as_step, state_key
 from spectrace.checker.report.display import Display
-from spectrace.checker.sizing.widening import unlimited
+from spectrace.checker.sizing.widening import with_unlimited_capacities
 
 MAX_STATES = 400
 MAX_STEPS = 4000
@@ -46,7 +46,7 @@ class Survey:
         model = spectrace.load(self.path)
         if self.faults:
             model = with_faults(model, None, self.faults)
-        self.instance = unlimited(spectrace.bind(model, sizes=self.sizes))
+        self.instance = with_unlimited_capacities(spectrace.bind(model, sizes=self.sizes))
         self.states: list[dict] = []
         self.depths: list[int] = []
         self.edges: list[Edge] = []
@@ -61,7 +61,7 @@ class Survey:
     def _visit(self, state: dict, depth: int) -> int | None:
         if self.instance.bound is not None and not self._value(self.instance.bound, state):
             return None
-        number = self._numbers.setdefault(key(state), len(self.states))
+        number = self._numbers.setdefault(state_key(state), len(self.states))
         if number == len(self.states):
             self.states.append(state)
             self.depths.append(depth)
@@ -82,8 +82,8 @@ class Survey:
 
     def _value(self, expression: object, state: dict) -> bool:
         try:
-            return bool(evaluate(expression, {}, World(self.instance, state)))
-        except Fault:
+            return bool(evaluate(expression, {}, EvaluationScope(self.instance, state)))
+        except EvaluationError:
             self.has_fault = True
             return False
 
@@ -136,9 +136,9 @@ class Survey:
         seen = set()
         orbits = 0
         for state in self.states:
-            if key(state) not in seen:
+            if state_key(state) not in seen:
                 orbits += 1
-                seen |= {key(_renamed(state, p)) for p in permutations}
+                seen |= {state_key(_renamed(state, p)) for p in permutations}
         return orbits
 
 

@@ -91,7 +91,7 @@ def test_all_listed_constructs_are_really_drawn(tmp_path):
             break
         rng = random.Random(seed)
         whole = bool(syntax - SCENARIO_WORDS) and seed % 4 == 0
-        spec = Case(seed, tmp_path / str(seed)).spec if whole else draft(rng)
+        spec = Case(seed, tmp_path / str(seed)).spec if whole else draw_small_spec(rng)
         text = spec.render(frozenset(x for x in REWRITES if rng.random() < 0.3) - spec.forbidden)
         with suppress(spectrace.SpecErrors, spectrace.BindError, TooLarge):
             operators -= constructs.operators_in(spectrace.load(workspace.write(text)))
@@ -103,7 +103,7 @@ def test_all_listed_constructs_are_really_drawn(tmp_path):
     assert (syntax, operators) == (set(), set())
 
 
-def draft(rng):
+def draw_small_spec(rng):
     protocol = Protocol(rng, fair=True)
     protocol.spec.properties = [Line(f"reachable R{i}: {x.text}") for i, x in enumerate(draw_atoms(protocol))]
     return protocol.spec

@@ -11,7 +11,7 @@ from unittest.mock import patch
 
 from spectrace import Limits
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.native.searching.search import Search
+from spectrace.checker.engines.native.searching.search import MemorySearch
 
 Values = dict[str, object]  # by module and name, below spectrace.checker
 
@@ -100,9 +100,9 @@ def lowered(values: Values) -> Iterator[None]:
 def memory_full_after(depth: int) -> Iterator[None]:
     """A search that may continue from disk does so after this level."""
     search_all = Exploration._searched
-    run = Search.run
+    run = MemorySearch.run
 
-    def run_until_full(search: Search) -> object:
+    def run_until_full(search: MemorySearch) -> object:
         limits = search.limits
         if limits.max_depth is not None and limits.max_depth <= depth:
             return run(search)
@@ -112,7 +112,7 @@ def memory_full_after(depth: int) -> Iterator[None]:
         return replace(outcome, stopped_by="memory") if outcome.stopped_by == "depth" else outcome
 
     def search(exploration: Exploration, limits, threads, progress, folder, disk, *rest) -> object:
-        with patch.object(Search, "run", run_until_full if disk else run):
+        with patch.object(MemorySearch, "run", run_until_full if disk else run):
             return search_all(exploration, limits, threads, progress, folder, disk, *rest)
 
     with patch.object(Exploration, "_searched", search):

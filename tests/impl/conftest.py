@@ -12,7 +12,7 @@ from spectrace.impl.runtime.plan import make_plan
 from spectrace.impl.runtime.records.record import Recorder
 from spectrace.impl.runtime.simulation.faults import parse_faults
 from spectrace.impl.runtime.simulation.shadow import Shadow
-from spectrace.impl.runtime.simulation.simulator import Simulation
+from spectrace.impl.runtime.simulation.simulator import Simulator
 
 # A background job of a shell ignores SIGINT, and its child processes inherit that.  The nodes of these tests need SIGINT.
 if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
@@ -37,7 +37,7 @@ def simulate() -> Any:
     ) -> Any:
         plan = make_plan(load(spec), instance, nodes, sizes)
         lines: list[bytes] = []
-        simulation = Simulation(plan, seed, parse_faults(faults), Recorder(plan, lines.append), Shadow(plan), clients)
+        simulation = Simulator(plan, seed, parse_faults(faults), Recorder(plan, lines.append), Shadow(plan), clients)
         return simulation.run(seconds), b"".join(lines), simulation
 
     return run

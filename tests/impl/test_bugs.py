@@ -15,11 +15,11 @@ import pytest
 from shipped import load
 
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import validated
-from spectrace.checker.settings import Mistake
-from spectrace.impl.runtime.plan import Plan, make_plan
+from spectrace.checker.conformance.records.record import validate_record
+from spectrace.checker.settings import UsageError
+from spectrace.impl.runtime.plan import ClusterPlan, make_plan
 from spectrace.impl.runtime.records.record import Recorder
-from spectrace.impl.runtime.simulation.bugs import BUGS, simulation
+from spectrace.impl.runtime.simulation.bugs import BUGS, simulator_class
 from spectrace.impl.runtime.simulation.clients import WORKLOADS
 from spectrace.impl.runtime.simulation.faults import parse_faults
 from spectrace.impl.runtime.simulation.shadow import Shadow
@@ -75,14 +75,14 @@ def test_every_bug_is_listed() -> None:
 
 
 @cache
-def plan_of(spec: str) -> Plan:
+def plan_of(spec: str) -> ClusterPlan:
     return make_plan(load(spec), None, 3)
 
 
 def failed_checks(bug: str | None, scenario: Scenario, seed: int) -> set[str]:
     """The checks that fail during a run."""
     plan = plan_of(scenario.spec)
-    run = simulation(bug)(
+    run = simulator_class(bug)(
         plan, seed, parse_faults(scenario.faults), None, Shadow(plan), scenario.clients, WORKLOADS[scenario.workload]
     )
     outcome = run.run(scenario.seconds)
@@ -97,8 +97,10 @@ def validated_record(bug: str | None, scenario: Scenario, seed: int, file: Path)
     plan = plan_of(scenario.spec)
     with file.open("wb") as out:
         args: Any = (None, scenario.clients, WORKLOADS[scenario.workload])
-        simulation(bug)(plan, seed, parse_faults(scenario.faults), Recorder(plan, out.write), *args).run(scenario.seconds / 2)
-    return {"record"} if validated(plan.nodes.instance.model, [Log(str(file))]).verdict == "reject" else set()
+        simulator_class(bug)(plan, seed, parse_faults(scenario.faults), Recorder(plan, out.write), *args).run(
+            scenario.seconds / 2
+        )
+    return {"record"} if validate_record(plan.nodes.instance.model, [Log(str(file))]).verdict == "reject" else set()
 
 
 def checks_that_find(bug: str | None, scenario: Scenario, wanted: set[str], seeds: range, folder: Path) -> set[str]:
@@ -134,5 +136,5 @@ def test_without_a_bug_nothing_is_ever_found(scenario: Scenario, first_seed: int
 
 
 def test_an_unknown_bug_is_refused() -> None:
-    with pytest.raises(Mistake, match="none of this name"):
-        simulation("lost_writ")
+    with pytest.raises(UsageError, match="none of this name"):
+        simulator_class("lost_writ")

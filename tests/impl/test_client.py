@@ -12,12 +12,12 @@ import msgspec
 import pytest
 
 from spectrace.checker.conformance.records.clients import began
-from spectrace.checker.errors import Unanswered
-from spectrace.checker.settings import Mistake
-from spectrace.impl.runtime.folder import Cluster
+from spectrace.checker.errors import NoReplyError
+from spectrace.checker.settings import UsageError
+from spectrace.impl.runtime.folder import ClusterConfig
 from spectrace.impl.runtime.store.client import Session
 from spectrace.impl.runtime.store.kv import EXPIRED
-from spectrace.impl.runtime.wire import CLIENT, DECODER, frame
+from spectrace.impl.runtime.wire import CLIENT, DECODER, encode_frame
 
 ELSEWHERE, ACCEPTED, DONE = (False, None), (False, True), (True, "ok")  # replies of a node
 
@@ -33,7 +33,7 @@ class Nodes:
             server.daemon_threads, server.block_on_close = True, False
             Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         endpoints = dict(zip(replies, (server.server_address for server in self.servers), strict=True))
-        (folder / "cluster.json").write_bytes(msgspec.json.encode(Cluster("s", None, [], None, endpoints)))
+        (folder / "cluster.json").write_bytes(msgspec.json.encode(ClusterConfig("s", None, [], None, endpoints)))
 
     def answer(self, name: str, session: str, number: int) -> Any:
         """The reply of a node.  Request 0 asks how many commands have been executed, which only "replica" answers.  That node
@@ -49,7 +49,7 @@ class Nodes:
             def handle(self) -> None:
                 assert self.read() == CLIENT
                 while (request := self.read()) and (said := nodes.answer(name, *request[:2])):
-                    self.wfile.write(frame([request[1], *said]))
+                    self.wfile.write(encode_frame([request[1], *said]))
 
             def read(self) -> Any:
                 size = self.rfile.read(4)
@@ -93,7 +93,7 @@ FULL = (False, "leader takes no more requests")
 
 def test_a_refusal_is_final_if_no_node_has_accepted_the_request(nodes: Nodes, tmp_path: Path) -> None:
     nodes.replies["leader"] = FULL
-    with pytest.raises(Mistake, match="leader takes no more requests"):
+    with pytest.raises(UsageError, match="leader takes no more requests"):
         Session(tmp_path).ask("put", "k", "v")
     assert nodes.asked == ["follower", "leader"]
 
@@ -102,7 +102,7 @@ def test_a_refusal_is_not_final_if_a_node_has_accepted_the_request(nodes: Nodes,
     """The request may be in the last entry that fits into the log."""
     nodes.replies.update(follower=ACCEPTED, replica=ELSEWHERE)
     nodes.replies["leader"] = FULL
-    with pytest.raises(Unanswered, match="takes no more requests; the request may have been executed"):
+    with pytest.raises(NoReplyError, match="takes no more requests; the request may have been executed"):
         Session(tmp_path, 0.5).ask("put", "k", "v")
 
 
@@ -110,7 +110,7 @@ def test_a_request_that_no_node_accepted_was_not_executed(nodes: Nodes, tmp_path
     nodes.replies["leader"] = nodes.replies["replica"] = ELSEWHERE
     session = Session(tmp_path, 0.3)
     session.session = "s@0"
-    with pytest.raises(Mistake, match="no node takes the request"):
+    with pytest.raises(UsageError, match="no node takes the request"):
         session.ask("put", "k", "v")
 
 
@@ -125,7 +125,7 @@ def test_a_repeated_request_of_an_expired_session_may_have_been_executed(nodes: 
     session = Session(tmp_path)
     nodes.asked_for_a_request(session)
     nodes.executed, nodes.replies["leader"] = 9, None  # closes the connection without a reply
-    with pytest.raises(Unanswered, match="expired"):
+    with pytest.raises(NoReplyError, match="expired"):
         session.ask("put", "k", "v")
 
 
@@ -137,8 +137,8 @@ def test_replies_of_other_programs_are_ignored(said: bytes, tmp_path: Path) -> N
 
     with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Other) as server:
         Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        cluster = Cluster("s", None, [], None, {"a": server.server_address})
+        cluster = ClusterConfig("s", None, [], None, {"a": server.server_address})
         (tmp_path / "cluster.json").write_bytes(msgspec.json.encode(cluster))
-        with pytest.raises(Mistake, match="no node takes the request"):
+        with pytest.raises(UsageError, match="no node takes the request"):
             Session(tmp_path, 0.2).ask("get", "k")
         server.shutdown()

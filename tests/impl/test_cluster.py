@@ -16,14 +16,14 @@ import pytest
 from shipped import load
 
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import validated
-from spectrace.checker.library import shipped
+from spectrace.checker.conformance.records.record import validate_record
+from spectrace.checker.library import shipped_specs
 from spectrace.cli import run
 from spectrace.impl.runtime.protocol import protocol_of
 from spectrace.impl.runtime.store.client import Session
-from spectrace.impl.runtime.store.locks import acquire, fence, release
+from spectrace.impl.runtime.store.locks import acquire, fencing_condition, release
 
-ORDERED = [name for name in ("raft", "zab", "multi_paxos") if name in shipped() and protocol_of(name).service]
+ORDERED = [name for name in ("raft", "zab", "multi_paxos") if name in shipped_specs() and protocol_of(name).service]
 
 
 class Running:
@@ -77,10 +77,10 @@ def assert_survives_leader_kill(name: str, folder: Path) -> None:
         cluster.until(rf"{leader} was killed by signal 9")
         cluster.until(rf"{leader} is up, process \d+, again")
         assert Session(folder, 60).ask("get", "k") == "w"
-        assert one.ask("txn", [["k", "w"], fence("l", first.token)], [["put", "k", "x"], ["get", "k"]]) == [True, "x"]
+        assert one.ask("txn", [["k", "w"], fencing_condition("l", first.token)], [["put", "k", "x"], ["get", "k"]]) == [True, "x"]
         assert one.do(release("l", first.token))
         cluster.stop()
-    found = validated(load(name), [Log(str(folder / f"{node}.ndjson")) for node in cluster.pids])
+    found = validate_record(load(name), [Log(str(folder / f"{node}.ndjson")) for node in cluster.pids])
     assert found.verdict == "accept", (found.place, found.rejected)
 
 

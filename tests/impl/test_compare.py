@@ -14,10 +14,10 @@ from shipped import load
 
 import spectrace
 from spectrace.checker.sweeps import pool
-from spectrace.checker.sweeps.kind import Run
-from spectrace.checker.sweeps.worker import measured
-from spectrace.impl.comparing.differences import order, supported
-from spectrace.impl.comparing.spec import lines_of, measure, tolerances_of
+from spectrace.checker.sweeps.kind import SweepRun
+from spectrace.checker.sweeps.worker import measure_run
+from spectrace.impl.comparing.differences import find_significant, format_ranking
+from spectrace.impl.comparing.spec import count_spec_lines, decode_tolerances, measure
 
 VOTES = """\
 protocol votes
@@ -41,7 +41,7 @@ instance three: Node = 3
 
 
 def figures(spec: str, condition: str, seed: int = 1) -> dict[str, Any]:
-    found = measured(load(spec), Run("compare", spec, settings={"condition": condition, "seed": seed, "nodes": 3}))
+    found = measure_run(load(spec), SweepRun("compare", spec, settings={"condition": condition, "seed": seed, "nodes": 3}))
     assert found["verdict"] == "nothing_found", found
     return found
 
@@ -71,22 +71,22 @@ def test_how_many_machines_may_stop() -> None:
 def test_a_difference_needs_support() -> None:
     same, higher = [5.0, 5.3, 4.9, 5.1, 5.2, 4.8], [7.0, 7.3, 6.9, 7.1, 7.2, 6.8]
     rows = {"x": {"a": higher, "b": same, "c": [v + 0.01 for v in same]}, "y": {"a": same[:2], "b": higher[:2], "c": []}}
-    assert supported(rows) == {("x", "b", "a"), ("x", "c", "a")}
-    assert not supported({"x": {"a": [4.0] * 9, "b": [4.0] * 9}})
+    assert find_significant(rows) == {("x", "b", "a"), ("x", "c", "a")}
+    assert not find_significant({"x": {"a": [4.0] * 9, "b": [4.0] * 9}})
 
 
 def test_order_as_text() -> None:
-    assert order("bca", {("b", "a"), ("c", "a")}) == "b, c < a"
-    assert order("abc", {("a", "c")}) == "a < c"
-    assert order("abc", set()) == ""
+    assert format_ranking("bca", {("b", "a"), ("c", "a")}) == "b, c < a"
+    assert format_ranking("abc", {("a", "c")}) == "a < c"
+    assert format_ranking("abc", set()) == ""
 
 
 def test_what_a_spec_tolerates() -> None:
     """Two-phase commit stays consistent, but blocks if any process stops."""
     model = load("two_phase_commit")
     found = measure(model)
-    assert (found["proof"], found["orbits"]) == ("yes", 80) and lines_of(model) == found["lines"] < 60
-    tolerated = {(name, t.fault): t for t in tolerances_of(found["tolerates"]) for name in t.properties}
+    assert (found["proof"], found["orbits"]) == ("yes", 80) and count_spec_lines(model) == found["lines"] < 60
+    tolerated = {(name, t.fault): t for t in decode_tolerances(found["tolerates"]) for name in t.properties}
     assert tolerated["Consistent", "stop"].most == {"TM": 1, "RM": 3} and not tolerated["Consistent", "stop"].breaks
     assert tolerated["Consistent", "crash"].most == {"TM": 2, "RM": 2} and not tolerated["Consistent", "crash"].breaks
     assert tolerated["Decided", "stop"].breaks == {"TM": 1, "RM": 1}
@@ -96,10 +96,10 @@ def test_what_a_spec_tolerates() -> None:
 def here(monkeypatch: pytest.MonkeyPatch) -> None:
     """Executes runs in this process instead of in workers."""
 
-    def run(self: pool.Pool, tasks: Iterable[pool.Task]) -> Generator[tuple[str, Run, dict[str, Any]]]:
-        yield from ((key, run, measured(self.models[run.source], run)) for key, run in tasks)
+    def run(self: pool.WorkerPool, tasks: Iterable[pool.Task]) -> Generator[tuple[str, SweepRun, dict[str, Any]]]:
+        yield from ((key, run, measure_run(self.models[run.source], run)) for key, run in tasks)
 
-    monkeypatch.setattr(pool.Pool, "run", run)
+    monkeypatch.setattr(pool.WorkerPool, "run", run)
 
 
 @pytest.mark.usefixtures("here")
@@ -157,7 +157,7 @@ def test_the_protocol_of_the_guide(guide_spec: Path) -> None:
     """The figures are those in docs/guides/compare.md."""
     assert not spectrace.load(guide_spec).warnings
     model = spectrace.load(guide_spec)
-    found = {c: measured(model, Run("compare", "", settings={"condition": c})) for c in ("one_client", "leader_stops")}
+    found = {c: measure_run(model, SweepRun("compare", "", settings={"condition": c})) for c in ("one_client", "leader_stops")}
     assert (found["one_client"]["rounds"], found["one_client"]["messages"]) == (4, 4)
     assert found["leader_stops"]["unanswered"] == 1 and found["leader_stops"]["latency"] > 500
     assert spectrace.run(guide_spec, clients=2, duration=3).outcome.counts["return"] > 50
@@ -194,7 +194,7 @@ def test_mistakes_in_the_file_beside_a_spec(guide_spec: Path, tmp_path: Path, te
 def test_mistakes_in_what_is_decided(guide_spec: Path, tmp_path: Path, decided: str, said: str) -> None:
     spec = tmp_path / "b.spec"
     spec.write_text(guide_spec.read_text().replace("decided() = log[0:committed]", f"decided() = {decided}"))
-    found = measured(spectrace.load(spec), Run("compare", "", settings={"nodes": 3}))
+    found = measure_run(spectrace.load(spec), SweepRun("compare", "", settings={"nodes": 3}))
     assert found["verdict"] in ("error", "spec_fault") and said in found["message"]
 
 
@@ -202,7 +202,7 @@ def test_a_decision_that_is_no_log(tmp_path: Path) -> None:
     """A node that decides once: the votes of all take one delay."""
     spec = tmp_path / "votes.spec"
     spec.write_text(VOTES)
-    found = measured(spectrace.load(spec), Run("compare", "", settings={"condition": "one_client"}))
+    found = measure_run(spectrace.load(spec), SweepRun("compare", "", settings={"condition": "one_client"}))
     assert (found["family"], found["rounds"], found["messages"]) == ("decisions", 1, 6)
 
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.checker.core.meaning import Fault
+from spectrace.checker.core.meaning import EvaluationError
 from spectrace.checker.core.values import Rec
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
@@ -129,4 +129,4 @@ def test_a_spec_fault_has_a_place() -> None:
         assert core.attempt("Go") is not None
     with pytest.raises(SpecFault, match="Sender: Go: 4 does not fit") as why:
         core.attempt("Go")
-    assert isinstance(why.value.fault, Fault)
+    assert isinstance(why.value.fault, EvaluationError)

@@ -11,7 +11,7 @@ from shipped import load
 
 from spectrace import Error
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import Validated, validated
+from spectrace.checker.conformance.records.record import RecordResult, validate_record
 
 Lines = list[dict[str, Any]]
 SERVICE = {"process": "TM", "param": "v", "log": "ready", "until": None, "part": None}
@@ -22,9 +22,9 @@ def lines(simulate: Any) -> Lines:
     return [json.loads(x) for x in simulate("two_phase_commit", faults="", seconds=0.2)[1].splitlines()]
 
 
-def validated_lines(file: Path, lines: Lines) -> Validated:
+def validated_lines(file: Path, lines: Lines) -> RecordResult:
     file.write_text("".join(json.dumps(x) + "\n" for x in lines))
-    return validated(load("two_phase_commit"), [Log(str(file))])
+    return validate_record(load("two_phase_commit"), [Log(str(file))])
 
 
 @pytest.mark.parametrize(

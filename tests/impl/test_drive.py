@@ -8,22 +8,22 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.checker.engines.python.covering import Cover, covering
+from spectrace.checker.engines.python.covering import Cover, find_cover
 from spectrace.checker.language import load_model
-from spectrace.checker.library import shipped
+from spectrace.checker.library import shipped_specs
 from spectrace.checker.source import Source
 from spectrace.impl.runtime.core import Core
 from spectrace.impl.runtime.plan import plan_for
 from spectrace.impl.runtime.protocol import Protocol
-from spectrace.impl.runtime.simulation.driver import Differs, Driver, paired
+from spectrace.impl.runtime.simulation.driver import DeviationError, Driver, make_instance_and_plan
 
 
 def driven(
     model: Any, instance: str | None = None, max_states: int = 100_000, **sizes: Any
 ) -> tuple[Cover, set[tuple[str | None, str]]]:
     """Runs behaviours that cover a spec.  Returns the cover, and (process, name) of the actions that it never takes."""
-    whole, plan = paired(model, instance, sizes)
-    cover = covering(whole, max_states)
+    whole, plan = make_instance_and_plan(model, instance, sizes)
+    cover = find_cover(whole, max_states)
     assert sum(Driver(whole, plan).run(b) for b in cover.behaviours) >= len(cover.classes)
     return cover, {(a.process, a.name) for a in whole.actions} - {(p, a) for p, a, _ in cover.classes}
 
@@ -43,7 +43,7 @@ SMALL: list[tuple[str, str | None, dict[str, Any], int, set[str] | None]] = [
 ]
 
 
-@pytest.mark.parametrize(("name", "instance", "sizes", "classes", "never"), [x for x in SMALL if x[0] in shipped()])
+@pytest.mark.parametrize(("name", "instance", "sizes", "classes", "never"), [x for x in SMALL if x[0] in shipped_specs()])
 def test_nodes_do_what_the_spec_does(name: str, instance: str | None, sizes: Any, classes: int, never: set[str] | None) -> None:
     """classes: the least number of step classes (an action and the branches that it takes) to be covered.  never: the actions
     that these sizes switch off; None if that is not checked."""
@@ -65,7 +65,7 @@ LARGE = [
 
 @pytest.mark.slow
 @pytest.mark.rotating(seconds=45)
-@pytest.mark.parametrize(("name", "instance", "sizes"), [x for x in LARGE if x[0] in shipped()])
+@pytest.mark.parametrize(("name", "instance", "sizes"), [x for x in LARGE if x[0] in shipped_specs()])
 def test_nodes_do_what_large_instances_do(name: str, instance: str | None, sizes: Any) -> None:
     cover, _ = driven(load(name), instance, 60_000, **sizes)
     assert len(cover.classes) > 5
@@ -104,17 +104,17 @@ def test_faults_choices_and_several_initial_states(network: str) -> None:
 def test_nodes_of_a_different_spec_are_detected() -> None:
     """Acceptors that do not raise their promise when they accept."""
     model = load("paxos")
-    whole, _ = paired(model, None, {"Value": 1})
+    whole, _ = make_instance_and_plan(model, None, {"Value": 1})
     plan = plan_for(model, Protocol(), whole.name, {**whole.sizes, "raise_promise": False})
-    with pytest.raises(Differs, match=r"on Accept of Acceptor.*`promised` of Acceptor. is"):
-        for b in covering(whole, 3000).behaviours:
+    with pytest.raises(DeviationError, match=r"on Accept of Acceptor.*`promised` of Acceptor. is"):
+        for b in find_cover(whole, 3000).behaviours:
             Driver(whole, plan).run(b)
 
 
 def test_a_node_that_persists_nothing_is_detected(monkeypatch: Any) -> None:
-    whole, plan = paired(load("paxos"), "acceptor_crash", {"Value": 1, "Acceptor": 2})
+    whole, plan = make_instance_and_plan(load("paxos"), "acceptor_crash", {"Value": 1, "Acceptor": 2})
     taken = Core._ready
     monkeypatch.setattr(Core, "_ready", lambda *args: replace(taken(*args), persist={}))
-    with pytest.raises(Differs, match="does not start"):
-        for b in covering(whole).behaviours:
+    with pytest.raises(DeviationError, match="does not start"):
+        for b in find_cover(whole).behaviours:
             Driver(whole, plan).run(b)

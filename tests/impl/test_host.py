@@ -23,18 +23,18 @@ from shipped import load
 
 from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.conformance.records.clients import began
-from spectrace.checker.conformance.records.record import validated
+from spectrace.checker.conformance.records.record import validate_record
 from spectrace.checker.core.types import BagOf, Enum, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, values
 from spectrace.checker.core.values import Map
 from spectrace.checker.language import load_model
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 from spectrace.checker.source import Source
-from spectrace.impl.runtime.cluster import spawn, stop
-from spectrace.impl.runtime.folder import Cluster, free_ports, prepare
-from spectrace.impl.runtime.node.disk import Batch, Disk, Unreadable
+from spectrace.impl.runtime.cluster import spawn_node, stop_node
+from spectrace.impl.runtime.folder import ClusterConfig, find_free_ports, prepare_folder
+from spectrace.impl.runtime.node.disk import Disk, DiskError, WriteBatch
 from spectrace.impl.runtime.node.host import Host
-from spectrace.impl.runtime.plan import Plan, make_plan
-from spectrace.impl.runtime.records.merge import merged
+from spectrace.impl.runtime.plan import ClusterPlan, make_plan
+from spectrace.impl.runtime.records.merge import merge_records
 from spectrace.impl.runtime.records.record import Recorder
 from spectrace.impl.runtime.store.client import Session
 from spectrace.impl.runtime.wire import DECODER, ENCODER, pack, unpack
@@ -42,8 +42,8 @@ from spectrace.impl.runtime.wire import DECODER, ENCODER, pack, unpack
 TIMEOUT = 60.0  # seconds
 
 
-def hosts(plan: Plan, folder: Path, lines: list[bytes]) -> dict[str, Host]:
-    ports = free_ports(len(plan.addresses))
+def hosts(plan: ClusterPlan, folder: Path, lines: list[bytes]) -> dict[str, Host]:
+    ports = find_free_ports(len(plan.addresses))
     endpoints = {a: ("127.0.0.1", p) for a, p in zip(plan.addresses, ports, strict=True)}
     recorder = Recorder(plan, lines.append)
     return {
@@ -120,7 +120,7 @@ def test_a_fifo_network_survives_restarts(tmp_path: Path) -> None:
 def test_a_killed_node_continues_from_its_disk(tmp_path: Path) -> None:
     """After kill -9 a proposer never begins the same ballot again."""
     plan = make_plan(load("paxos"), None, None)
-    prepare(plan, tmp_path, Cluster("paxos", None, [], None, {}))
+    prepare_folder(plan, tmp_path, ClusterConfig("paxos", None, [], None, {}))
     record = tmp_path / "Proposer-0.ndjson"
 
     def begun() -> list[int]:
@@ -133,24 +133,24 @@ def test_a_killed_node_continues_from_its_disk(tmp_path: Path) -> None:
             assert time.monotonic() < end
             time.sleep(0.02)
 
-    node = spawn(tmp_path, "Proposer-0")
+    node = spawn_node(tmp_path, "Proposer-0")
     wait(1)
     os.kill(node.pid, signal.SIGKILL)
     node.communicate()
     before = len(begun())
-    node = spawn(tmp_path, "Proposer-0")
+    node = spawn_node(tmp_path, "Proposer-0")
     wait(before + 1)
-    assert stop(node)["fault"] is None
+    assert stop_node(node)["fault"] is None
     ballots = begun()
     assert ballots == sorted(set(ballots))
 
 
 def test_a_folder_belongs_to_one_cluster(tmp_path: Path) -> None:
     plan = make_plan(load("paxos"), None, None)
-    first = prepare(plan, tmp_path, Cluster("paxos", None, [], None, {}))
-    assert prepare(plan, tmp_path, Cluster("paxos", None, [], None, {})).endpoints == first.endpoints
-    with pytest.raises(Mistake, match="another cluster"):
-        prepare(plan, tmp_path, Cluster("paxos", "amnesia", [], None, {}))
+    first = prepare_folder(plan, tmp_path, ClusterConfig("paxos", None, [], None, {}))
+    assert prepare_folder(plan, tmp_path, ClusterConfig("paxos", None, [], None, {})).endpoints == first.endpoints
+    with pytest.raises(UsageError, match="another cluster"):
+        prepare_folder(plan, tmp_path, ClusterConfig("paxos", "amnesia", [], None, {}))
 
 
 @pytest.mark.parametrize("content", [b"", b"no database at all" * 100])
@@ -159,13 +159,13 @@ def test_a_file_of_another_node_is_refused(content: bytes, tmp_path: Path) -> No
     path, types = tmp_path / "A.db", {"log": Seq(Int(0, 3), 4), "who": Option(Sort("P", 3))}
     path.write_bytes(content)
     if content:
-        with pytest.raises(Unreadable, match="not a database"):
+        with pytest.raises(DiskError, match="not a database"):
             Disk(path, types)
         return
     Disk(path, types).close()
     Disk(path, {"log": Seq(Int(0, 99), 400), "who": Option(Sort("P", 5))}).close()
     for other in ({"log": Seq(Int(0, 3), 4)}, {**types, "who": Sort("P", 3)}, {**types, "more": Int(0, 1)}):
-        with pytest.raises(Unreadable, match="other variables"):
+        with pytest.raises(DiskError, match="other variables"):
             Disk(path, other)
 
 
@@ -174,7 +174,7 @@ def test_a_node_with_a_full_disk_stops_and_records_nothing(tmp_path: Path) -> No
     found = hosts(plan, tmp_path, lines)
     one = found["Acceptor1"]
 
-    def full(batch: Batch) -> None:
+    def full(batch: WriteBatch) -> None:
         raise sqlite3.OperationalError("database or disk is full")
 
     one.disk.commit = full  # type: ignore[method-assign]
@@ -186,7 +186,7 @@ def test_a_node_with_a_full_disk_stops_and_records_nothing(tmp_path: Path) -> No
 def test_a_node_ends_with_its_parent(tmp_path: Path) -> None:
     """Its standard input and output are closed.  It writes no error."""
     plan = make_plan(load("paxos"), None, None)
-    prepare(plan, tmp_path, Cluster("paxos", None, [], None, {}))
+    prepare_folder(plan, tmp_path, ClusterConfig("paxos", None, [], None, {}))
     command = [sys.executable, "-m", "spectrace.impl.runtime.node.process", str(tmp_path), "Acceptor1"]
     node = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     assert node.stdin and node.stdout and node.stderr
@@ -204,7 +204,7 @@ def test_merged_records_are_in_causal_order(tmp_path: Path) -> None:
     files = [tmp_path / name for name in lines]
     for file in files:
         file.write_text("".join(json.dumps(x) + "\n" for x in lines[file.name]) + '{"at": 9, "cut off')
-    found = [json.loads(x) for x in merged(files)]
+    found = [json.loads(x) for x in merge_records(files)]
     assert [(x["n"], x["at"]) for x in found] == [(1, 1.0), (2, 5.0), (3, 2.0)]
 
 
@@ -216,7 +216,7 @@ def test_a_sequence_on_disk_is_what_was_written_last(tmp_path_factory: Any, writ
     store = Disk(file, {"log": Seq(Int(0, 2), 6)})
     store.started()
     for i, log in enumerate(written):
-        store.commit(Batch({"log": tuple(log)}))
+        store.commit(WriteBatch({"log": tuple(log)}))
         if i % 2:  # a restart
             store.close()
             store = Disk(file, {"log": Seq(Int(0, 2), 6)})
@@ -242,12 +242,12 @@ def test_a_map_on_disk_is_what_was_written_last(tmp_path_factory: Any, steps: li
     types: dict[str, Type] = {"votes": MapOf(Int(0, 299), Option(Tuple((Int(0, 299), Int(0, 2)))))}
     store, kept = Disk(file, types), Map((k, None) for k in range(300))
     store.started()
-    store.commit(Batch(persist={"votes": kept}))
+    store.commit(WriteBatch(persist={"votes": kept}))
     for key, value, how in steps:
         kept = Map({**kept, key: None, value: (key, value)}) if how == "whole" else kept.set(key, (key, value))
         kept = kept.set(value, None) if how == "again" else kept
         written = store.db.total_changes
-        store.commit(Batch(persist={"votes": kept}))
+        store.commit(WriteBatch(persist={"votes": kept}))
         assert store.db.total_changes - written <= 3  # at most two pairs and the variable
         if how == "again":  # a restart continues with the map that it has read
             store.close()
@@ -284,7 +284,7 @@ def test_a_forgotten_session_is_replaced(tmp_path: Path) -> None:
     assert replica.clients.replica
     replica.clients.replica.machine.max_sessions = 1
     endpoints = {name: host.server.endpoint for name, host in found.items()}
-    (tmp_path / "cluster.json").write_bytes(msgspec.json.encode(Cluster("multi_paxos", None, [], 1, endpoints)))
+    (tmp_path / "cluster.json").write_bytes(msgspec.json.encode(ClusterConfig("multi_paxos", None, [], 1, endpoints)))
     said: list[Any] = []
 
     def use() -> None:
@@ -300,6 +300,6 @@ def test_a_forgotten_session_is_replaced(tmp_path: Path) -> None:
     assert one >= 2 and other >= 4  # both sessions were replaced; `began` counts the commands before a session
     record = tmp_path / "record.ndjson"
     record.write_bytes(b"".join(lines).replace(b'"sessions":10000', b'"sessions":1'))
-    assert validated(load("multi_paxos"), [Log(str(record))]).verdict == "accept"
+    assert validate_record(load("multi_paxos"), [Log(str(record))]).verdict == "accept"
     record.write_bytes(b"".join(lines))  # a store that remembers more sessions would have executed the refused commands
-    assert validated(load("multi_paxos"), [Log(str(record))]).verdict == "reject"
+    assert validate_record(load("multi_paxos"), [Log(str(record))]).verdict == "reject"

@@ -9,7 +9,7 @@ from typing import Any
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from spectrace.impl.runtime.records.journal import Journal, Lines, older, pieces
+from spectrace.impl.runtime.records.journal import Journal, JournalChunk, list_segments, older_path
 
 
 def line(n: int, **more: Any) -> bytes:
@@ -44,15 +44,15 @@ def test_a_record_with_missing_lines_is_not_continued(tmp_path: Path) -> None:
     """Lines are missing after a power cut, if the file was deleted, and if recording was off for a while."""
     path = tmp_path / "A.ndjson"
     journal = Journal(path)
-    assert not journal.open(None) and pieces(path) == [path]
+    assert not journal.open(None) and list_segments(path) == [path]
     journal.write(line(1, piece=journal.piece) + line(2))
     journal.close()
     for offset, text in ((-1, b""), (1000, b"x"), (0, b"something else")):
         before = journal.piece
-        last = Lines(before, offset, text) if offset >= 0 else None
+        last = JournalChunk(before, offset, text) if offset >= 0 else None
         assert not journal.open(last) and journal.piece > before + 1
         journal.write(line(1, piece=journal.piece) + line(2))
-        assert pieces(path) == [path]
+        assert list_segments(path) == [path]
         journal.close()
 
 
@@ -66,5 +66,5 @@ def test_a_full_file_is_rotated(tmp_path: Path) -> None:
         if journal.full:
             journal.next()
             journal.write(line(0, piece=journal.piece))
-        assert sum(p.stat().st_size for p in (path, older(path)) if p.exists()) < 1100
-    assert pieces(path) == [older(path), path]
+        assert sum(p.stat().st_size for p in (path, older_path(path)) if p.exists()) < 1100
+    assert list_segments(path) == [older_path(path), path]

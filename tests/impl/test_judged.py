@@ -11,7 +11,7 @@ import pytest
 
 import spectrace
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import validated
+from spectrace.checker.conformance.records.record import validate_record
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 from spectrace.cli import run
@@ -78,7 +78,7 @@ def test_in_flight_means_the_same_in_a_run_and_in_an_instance(case: str, simulat
         outcome, lines, _ = simulate(str(spec), seed=seed, faults="loss,duplicate,delay,partition=1")
         assert outcome.finding is None and outcome.counts["on Tell"] > 0
         record.write_bytes(lines)
-        found = validated(load_model(Source("counted", text)), [Log(str(record))])
+        found = validate_record(load_model(Source("counted", text)), [Log(str(record))])
         assert found.verdict == "accept", found.rejected
     spec.write_text(text.replace(f"<= {CASES[case]['most']}", "<= 0"))
     outcome, _, _ = simulate(str(spec))

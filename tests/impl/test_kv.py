@@ -15,29 +15,29 @@ from hypothesis import strategies as st
 from shipped import load
 
 from spectrace.checker.conformance.records.clients import Clients, began
-from spectrace.checker.library import shipped
+from spectrace.checker.library import shipped_specs
 from spectrace.impl.runtime.plan import make_plan
 from spectrace.impl.runtime.protocol import protocol_of
-from spectrace.impl.runtime.simulation.clients import Client, Operation, store
+from spectrace.impl.runtime.simulation.clients import ClientOperation, SimulatedClient, store_workload
 from spectrace.impl.runtime.simulation.faults import parse_faults
-from spectrace.impl.runtime.simulation.linearizable import unexplained
+from spectrace.impl.runtime.simulation.linearizable import find_nonlinearizable
 from spectrace.impl.runtime.simulation.shadow import Shadow
-from spectrace.impl.runtime.simulation.simulator import Simulation
-from spectrace.impl.runtime.store.kv import EXPIRED, Command, Machine, as_command, as_value, session_name
+from spectrace.impl.runtime.simulation.simulator import Simulator
+from spectrace.impl.runtime.store.kv import EXPIRED, Command, StateMachine, decode_command, encode_command, session_name
 from spectrace.impl.runtime.store.locks import Script
 
-ORDERED = [name for name in ("raft", "zab", "multi_paxos") if name in shipped() and protocol_of(name).service]
+ORDERED = [name for name in ("raft", "zab", "multi_paxos") if name in shipped_specs() and protocol_of(name).service]
 
 
 def test_a_command_becomes_a_value_and_back() -> None:
     c = Command("s1", 7, "cas", ("k", None, "v"))
-    assert as_command(as_value(c, "Value")) == c
+    assert decode_command(encode_command(c, "Value")) == c
     with pytest.raises(ValueError, match="at most"):
-        as_value(Command("s1", 8, "put", ("k", "v" * 2000)), "Value")
+        encode_command(Command("s1", 8, "put", ("k", "v" * 2000)), "Value")
 
 
 def test_a_request_is_executed_once() -> None:
-    m = Machine()
+    m = StateMachine()
     assert m.apply(Command("s", 1, "put", ("k", "a"))) is True
     assert m.apply(Command("s", 2, "cas", ("k", "a", "b"))) is True
     assert m.apply(Command("s", 2, "cas", ("k", "a", "b"))) is True  # repeated: the same answer, and no change
@@ -45,7 +45,7 @@ def test_a_request_is_executed_once() -> None:
     assert m.apply(Command("t", 2, "cas", ("k", "a", "c"))) is False
 
 
-class Counting(Machine):
+class Counting(StateMachine):
     """Counts how often each request is executed."""
 
     def __init__(self) -> None:
@@ -88,11 +88,11 @@ def test_a_forgotten_session_is_refused_and_nothing_is_executed_twice(data: Any)
 
 @pytest.mark.parametrize("name", ["", "s", "s@", "@", "s@x", "s@-1", "s@²", "s@" + "9" * 5000])
 def test_a_session_may_have_any_name(name: str) -> None:
-    assert began(name) == 0 and Machine().apply(Command(name, 1, "get", ("k",))) is None
+    assert began(name) == 0 and StateMachine().apply(Command(name, 1, "get", ("k",))) is None
 
 
 def test_a_transaction_is_done_whole_or_not_at_all() -> None:
-    m = Machine()
+    m = StateMachine()
     assert m.apply(Command("s", 1, "txn", ([["a", None]], [["put", "a", 1], ["put", "b", 2], ["get", "a"]]))) == [True, True, 1]
     assert m.apply(Command("s", 2, "txn", ([["a", 1], ["b", 3]], [["put", "a", 5]]))) is False
     assert m.apply(Command("s", 3, "txn", ([["b", 2]], [["put", "a", None]]))) == [True]
@@ -102,7 +102,7 @@ def test_a_transaction_is_done_whole_or_not_at_all() -> None:
 # ── linearizability (Herlihy and Wing 1990), by trying every order ───────────────────────────────────────────────────
 
 
-def linearizable(history: list[Operation]) -> bool:
+def linearizable(history: list[ClientOperation]) -> bool:
     """Is there an order of the operations that respects real time and explains every answer?  An operation without an answer
     may take effect at any later time, or never."""
     ops = sorted(history, key=lambda o: o.invoked)
@@ -124,7 +124,7 @@ def linearizable(history: list[Operation]) -> bool:
     return search(frozenset(range(len(ops))), ())
 
 
-def effect(o: Operation, pairs: dict[str, Any]) -> tuple[Any, dict[str, Any]]:
+def effect(o: ClientOperation, pairs: dict[str, Any]) -> tuple[Any, dict[str, Any]]:
     """The answer to an operation, and the key-value pairs after it."""
     match o.op, o.args:
         case "get", (k,):
@@ -145,14 +145,19 @@ def effect(o: Operation, pairs: dict[str, Any]) -> tuple[Any, dict[str, Any]]:
 
 
 def test_both_checkers_reject_a_history() -> None:
-    put = Operation("a", "put", ("k", "1"), 0.0, 1.0, True)
-    late = Operation("b", "get", ("k",), 2.0, 3.0, None)
-    early = Operation("b", "get", ("k",), 0.5, 3.0, None)
+    put = ClientOperation("a", "put", ("k", "1"), 0.0, 1.0, True)
+    late = ClientOperation("b", "get", ("k",), 2.0, 3.0, None)
+    early = ClientOperation("b", "get", ("k",), 0.5, 3.0, None)
     assert not linearizable([put, late]) and linearizable([put, early])
-    assert unexplained([put, late]) == late and unexplained([put, early]) is None
-    unanswered = Operation("a", "put", ("k", "2"), 0.0)
-    some = [unanswered, put, Operation("b", "get", ("k",), 5.0, 6.0, "2"), Operation("b", "get", ("k",), 7.0, 8.0, "2")]
-    assert linearizable(some) and unexplained(some) is None
+    assert find_nonlinearizable([put, late]) == late and find_nonlinearizable([put, early]) is None
+    unanswered = ClientOperation("a", "put", ("k", "2"), 0.0)
+    some = [
+        unanswered,
+        put,
+        ClientOperation("b", "get", ("k",), 5.0, 6.0, "2"),
+        ClientOperation("b", "get", ("k",), 7.0, 8.0, "2"),
+    ]
+    assert linearizable(some) and find_nonlinearizable(some) is None
 
 
 def test_two_checkers_of_histories_agree() -> None:
@@ -160,13 +165,13 @@ def test_two_checkers_of_histories_agree() -> None:
     plan, rng = make_plan(load("raft"), None, 3), random.Random(1)
     refused = 0
     for seed in range(12):
-        simulation = Simulation(plan, seed, parse_faults("loss,delay,partition=1"), None, None, 3)
+        simulation = Simulator(plan, seed, parse_faults("loss,delay,partition=1"), None, None, 3)
         simulation.run(1.5)
         history = [o for c in simulation.clients for o in c.history]
         a, b = rng.choice([o for o in history if o.returned]), rng.choice([o for o in history if o.returned])
         for some in (history, [replace(o, result=b.result) if o is a and o.op == b.op else o for o in history]):
             refused += not linearizable(some)
-            assert linearizable(some) == (unexplained(some) is None)
+            assert linearizable(some) == (find_nonlinearizable(some) is None)
     assert refused
 
 
@@ -176,12 +181,12 @@ FAULTS = "crash=2,partition=3,loss,duplicate,drift,delay"
 
 
 def checked_run(
-    name: str, seed: int, seconds: float, workload: Callable[[Client], Script] = store, follow_spec: bool = True
-) -> Simulation:
+    name: str, seed: int, seconds: float, workload: Callable[[SimulatedClient], Script] = store_workload, follow_spec: bool = True
+) -> Simulator:
     """Simulates a cluster with clients and all faults, and asserts that nothing is violated."""
     plan = make_plan(load(name), None, 3)
     shadow = Shadow(plan) if follow_spec else None
-    simulation = Simulation(plan, seed, parse_faults(FAULTS), None, shadow, 3, workload)
+    simulation = Simulator(plan, seed, parse_faults(FAULTS), None, shadow, 3, workload)
     outcome = simulation.run(seconds)
     assert outcome.finding is None and outcome.fault is None, (seed, outcome.finding)
     return simulation
@@ -210,7 +215,7 @@ def test_clients_always_see_one_store(name: str) -> None:
 ACCOUNTS = ("x", "y", "z")
 
 
-def bank(client: Client) -> Script:
+def bank(client: SimulatedClient) -> Script:
     """Moves money between accounts.  The sum of all accounts is always the same."""
     yield "txn", ([[a, None] for a in ACCOUNTS], [["put", a, 10] for a in ACCOUNTS])
     while True:
@@ -223,7 +228,7 @@ def bank(client: Client) -> Script:
         yield client.rng.expovariate(20)
 
 
-def transfers(simulation: Simulation) -> int:
+def transfers(simulation: Simulator) -> int:
     return sum(o.op == "txn" and o.result == [True, True] for c in simulation.clients for o in c.history)
 
 

@@ -8,24 +8,24 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.checker.library import shipped
+from spectrace.checker.library import shipped_specs
 from spectrace.impl.runtime.plan import make_plan
 from spectrace.impl.runtime.protocol import protocol_of
-from spectrace.impl.runtime.simulation.clients import lock
+from spectrace.impl.runtime.simulation.clients import lock_workload
 from spectrace.impl.runtime.simulation.faults import parse_faults
 from spectrace.impl.runtime.simulation.shadow import Shadow
-from spectrace.impl.runtime.simulation.simulator import Simulation
-from spectrace.impl.runtime.store.kv import Command, Machine
-from spectrace.impl.runtime.store.locks import MARGIN, Lease, Script, acquire, fence, read, release, renew
+from spectrace.impl.runtime.simulation.simulator import Simulator
+from spectrace.impl.runtime.store.kv import Command, StateMachine
+from spectrace.impl.runtime.store.locks import MARGIN, Lease, Script, acquire, fencing_condition, read_request, release, renew
 
-ORDERED = [name for name in ("raft", "zab", "multi_paxos") if name in shipped() and protocol_of(name).service]
+ORDERED = [name for name in ("raft", "zab", "multi_paxos") if name in shipped_specs() and protocol_of(name).service]
 
 
 class World:
     """A store, and a clock that advances when a client waits."""
 
     def __init__(self) -> None:
-        self.now, self.number, self.machine = 0.0, 0, Machine()
+        self.now, self.number, self.machine = 0.0, 0, StateMachine()
 
     def clock(self) -> float:
         return self.now
@@ -86,7 +86,7 @@ def test_a_renewed_lease_has_its_full_time_again(world: World) -> None:
         first = world.do(renew(first, world.clock))
         assert first and first.until == at + 10.0 and first.token == 1
         step = waiting.send(answer)
-        assert step == read("l")
+        assert step == read_request("l")
         world.number += 1
         assert isinstance(waiting.send(world.machine.apply(Command("s", world.number, *step))), float)
         answer = None
@@ -99,7 +99,7 @@ def test_an_old_token_is_refused(world: World) -> None:
     assert world.do(renew(first, world.clock)) is None
 
     def write(token: int) -> Script:
-        return (yield "txn", ([fence("l", token)], [["put", "k", token]]))
+        return (yield "txn", ([fencing_condition("l", token)], [["put", "k", token]]))
 
     assert world.do(write(first.token)) is False and world.do(write(2)) == [True]
 
@@ -108,7 +108,7 @@ def grants(name: str, seed: int, seconds: float, follow_spec: bool = True) -> in
     """Asserts that a run with all faults violates nothing, and returns the number of granted locks."""
     plan = make_plan(load(name), None, 3)
     faults = parse_faults("crash=2,partition=3,loss,duplicate,drift,delay")
-    simulation = Simulation(plan, seed, faults, None, Shadow(plan) if follow_spec else None, 3, lock)
+    simulation = Simulator(plan, seed, faults, None, Shadow(plan) if follow_spec else None, 3, lock_workload)
     outcome = simulation.run(seconds)
     assert outcome.finding is None and outcome.fault is None, (seed, outcome.finding)
     return len(simulation.monitor.tokens)

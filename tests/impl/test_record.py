@@ -14,20 +14,20 @@ from shipped import load
 
 from spectrace.checker.commands.validate import RecordAnswer, validate
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import is_record, validated
+from spectrace.checker.conformance.records.record import is_record, validate_record
 from spectrace.checker.language import load_model
-from spectrace.checker.library import shipped
-from spectrace.checker.settings import Mistake
+from spectrace.checker.library import shipped_specs
+from spectrace.checker.settings import UsageError
 from spectrace.checker.source import Source
 from spectrace.impl.runtime.cluster import launch
 from spectrace.impl.runtime.plan import make_plan
 from spectrace.impl.runtime.protocol import protocol_of
 from spectrace.impl.runtime.records.record import Recorder
 from spectrace.impl.runtime.simulation.faults import parse_faults
-from spectrace.impl.runtime.simulation.simulator import Simulation
+from spectrace.impl.runtime.simulation.simulator import Simulator
 
 ALL_FAULTS = "crash=1,partition=2,loss,duplicate,drift,delay"
-PROTOCOLS = [n for n in ("paxos", "multi_paxos", "zab", "raft", "two_phase_commit") if n in shipped()]
+PROTOCOLS = [n for n in ("paxos", "multi_paxos", "zab", "raft", "two_phase_commit") if n in shipped_specs()]
 TOLERATED_FAULTS = {"two_phase_commit": "loss,duplicate,partition=2,delay"}  # without crashes
 
 
@@ -46,7 +46,7 @@ def recorded(simulate: Any, file: Path, name: str, seed: int, seconds: float = 2
 
 
 def validation(name: str, file: Path) -> Any:
-    return validated(load(name), [Log(str(file))])
+    return validate_record(load(name), [Log(str(file))])
 
 
 def assert_records_are_accepted(simulate: Any, tmp_path: Path, name: str, seeds: range) -> None:
@@ -96,7 +96,7 @@ instance two: Node = 2
 def test_messages_with_the_same_fields_keep_their_names(tmp_path: Path) -> None:
     plan = make_plan(load_model(Source("kinds", TWO_KINDS)), None, None)
     lines: list[bytes] = []
-    Simulation(plan, 0, parse_faults(""), Recorder(plan, lines.append)).run(1)
+    Simulator(plan, 0, parse_faults(""), Recorder(plan, lines.append)).run(1)
     steps = [x for x in map(json.loads, b"".join(lines).splitlines()) if x["event"] == "step"]
     assert {tuple(m["message"] for m in x["sent"]) for x in steps if x["action"] == "Ask"} == {("Yes", "Yes", "No", "No")}
     assert all(x["action"] == f"on {x['received']['message']}" for x in steps if "received" in x)
@@ -321,7 +321,7 @@ def test_the_changed_pairs_of_a_map_are_checked(
 
 def test_a_record_of_another_spec_is_refused(simulate: Any, tmp_path: Path) -> None:
     recorded(simulate, tmp_path / "good", "paxos", 1, 1)
-    with pytest.raises(Mistake, match="a run of paxos, not of zab"):
+    with pytest.raises(UsageError, match="a run of paxos, not of zab"):
         validation("zab", tmp_path / "good")
 
 
@@ -339,7 +339,7 @@ def assert_real_run_is_accepted(name: str, folder: Path, seconds: float) -> None
     assert summary["exit"] == 0
     found = validation(name, folder / "all.ndjson")
     assert found.verdict == "accept", (found.place, found.rejected)
-    apart = validated(load(name), [Log(str(folder / "data" / f"{a}.ndjson")) for a in plan.addresses])
+    apart = validate_record(load(name), [Log(str(folder / "data" / f"{a}.ndjson")) for a in plan.addresses])
     assert apart.verdict == "accept", (apart.place, apart.rejected)
     assert apart.steps == found.steps >= len(plan.addresses)
 

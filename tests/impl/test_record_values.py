@@ -10,7 +10,7 @@ from spectrace.checker.conformance.records.values import PlainReader
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.types import card, values
 from spectrace.checker.language import load_model
-from spectrace.checker.report.trace import Plain
+from spectrace.checker.report.trace import JsonEncoder
 from spectrace.checker.source import Source
 from spectrace.impl.runtime.records.encode import Encoders
 from spectrace.impl.runtime.wire import pack, packed_type, unpack
@@ -34,7 +34,7 @@ instance main: Node = 2
 
 def test_what_is_written_can_be_read() -> None:
     instance = bind(load_model(Source("t.spec", SPEC)))
-    encoders, reader = Encoders(Plain(instance)), PlainReader(instance)
+    encoders, reader = Encoders(JsonEncoder(instance)), PlainReader(instance)
     for v in instance.vars.values():
         assert card(v.type) < 500
         encode = encoders.value(v.type)

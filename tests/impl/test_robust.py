@@ -23,12 +23,12 @@ from test_cluster import Running, running
 from test_host import hosts, run_until
 
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import validated
+from spectrace.checker.conformance.records.record import validate_record
 from spectrace.cli import run
 from spectrace.impl.runtime.cluster import launch
 from spectrace.impl.runtime.plan import make_plan
 from spectrace.impl.runtime.store.client import Session
-from spectrace.impl.runtime.wire import frame
+from spectrace.impl.runtime.wire import encode_frame
 
 ROOT = Path(__file__).parents[2]
 
@@ -41,22 +41,22 @@ def spectrace(capsys: Any, *argv: str) -> tuple[int, str]:
 
 def invalid_connections() -> list[bytes]:
     """What other programs or broken nodes may send to a port."""
-    hello, me = frame("Acceptor2"), frame("a client")
+    hello, me = encode_frame("Acceptor2"), encode_frame("a client")
     huge_array = b"\xdd" + (1 << 24).to_bytes(4, "big") + b"\xc0" * (1 << 24)  # takes eight times its size in memory
     return [
         b"GET / HTTP/1.1\r\nHost: here\r\n\r\n",
         b"\xff" * 8,
         (1 << 25).to_bytes(4, "big") + b"\x00" * 100,
         b"\x00\x00\x01\x00half",
-        frame([1, 2]),
-        frame("nobody"),
+        encode_frame([1, 2]),
+        encode_frame("nobody"),
         len(huge_array).to_bytes(4, "big") + huge_array,
         hello + len(huge_array).to_bytes(4, "big") + huge_array,
-        hello + frame([1, b"no message"]),
-        hello + frame([1, msgspec.msgpack.encode(["x.1.1", "Nothing", [], {}])]),
-        hello + frame([1, msgspec.msgpack.encode(["x.1.1", "Prepare", ["text", None], {}])]),
-        hello + frame([-1, b"\xc1"]),
-        me + frame([1, 2, 3]),
+        hello + encode_frame([1, b"no message"]),
+        hello + encode_frame([1, msgspec.msgpack.encode(["x.1.1", "Nothing", [], {}])]),
+        hello + encode_frame([1, msgspec.msgpack.encode(["x.1.1", "Prepare", ["text", None], {}])]),
+        hello + encode_frame([-1, b"\xc1"]),
+        me + encode_frame([1, 2, 3]),
         me + b"\x00\x00\x10\x00" + b"\x91" * 4096,
     ]
 
@@ -128,7 +128,7 @@ def test_a_record_goes_to_standard_output(capfdbinary: Any, tmp_path: Path) -> N
     assert run(["run", "paxos", "--simulate", "--duration", "1s", "--record", "-"]) == 0
     out, err = capfdbinary.readouterr()
     (tmp_path / "x").write_bytes(out)
-    assert validated(load("paxos"), [Log(str(tmp_path / "x"))]).verdict == "accept" and b"nothing wrong seen" in err
+    assert validate_record(load("paxos"), [Log(str(tmp_path / "x"))]).verdict == "accept" and b"nothing wrong seen" in err
 
 
 def test_foreign_modules_are_not_imported(tmp_path: Path) -> None:
@@ -185,7 +185,7 @@ def test_the_record_is_valid_whichever_node_is_killed(name: str, size: str, tmp_
         cluster.process.send_signal(signal.SIGINT)
         cluster.process.wait(60)
     for files in ([record], sorted(folder.glob("*.ndjson"))):
-        found = validated(load(name), [Log(str(f)) for f in files])
+        found = validate_record(load(name), [Log(str(f)) for f in files])
         assert found.verdict == "accept", (found.place, found.rejected)
 
 

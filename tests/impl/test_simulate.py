@@ -13,12 +13,12 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.checker.core.local import obstacles
+from spectrace.checker.core.local import find_obstacles
 from spectrace.checker.core.values import Rec, Sparse
-from spectrace.checker.library import shipped
+from spectrace.checker.library import shipped_specs
 from spectrace.impl.runtime.plan import Envelope, make_plan
 from spectrace.impl.runtime.simulation.faults import parse_faults
-from spectrace.impl.runtime.simulation.simulator import Node, Simulation
+from spectrace.impl.runtime.simulation.simulator import SimulatedNode, Simulator
 
 
 @pytest.mark.parametrize("seed", range(8))
@@ -51,7 +51,7 @@ def test_leaders_are_replaced(simulate: Any) -> None:
 
 
 def runnable() -> list[str]:
-    return [name for name in shipped() if not obstacles(load(name))]
+    return [name for name in shipped_specs() if not find_obstacles(load(name))]
 
 
 @pytest.mark.parametrize("name", runnable())
@@ -112,12 +112,12 @@ def test_another_seed_gives_another_record(simulate: Any) -> None:
 def test_acceptors_handle_a_long_log_of_a_new_leader() -> None:
     """The leader proposes more entries at once than the number of unhandled messages that a node always keeps."""
     plan = make_plan(load("multi_paxos"), None, 3, {"reported": 0})
-    run, length = Simulation(plan, 1, parse_faults(""), clients=2), 1200
+    run, length = Simulator(plan, 1, parse_faults(""), clients=2), 1200
     entry = Rec("Entry", (None,))
     full = {"votes": Sparse(None, {s: Rec("Vote", (0, entry)) for s in range(length)}), "log": (entry,) * length}
     start = run.start
 
-    def begin(node: Node) -> None:
+    def begin(node: SimulatedNode) -> None:
         start(node)
         assert node.core
         last = {"ballot": node.address.identity}
@@ -129,7 +129,7 @@ def test_acceptors_handle_a_long_log_of_a_new_leader() -> None:
 
 
 def test_a_lost_decision_is_repeated() -> None:
-    run, lost = Simulation(make_plan(load("multi_paxos"), None, 3), 1, parse_faults(""), clients=2), Counter[int]()
+    run, lost = Simulator(make_plan(load("multi_paxos"), None, 3), 1, parse_faults(""), clients=2), Counter[int]()
     send = run.send
 
     def sending(e: Envelope) -> None:

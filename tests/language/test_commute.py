@@ -139,13 +139,13 @@ def check_loops(seeds: range, monkeypatch: pytest.MonkeyPatch) -> int:
     orders = random.Random(0)
 
     def in_some_order(s: Any, env: Any, world: Any, so_far: Any) -> Any:
-        elements = list(meaning.in_order(meaning.evaluate(s.domain, env, world)))
+        elements = list(meaning.sort_elements(meaning.evaluate(s.domain, env, world)))
         orders.shuffle(elements)
         for x in elements:
             (outcome,) = meaning._run(s.body, {**env, s.name: x}, world, so_far)
             if outcome.fault:
                 raise outcome.fault
-            world, so_far = meaning.World(world.instance, outcome.state), outcome  # type: ignore[arg-type]
+            world, so_far = meaning.EvaluationScope(world.instance, outcome.state), outcome  # type: ignore[arg-type]
         return world, so_far
 
     monkeypatch.setattr(meaning, "_for_all", in_some_order)

@@ -6,7 +6,7 @@ import pytest
 
 from spectrace.checker.errors import SpecErrors
 from spectrace.checker.language import load_model
-from spectrace.checker.language.fixes import corrected, fixes
+from spectrace.checker.language.fixes import apply_replacement, suggest_fixes
 from spectrace.checker.source import Source
 
 SPEC = """protocol counter
@@ -43,9 +43,11 @@ def test_a_mistake_is_corrected(right: str, wrong: str) -> None:
         try:
             load_model(source)
         except SpecErrors as why:
-            offered = [(d, fix) for d, fix in zip(why.diagnostics, fixes(why.diagnostics), strict=True) if fix is not None]
+            offered = [
+                (d, fix) for d, fix in zip(why.diagnostics, suggest_fixes(why.diagnostics), strict=True) if fix is not None
+            ]
             assert offered
-            source = Source(source.name, corrected(source.text, offered[0][0].span, offered[0][1]))
+            source = Source(source.name, apply_replacement(source.text, offered[0][0].span, offered[0][1]))
     load_model(source)
 
 
@@ -53,4 +55,4 @@ def test_a_hint_that_does_not_fix_the_error_is_not_offered() -> None:
     """The hint says `x += 1`, but the variable has another name."""
     with pytest.raises(SpecErrors) as why:
         load_model(Source("counter.spec", SPEC.replace("count += 1", "count++")))
-    assert list(fixes(why.value.diagnostics)) == [None]
+    assert list(suggest_fixes(why.value.diagnostics)) == [None]

@@ -8,14 +8,14 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.conformance.records.versions import reread
+from spectrace.checker.conformance.records.versions import load_stored_model
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.editor.completion import complete
 from spectrace.checker.editor.document import Document
 from spectrace.checker.editor.renaming import rename
 from spectrace.checker.editor.specs import Specs
 from spectrace.checker.errors import SpecErrors
-from spectrace.checker.library import modules
+from spectrace.checker.library import shipped_modules
 from spectrace.checker.source import Span
 
 STACK = """protocol stack
@@ -64,7 +64,7 @@ def folder(tmp_path: Path) -> Path:
     return tmp_path
 
 
-@pytest.mark.parametrize("name", sorted(modules()))
+@pytest.mark.parametrize("name", sorted(shipped_modules()))
 def test_shipped_modules(name: str) -> None:
     result = spectrace.test(name)
     assert result.verdict == "as_expected", str(result)
@@ -111,7 +111,7 @@ def test_stored_specs_have_their_modules(folder: Path, monkeypatch: pytest.Monke
     model = spectrace.load(folder / "user.spec")
     (folder / "stack.spec").unlink()
     monkeypatch.chdir(folder.parent)
-    again = reread("user", model.source.packed, "the cluster")
+    again = load_stored_model("user", model.source.packed, "the cluster")
     assert again.vars == model.vars and again.source.imported == model.source.imported
     assert again.place(again.defs["jobs.top"]) == model.place(model.defs["jobs.top"])
     with_steps = spectrace.scenario(again, "See(_)")

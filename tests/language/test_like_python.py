@@ -5,7 +5,7 @@ from itertools import product
 import pytest
 
 from spectrace.checker.core.bind import bind
-from spectrace.checker.core.meaning import World, evaluate
+from spectrace.checker.core.meaning import EvaluationScope, evaluate
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
 
@@ -26,7 +26,7 @@ def test_numbers_of_sequences(text):
     instance = bind(load_model(Source("t.spec", f"var q: seq[-2..1, 3] = []\ninvariant I: {text} == 0\n")))
     e = instance.properties[0].expr.args[0]
     for q in (q for n in (1, 2, 3) for q in product(range(-2, 2), repeat=n)):
-        assert evaluate(e, {}, World(instance, {"q": q})) == eval(text, {"q": q})
+        assert evaluate(e, {}, EvaluationScope(instance, {"q": q})) == eval(text, {"q": q})
 
 
 @pytest.mark.parametrize(

@@ -17,8 +17,8 @@ from spectrace.checker.language import load_model
 from spectrace.checker.language import syntax as s
 from spectrace.checker.language.building import Builder
 from spectrace.checker.language.lalr import parser, tables
-from spectrace.checker.language.layout import BadIndent, Layout
-from spectrace.checker.library import shipped
+from spectrace.checker.language.layout import BadIndent, IndentationLayout
+from spectrace.checker.library import shipped_specs
 from spectrace.checker.source import Source
 
 TEXTS = [
@@ -41,7 +41,7 @@ TEXTS = [
 def plain_lark() -> Lark:
     builder = Builder()
     methods = SimpleNamespace(**{name: getattr(builder, name) for name in dir(builder) if not name.startswith("_")})
-    return Lark.__new__(Lark)._load(io.BytesIO(tables()), postlex=Layout(), transformer=methods)
+    return Lark.__new__(Lark)._load(io.BytesIO(tables()), postlex=IndentationLayout(), transformer=methods)
 
 
 def with_spans(x: Any) -> Any:
@@ -70,9 +70,11 @@ def test_odd_texts(text: str) -> None:
     assert read(parser(), text) == read(plain_lark(), text)
 
 
-@pytest.mark.parametrize("name", [n if n == "paxos" else pytest.param(n, marks=pytest.mark.slow) for n in sorted(shipped())])
+@pytest.mark.parametrize(
+    "name", [n if n == "paxos" else pytest.param(n, marks=pytest.mark.slow) for n in sorted(shipped_specs())]
+)
 def test_shipped_specs(name: str) -> None:
-    text = shipped()[name].read_text(encoding="utf-8")
+    text = shipped_specs()[name].read_text(encoding="utf-8")
     assert read(parser(), text) == read(plain_lark(), text)
 
 

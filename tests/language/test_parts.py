@@ -11,12 +11,12 @@ import pytest
 from spectrace.checker.language.parse import Parsed, parse_all
 from spectrace.checker.language.parts import parse_parts
 from spectrace.checker.language.syntax import Node
-from spectrace.checker.library import shipped
+from spectrace.checker.library import shipped_specs
 from spectrace.checker.source import Source
 
 MISTAKES = sorted(Path(__file__).parent.glob("mistakes/*.spec"))
-LARGE = [shipped()[name] for name in ("raft", "transaction", "zookeeper")]
-QUICK_SPECS = [shipped()["two_phase_commit"], *MISTAKES[::9]]
+LARGE = [shipped_specs()[name] for name in ("raft", "transaction", "zookeeper")]
+QUICK_SPECS = [shipped_specs()["two_phase_commit"], *MISTAKES[::9]]
 
 
 def with_spans(x: Any) -> Any:

@@ -11,7 +11,7 @@ from spectrace.checker.core.model import Model
 from spectrace.checker.errors import SpecErrors
 from spectrace.checker.language import load_model
 from spectrace.checker.language.format import format_text
-from spectrace.checker.source import Source, decoded
+from spectrace.checker.source import Source, decode_text
 
 TYPED = """protocol pump
     "A pump - with \\"words\\" in no quotes."
@@ -70,8 +70,8 @@ def test_words_in_quotes_and_comments_stay() -> None:
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"])
 def test_encodings(encoding: str) -> None:
-    assert decoded(TYPED.encode(encoding)) == TYPED
-    assert decoded(codecs.BOM_UTF8 + b"protocol p\n") == "protocol p\n"
+    assert decode_text(TYPED.encode(encoding)) == TYPED
+    assert decode_text(codecs.BOM_UTF8 + b"protocol p\n") == "protocol p\n"
 
 
 @pytest.mark.parametrize(("sign", "said"), [("≤", "`<=`"), ("а", "cyrillic small letter a"), ("\x07", "U+0007"), ("ｘ", "`x`")])

@@ -9,8 +9,8 @@ import pytest
 from spectrace.checker.core import types
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Refinement
-from spectrace.checker.core.refinement import mapped
+from spectrace.checker.core.instance import BoundRefinement
+from spectrace.checker.core.refinement import map_state
 from spectrace.checker.errors import SpecErrors
 from spectrace.checker.language import load_model
 from spectrace.checker.source import Source
@@ -32,14 +32,14 @@ action Sit(g: Guest)
 """
 
 
-def refined(folder: Path, text: str, **files: str) -> Refinement:
+def refined(folder: Path, text: str, **files: str) -> BoundRefinement:
     """The refinement of the only instance of a spec, with other specs beside it."""
     for name, other in {"seat": SEAT, **files}.items():
         (folder / f"{name}.spec").write_text(other, encoding="utf-8")
     instance = bind(load_model(Source(str(folder / "here.spec"), text + "\ninstance one: n = 2\n")))
     (found,) = instance.refinements
     (start,) = initial_states(instance)
-    assert set(mapped(instance, found, start)) == set(found.abstract.vars)
+    assert set(map_state(instance, found, start)) == set(found.abstract.vars)
     return found
 
 

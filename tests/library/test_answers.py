@@ -18,7 +18,7 @@ import pytest
 from called import HERE, REPO
 
 import spectrace
-from spectrace.checker.deadline import Full, Late
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.cli import run as command_line
 
 SPECS = HERE / "specs"
@@ -116,7 +116,7 @@ def test_proofs_have_pictures(copy_spec: Path) -> None:
     assert not bounded.pictured() and "no counterexample" in bounded.html()
 
 
-@pytest.mark.parametrize("limit", [Late, Full])
+@pytest.mark.parametrize("limit", [TimeLimitExceeded, MemoryLimitExceeded])
 @pytest.mark.parametrize("where", ["reduction.explore.forgetting", "stepping.scenarios.judge"])
 def test_a_limit_outside_the_search_is_no_error(where: str, limit: Any, copy_spec: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(f"spectrace.checker.{where}", Mock(side_effect=limit))

@@ -40,9 +40,9 @@ def chain_of_definitions(folder: Path, length: int) -> Path:
 def test_a_limit_holds_for_one_thread() -> None:
     others = in_new_thread(depth_left)
     own = depth_left()
-    with thread_stack.at_most(50):
+    with thread_stack.limit_call_depth(50):
         assert 50 <= depth_left() <= 55
-        with thread_stack.at_most(3000):
+        with thread_stack.limit_call_depth(3000):
             assert 3000 <= depth_left() <= 3005
             assert in_new_thread(depth_left) == others
     assert depth_left() == own
@@ -54,7 +54,7 @@ def test_a_spec_that_is_deeper_than_the_limit(engine: str, tmp_path: Path, monke
     monkeypatch.delattr(sys, "setrecursionlimit")
 
     def use() -> None:
-        with thread_stack.at_most(150):
+        with thread_stack.limit_call_depth(150):
             before = depth_left()
             for _ in ("cold", "from the cache"):
                 result = spectrace.check(spec, engine=engine)
@@ -79,7 +79,7 @@ class SlowFinalizer:
 
 def test_a_deferred_limit_needs_no_trace_function(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delattr(sys, "settrace")
-    with pytest.raises(deadline.Late), deadline.until(time.perf_counter() + 1000):
+    with pytest.raises(deadline.TimeLimitExceeded), deadline.enforce_deadline(time.perf_counter() + 1000):
         SlowFinalizer()
         while True:
             pass

@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 import spectrace
-from spectrace.checker.deadline import Late
+from spectrace.checker.deadline import TimeLimitExceeded
 from spectrace.checker.engines.smt.lock import using_z3
 
 PROGRAM = """
@@ -64,7 +64,7 @@ def test_the_time_limit_ends_the_wait_for_another_proof() -> None:
         pool.submit(occupy)
         started.wait()
         try:
-            with pytest.raises(Late):
+            with pytest.raises(TimeLimitExceeded):
                 spectrace.prove("two_phase_commit", time_limit=0.05)
         finally:
             finish.set()

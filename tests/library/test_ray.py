@@ -17,10 +17,10 @@ import spectrace
 from spectrace import Mistake
 from spectrace.checker.distributed import calls
 from spectrace.checker.distributed.__main__ import main
-from spectrace.checker.distributed.calls import Call, Calls
-from spectrace.checker.distributed.cluster import Cluster, _short_folder
-from spectrace.checker.distributed.sent import unpacked
-from spectrace.checker.distributed.worker import Task
+from spectrace.checker.distributed.calls import CallPool, RemoteCall
+from spectrace.checker.distributed.cluster import RayCluster, _short_folder
+from spectrace.checker.distributed.sent import deserialize
+from spectrace.checker.distributed.worker import WorkerTask
 from spectrace.checker.engines.native.run import Exploration
 
 
@@ -53,8 +53,8 @@ def test_what_does_not_go_together(other: dict[str, Any]) -> None:
 
 def test_an_instance_can_be_sent() -> None:
     instance = spectrace.bind("two_phase_commit")
-    sent = Task.of(Exploration(instance), np.zeros((1, 1), np.uint64), 2, None)
-    assert unpacked(sent.instance) == instance
+    sent = WorkerTask.of(Exploration(instance), np.zeros((1, 1), np.uint64), 2, None)
+    assert deserialize(sent.instance) == instance
 
 
 class Ray:
@@ -95,8 +95,13 @@ def crash() -> None:
 def test_calls_that_crash_or_hang(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(calls, "GRACE_SECONDS", 0.0)
     ray = Ray()
-    asked = [Call("a", abs, (-1,)), Call("b", crash, ()), Call("c", hang, (), 0.01), Call("d", abs, (-2,))]
-    found = dict(Calls(Cluster(ray, []), 2).results(asked))
+    asked = [
+        RemoteCall("a", abs, (-1,)),
+        RemoteCall("b", crash, ()),
+        RemoteCall("c", hang, (), 0.01),
+        RemoteCall("d", abs, (-2,)),
+    ]
+    found = dict(CallPool(RayCluster(ray, []), 2).results(asked))
     assert (found["a"], found["d"]) == (1, 2)
     assert not found["b"].late and "killed" in found["b"].why
     assert found["c"].late and len(ray.ended) == 1

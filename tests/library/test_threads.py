@@ -14,8 +14,8 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.core.operators.table import fresh, names_made
-from spectrace.checker.core.sequences import common, record_prefix
+from spectrace.checker.core.operators.table import advance_name_counter, fresh_name
+from spectrace.checker.core.sequences import common_prefix_length, record_prefix
 from spectrace.checker.engines.python.library import elements
 from spectrace.checker.files import replace
 from spectrace.checker.language.parse import parse
@@ -58,7 +58,7 @@ def test_errors_stay_with_their_text() -> None:
 
 def test_fresh_names_differ() -> None:
     def names() -> list[str]:
-        return [fresh("x") for _ in range(3000) if names_made(at_least=1)]
+        return [fresh_name("x") for _ in range(3000) if advance_name_counter(at_least=1)]
 
     made = [name for part in at_once([names] * 4) for name in part]
     assert len(set(made)) == len(made)
@@ -70,7 +70,7 @@ def test_caches_of_long_sequences() -> None:
         for i in range(1500):
             new = (*old[:40], i * step)
             record_prefix(new, old, 40)
-            assert common(old, new) == 40 and elements(new) == frozenset(new)
+            assert common_prefix_length(old, new) == 40 and elements(new) == frozenset(new)
             old = new
         return True
 

@@ -13,7 +13,7 @@ from random import Random
 from typing import Any
 
 from spectrace.checker.core.ir import Const, Expr, Read
-from spectrace.checker.core.operators import TABLE, Row
+from spectrace.checker.core.operators import TABLE, OperatorRow
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.typed import build, elem_type, fit
 from spectrace.checker.core.types import (
@@ -329,7 +329,7 @@ def _any_types(op: str) -> Arguments:
     yield from ((types, None) for types in some)
 
 
-def _takes(row: Row, types: tuple[Type, ...]) -> bool:
+def _takes(row: OperatorRow, types: tuple[Type, ...]) -> bool:
     try:
         row.type(types, None)
     except TypeMismatch:

@@ -10,8 +10,8 @@ from random import Random
 from typing import Any
 
 from spectrace.checker.core.ir import Const, Expr, Fit, Fold, If, Let, Local, Mapping, Quant, Read, SetOf
-from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh, number
-from spectrace.checker.core.subtyping import join, loose, max_elements
+from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh_name, number
+from spectrace.checker.core.subtyping import join, max_elements, result_set_type
 from spectrace.checker.core.typed import build, elem_type, fit
 from spectrace.checker.core.types import BOOL, BagOf, Int, MapOf, Option, Record, Seq, Set, Sort, Type, card, values
 
@@ -81,7 +81,7 @@ class Maker:
     def let(self, kind: str, d: int, scope: Scope) -> Expr:
         other = self.any_of(*KINDS)
         v = self.make(other, d, scope)
-        name = Local(v.type, fresh("l"))
+        name = Local(v.type, fresh_name("l"))
         body = self.make(kind, d, {**scope, other: [*scope.get(other, []), name]})
         return Let(body.type, name.name, v, body)
 
@@ -91,7 +91,7 @@ class Maker:
         """A collection to iterate over, a variable for its elements, and the scope extended by that variable."""
         kind = self.any_of("nodes", "ints", "bag", "all nodes", "all ints")
         e = apply("all", attr=NODE if "nodes" in kind else Int(-1, 1)) if kind.startswith("all") else self.make(kind, d, scope)
-        x = Local(e.type.elem, fresh("x"))  # type: ignore[attr-defined]
+        x = Local(e.type.elem, fresh_name("x"))  # type: ignore[attr-defined]
         of = "node" if isinstance(x.type, Sort) else "int"
         return e, x, {**scope, of: [*scope.get(of, []), x]}
 
@@ -116,7 +116,7 @@ class Maker:
             return self.leaf(kind + "s", scope)
         body = self.make(kind, d, inner)
         cap = dom.type.cap if dom.type.cap is not None else card(x.type)  # type: ignore[attr-defined]
-        return SetOf(loose(body.type, cap), x.name, dom, self.make("bool", d, inner), body)
+        return SetOf(result_set_type(body.type, cap), x.name, dom, self.make("bool", d, inner), body)
 
     def gathered(self, kind: str, d: int, scope: Scope) -> Expr:
         """The union of one set for each element of a domain."""
@@ -124,7 +124,7 @@ class Maker:
         if isinstance(dom.type, BagOf):
             return self.leaf(kind + "s", scope)
         body = self.make(kind + "s", min(d, 2), inner)
-        t = loose(elem_type(body.type), max_elements(dom.type) * max_elements(body.type))
+        t = result_set_type(elem_type(body.type), max_elements(dom.type) * max_elements(body.type))
         return Fold(t, "union", x.name, dom, self.make("bool", d, inner), body)
 
     def nodes_gathered(self, d: int, scope: Scope) -> Expr:
@@ -137,7 +137,7 @@ class Maker:
         """The concatenation of one sequence for each number of a domain, in ascending order."""
         q = self.make("seq", min(d, 1), scope)
         dom = self.any_of(build("indices", (q,)), apply("all", attr=Int(-1, 1)), build("span", (number(-1), number(1))))
-        x = Local(elem_type(dom.type), fresh("x"))
+        x = Local(elem_type(dom.type), fresh_name("x"))
         inner = {**scope, "int": [*scope.get("int", []), x]}
         body = build("seq", (self.make("int", d, inner),)) if self.rng.random() < 0.7 else self.make("seq", min(d, 1), inner)
         t = Seq(elem_type(body.type), card(x.type) * body.type.cap)  # type: ignore[attr-defined]
@@ -150,7 +150,7 @@ class Maker:
         return self.comprehension("int", d, scope)
 
     def map_each(self, d: int, scope: Scope) -> Expr:
-        k = Local(NODE, fresh("k"))
+        k = Local(NODE, fresh_name("k"))
         body = self.make("int", d, {**scope, "node": [*scope.get("node", []), k]})
         return Mapping(MapOf(NODE, body.type), k.name, body)
 

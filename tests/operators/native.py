@@ -12,13 +12,13 @@ from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.layout import layout
 from spectrace.checker.core.packing import state_layout
 from spectrace.checker.core.types import Type
-from spectrace.checker.engines.native.codegen.costs import Costs
-from spectrace.checker.engines.native.codegen.emit import DECLARATIONS, Fn
-from spectrace.checker.engines.native.codegen.expressions import Expressions
-from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.engines.native.codegen.costs import CostModel
+from spectrace.checker.engines.native.codegen.emit import DECLARATIONS, FunctionBuilder
+from spectrace.checker.engines.native.codegen.expressions import ExpressionEmitter
+from spectrace.checker.engines.native.codegen.module import ModuleBuilder
 from spectrace.checker.engines.native.codegen.operands import Mem, Val
 from spectrace.checker.engines.native.jit.machine import compile_ir
-from spectrace.checker.engines.native.jit.machine import engine_of as engine
+from spectrace.checker.engines.native.jit.machine import create_engine as engine
 
 Rows = list[dict[str, Any]]
 
@@ -27,15 +27,15 @@ Rows = list[dict[str, Any]]
 class Batch:
     """Expressions, to be compiled together."""
 
-    functions: list[Fn] = field(default_factory=list)
-    module: Module = field(default_factory=Module)
+    functions: list[FunctionBuilder] = field(default_factory=list)
+    module: ModuleBuilder = field(default_factory=ModuleBuilder)
     engine: Any = None
 
     def add(self, name: str, vars: dict[str, Type], defined: Expr, value: Expr) -> None:
         """Adds a function that maps each row of `vars` to a flag for `defined` and the packed `value`."""
-        fn = Fn(name, [("ptr noalias", "src"), ("ptr noalias", "out"), ("i64", "n")], "void", "nounwind")
+        fn = FunctionBuilder(name, [("ptr noalias", "src"), ("ptr noalias", "out"), ("i64", "n")], "void", "nounwind")
         state = state_layout(vars)
-        gen = Expressions(fn, self.module, state, Costs())
+        gen = ExpressionEmitter(fn, self.module, state, CostModel())
         width = 1 + layout(value.type).words
         with fn.loop("%n") as (i, more, _):
             gen.cur = gen.after = fn.word("%src", fn.bin("mul", i, state.words))

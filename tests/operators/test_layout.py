@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.checker.core.layout import WORD, layout, rankable
+from spectrace.checker.core.layout import WORD, is_rankable, layout
 from spectrace.checker.core.packing import pack, rank, read, state_layout, unrank
-from spectrace.checker.core.types import Set, Type, card, member, show, values
+from spectrace.checker.core.types import Set, Type, card, is_member, show, values
 
 from .cases import FITS
 from .domains import TYPES, pool
@@ -36,11 +36,11 @@ def test_words_are_equal_where_values_are(t: Type) -> None:
 def test_values_and_how_many(t: Type) -> None:
     vs = list(values(t))
     assert len(vs) == card(t)
-    assert all(member(v, t) for v in vs)
+    assert all(is_member(v, t) for v in vs)
     assert not any(pack(t, vs[0])), "the first value is all zeros"
 
 
-@pytest.mark.parametrize("t", [t for t in ALL_TYPES if rankable(t)], ids=show)
+@pytest.mark.parametrize("t", [t for t in ALL_TYPES if is_rankable(t)], ids=show)
 def test_ranks_are_positions(t: Type) -> None:
     vs = values(t) if card(t) <= ENUMERABLE else None
     for i, v in enumerate(vs or ()):

@@ -15,12 +15,12 @@ import pytest
 
 from spectrace.checker.core.ir import Apply, Expr, If
 from spectrace.checker.core.lower import Lowering
-from spectrace.checker.core.meaning import Fault, World, evaluate
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, evaluate
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.operators.table import FALSE, TRUE
 from spectrace.checker.core.packing import pack
-from spectrace.checker.core.types import Type, member, show
-from spectrace.checker.engines.smt.expr import Expressions
+from spectrace.checker.core.types import Type, is_member, show
+from spectrace.checker.engines.smt.expr import FiniteExpressions
 
 from .cases import MORE, ROWS, Case, cases
 from .native import Batch, Rows
@@ -86,13 +86,13 @@ def check_case(case: Case, defined: Expr, value: Expr, batch: Batch, function: s
     for i, (row, want) in enumerate(zip(rows, expected, strict=True)):
         here = case.name, row, "which is", "not defined" if want is NOT_DEFINED else want
         is_defined = want is not NOT_DEFINED
-        assert evaluate(defined, {}, World(None, row)) is is_defined, f"defined? {here}"
+        assert evaluate(defined, {}, EvaluationScope(None, row)) is is_defined, f"defined? {here}"
         assert (natively[i] is not None) is is_defined, f"defined natively? {here}"
         if i < len(symbolic):
             assert symbolic[i] == want, f"Z3: {show_value(symbolic[i])}: {here}"
         if is_defined:
-            assert member(want, case.expr.type), f"not a {show(case.expr.type)}: {here}"
-            assert evaluate(value, {}, World(None, row)) == want, f"expanded: {here}"
+            assert is_member(want, case.expr.type), f"not a {show(case.expr.type)}: {here}"
+            assert evaluate(value, {}, EvaluationScope(None, row)) == want, f"expanded: {here}"
             assert natively[i] == pack(value.type, want), f"natively: {here}"
 
 
@@ -103,7 +103,7 @@ def symbolically(case: Case, defined: Expr, value: Expr, rows: list[dict[str, An
     if sum(map(unknowns, case.vars.values())) > MAX_UNKNOWNS:
         return constant
     columns, state = Columns(len(rows)), dict[str, Any]()
-    smt = Expressions(state)
+    smt = FiniteExpressions(state)
     for name, t in case.vars.items():
         state[name], rule, nodes = declared(t, name)
         columns.assign(t, state[name], [r[name] for r in rows])
@@ -118,12 +118,12 @@ def symbolically(case: Case, defined: Expr, value: Expr, rows: list[dict[str, An
 @cache
 def declared(t: Type, name: str) -> tuple[Any, Any, list[Node]]:
     """A symbolic value, the constraint that makes it a value of its type, and that constraint's nodes.  Cases share them."""
-    value, rule = Expressions({}).declare(t, name)
+    value, rule = FiniteExpressions({}).declare(t, name)
     return value, rule, [] if isinstance(rule, bool) else in_order(rule.ast.value)
 
 
 def by_constants(case: Case, defined: Expr, value: Expr, row: dict[str, Any]) -> Any:
-    smt = Expressions({})
+    smt = FiniteExpressions({})
     smt.state = {n: smt.constant(t, row[n]) for n, t in case.vars.items()}
     is_defined = smt.value(defined, {})
     assert isinstance(is_defined, bool), "constants fold"
@@ -131,12 +131,12 @@ def by_constants(case: Case, defined: Expr, value: Expr, row: dict[str, Any]) ->
 
 
 def meaning(e: Expr, row: dict[str, Any]) -> Any:
-    world = World(None, row)
+    world = EvaluationScope(None, row)
     if isinstance(e, Apply) and e.op == "project" and evaluate(e.args[0], {}, world).name != e.attr:
         return NOT_DEFINED  # the lowering always guards `project` with an `is`
     try:
         return evaluate(e, {}, world)
-    except Fault:
+    except EvaluationError:
         return NOT_DEFINED
 
 

@@ -8,13 +8,13 @@ import pytest
 import z3
 
 from spectrace.checker.core.types import BOOL, Type, card, show, values
-from spectrace.checker.engines.smt.values import Values
+from spectrace.checker.engines.smt.values import SymbolicOperations
 
 from .domains import TYPES, pool
 from .symbolic import Columns, unknowns
 
 MAX_MODELS = 40
-SMT = Values()
+SMT = SymbolicOperations()
 
 
 @pytest.mark.parametrize("t", [t for t in TYPES if card(t) <= MAX_MODELS and unknowns(t) <= 200], ids=show)

@@ -47,7 +47,7 @@ def test_kernels_with_crlf_need_no_numba(tmp_path: Path, monkeypatch: pytest.Mon
         path.write_bytes(path.read_bytes().replace(b"\n", b"\r\n"))
     monkeypatch.setattr(kernel_code, "HERE", copy)
     sources = [copy / f"{path.stem}.py" for path in copy.glob("generated/*.ll")]
-    assert sources and all(kernel_code.generated(s, kernel_code.hash_of(s)) for s in sources)
+    assert sources and all(kernel_code.read_generated_ir(s, kernel_code.hash_sources(s)) for s in sources)
 
 
 @pytest.mark.skipif(not (REPO / ".git").exists() or not shutil.which("git"), reason="needs a clone")

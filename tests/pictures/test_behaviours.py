@@ -13,11 +13,19 @@ from hypothesis import strategies as st
 from pictured import HOSTILE_TEXTS, Page, behaviour
 
 import spectrace
-from spectrace.checker.report.display import Change
+from spectrace.checker.report.display import StateChange
 from spectrace.checker.report.pictures import mermaid, plantuml
-from spectrace.checker.report.pictures.formats import FORMATS, drawn
-from spectrace.checker.report.pictures.layout import MAX_LINES, Layout
-from spectrace.checker.report.pictures.text import UNSEEN, cut, flow, isolated, markup, visible, width
+from spectrace.checker.report.pictures.formats import FORMATS, render_diagram
+from spectrace.checker.report.pictures.layout import MAX_LINES, DiagramLayout
+from spectrace.checker.report.pictures.text import (
+    UNSEEN,
+    display_width,
+    escape_invisible,
+    escape_markup,
+    isolate_rtl,
+    truncate_middle,
+    wrap_pieces,
+)
 
 SVG = "{http://www.w3.org/2000/svg}"
 
@@ -29,23 +37,25 @@ def hasty() -> spectrace.Result:
 
 @given(st.text())
 def test_text_is_escaped_in_markup(text: str) -> None:
-    assert ElementTree.fromstring(f"<a b='{markup(text)}'>{markup(text)}</a>").text == (isolated(visible(text)) or None)
-    assert not UNSEEN.search(visible(text))
+    assert ElementTree.fromstring(f"<a b='{escape_markup(text)}'>{escape_markup(text)}</a>").text == (
+        isolate_rtl(escape_invisible(text)) or None
+    )
+    assert not UNSEEN.search(escape_invisible(text))
 
 
 @given(st.text(max_size=60), st.integers(8, 40))
 def test_texts_fit(text: str, cells: int) -> None:
-    assert width(cut(text, cells)) <= cells
-    lines = flow([("b", text), ("", " " + text)], cells, 2)
-    assert all(width("".join(t for _, t in line).rstrip()) <= cells for line in lines)
-    assert re.sub(r"\s", "", "".join(t for line in lines for _, t in line)) == re.sub(r"\s", "", 2 * visible(text))
+    assert display_width(truncate_middle(text, cells)) <= cells
+    lines = wrap_pieces([("b", text), ("", " " + text)], cells, 2)
+    assert all(display_width("".join(t for _, t in line).rstrip()) <= cells for line in lines)
+    assert re.sub(r"\s", "", "".join(t for line in lines for _, t in line)) == re.sub(r"\s", "", 2 * escape_invisible(text))
 
 
 @pytest.mark.parametrize("form", FORMATS)
 def test_texts_cannot_inject_markup(form: str) -> None:
     """The structure of a picture does not depend on its texts."""
     for seed in range(12):
-        plain, nasty = (drawn(behaviour(4, 30, seed, 10, names), form) for names in ((), HOSTILE_TEXTS[seed * 4 :]))
+        plain, nasty = (render_diagram(behaviour(4, 30, seed, 10, names), form) for names in ((), HOSTILE_TEXTS[seed * 4 :]))
         assert _structure(form, plain) == _structure(form, nasty)
 
 
@@ -67,13 +77,13 @@ def _structure(form: str, text: str) -> object:
 def test_syntax_characters_are_escaped() -> None:
     """Characters that are syntax in Mermaid or PlantUML are always escaped."""
     for text in HOSTILE_TEXTS:
-        assert not re.search(r"[;<>%`$\"~\\\n]|#(?!\d+;)|\bend\b", re.sub(r"#\d+;", "", mermaid.text(text)))
-        assert not re.search(r"[;<>%`$\"~\\\n!@'/|*#]", re.sub(r"<U\+[0-9A-F]+>", "", plantuml.text(text)))
+        assert not re.search(r"[;<>%`$\"~\\\n]|#(?!\d+;)|\bend\b", re.sub(r"#\d+;", "", mermaid.escape_mermaid(text)))
+        assert not re.search(r"[;<>%`$\"~\\\n!@'/|*#]", re.sub(r"<U\+[0-9A-F]+>", "", plantuml.escape_plantuml(text)))
 
 
 def test_rows_and_lanes() -> None:
     for lanes, steps in ((1, 5), (2, 20), (7, 40), (30, 60)):
-        layout = Layout(b := behaviour(lanes, steps))
+        layout = DiagramLayout(b := behaviour(lanes, steps))
         assert len(layout.rows) == steps + 1 and layout.rows[0].top == 0
         for row, after in zip(layout.rows, layout.rows[1:], strict=False):
             assert row.bottom == after.top and row.top < row.y < row.bottom and len(row.lines) <= MAX_LINES
@@ -116,7 +126,7 @@ def test_mermaid(hasty: spectrace.Result) -> None:
 
 
 def test_a_long_behaviour_fits_into_an_issue() -> None:
-    text = mermaid.mermaid(behaviour(6, 2000))
+    text = mermaid.render_mermaid(behaviour(6, 2000))
     assert 0.9 * mermaid.MAX_DIAGRAM < len(text) <= mermaid.MAX_DIAGRAM
     assert text.count("are left out") == 1 and re.search(r"steps 6 to \d+ are left out", text)
     assert " 2000 " in text
@@ -125,9 +135,9 @@ def test_a_long_behaviour_fits_into_an_issue() -> None:
 def test_long_values_are_shortened() -> None:
     """A page stays small enough to open at once, whatever the values are."""
     b, value = behaviour(3, 100), "{" + ", ".join(map(str, range(20_000))) + "}"
-    b.steps = [replace(s, changes=(Change("log[N1]", value, f"{value} + {n}"),)) for n, s in enumerate(b.steps)]
+    b.steps = [replace(s, changes=(StateChange("log[N1]", value, f"{value} + {n}"),)) for n, s in enumerate(b.steps)]
     for form in FORMATS:
-        assert len(drawn(b, form)) < 500_000
+        assert len(render_diagram(b, form)) < 500_000
 
 
 def test_without_a_behaviour() -> None:

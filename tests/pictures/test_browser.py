@@ -16,9 +16,9 @@ from browser import Browser
 from pictured import HOSTILE_TEXTS, behaviour
 
 from spectrace.checker.report.pictures import mermaid, plantuml
-from spectrace.checker.report.pictures.behaviour import Behaviour
-from spectrace.checker.report.pictures.page import html as page
-from spectrace.checker.report.pictures.text import isolated, visible
+from spectrace.checker.report.pictures.behaviour import Diagram
+from spectrace.checker.report.pictures.page import render_html as page
+from spectrace.checker.report.pictures.text import escape_invisible, isolate_rtl
 
 pytestmark = pytest.mark.slow
 
@@ -29,7 +29,7 @@ CURRENT = "document.querySelector('tr.on').dataset.n"
 def opened(chromium: Browser, tmp_path: Path) -> Callable[..., Browser]:
     """Opens the page of a behaviour, and checks that it makes no other request."""
 
-    def call(b: Behaviour, fragment: str = "", width: int = 1280, dark: bool = False) -> Browser:
+    def call(b: Diagram, fragment: str = "", width: int = 1280, dark: bool = False) -> Browser:
         file = tmp_path / "page.html"
         file.write_text(page(b), encoding="utf-8")
         chromium.look(width, 800, dark)
@@ -86,11 +86,11 @@ def test_every_text_is_shown_as_it_is(opened: Callable[..., Browser]) -> None:
     for at in range(0, len(HOSTILE_TEXTS), 8):
         b = behaviour(8, 8, names=HOSTILE_TEXTS[at : at + 8])
         found = opened(b, "#8")
-        assert found.run("document.querySelector('h1').textContent") == isolated(visible(b.title))
+        assert found.run("document.querySelector('h1').textContent") == isolate_rtl(escape_invisible(b.title))
         names = found.run("[...document.querySelectorAll('thead title')].map(x => x.textContent)")
-        assert names == [isolated(visible(p)) for p in b.lanes]
+        assert names == [isolate_rtl(escape_invisible(p)) for p in b.lanes]
         cards = found.run("[...document.querySelectorAll('#state h2')].map(x => x.textContent)")
-        assert cards == [visible(p) for p in b.processes]
+        assert cards == [escape_invisible(p) for p in b.processes]
 
 
 @pytest.mark.parametrize("width", [390, 1280])
@@ -166,21 +166,23 @@ def test_mermaid_draws_it(chromium: Browser, tmp_path: Path) -> None:
     chromium.run("mermaid.initialize({startOnLoad: false})")
     for seed in range(20):  # unescaped syntax would break the rest of the diagram
         assert "again and again" in chromium.run(
-            f"({draw})({json.dumps(mermaid.mermaid(behaviour(4, 30, seed, 10, HOSTILE_TEXTS)))})"
+            f"({draw})({json.dumps(mermaid.render_mermaid(behaviour(4, 30, seed, 10, HOSTILE_TEXTS)))})"
         )
     for text in HOSTILE_TEXTS:
         b = behaviour(2, 6, names=(text,))
-        assert isolated(visible(text))[:40].strip() in chromium.run(f"({draw})({json.dumps(mermaid.mermaid(b))})")
+        assert isolate_rtl(escape_invisible(text))[:40].strip() in chromium.run(
+            f"({draw})({json.dumps(mermaid.render_mermaid(b))})"
+        )
 
 
 def test_plantuml_draws_it(tmp_path: Path) -> None:
     if not shutil.which("plantuml"):
         pytest.skip("there is no PlantUML")
     for n, text in enumerate(HOSTILE_TEXTS):
-        (tmp_path / f"{n:02}.puml").write_text(plantuml.plantuml(behaviour(2, 6, names=(text,))), encoding="utf-8")
+        (tmp_path / f"{n:02}.puml").write_text(plantuml.render_plantuml(behaviour(2, 6, names=(text,))), encoding="utf-8")
     files = sorted(tmp_path.glob("*.puml"))
     subprocess.run(["plantuml", "-tsvg", "-charset", "UTF-8", *map(str, files)], capture_output=True, check=True)
     for text, file in zip(HOSTILE_TEXTS, files, strict=True):
         image = file.with_suffix(".svg").read_text(encoding="utf-8")
         shown = re.sub(r"\s", "", html.unescape("".join(re.findall(r">([^<>]*)</text>", image))))
-        assert re.sub(r"\s", "", isolated(visible(text)))[:30] in shown, text
+        assert re.sub(r"\s", "", isolate_rtl(escape_invisible(text)))[:30] in shown, text

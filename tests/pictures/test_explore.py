@@ -10,8 +10,8 @@ from browser import Browser
 from pictured import HOSTILE_TEXTS
 
 import spectrace
-from spectrace.checker.report.pictures.text import isolated, visible
-from spectrace.checker.stepping.server import Server
+from spectrace.checker.report.pictures.text import escape_invisible, isolate_rtl
+from spectrace.checker.stepping.server import ExplorerServer
 from spectrace.checker.stepping.session import Explorer
 
 pytestmark = pytest.mark.slow
@@ -22,10 +22,10 @@ IDLE = "new Promise(done => { const t = setInterval(() => { if (!busy) { clearIn
 @pytest.fixture
 def opened(chromium: Browser) -> Iterator[Callable[..., Browser]]:
     """Opens the page of an exploration."""
-    servers: list[Server] = []
+    servers: list[ExplorerServer] = []
 
     def call(run: Explorer, width: int = 1280) -> Browser:
-        server = Server(run, "spectrace explore two_phase_commit")
+        server = ExplorerServer(run, "spectrace explore two_phase_commit")
         servers.append(server)
         threading.Thread(target=server.work, daemon=True).start()
         chromium.look(width, 800)
@@ -87,5 +87,7 @@ def test_text_is_escaped(opened: Callable[..., Browser]) -> None:
     run = spectrace.explorer("two_phase_commit")
     for text in HOSTILE_TEXTS[:6]:
         b = opened(Explorer(run.instance, run.starts, f"after line 1 of {text}"))
-        assert isolated(visible(text)).strip()[:20] in b.run("document.querySelector('tr .b').parentElement.textContent")
+        assert isolate_rtl(escape_invisible(text)).strip()[:20] in b.run(
+            "document.querySelector('tr .b').parentElement.textContent"
+        )
         assert b.run("document.querySelectorAll('main script, main img, main a').length") == 0

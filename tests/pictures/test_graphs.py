@@ -15,31 +15,33 @@ from browser import Browser
 from pictured import HOSTILE_TEXTS, Page
 
 import spectrace
-from spectrace.checker.report.graph import Drawing, Edge, Graph, Node
+from spectrace.checker.report.graph import GraphDrawing, GraphEdge, GraphNode, InstanceGraph
 from spectrace.checker.report.pictures import states
 from spectrace.checker.report.pictures.layout import LANE_CELL
-from spectrace.checker.report.pictures.states import ROW, Places
-from spectrace.checker.report.pictures.text import width
+from spectrace.checker.report.pictures.states import ROW, GraphLayout
+from spectrace.checker.report.pictures.text import display_width
 
 
-def drawing(n: int, seed: int = 1, texts: tuple[str, ...] = ("x = 1",)) -> Drawing:
+def drawing(n: int, seed: int = 1, texts: tuple[str, ...] = ("x = 1",)) -> GraphDrawing:
     """A made-up graph in which every node can be reached."""
     r = random.Random(seed)
-    nodes = [Node(tuple(r.choices(texts, k=1 + i % 3)), i == 0, "breaks P" if i % 7 == 6 else "", 1 + i % 2) for i in range(n)]
+    nodes = [
+        GraphNode(tuple(r.choices(texts, k=1 + i % 3)), i == 0, "breaks P" if i % 7 == 6 else "", 1 + i % 2) for i in range(n)
+    ]
     pairs = {(r.randrange(i), i) for i in range(1, n)} | {(r.randrange(n), r.randrange(n)) for _ in range(n)}
-    edges = [Edge(a, b, dict.fromkeys(r.choices(texts, k=1 + b % 2)), marked=b % 5 == 0) for a, b in sorted(pairs)]
-    return Drawing("made up", nodes, edges)
+    edges = [GraphEdge(a, b, dict.fromkeys(r.choices(texts, k=1 + b % 2)), marked=b % 5 == 0) for a, b in sorted(pairs)]
+    return GraphDrawing("made up", nodes, edges)
 
 
 @pytest.mark.parametrize("n", [1, 2, 9, 30, 150])
 def test_nothing_overlaps(n: int) -> None:
     for seed in range(4):
-        places = Places(drawing(n, seed, ("x = 1", "a_rather_long_name = {1, 2, 3}", "y: 0")))
+        places = GraphLayout(drawing(n, seed, ("x = 1", "a_rather_long_name = {1, 2, 3}", "y: 0")))
         boxes = [(b.x - b.width / 2, b.x + b.width / 2, b.y, b.y + b.height) for b in places.boxes]
         texts = [
             (
-                c.at[0] - width(c.label) * LANE_CELL / 2,
-                c.at[0] + width(c.label) * LANE_CELL / 2,
+                c.at[0] - display_width(c.label) * LANE_CELL / 2,
+                c.at[0] + display_width(c.label) * LANE_CELL / 2,
                 c.at[1] - ROW / 2,
                 c.at[1] + ROW / 2,
             )
@@ -52,14 +54,14 @@ def test_nothing_overlaps(n: int) -> None:
 
 
 def test_steps_lead_at_most_one_layer_down() -> None:
-    places = Places(drawing(60))
+    places = GraphLayout(drawing(60))
     assert all(places.boxes[e.target].layer <= places.boxes[e.source].layer + 1 for e in places.drawing.edges)
     assert len(places.curves) == sum(e.source != e.target for e in places.drawing.edges)
 
 
 def test_states_that_look_alike_are_one_node() -> None:
     """A large graph has one node for each combination of values of the variables that the properties read."""
-    found = Graph(spectrace.bind("two_phase_commit", "hasty"))
+    found = InstanceGraph(spectrace.bind("two_phase_commit", "hasty"))
     small, whole = found.drawing(), found.drawing(whole=True)
     wanted = {s["rm_state"] for s in found.states.values()}
     assert len(small.nodes) == len(wanted) < 100 and sum(n.count for n in small.nodes) == len(whole.nodes) == small.merged == 623
@@ -70,16 +72,16 @@ def test_states_that_look_alike_are_one_node() -> None:
 
 def test_labels_tell_states_apart() -> None:
     """Also by the order of messages in a fifo network."""
-    nodes = Graph(spectrace.bind("chandy_lamport", "forgotten")).drawing(whole=True).nodes
+    nodes = InstanceGraph(spectrace.bind("chandy_lamport", "forgotten")).drawing(whole=True).nodes
     assert len({n.lines for n in nodes}) == len(nodes) == 293
 
 
 def test_texts_are_escaped() -> None:
     plain, nasty = drawing(20), drawing(20, texts=HOSTILE_TEXTS)
-    ElementTree.fromstring(states.svg(nasty))
-    tags = [[t for t, _ in Page(states.html(d)).tags if t not in ("text", "tspan")] for d in (plain, nasty)]
+    ElementTree.fromstring(states.render_graph_svg(nasty))
+    tags = [[t for t, _ in Page(states.render_graph_html(d)).tags if t not in ("text", "tspan")] for d in (plain, nasty)]
     assert tags[0] == tags[1]
-    json.loads(Page(states.html(nasty)).scripts[0])
+    json.loads(Page(states.render_graph_html(nasty)).scripts[0])
 
 
 def test_a_graph_of_the_library() -> None:

@@ -12,9 +12,9 @@ from pictured import HOSTILE_TEXTS, Page
 
 import spectrace
 from spectrace.checker.report.pictures import histories
-from spectrace.checker.report.pictures.histories import Chart, Operation, Timeline
-from spectrace.checker.report.pictures.page import html
-from spectrace.checker.report.pictures.records import of_record
+from spectrace.checker.report.pictures.histories import Chart, OperationBar, Timeline
+from spectrace.checker.report.pictures.page import render_html
+from spectrace.checker.report.pictures.records import diagram_from_record
 
 TRACES = Path(__file__).parents[2] / "traces"
 REJECTED = sorted(p for p in TRACES.glob("*/rejected/*") if p.parts[-3] != "recorders")
@@ -82,7 +82,7 @@ def record_lines(texts: tuple[str, ...] = ("x",)) -> list[dict[str, Any]]:
 
 
 def test_a_recorded_run() -> None:
-    b = of_record(record_lines(), title="run")
+    b = diagram_from_record(record_lines(), title="run")
     assert b.lanes == ["Ax", "Bx", "c"]
     ways = [(a.sender, a.receiver, a.start, a.end, a.fate) for a in b.arrows]
     assert ways == [
@@ -95,7 +95,7 @@ def test_a_recorded_run() -> None:
 
 
 def test_a_long_run_is_drawn_from_its_end() -> None:
-    b = of_record(record_lines(tuple(map(str, range(400)))), title="run")
+    b = diagram_from_record(record_lines(tuple(map(str, range(400)))), title="run")
     assert len(b.steps) == 500 and b.begin == "after 1,105 steps"
     assert dict(b.first)["v[B399]"] == "275"  # as it was before the first step that is drawn
     assert all(a.start is None or 0 < a.start <= 500 for a in b.arrows)
@@ -104,9 +104,13 @@ def test_a_long_run_is_drawn_from_its_end() -> None:
 def test_any_line_can_be_drawn() -> None:
     """Records come from files, so a field can have any JSON type."""
     lines = record_lines(HOSTILE_TEXTS)
-    html(of_record(lines, title="run"))
+    render_html(diagram_from_record(lines, title="run"))
     for wrong in (None, 3, "x", [], [[]], {}, {"a": []}):
-        html(of_record([{k: wrong if k != "event" else v for k, v in d.items()} for d in lines[:9] + lines[-3:]], title="run"))
+        render_html(
+            diagram_from_record(
+                [{k: wrong if k != "event" else v for k, v in d.items()} for d in lines[:9] + lines[-3:]], title="run"
+            )
+        )
 
 
 # ── histories ──
@@ -114,10 +118,10 @@ def test_any_line_can_be_drawn() -> None:
 
 def history(texts: tuple[str, ...] = ("write(1)", "read() → 2")) -> Timeline:
     bars = [
-        Operation(f"process {i % 3}", t, "line 1", 3 * i, 3 * i + 5 if i % 4 else None, i, f"value = {t}")
+        OperationBar(f"process {i % 3}", t, "line 1", 3 * i, 3 * i + 5 if i % 4 else None, i, f"value = {t}")
         for i, t in enumerate(texts)
     ]
-    stuck = Operation("process 9", texts[0], "line 2", 3 * len(texts), 3 * len(texts) + 1, stuck=True)
+    stuck = OperationBar("process 9", texts[0], "line 2", 3 * len(texts), 3 * len(texts) + 1, stuck=True)
     return Timeline(texts[0], texts[0], [texts[0]], [*bars, stuck], texts)
 
 
@@ -137,7 +141,7 @@ def test_a_history() -> None:
 def test_bars_do_not_overlap() -> None:
     """Operations of one process follow each other, and each has room for its text."""
     texts = tuple(f"write({'x' * (n % 40)})" for n in range(60))
-    bars = [Operation(f"process {i % 4}", t, "", 8 * i, 8 * i + 30, i, t) for i, t in enumerate(texts)]
+    bars = [OperationBar(f"process {i % 4}", t, "", 8 * i, 8 * i + 30, i, t) for i, t in enumerate(texts)]
     chart = Chart(Timeline("", "", [], bars, []))
     for before, after in zip(bars, bars[4:], strict=False):
         assert chart.x[before.end or 0] < chart.x[after.start]
@@ -148,6 +152,6 @@ def test_bars_do_not_overlap() -> None:
 
 def test_texts_of_a_history_are_escaped() -> None:
     plain, nasty = history(("a",) * len(HOSTILE_TEXTS)), history(HOSTILE_TEXTS)
-    ElementTree.fromstring(histories.svg(nasty))
-    tags = [[t for t, _ in Page(histories.html(t)).tags if t not in ("text", "path")] for t in (plain, nasty)]
+    ElementTree.fromstring(histories.render_timeline_svg(nasty))
+    tags = [[t for t, _ in Page(histories.render_timeline_html(t)).tags if t not in ("text", "path")] for t in (plain, nasty)]
     assert tags[0] == tags[1]

@@ -12,7 +12,7 @@ import pytest
 
 import spectrace
 from spectrace.checker.language import load_model
-from spectrace.checker.library import shipped
+from spectrace.checker.library import shipped_specs
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Verdict
 
@@ -86,11 +86,11 @@ SLOW = {"raft_prevote", "raft_snapshot"}  # they take two crashes and two electi
 @pytest.mark.parametrize("name", [pytest.param(n, marks=[pytest.mark.slow] if n in SLOW else []) for n in LOST])
 def test_a_lost_value_violates_a_property(name: str) -> None:
     violated, sizes = LOST[name]
-    text = shipped()[name].read_text(encoding="utf-8")
+    text = shipped_specs()[name].read_text(encoding="utf-8")
     result = spectrace.check(load_model(Source(name, f"{text}\ninstance forgets_it: {sizes}\n")), "forgets_it", engine="python")
     assert (result.verdict, result.property) == (Verdict.VIOLATED, violated)
 
 
 def test_every_spec_with_commitments_is_listed() -> None:
-    mentioning = {name for name, path in shipped().items() if MENTIONS_COMMITMENT.search(path.read_text(encoding="utf-8"))}
+    mentioning = {name for name, path in shipped_specs().items() if MENTIONS_COMMITMENT.search(path.read_text(encoding="utf-8"))}
     assert mentioning <= LOST.keys() | EXEMPT.keys()

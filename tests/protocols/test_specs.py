@@ -24,7 +24,7 @@ from spectrace.checker.engines.native.liveness import endless as native
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.python import endless as python
 from spectrace.checker.engines.python import refinement as steps
-from spectrace.checker.engines.python.explore import Explorer, key
+from spectrace.checker.engines.python.explore import ReferenceSearch, state_key
 
 SPECS = Path(__file__).resolve().parents[2] / "specs"
 NAMES = sorted(p.name for p in SPECS.iterdir() if (p / f"{p.name}.spec").is_file())  # `modules` has parts of specs
@@ -74,7 +74,7 @@ def explored(name: str, instance: str) -> NativeResults:
         exploration.close()
         exploration.symmetry = False
         plain = judged(exploration)
-        states = {key(s) for s in exploration.states()} if plain.transitions <= ORACLE_STEPS else None
+        states = {state_key(s) for s in exploration.states()} if plain.transitions <= ORACLE_STEPS else None
         return NativeResults(reduced, plain, states)
     finally:
         exploration.close()
@@ -84,11 +84,11 @@ def judged(exploration: Exploration) -> Result:
     """The result of an instance, including refinements and liveness."""
     result, bound = exploration.run(), exploration.instance
     if bound.refinements:
-        result = refinement.judge(exploration, result, None)
+        result = refinement.check_refinements(exploration, result, None)
     if bound.temporal and result.verdict == Verdict.HOLDS:
-        result = native.judge(exploration, result)
+        result = native.check_liveness(exploration, result)
     holds = result.verdict == Verdict.HOLDS
-    return abstract_fairness.judge(exploration, result, None) if bound.refines_fairly and holds else result
+    return abstract_fairness.check_abstract_fairness(exploration, result, None) if bound.refines_fairly and holds else result
 
 
 def measured(plain: Result, reduced: Result) -> dict[str, int | None]:
@@ -115,14 +115,14 @@ def test_instance_is_as_expected(name: str, instance: str) -> None:
     assert len(plain.trace or ()) == len(reduced.trace or ())
     if states is not None:
         bound = spectrace.bind(name, instance)
-        oracle = Explorer(bound)
+        oracle = ReferenceSearch(bound)
         defined = oracle.run()
         if bound.refinements:
-            defined = steps.judge(bound, defined)
+            defined = steps.check_refinement(bound, defined)
         if bound.temporal and defined.verdict == Verdict.HOLDS:
-            defined = python.judge(bound, defined)
+            defined = python.check_liveness(bound, defined)
         if bound.refines_fairly and defined.verdict == Verdict.HOLDS:
-            defined = steps.judge_fairness(bound, defined)
+            defined = steps.check_abstract_fairness(bound, defined)
         for what in ("verdict", "property", "distinct_states", "transitions", "depth", "cut", "fired", "witnesses"):
             assert getattr(plain, what) == getattr(defined, what), what
         assert states == set(oracle.states)

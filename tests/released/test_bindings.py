@@ -5,13 +5,13 @@ from __future__ import annotations
 import tomllib
 from pathlib import Path
 
-from spectrace.checker.conformance.events.binding import load
+from spectrace.checker.conformance.events.binding import load_binding
 
 EVERY_KEY = Path(__file__).parent / "data" / "bindings" / "every_key.toml"
 
 
 def test_every_key_is_accepted() -> None:
-    found = load(EVERY_KEY)
+    found = load_binding(EVERY_KEY)
     for key, value in tomllib.loads(EVERY_KEY.read_text()).items():
         if not isinstance(value, (dict, list)):
             assert getattr(found, key) == value

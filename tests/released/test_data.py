@@ -13,8 +13,8 @@ from archives import DATA, unpack
 
 from spectrace import load
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import validated
-from spectrace.checker.conformance.records.versions import reread, texts_of_format_0
+from spectrace.checker.conformance.records.record import validate_record
+from spectrace.checker.conformance.records.versions import load_stored_model, texts_of_format_0
 from spectrace.impl.runtime.cluster import launch
 from spectrace.impl.runtime.plan import make_plan
 
@@ -27,7 +27,7 @@ FOLDERS = sorted(p.name.removesuffix(".tar.xz") for p in (DATA / "folders").glob
 @pytest.mark.parametrize("path", RECORDS, ids=lambda p: p.name.removesuffix(".ndjson.gz"))
 def test_records_are_accepted(path: Path) -> None:
     name = path.name.removesuffix(".ndjson.gz").removeprefix("real_").removeprefix("v1_")
-    found = validated(load(name), [Log(str(path))])
+    found = validate_record(load(name), [Log(str(path))])
     assert found.verdict == "accept", (found.place, found.rejected)
 
 
@@ -42,7 +42,7 @@ def goes_on(name: str, where: Path) -> None:
     found = launch(plan, about["spec"], about["instance"], (), about["nodes"], 1.0, folder, record, False, said.append)
     assert found["exit"] == 0, (found, said)
     assert sum("again, with what is on its disk" in x for x in said) == len(plan.addresses), said
-    result = validated(load(spec), [Log(str(record))])
+    result = validate_record(load(spec), [Log(str(record))])
     broken = spec in FORGET and result.rejected is not None and result.rejected.about == "property"
     assert result.verdict == "accept" or broken, (result.place, result.rejected)
 
@@ -60,7 +60,7 @@ def test_the_other_folders_go_on(name: str, tmp_path: Path) -> None:
 
 def test_the_texts_that_they_were_made_with_can_be_read() -> None:
     for name, text in texts_of_format_0().items():
-        assert reread(name, text, "the package").name == name
+        assert load_stored_model(name, text, "the package").name == name
 
 
 def test_a_shipped_spec_may_change(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -69,6 +69,6 @@ def test_a_shipped_spec_may_change(tmp_path: Path, monkeypatch: pytest.MonkeyPat
     changed = tmp_path / "paxos" / "paxos.spec"
     changed.parent.mkdir()
     changed.write_text(text.replace("promised", "pledged"))
-    monkeypatch.setattr("spectrace.checker.library.root", lambda: tmp_path)
+    monkeypatch.setattr("spectrace.checker.library.shipped_folder", lambda: tmp_path)
     test_records_are_accepted(DATA / "records" / "paxos.ndjson.gz")
     goes_on("killed_paxos", tmp_path)

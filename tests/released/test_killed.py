@@ -11,7 +11,7 @@ import pytest
 
 from spectrace import load
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import Validated, validated
+from spectrace.checker.conformance.records.record import RecordResult, validate_record
 
 DATA = Path(__file__).parent / "data" / "killed"
 
@@ -20,13 +20,13 @@ def lines(node: str) -> list[dict[str, Any]]:
     return [json.loads(x) for x in gzip.decompress((DATA / f"{node}.ndjson.gz").read_bytes()).splitlines()]
 
 
-def held(where: Path, changed: dict[str, list[dict[str, Any]]]) -> Validated:
+def held(where: Path, changed: dict[str, list[dict[str, Any]]]) -> RecordResult:
     logs = []
     for node in ("Server1", "Server2", "Server3"):
         file = where / f"{node}.ndjson"
         file.write_text("".join(json.dumps(x) + "\n" for x in changed.get(node, lines(node))))
         logs.append(Log(str(file)))
-    return validated(load("zab"), logs)
+    return validate_record(load("zab"), logs)
 
 
 @pytest.fixture

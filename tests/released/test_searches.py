@@ -9,7 +9,7 @@ import pytest
 from archives import unpack
 
 import spectrace
-from spectrace.checker.distributed.copies import repartitioned
+from spectrace.checker.distributed.copies import repartition
 
 SPECS = Path(__file__).parent / "specs"
 
@@ -62,7 +62,7 @@ def test_the_shares_of_several_machines_are_read_whole(tmp_path):
     saved = manifest(folder)
     sizes = saved["search"]["sizes"]
     layout = saved["same"]["the way that states are stored"]
-    levels = repartitioned(folder, 2, 1, layout, len(sizes), 0, 1)
+    levels = repartition(folder, 2, 1, layout, len(sizes), 0, 1)
     assert [sum(map(len, level)) for level in levels] == sizes
 
 

@@ -11,18 +11,18 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.stepping.server import Server
+from spectrace.checker.stepping.server import ExplorerServer
 
 
 @pytest.fixture(scope="module")
-def server() -> Iterator[Server]:
-    with Server(spectrace.explorer("two_phase_commit"), "spectrace explore two_phase_commit") as found:
+def server() -> Iterator[ExplorerServer]:
+    with ExplorerServer(spectrace.explorer("two_phase_commit"), "spectrace explore two_phase_commit") as found:
         threading.Thread(target=found.work, daemon=True).start()
         yield found
         found.shutdown()
 
 
-def ask(server: Server, method: str, path: str, body: Any = None, **headers: str) -> tuple[int, str, dict[str, str]]:
+def ask(server: ExplorerServer, method: str, path: str, body: Any = None, **headers: str) -> tuple[int, str, dict[str, str]]:
     """The status, text and headers of an answer.  `headers` override those that the page sends; "" omits one."""
     given = {"Host": f"127.0.0.1:{server.server_port}", "X-Token": server.token} | {
         k.replace("_", "-"): v for k, v in headers.items()
@@ -40,7 +40,7 @@ def ask(server: Server, method: str, path: str, body: Any = None, **headers: str
     return answer.status, answer.read().decode(), {k.lower(): v for k, v in answer.getheaders()}
 
 
-def test_the_page_and_its_requests(server: Server) -> None:
+def test_the_page_and_its_requests(server: ExplorerServer) -> None:
     status, text, headers = ask(server, "GET", f"/?token={server.token}", X_Token="")
     assert status == 200 and "two_phase_commit" in text and headers["referrer-policy"] == "no-referrer"
     assert "default-src 'none'" in text and server.address.startswith("http://127.0.0.1:")
@@ -63,7 +63,7 @@ def test_the_page_and_its_requests(server: Server) -> None:
         ({"X_Token": ""}, 403),
     ],
 )
-def test_other_pages_are_refused(server: Server, headers: dict[str, str], status: int) -> None:
+def test_other_pages_are_refused(server: ExplorerServer, headers: dict[str, str], status: int) -> None:
     found, text, _ = ask(server, "POST", "/view", {"choices": [0]}, **headers)
     assert found == status and set(json.loads(text)) == {"error"}
     token = headers.get("X_Token", server.token)
@@ -84,25 +84,25 @@ def test_other_pages_are_refused(server: Server, headers: dict[str, str], status
         ("/other", {"choices": [0]}, 404),
     ],
 )
-def test_wrong_requests(server: Server, path: str, body: Any, status: int) -> None:
+def test_wrong_requests(server: ExplorerServer, path: str, body: Any, status: int) -> None:
     """The answer has an error message, and the server keeps running."""
     found, text, _ = ask(server, "POST", path, body)
     assert found == status and json.loads(text)["error"]
     assert ask(server, "POST", "/view", {"choices": [0]})[0] == 200
 
 
-def test_a_request_that_is_too_long(server: Server) -> None:
+def test_a_request_that_is_too_long(server: ExplorerServer) -> None:
     """The request is refused by its Content-Length, before the body is read."""
     for length in ("2000000", "-1", "x"):
         found, text, _ = ask(server, "POST", "/view", b"", Content_Length=length)
         assert found == 413 and json.loads(text)["error"]
 
 
-def test_a_port_that_is_taken(server: Server) -> None:
+def test_a_port_that_is_taken(server: ExplorerServer) -> None:
     with pytest.raises(spectrace.Mistake, match=f"--port {server.server_port}"):
-        Server(server.run, "", server.server_port)
+        ExplorerServer(server.run, "", server.server_port)
 
 
-def test_a_forwarded_port_of_another_number(server: Server) -> None:
+def test_a_forwarded_port_of_another_number(server: ExplorerServer) -> None:
     status, text, _ = ask(server, "GET", f"/?token={server.token}", Host="localhost:81")
     assert status == 421 and f"ssh -L {server.server_port}:" in text and "--port 81" in text

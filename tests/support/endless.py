@@ -7,15 +7,15 @@ from __future__ import annotations
 
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.liveness import cases, conditions_met
-from spectrace.checker.core.meaning import State, World, evaluate, successors
+from spectrace.checker.core.liveness import conditions_met, quantifier_cases
+from spectrace.checker.core.meaning import EvaluationScope, State, evaluate, successors
 from spectrace.checker.core.model import Temporal
-from spectrace.checker.report.named_values import unnamed
+from spectrace.checker.report.named_values import strip_names
 from spectrace.checker.verdict import Trace
 
 
 def is_counterexample(instance: Instance, t: Temporal, trace: Trace) -> bool:
-    trace = unnamed(trace)
+    trace = strip_names(trace)
     states = [trace.initial, *(s.state for s in trace.steps)]
     assert trace.initial in initial_states(instance)
     for before, step in zip(states, trace.steps, strict=False):
@@ -28,7 +28,7 @@ def is_counterexample(instance: Instance, t: Temporal, trace: Trace) -> bool:
     cycle = states[trace.loop :]
     assert cycle[-1] == cycle[0], "it does not return"
     assert is_fair(instance, trace, cycle), "it is not fair"
-    return any(is_false(instance, t, env, states[: trace.loop + 1], cycle) for env in cases(t))
+    return any(is_false(instance, t, env, states[: trace.loop + 1], cycle) for env in quantifier_cases(t))
 
 
 def is_fair(instance: Instance, trace: Trace, cycle: list[State]) -> bool:
@@ -53,7 +53,7 @@ def is_false(instance: Instance, t: Temporal, env: dict, stem: list[State], cycl
     """Is the property false on the lasso of `stem` and `cycle`?  env: the values of its quantified variables."""
 
     def true(e: object, s: State) -> bool:
-        return bool(evaluate(e, env, World(instance, s)))
+        return bool(evaluate(e, env, EvaluationScope(instance, s)))
 
     match t.kind:
         case "eventually":
@@ -72,7 +72,7 @@ def can_return(instance: Instance, t: Temporal, state: State) -> bool:
     seen, todo = [state], [state]
     while todo:
         s = todo.pop()
-        if evaluate(t.first, {}, World(instance, s)):
+        if evaluate(t.first, {}, EvaluationScope(instance, s)):
             return True
         for a in instance.actions:
             if a.kind in ("action", "handler"):

@@ -13,13 +13,13 @@ import numpy as np
 from system_fields import WORDS
 
 from spectrace.checker.engines.native.kernels import kernel_code
-from spectrace.checker.engines.native.kernels.kernel_code import Kernels, kernels
+from spectrace.checker.engines.native.kernels.kernel_code import KernelModule, get_kernels
 
 SYSTEMS = Path(__file__).parent / "systems.py"
 ARGUMENT = re.compile(r"(\w+)(?:\[[^]]*\])?[,)]")  # the item type of each argument in a signature
 
 
-class System(Kernels):
+class System(KernelModule):
     """The functions of systems.py, as attributes, with a memory that no other `System` shares."""
 
     def __init__(self) -> None:
@@ -34,7 +34,7 @@ class TypedKernels:
     """Kernels that raise TypeError for arrays with the wrong item type, which the compiled functions cannot detect."""
 
     def __init__(self, module: str) -> None:
-        self._kernels = kernels(module)
+        self._kernels = get_kernels(module)
         tree = ast.parse((kernel_code.HERE / f"{module}.py").read_text())
         self._signatures = {
             function.name: ast.literal_eval(call.args[0])
@@ -59,4 +59,4 @@ class TypedKernels:
 def compile_search() -> None:
     """Compiles the kernels of the search; call it before a test switches to an empty cache."""
     for name in ("table", "bfs", "canon"):
-        kernels(name).load()
+        get_kernels(name).load()

@@ -5,8 +5,8 @@ from __future__ import annotations
 import random
 from html.parser import HTMLParser
 
-from spectrace.checker.report.display import Change
-from spectrace.checker.report.pictures.behaviour import Behaviour, DrawnStep, Event, TakenMessage
+from spectrace.checker.report.display import StateChange
+from spectrace.checker.report.pictures.behaviour import Diagram, DrawnStep, TakenMessage, TraceEvent
 
 HOSTILE_TEXTS = (
     *(
@@ -29,7 +29,7 @@ HOSTILE_TEXTS = (
 )
 
 
-def behaviour(lanes: int = 3, steps: int = 12, seed: int = 1, loop: int | None = None, names: tuple[str, ...] = ()) -> Behaviour:
+def behaviour(lanes: int = 3, steps: int = 12, seed: int = 1, loop: int | None = None, names: tuple[str, ...] = ()) -> Diagram:
     """A behaviour with messages, crashes and losses, and with texts from `names`."""
     r, texts = random.Random(seed), random.Random(seed)
 
@@ -43,22 +43,22 @@ def behaviour(lanes: int = 3, steps: int = 12, seed: int = 1, loop: int | None =
         kind = r.choice(("action", "action", "crash", "handler", "handler", "loss"))
         if kind in ("handler", "loss") and waiting:
             m = waiting.pop(r.randrange(len(waiting)))
-            e = Event(m.receiver if kind == "handler" else None, kind, m.text, m)
+            e = TraceEvent(m.receiver if kind == "handler" else None, kind, m.text, m)
         elif kind == "crash":
-            e = Event(r.choice(who), "crash", "crash")
+            e = TraceEvent(r.choice(who), "crash", "crash")
         else:
             a, b, text = r.choice(who), r.choice(who), word("Accept(3)")
             waiting.append(TakenMessage(text, a, b, n))
-            e = Event(a, "action", word("Propose"), None, ((text, b),))
+            e = TraceEvent(a, "action", word("Propose"), None, ((text, b),))
         changes = tuple(
-            Change(f"{v}[{e.process}]", word("1"), word(str(n))) for v in r.sample(("term", "log", "vote"), r.randrange(3))
+            StateChange(f"{v}[{e.process}]", word("1"), word(str(n))) for v in r.sample(("term", "log", "vote"), r.randrange(3))
         )
         found.append(
             DrawnStep(f"{e.process}: {word(e.name)}", e, changes if e.process else (), tuple(t for t, _ in e.sent), n == steps)
         )
     first = [(f"{v}[{p}]", "0") for v in ("term", "log", "vote") for p in who]
     why = [word("Safe is false"), "    as " + word("x = 3")]
-    return Behaviour(word("made up"), word("violated: Safe"), True, [word("7 states")], who, {}, first, found, loop, why)
+    return Diagram(word("made up"), word("violated: Safe"), True, [word("7 states")], who, {}, first, found, loop, why)
 
 
 class Page(HTMLParser):

@@ -5,16 +5,16 @@ from __future__ import annotations
 from functools import cache
 
 import spectrace
-from spectrace.checker.caching.cache import alone
+from spectrace.checker.caching.cache import lock_entry
 from spectrace.checker.core.model import Model
-from spectrace.checker.library import shipped
+from spectrace.checker.library import shipped_specs
 
-NAMES = frozenset(shipped())
+NAMES = frozenset(shipped_specs())
 
 
 @cache
 def _shipped(name: str) -> Model:
-    with alone(f"shipped {name}"):  # all test processes start together: one parses, and the others read the cache
+    with lock_entry(f"shipped {name}"):  # all test processes start together: one parses, and the others read the cache
         return spectrace.load(name)
 
 

@@ -12,7 +12,7 @@ import pytest
 import typer
 
 import spectrace
-from spectrace.checker.sweeps.plan import Plan, kind_of, read
+from spectrace.checker.sweeps.plan import SweepPlan, kind_of, read_plan
 from spectrace.cli import app
 from spectrace.measured import MEASURED
 
@@ -76,7 +76,7 @@ def test_all_mistakes_are_found_at_once(tmp_path: Path, monkeypatch: pytest.Monk
     monkeypatch.chdir(tmp_path)
     Path("s.toml").write_text(MANY_MISTAKES)
     with pytest.raises(spectrace.Mistake) as why:
-        read("s.toml")
+        read_plan("s.toml")
     assert why.value.text == EXPECTED_REPORT
 
 
@@ -102,20 +102,20 @@ def test_a_mistake(text: str, said: str, tmp_path: Path, monkeypatch: pytest.Mon
     Path("a.spec").write_text("protocol a\nvar x: intt = 0\n")
     Path("s.toml").write_text(text)
     with pytest.raises(spectrace.Mistake) as why:
-        read("s.toml")
+        read_plan("s.toml")
     assert why.value.text.startswith(said)
 
 
-def runs(plan: Plan) -> list[dict[str, Any]]:
+def runs(plan: SweepPlan) -> list[dict[str, Any]]:
     return [{"instance": r.instance, **r.sizes, **r.settings, "n": r.repetition} for r in plan.runs.values()]
 
 
 def test_lists_and_ranges_are_combined() -> None:
     run = {"spec": "two_phase_commit", "sizes": {"RM": [1, "3..4"], "wait_for_all": [True, False]}, "repeat": 2}
-    found = runs(read({"run": run}))
+    found = runs(read_plan({"run": run}))
     assert len(found) == 12 and found[0] == {"instance": "three", "RM": 1, "wait_for_all": True, "n": 1}
     assert [r["RM"] for r in found] == [1] * 4 + [3] * 4 + [4] * 4
-    assert runs(read({"run": [run, run]})) == found
+    assert runs(read_plan({"run": [run, run]})) == found
 
 
 def test_a_size_with_the_name_of_a_column(tmp_path: Path) -> None:
@@ -123,7 +123,7 @@ def test_a_size_with_the_name_of_a_column(tmp_path: Path) -> None:
     spec = tmp_path / "mine.spec"
     spec.write_text("protocol mine\nparam depth: int\nvar x: 0..depth = 0\nterminal: true\ninstance one: depth = 1\n")
     run = {"spec": str(spec), "sizes": {"depth": [1, 2]}}
-    (plot,) = read({"run": run, "plot": {"x": "sizes.depth", "y": "states"}}).plots
+    (plot,) = read_plan({"run": run, "plot": {"x": "sizes.depth", "y": "states"}}).plots
     assert plot.x == "sizes.depth"
 
 
@@ -139,28 +139,28 @@ def test_settings_are_flags_and_parameters(command: str) -> None:
 
 def test_what_is_measured_decides_about_symmetry() -> None:
     run = {"spec": "die_hard"}
-    assert runs(read({"run": run}))[0] == {"instance": "film", "n": 1}
-    assert [r["symmetry"] for r in runs(read({"run": run, "measure": "states"}))] == [False]
-    assert [r["symmetry"] for r in runs(read({"run": run, "measure": ["states", "orbits"]}))] == [False, True]
-    assert runs(read({"run": run, "plot": {"x": "goal", "y": ["states"]}}))[0]["symmetry"] is False
+    assert runs(read_plan({"run": run}))[0] == {"instance": "film", "n": 1}
+    assert [r["symmetry"] for r in runs(read_plan({"run": run, "measure": "states"}))] == [False]
+    assert [r["symmetry"] for r in runs(read_plan({"run": run, "measure": ["states", "orbits"]}))] == [False, True]
+    assert runs(read_plan({"run": run, "plot": {"x": "goal", "y": ["states"]}}))[0]["symmetry"] is False
 
 
 def test_figures_by_message() -> None:
     """`FIGURE.MESSAGE` is a figure if a spec of the sweep has that message."""
     run = {"spec": "ricart_agrawala", "witness": "Critical"}
     plot = {"x": "nodes", "y": "witness_messages.Reply"}
-    assert read({"run": run, "plot": plot, "measure": "witness_messages.Request"}).plots
+    assert read_plan({"run": run, "plot": plot, "measure": "witness_messages.Request"}).plots
     with pytest.raises(spectrace.Mistake, match="no spec here has a message `Replay`"):
-        read({"run": run, "measure": "witness_messages.Replay"})
+        read_plan({"run": run, "measure": "witness_messages.Replay"})
     with pytest.raises(spectrace.Mistake, match="there is no column `states"):
-        read({"run": run, "measure": "states.Reply"})
+        read_plan({"run": run, "measure": "states.Reply"})
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le", "utf-32"])
 def test_encodings(encoding: str, tmp_path: Path) -> None:
     text = 'title = "Größe"\r\n[[run]]\r\nspec = "die_hard"\r\ninstance = "*"\r\n'
     (tmp_path / "s.toml").write_bytes(text.encode(encoding))
-    plan = read(tmp_path / "s.toml")
+    plan = read_plan(tmp_path / "s.toml")
     assert plan.title == "Größe" and len(plan.runs) > 1
 
 
@@ -169,19 +169,19 @@ def test_spec_paths_are_relative_to_the_sweep_file(tmp_path: Path) -> None:
         "protocol mine\nvar x: 0..3 = 0\naction Up\n    require x < 3\n    x := x + 1\nterminal: x == 3\n"
     )
     (tmp_path / "s.toml").write_text('[[run]]\nspec = "mine.spec"')
-    (run,) = read(tmp_path / "s.toml").runs.values()
+    (run,) = read_plan(tmp_path / "s.toml").runs.values()
     assert run.spec == str(tmp_path / "mine.spec") and run.instance is None
 
 
 def test_files_in_the_guide() -> None:
     text = (Path(__file__).parents[2] / "docs" / "guides" / "sweep.md").read_text(encoding="utf-8")
     blocks = [re.sub("^    ", "", b, flags=re.M) for b in re.findall(r"(?:^(?:    .*)?\n)+", text, flags=re.M) if "[[run]]" in b]
-    assert [len(read(tomllib.loads(b)).runs) for b in blocks] == [12, 64]
+    assert [len(read_plan(tomllib.loads(b)).runs) for b in blocks] == [12, 64]
 
 
 @pytest.mark.parametrize("path", sorted((Path(__file__).parents[2] / "experiments").glob("*.toml")), ids=lambda p: p.stem)
 def test_experiments_have_no_mistakes(path: Path) -> None:
-    assert read(path).plots
+    assert read_plan(path).plots
 
 
 def test_a_changed_abstract_spec_changes_the_key_of_a_run(tmp_path: Path) -> None:
@@ -190,7 +190,7 @@ def test_a_changed_abstract_spec_changes_the_key_of_a_run(tmp_path: Path) -> Non
     above.write_text("protocol above\nvar x: 0..3 = 0\naction Up\n    require x < 3\n    x := x + 1\nterminal: true\n")
     below.write_text(above.read_text().replace("above", "below") + "refines above\n    x = x\n")
     sweep = {"run": {"spec": str(below), "engine": "python"}}
-    (before,) = read(sweep).runs
-    assert list(read(sweep).runs) == [before]
+    (before,) = read_plan(sweep).runs
+    assert list(read_plan(sweep).runs) == [before]
     above.write_text(above.read_text().replace("x < 3", "x < 2"))
-    assert list(read(sweep).runs) != [before]
+    assert list(read_plan(sweep).runs) != [before]

@@ -14,8 +14,8 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.sweeps.kind import Run
-from spectrace.checker.sweeps.store import Store
+from spectrace.checker.sweeps.kind import SweepRun
+from spectrace.checker.sweeps.store import RunStore
 
 RUNS = {"run": {"spec": "two_phase_commit", "engine": "python", "sizes": {"RM": 1}, "repeat": 6}}
 
@@ -36,11 +36,11 @@ def test_a_row_is_stored_before_it_is_reported(tmp_path: Path, monkeypatch: pyte
 def test_a_postponed_row_needs_no_later_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.checker.sweeps.store.FREE_COMMIT_SECONDS", -1e9)
     path = tmp_path / "runs.sqlite"
-    with Store(path) as store:
-        store.add("first", Run("check", "a"), "a", {}, "")
+    with RunStore(path) as store:
+        store.add("first", SweepRun("check", "a"), "a", {}, "")
         while not count_rows(path):
             time.sleep(0.05)
-        store.add("second", Run("check", "a"), "a", {}, "")
+        store.add("second", SweepRun("check", "a"), "a", {}, "")
     assert count_rows(path) == 2
 
 
@@ -50,11 +50,11 @@ def test_where_flock_conflicts_with_the_locks_of_sqlite(tmp_path: Path, monkeypa
     monkeypatch.setattr(fcntl, "flock", lambda file, _: fcntl.fcntl(file, fcntl.F_OFD_SETLK, whole_file))
     store = tmp_path / "runs.sqlite"
     (tmp_path / "link").symlink_to(store)
-    with Store(store):
+    with RunStore(store):
         assert count_rows(store) == 0
         with pytest.raises(spectrace.Mistake, match="another sweep"):
-            Store(tmp_path / "link")
-    with Store(tmp_path / "link"):
+            RunStore(tmp_path / "link")
+    with RunStore(tmp_path / "link"):
         pass
 
 

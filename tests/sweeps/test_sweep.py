@@ -17,21 +17,21 @@ from called import command, environment
 
 import spectrace
 from spectrace import cli
-from spectrace.checker.commands.sweep import words
+from spectrace.checker.commands.sweep import command_line_of
 from spectrace.checker.sweeps import pool
-from spectrace.checker.sweeps.kind import Run
-from spectrace.checker.sweeps.plan import read
-from spectrace.checker.sweeps.store import Store, is_done
-from spectrace.checker.sweeps.worker import measured
+from spectrace.checker.sweeps.kind import SweepRun
+from spectrace.checker.sweeps.plan import read_plan
+from spectrace.checker.sweeps.store import RunStore, is_done
+from spectrace.checker.sweeps.worker import measure_run
 
 PYTHON_RUN = {"spec": "two_phase_commit", "engine": "python"}  # compiles nothing
 
 
 def measure(command: str = "check", **run: Any) -> dict[str, Any]:
     """The figures of a single run, in this process."""
-    plan = read({"run": {"command": command, "spec": "two_phase_commit", **run}})
+    plan = read_plan({"run": {"command": command, "spec": "two_phase_commit", **run}})
     (found,) = plan.runs.values()
-    return measured(plan.models[found.source], found)
+    return measure_run(plan.models[found.source], found)
 
 
 def test_figures_of_check() -> None:
@@ -68,11 +68,11 @@ def test_messages_of_random_walks() -> None:
     """Messages are counted if `measure` asks for them.  Three nodes that all start, in the worst order around the ring, send six
     Election messages."""
     run = {"command": "simulate", "spec": "chang_roberts", "traces": 3, "weights": "Wake=10000", "sizes": {"clockwise": False}}
-    plan = read({"run": run, "measure": ["messages.Election", "most_messages"]})
+    plan = read_plan({"run": run, "measure": ["messages.Election", "most_messages"]})
     (chosen,) = plan.runs.values()
-    found = measured(plan.models[chosen.source], chosen)
+    found = measure_run(plan.models[chosen.source], chosen)
     assert (found["messages.Election"], found["messages"], found["most_messages"]) == (6, 9, 9)
-    assert " ".join(words(chosen)).endswith("--traces 3 --weight Wake=10000 --seed 0")
+    assert " ".join(command_line_of(chosen)).endswith("--traces 3 --weight Wake=10000 --seed 0")
 
 
 def test_simulated_times() -> None:
@@ -84,12 +84,12 @@ def test_simulated_times() -> None:
 
 
 def test_errors_become_verdicts() -> None:
-    plan = read({"run": {"spec": "die_hard", "sizes": {"small": 5, "big": 3}}})
+    plan = read_plan({"run": {"spec": "die_hard", "sizes": {"small": 5, "big": 3}}})
     (run,) = plan.runs.values()
     model = plan.models[run.source]
-    found = measured(model, run)
+    found = measure_run(model, run)
     assert (found["verdict"], found["exit"]) == ("impossible", 10) and "small" in found["message"]
-    found = measured(model, Run("check", "die_hard", settings={"witness": "Nothing"}))
+    found = measure_run(model, SweepRun("check", "die_hard", settings={"witness": "Nothing"}))
     assert (found["verdict"], found["exit"]) == ("error", 1)
 
 
@@ -97,10 +97,10 @@ def test_errors_become_verdicts() -> None:
 def in_process(monkeypatch: pytest.MonkeyPatch) -> None:
     """Executes runs in this process instead of in workers."""
 
-    def run(self: pool.Pool, tasks: Iterable[pool.Task]) -> Generator[tuple[str, Run, dict[str, Any]]]:
-        yield from ((key, run, measured(self.models[run.source], run)) for key, run in tasks)
+    def run(self: pool.WorkerPool, tasks: Iterable[pool.Task]) -> Generator[tuple[str, SweepRun, dict[str, Any]]]:
+        yield from ((key, run, measure_run(self.models[run.source], run)) for key, run in tasks)
 
-    monkeypatch.setattr(pool.Pool, "run", run)
+    monkeypatch.setattr(pool.WorkerPool, "run", run)
 
 
 def test_only_what_is_new_is_run(in_process: None, tmp_path: Path) -> None:
@@ -146,7 +146,7 @@ main()"""
     assert "killed" in found.rows[0]["message"] and found.rows[1]["stopped_by"] == "time"
     assert f"crashed: {found.rows[0]['message']}\n  spectrace check two_phase_commit -i three" in str(found)
     assert found.lines()[-1] == "3 runs, 1 failed"
-    with Store(tmp_path / "runs.sqlite") as store:
+    with RunStore(tmp_path / "runs.sqlite") as store:
         rows = [store.rows(found.plan.runs)[key] for key in found.plan.runs]
     assert [is_done(run, row, retry=True) for run, row in zip(found.plan.runs.values(), rows)] == [False, True, True]
 

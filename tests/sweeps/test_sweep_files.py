@@ -12,8 +12,8 @@ from xml.etree import ElementTree
 import pytest
 
 import spectrace
-from spectrace.checker.sweeps.plan import read
-from spectrace.checker.sweeps.plots import _power, draw, series
+from spectrace.checker.sweeps.plan import read_plan
+from spectrace.checker.sweeps.plots import _power, collect_series, draw
 from spectrace.checker.sweeps.result import Sweep
 
 FORMULA = '=HYPERLINK("http://a")'
@@ -29,7 +29,7 @@ PLOTS = [
 @pytest.fixture
 def sweep() -> Sweep:
     """A sweep with made-up rows."""
-    plan = read({"title": MARKUP, "run": RUN, "plot": PLOTS})
+    plan = read_plan({"title": MARKUP, "run": RUN, "plot": PLOTS})
     rows: list[dict[str, Any]] = []
     for key, run in plan.runs.items():
         n, symmetry = run.sizes["RM"], run.settings["symmetry"]
@@ -97,8 +97,8 @@ def test_labels_of_logarithmic_axes(value: float, text: str) -> None:
 
 def test_rows_that_differ_are_on_different_lines(sweep: Sweep) -> None:
     """Only repetitions have a mean."""
-    (plot,) = read({"run": RUN, "plot": {"x": "RM", "y": "explore_seconds"}}).plots
-    found = series(plot, sweep.rows)
+    (plot,) = read_plan({"run": RUN, "plot": {"x": "RM", "y": "explore_seconds"}}).plots
+    found = collect_series(plot, sweep.rows)
     assert list(found) == ["symmetry = true", "symmetry = false"]
     assert found["symmetry = true"][2].count == 2 and found["symmetry = true"][2].value == pytest.approx(0.003)
 

@@ -12,13 +12,13 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.checker.conformance.events.toml_file import TomlFile, read_toml
-from spectrace.checker.settings import nearest
+from spectrace.checker.settings import suggest_name
 
 Texts = dict[str, Any]
 
 
 @dataclass
-class Rule:
+class EventSection:
     """One kind of event.  `do`: its steps (empty if the event only reports the state).  `set`: the initial values it gives.
     `at`, here and in the other lists of tables: the line of the table in the binding, 0 if unknown."""
 
@@ -85,7 +85,7 @@ class Receives:
 
 
 @dataclass
-class Order:
+class OrderSection:
     """The order of events.  `by`: "file" (line order), "clock" (vector clocks), "time" (timestamps, within an uncertainty), or
     "pairs" (each node's own order, and each send before its receive)."""
 
@@ -103,7 +103,7 @@ class Order:
 
 
 @dataclass
-class Agree:
+class AgreeSection:
     """Events on which the expression `of` has equal values must also have equal values of `field`, where both are present.  For
     facts that no variable of the spec holds."""
 
@@ -113,7 +113,7 @@ class Agree:
 
 
 @dataclass
-class Group:
+class GroupSection:
     """Lines that form one event: consecutive ones with the same `by`, or those from `begin` to `end`.  `per`: the node of a line;
     the lines of each node are grouped separately."""
 
@@ -143,11 +143,11 @@ class Binding(TomlFile):
     message: dict[str, dict[str, Any]] = field(default_factory=dict)
     send: Sends = field(default_factory=Sends)
     receive: Receives = field(default_factory=Receives)
-    order: Order = field(default_factory=Order)
-    group: Group = field(default_factory=Group)
-    event: list[Rule] = field(default_factory=list)
+    order: OrderSection = field(default_factory=OrderSection)
+    group: GroupSection = field(default_factory=GroupSection)
+    event: list[EventSection] = field(default_factory=list)
     silent: list[SilentSteps] = field(default_factory=list)
-    agree: list[Agree] = field(default_factory=list)
+    agree: list[AgreeSection] = field(default_factory=list)
     unlogged: UnloggedSteps = field(default_factory=UnloggedSteps)
     skip: list[str] = field(default_factory=list)
     initial: str = "spec"  # without effect; accepted because released bindings may have it
@@ -155,20 +155,26 @@ class Binding(TomlFile):
     repeat: int = 64  # limit on the repetitions of `*` in one event
 
 
-def load(path: str | Path) -> Binding:
+def load_binding(path: str | Path) -> Binding:
     """The binding in a file.  Raises Mistake."""
-    return parse(read_toml(path), str(path))
+    return parse_binding(read_toml(path), str(path))
 
 
-def parse(text: str, file: str = "<binding>") -> Binding:
+def parse_binding(text: str, file: str = "<binding>") -> Binding:
     """Parses a binding.  Raises Mistake."""
     b = Binding(file, text)
     _fill(b, b, b.data(), "the binding")
     return b
 
 
-TABLES: dict[str, type] = {"unlogged": UnloggedSteps, "send": Sends, "receive": Receives, "order": Order, "group": Group}
-TABLE_LISTS: dict[str, type] = {"event": Rule, "silent": SilentSteps, "agree": Agree}
+TABLES: dict[str, type] = {
+    "unlogged": UnloggedSteps,
+    "send": Sends,
+    "receive": Receives,
+    "order": OrderSection,
+    "group": GroupSection,
+}
+TABLE_LISTS: dict[str, type] = {"event": EventSection, "silent": SilentSteps, "agree": AgreeSection}
 RENAMED = {"as": "as_", "from": "sender"}
 
 
@@ -179,7 +185,7 @@ def _fill(b: Binding, target: Any, data: dict[str, Any], where: str) -> None:
         name = RENAMED.get(key, key)
         if name not in known or (key in RENAMED.values()):
             shown = sorted({v: k for k, v in RENAMED.items()}.get(k, k) for k in known)
-            raise b.mistake(f"{where} has no `{key}`", key, nearest(key, shown) or f"it has {', '.join(shown)}")
+            raise b.mistake(f"{where} has no `{key}`", key, suggest_name(key, shown) or f"it has {', '.join(shown)}")
         if target is b and name in TABLES:
             _check_type(b, value, dict, key, where)
             _fill(b, getattr(b, name), value, f"[{name}]")

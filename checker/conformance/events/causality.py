@@ -11,10 +11,10 @@ from collections.abc import Callable
 from heapq import heappop, heappush
 from typing import Any
 
-from spectrace.checker.conformance.events.event import Event
+from spectrace.checker.conformance.events.event import LogEvent
 from spectrace.checker.conformance.events.expressions import MISSING, Fields, Getter
 
-Heap = list[tuple[Any, int, Event]]
+Heap = list[tuple[Any, int, LogEvent]]
 
 
 class CausalOrder:
@@ -37,10 +37,10 @@ class CausalOrder:
         self.clocks: dict[str, dict[str, int]] = {}
         self.ids: set[Any] = set()  # the ids of messages that were sent
         self.message_clocks: dict[Any, dict[str, int]] = {}  # by clock: the clock of each message in flight
-        self.queues: dict[Any, deque[Event]] = {}
+        self.queues: dict[Any, deque[LogEvent]] = {}
         self.ready: Heap = []  # events that can be next, by time
         self.heads: Heap = []  # the first event of each queue, in the order they were read
-        self.for_id: dict[Any, list[Event]] = defaultdict(list)  # events that wait for a message
+        self.for_id: dict[Any, list[LogEvent]] = defaultdict(list)  # events that wait for a message
         self.for_count: dict[str, Heap] = defaultdict(list)  # events that wait for a node's clock to reach a count
         self.own: dict[str, Heap] = defaultdict(list)  # the queued events of each node, by their own count
         self.skipped_counts: dict[str, int] = {}  # node → the count up to which it was not waited for
@@ -51,7 +51,7 @@ class CausalOrder:
         """Is there an event in this queue?"""
         return bool(self.queues.get(key))
 
-    def add(self, e: Event, key: Any) -> None:
+    def add(self, e: LogEvent, key: Any) -> None:
         self.read += 1
         self.waiting += 1
         e.seq, e.queue = self.read, key
@@ -64,7 +64,7 @@ class CausalOrder:
         if self.skipped_counts or self.skipped_ids:
             self.misordered |= self._was_skipped(e)
 
-    def note_skipped_causes(self, e: Event) -> None:
+    def note_skipped_causes(self, e: LogEvent) -> None:
         """Remembers what an event waits for, as it is taken although more events are to come."""
         if self.by == "pairs" and self.received:
             self.skipped_ids.add(self.received(e.data))
@@ -72,17 +72,17 @@ class CausalOrder:
             if node != str(e.node):
                 self.skipped_counts[node] = max(count, self.skipped_counts.get(node, count))
 
-    def _was_skipped(self, e: Event) -> bool:
+    def _was_skipped(self, e: LogEvent) -> bool:
         if self.by == "pairs" and self.sent:
             return not self.skipped_ids.isdisjoint(self.sent(e.data))
         node = str(e.node)
         return node in e.clock and node in self.skipped_counts and e.clock[node] <= self.skipped_counts[node]
 
-    def _add_head(self, e: Event) -> None:
+    def _add_head(self, e: LogEvent) -> None:
         heappush(self.heads, (e.seq, e.seq, e))
         self._register(e)
 
-    def _register(self, e: Event) -> None:
+    def _register(self, e: LogEvent) -> None:
         """Registers the head of a queue as ready, or under the message or count that it waits for."""
         if self.by == "pairs" and self.received:
             got = self.received(e.data)
@@ -96,7 +96,7 @@ class CausalOrder:
                     return
         heappush(self.ready, (e.time, e.seq, e))
 
-    def take(self, e: Event) -> None:
+    def take(self, e: LogEvent) -> None:
         """Takes an event from the head of its queue: it happens now."""
         self.waiting -= 1
         e.finished = True
@@ -113,7 +113,7 @@ class CausalOrder:
                 for other in self.for_id.pop(mid, ()):
                     self._register(other)
 
-    def _advance_clock(self, e: Event) -> None:
+    def _advance_clock(self, e: LogEvent) -> None:
         """Checks an event's clock against its node's previous clock and the received message's, then wakes the waiting events."""
         node, count = str(e.node), e.clock[str(e.node)]
         _top(self.own[node])
@@ -135,17 +135,17 @@ class CausalOrder:
         while waiting and waiting[0][0] <= count:
             self._register(heappop(waiting)[2])
 
-    def _check_message_clock(self, e: Event, mid: Any) -> None:
+    def _check_message_clock(self, e: LogEvent, mid: Any) -> None:
         sent_at = self.message_clocks.pop(mid, {})
         e.clock_error = e.clock_error or _clock_behind(e.clock, sent_at, "as where the message was sent")
         if mid is not MISSING and mid not in self.ids:
             e.unsent_id = mid
 
-    def first(self) -> Event | None:
+    def first(self) -> LogEvent | None:
         """The next event that is ready: the earliest, if there are times, else the one that was read first."""
         return _top(self.ready)
 
-    def forced(self) -> Event | None:
+    def forced(self) -> LogEvent | None:
         """The next event when none is ready: the first that waits for no queued event (its predecessors are missing from the
         logs), else the first that was read.  May set its `log_truncated` or `clock_error`."""
         first, passed, found = _top(self.heads), [], None
@@ -169,7 +169,7 @@ class CausalOrder:
         e = _top(self.own[node])
         return e is not None and e.clock[node] <= count
 
-    def _queued_cause(self, e: Event) -> str | None:
+    def _queued_cause(self, e: LogEvent) -> str | None:
         """A queued event that happened before e."""
         before = (_top(self.own[n]) for n, k in e.clock.items() if n != str(e.node) and self._is_queued(n, k))
         return min(((f.seq, f.place) for f in before if f), default=(0, None))[1]
@@ -186,7 +186,7 @@ class PairClocks:
         self.clocks: dict[str, dict[str, int]] = {}  # node → the clock of its last event
         self.first_sends: dict[Any, tuple[str, dict[str, int]]] = {}  # id → sender and clock
 
-    def stamp(self, e: Event) -> Event:
+    def stamp(self, e: LogEvent) -> LogEvent:
         """Sets the clock of the next event."""
         if e.node is None:
             return e
@@ -206,7 +206,7 @@ class PairClocks:
         return e
 
 
-def _top(heap: Heap) -> Event | None:
+def _top(heap: Heap) -> LogEvent | None:
     """The first unfinished event of a heap."""
     while heap and heap[0][2].finished:
         heappop(heap)

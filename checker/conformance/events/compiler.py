@@ -15,9 +15,9 @@ from collections.abc import Callable, Iterable, Iterator
 from keyword import kwlist
 from typing import Any
 
-from spectrace.checker.conformance.events.regex import compile_pattern, short
+from spectrace.checker.conformance.events.regex import compile_pattern, shorten
 from spectrace.checker.python_code import without_syntax_warnings
-from spectrace.checker.settings import Mistake, nearest
+from spectrace.checker.settings import UsageError, suggest_name
 
 MAX_LENGTH, MAX_DEPTH = 20_000, 100  # characters of an expression; levels of nesting
 WORDS = {"null": None, "none": None, "true": True, "false": False}
@@ -42,16 +42,16 @@ def _escaped(text: str) -> str:
     return TOKENS.sub(marked, text)
 
 
-def parsed(text: str) -> ast.expr:
-    """The syntax tree of an expression.  Raises Mistake."""
+def parse_expression(text: str) -> ast.expr:
+    """The syntax tree of an expression.  Raises UsageError."""
     if len(text) > MAX_LENGTH:
-        raise Mistake(f"`{short(text)}` has {len(text):,} letters, which is too long for an expression over fields")
+        raise UsageError(f"`{shorten(text)}` has {len(text):,} letters, which is too long for an expression over fields")
     try:
         with without_syntax_warnings():
             tree = ast.parse(_escaped(text.strip()), mode="eval").body
     except (SyntaxError, ValueError, RecursionError, MemoryError) as why:
         said = getattr(why, "msg", None) or str(why) or "it is nested too deep"
-        raise Mistake(f"`{short(text)}` is no expression over fields: {said.replace(MARK, '')}") from None
+        raise UsageError(f"`{shorten(text)}` is no expression over fields: {said.replace(MARK, '')}") from None
     level: list[ast.AST] = [tree]
     for _ in range(MAX_DEPTH):
         for x in level:
@@ -62,29 +62,29 @@ def parsed(text: str) -> ast.expr:
         level = [x for node in level for x in ast.iter_child_nodes(node)]
         if not level:
             return tree
-    raise Mistake(f"`{short(text)}` is no expression over fields: it is nested too deep")
+    raise UsageError(f"`{shorten(text)}` is no expression over fields: it is nested too deep")
 
 
-def free(e: ast.AST, bound: frozenset[str] = frozenset()) -> Iterator[str]:
+def free_names(e: ast.AST, bound: frozenset[str] = frozenset()) -> Iterator[str]:
     """The free names of an expression."""
     if isinstance(e, ast.Name) and e.id not in bound:
         yield e.id
     for g in getattr(e, "generators", ()):
-        yield from free(g.iter, bound)
+        yield from free_names(g.iter, bound)
         bound |= {n.id for n in ast.walk(g.target) if isinstance(n, ast.Name)}
         for condition in g.ifs:
-            yield from free(condition, bound)
+            yield from free_names(condition, bound)
     for part in ast.iter_child_nodes(e):
         if not isinstance(part, ast.comprehension):
-            yield from free(part, bound)
+            yield from free_names(part, bound)
 
 
-class Names:
-    """Names for other expressions (the binding's `[fields]`).  Raises Mistake if a definition is circular."""
+class FieldDefinitions:
+    """Names for other expressions (the binding's `[fields]`).  Raises UsageError if a definition is circular."""
 
     def __init__(self, trees: dict[str, ast.expr]) -> None:
         self.trees = trees
-        direct = {name: set(free(tree)) for name, tree in trees.items()}
+        direct = {name: set(free_names(tree)) for name, tree in trees.items()}
         self.uses: dict[str, set[str]] = {}  # name → the names that it uses, transitively
         for name in self.trees:
             self._follow(name, direct, [])
@@ -92,7 +92,7 @@ class Names:
 
     def _follow(self, name: str, direct: dict[str, set[str]], path: list[str]) -> None:
         if name in path or len(path) > MAX_DEPTH:
-            raise Mistake(f"the field `{name}` is defined " + ("by itself" if name in path else "by too many others"))
+            raise UsageError(f"the field `{name}` is defined " + ("by itself" if name in path else "by too many others"))
         if name in self.uses:
             return
         for other in direct[name] & direct.keys():
@@ -106,7 +106,7 @@ Keys = tuple[Any, ...]  # the keys that lead to a part of a line
 class Formula:
     """One expression and the syntax tree built from it.  `functions`: the names of the functions it may call."""
 
-    def __init__(self, text: str, tree: ast.expr, names: Names, functions: Iterable[str]) -> None:
+    def __init__(self, text: str, tree: ast.expr, names: FieldDefinitions, functions: Iterable[str]) -> None:
         self.text, self.names, self.functions = text, names, list(functions)
         self.bound: dict[str, str] = {}  # variables of the comprehensions around the current node → their new names
         self.renamed_variables = 0
@@ -123,11 +123,11 @@ class Formula:
             with without_syntax_warnings():
                 return compile(ast.fix_missing_locations(made), "<binding>", "eval")
         except (RecursionError, MemoryError, SyntaxError, ValueError):
-            raise Mistake(f"`{short(self.text)}` is too much for an expression over fields") from None
+            raise UsageError(f"`{shorten(self.text)}` is too much for an expression over fields") from None
 
-    def refused(self, node: ast.AST) -> Mistake:
+    def refused(self, node: ast.AST) -> UsageError:
         what = ast.unparse(node) if isinstance(node, ast.expr) else type(node).__name__.lower()
-        return Mistake(f"`{short(self.text)}`: `{short(what)}` is not possible in an expression over fields")
+        return UsageError(f"`{shorten(self.text)}`: `{shorten(what)}` is not possible in an expression over fields")
 
     def expr(self, e: ast.expr) -> ast.expr:
         """Translates a node."""
@@ -208,12 +208,12 @@ class Formula:
 
     def call(self, e: ast.Call) -> ast.expr:
         if not isinstance(e.func, ast.Name) or e.func.id not in self.functions:
-            name = short(ast.unparse(e.func))
-            hint = nearest(name, self.functions) or f"there are {', '.join(self.functions)}"
-            raise Mistake(f"`{short(self.text)}`: there is no function `{name}`", hint)
+            name = shorten(ast.unparse(e.func))
+            hint = suggest_name(name, self.functions) or f"there are {', '.join(self.functions)}"
+            raise UsageError(f"`{shorten(self.text)}`: there is no function `{name}`", hint)
         name = next(f for f in self.functions if f == e.func.id)
         if e.keywords or any(isinstance(a, ast.Starred) for a in e.args):
-            raise Mistake(f"`{short(self.text)}`: `{name}` takes plain arguments")
+            raise UsageError(f"`{shorten(self.text)}`: `{name}` takes plain arguments")
         if name == "matches" and len(e.args) == 2 and isinstance(e.args[1], ast.Constant):
             compile_pattern(e.args[1].value)
         if name in ("any", "all") and len(e.args) == 1 and isinstance(e.args[0], ast.GeneratorExp):
@@ -275,7 +275,7 @@ KINDS: dict[type, Callable[[Formula, Any], ast.expr]] = {
 }  # fmt: skip
 
 
-def keys_of(e: ast.expr, names: Names, bound: dict[str, str]) -> Keys | None:
+def keys_of(e: ast.expr, names: FieldDefinitions, bound: dict[str, str]) -> Keys | None:
     """The keys of an expression that only selects a part of a line; None for any other."""
     match e:
         case ast.Name(id=name) if name not in bound and name != "missing" and name not in WORDS:

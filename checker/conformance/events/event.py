@@ -9,15 +9,15 @@ from math import inf
 from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding
-from spectrace.checker.conformance.events.expressions import MISSING, Fields, Reader
-from spectrace.checker.conformance.logs.lines import Line
+from spectrace.checker.conformance.events.expressions import MISSING, FieldCompiler, Fields
+from spectrace.checker.conformance.logs.lines import LogLine
 
 
 @dataclass(slots=True)
-class Event:
+class LogEvent:
     """One atomic event: its lines and their fields.  `seq`: its position in the order."""
 
-    lines: list[Line]
+    lines: list[LogLine]
     data: Fields
     node: Any = None
     seq: int = 0
@@ -44,14 +44,14 @@ class _OpenGroup:
     """A group that may still grow."""
 
     key: Any
-    lines: list[Line]
+    lines: list[LogLine]
     done: bool = False
 
 
 class Grouping:
     """Groups lines to events, in the order of their first lines."""
 
-    def __init__(self, binding: Binding, reader: Reader) -> None:
+    def __init__(self, binding: Binding, reader: FieldCompiler) -> None:
         g = binding.group
         self.by = reader.read(g.by) if g.by else None
         self.begin = reader.read(g.begin) if g.begin else None
@@ -60,10 +60,10 @@ class Grouping:
         if self.end and not self.begin:
             raise binding.mistake("[group] has an `end` but no `begin`", "[group]")
 
-    def events(self, lines: Iterable[Line]) -> Iterator[Event]:
+    def events(self, lines: Iterable[LogLine]) -> Iterator[LogEvent]:
         if self.by is None and self.begin is None:
             for line in lines:
-                yield Event([line], line.data)
+                yield LogEvent([line], line.data)
             return
         waiting: deque[_OpenGroup] = deque()
         current: dict[Any, _OpenGroup] = {}
@@ -73,10 +73,10 @@ class Grouping:
                 yield _event(waiting.popleft())
         yield from map(_event, waiting)
 
-    def _add(self, line: Line, waiting: deque[_OpenGroup], current: dict[Any, _OpenGroup]) -> None:
-        node = hashable(self.per(line.data))
+    def _add(self, line: LogLine, waiting: deque[_OpenGroup], current: dict[Any, _OpenGroup]) -> None:
+        node = make_hashable(self.per(line.data))
         group = current.get(node)
-        key = hashable(self.by(line.data)) if self.by else None
+        key = make_hashable(self.by(line.data)) if self.by else None
         starts = bool(self.begin(line.data)) if self.begin else key is None or group is None or group.key != key
         if group is None or starts:
             if group is not None:
@@ -95,10 +95,10 @@ class Grouping:
             current.pop(node).done = True
 
 
-def _event(group: _OpenGroup) -> Event:
+def _event(group: _OpenGroup) -> LogEvent:
     datas = [x.data for x in group.lines]
-    return Event(group.lines, {**datas[0], "lines": datas, "first": datas[0], "last": datas[-1]})
+    return LogEvent(group.lines, {**datas[0], "lines": datas, "first": datas[0], "last": datas[-1]})
 
 
-def hashable(x: Any) -> Any:
+def make_hashable(x: Any) -> Any:
     return None if x is MISSING else str(x) if isinstance(x, list | dict) else x

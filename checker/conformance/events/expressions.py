@@ -13,18 +13,18 @@ from functools import lru_cache
 from types import CodeType
 from typing import Any
 
-from spectrace.checker.conformance.events.compiler import GET, MISSING_NAME, NAMED, Formula, Names, parsed
-from spectrace.checker.conformance.events.functions import MISSING, Budget
-from spectrace.checker.conformance.events.regex import TooCostly, short
+from spectrace.checker.conformance.events.compiler import GET, MISSING_NAME, NAMED, FieldDefinitions, Formula, parse_expression
+from spectrace.checker.conformance.events.functions import MISSING, ExpressionBudget
+from spectrace.checker.conformance.events.regex import TooCostly, shorten
 from spectrace.checker.conformance.events.toml_file import TomlFile
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 Fields = dict[str, Any]
 Getter = Callable[[Fields], Any]
 Code = tuple[CodeType, bool]  # a compiled expression, and whether it can be costly
 
 
-class Costly(Mistake):
+class ExpressionTooCostly(UsageError):
     """An expression costs too much on one line.  The caller adds the place of the line."""
 
 
@@ -55,16 +55,16 @@ def key_of(x: Any) -> Any:
     return MISSING if x is None else str(x) if isinstance(x, list | dict) else x
 
 
-class Reader:
+class FieldCompiler:
     """Compiles expressions.  `defined`: names for other expressions (the binding's `[fields]`).  `file`: their source file.
-    Raises Mistake."""
+    Raises UsageError."""
 
     def __init__(self, defined: dict[str, str] | None = None, file: TomlFile | None = None) -> None:
-        self.file, self.budget = file, Budget()
+        self.file, self.budget = file, ExpressionBudget()
         trees = {name: self._parsed(text, None) for name, text in (defined or {}).items()}
         try:
-            self.names = Names(trees)
-        except Mistake as why:
+            self.names = FieldDefinitions(trees)
+        except UsageError as why:
             raise self._placed(why, "[fields]") from None
         self.namespace = {
             "__builtins__": {},
@@ -101,7 +101,7 @@ class Reader:
 
     def read(self, text: Any, near: Any = None) -> Getter:
         """The expression as a function of the fields of a line; anything but a string is a constant.  `near`: what to search for
-        in the file to locate an error (default: `text`).  Raises Mistake."""
+        in the file to locate an error (default: `text`).  Raises UsageError."""
         if not isinstance(text, str):
             return lambda _: text
         code, is_costly = self.codes.get(text) or self._code(self._parsed(text, near), text, near)
@@ -115,18 +115,20 @@ class Reader:
             try:
                 return value(fields)
             except TooCostly as why:
-                what = f"`{short(text)}` takes too much for this line: {why}"
-                raise Costly((self.file.mistake(what, near or text) if self.file else Mistake(what)).text) from None
+                what = f"`{shorten(text)}` takes too much for this line: {why}"
+                raise ExpressionTooCostly(
+                    (self.file.mistake(what, near or text) if self.file else UsageError(what)).text
+                ) from None
 
         return limited
 
-    def _placed(self, why: Mistake, near: Any) -> Mistake:
+    def _placed(self, why: UsageError, near: Any) -> UsageError:
         return self.file.mistake(why.text, near, why.hint) if self.file else why
 
     def _parsed(self, text: Any, near: Any) -> ast.expr:
         try:
-            return parsed(text)
-        except Mistake as why:
+            return parse_expression(text)
+        except UsageError as why:
             raise self._placed(why, near or text) from None
 
     def _code(self, tree: ast.expr, text: str, near: Any) -> Code:
@@ -134,7 +136,7 @@ class Reader:
             try:
                 made = Formula(text, tree, self.names, self.budget.functions)
                 self.codes[text] = made.code(), made.is_costly
-            except Mistake as why:
+            except UsageError as why:
                 raise self._placed(why, near or text) from None
         return self.codes[text]
 
@@ -157,4 +159,4 @@ def _codes(defined: str) -> dict[str, Code]:
     return {}
 
 
-__all__ = ["MISSING", "Costly", "Fields", "Getter", "Reader", "Round", "get", "key_of"]
+__all__ = ["MISSING", "ExpressionTooCostly", "FieldCompiler", "Fields", "Getter", "Round", "get", "key_of"]

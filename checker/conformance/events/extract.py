@@ -1,7 +1,7 @@
 """Extracts events from text logs, by the regular expressions in a TOML file (`extract_rules`); written as NDJSON for `validate`.
 
 Each log belongs to one node and is in order.  Between logs, messages come before their receipts; otherwise time decides.
-Invariant: the result is never empty; `mismatch` explains why no line is an event.  `Report` counts whatever is left out.
+Invariant: the result is never empty; `mismatch` explains why no line is an event.  `ExtractionReport` counts whatever is left out.
 """
 
 from __future__ import annotations
@@ -20,17 +20,17 @@ from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
-from spectrace.checker.conformance.events.expressions import MISSING, Costly, key_of
-from spectrace.checker.conformance.events.extract_report import Report
-from spectrace.checker.conformance.events.extract_rules import Rule, Rules, read_rules
+from spectrace.checker.conformance.events.expressions import MISSING, ExpressionTooCostly, key_of
+from spectrace.checker.conformance.events.extract_report import ExtractionReport
+from spectrace.checker.conformance.events.extract_rules import ExtractionRule, ExtractionRules, read_rules
 from spectrace.checker.conformance.events.line_groups import LineGroups, PlainLine, as_text, lookup
-from spectrace.checker.conformance.events.mismatch import Mismatch
-from spectrace.checker.conformance.events.regex import WATCHDOG, TooCostly, limited_searches
-from spectrace.checker.conformance.events.text_records import Record, Records
-from spectrace.checker.conformance.logs.encodings import DAMAGED, text_of
+from spectrace.checker.conformance.events.mismatch import NoLineMatches
+from spectrace.checker.conformance.events.regex import WATCHDOG, TooCostly, limit_search_time
+from spectrace.checker.conformance.events.text_records import TextRecord, TextRecords
+from spectrace.checker.conformance.logs.encodings import DAMAGED, open_text
 from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.conformance.logs.times import tiebreak
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 ROTATED = re.compile(r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))(?:\.(?:gz|bz2|xz|zst))?")
 
@@ -52,18 +52,18 @@ class ExtractedEvent:
         return self.time, tiebreak(self.written_time)
 
 
-def extract(rules: Rules, paths: list[Path], report: Report | None = None) -> Iterator[dict[str, Any]]:
+def extract_events(rules: ExtractionRules, paths: list[Path], report: ExtractionReport | None = None) -> Iterator[dict[str, Any]]:
     """The events of some logs in one order, after a header line.  `-` is standard input.  `report`: gets the counts and warnings.
-    Raises Mistake."""
-    report = report or Report(rules)
+    Raises UsageError."""
+    report = report or ExtractionReport(rules)
     names = _log_names(paths)
     readers = [_LogReader(rules, path, name, report) for path, name in zip(paths, names, strict=True)]
-    with limited_searches():
+    with limit_search_time():
         logs = [_events_of(pieces, report) for pieces in _rotated(readers)]
         if not report.lines:
-            raise Mistake(f"there is nothing in {', '.join(names)}")
+            raise UsageError(f"there is nothing in {', '.join(names)}")
         if not any(logs):
-            raise Mismatch(rules, [(r.name, r.sample) for r in readers]).mistake()
+            raise NoLineMatches(rules, [(r.name, r.sample) for r in readers]).mistake()
         _pair_messages(rules, [e for events in logs for e in events])
     nodes = sorted({key_of(e.fields.get("node")) for events in logs for e in events} - {MISSING}, key=str)
     yield {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
@@ -71,7 +71,7 @@ def extract(rules: Rules, paths: list[Path], report: Report | None = None) -> It
         yield {"i": i, **e.fields}
 
 
-def _events_of(pieces: list[_LogReader], report: Report) -> list[ExtractedEvent]:
+def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[ExtractedEvent]:
     """The events of one log.  Those of `each` are sorted by time: batches have no order."""
     events = [event for reader in pieces for event in reader.events()]
     if not events:
@@ -111,7 +111,7 @@ def _rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
 class _LogReader:
     """One log while it is read."""
 
-    def __init__(self, rules: Rules, path: Path, name: str, report: Report) -> None:
+    def __init__(self, rules: ExtractionRules, path: Path, name: str, report: ExtractionReport) -> None:
         self.rules, self.path, self.name = rules, path, name
         self.report = report
         self.main_log = path  # for a rotated file: the log that it belongs to
@@ -123,7 +123,7 @@ class _LogReader:
 
     def events(self) -> Iterator[ExtractedEvent]:
         named = self._file_groups()
-        records = Records(self.rules)
+        records = TextRecords(self.rules)
         try:
             for record in records.read(self._text()):
                 self.report.lines += record.lines
@@ -131,12 +131,12 @@ class _LogReader:
                     self.sample.append((record.number, record.text))
                 yield from self._record_events(record, {**self.known, **named})
                 WATCHDOG.pattern = ""
-        except (TooCostly, Costly) as why:
-            raise Mistake(f"{self.name}:{records.number}: {self._pattern_place()}{why}") from None
+        except (TooCostly, ExpressionTooCostly) as why:
+            raise UsageError(f"{self.name}:{records.number}: {self._pattern_place()}{why}") from None
         finally:
             WATCHDOG.pattern = ""
 
-    def _record_events(self, record: Record, known: dict[str, Any]) -> Iterator[ExtractedEvent]:
+    def _record_events(self, record: TextRecord, known: dict[str, Any]) -> Iterator[ExtractedEvent]:
         """The events in a record.  What is left out is counted."""
         place = f"{self.name}:{record.number}"
         objects = [] if record.groups is None else self.groups.objects(known | record.groups)
@@ -182,7 +182,9 @@ class _LogReader:
                     self.report.note(f"{self.rules.place_of(rule)}: lines for which `when` has no value", place)
         return None
 
-    def _apply_rule(self, rule: Rule, fields: dict[str, Any], groups: dict[str, Any], place: str) -> ExtractedEvent | None:
+    def _apply_rule(
+        self, rule: ExtractionRule, fields: dict[str, Any], groups: dict[str, Any], place: str
+    ) -> ExtractedEvent | None:
         """Stores what the rule learns from a line, and returns the event; None if the rule gives no fields."""
         given = {k: _copied(g(fields)) for k, g in (self.rules.give | rule.give).items()} if rule.give else {}
         for table, key, value in [(t, key_of(k(fields)), _copied(v(fields))) for t, (k, v) in rule.learn.items()]:
@@ -190,7 +192,7 @@ class _LogReader:
         if not rule.give:
             return None
         if str(self.path) == "-" and "node" in given and given["node"] in (None, MISSING):
-            raise Mistake("standard input has no name, and `node` is made of it", "give the log as a file")
+            raise UsageError("standard input has no name, and `node` is made of it", "give the log as a file")
         event = ExtractedEvent({}, self.time)
         if self.rules.time is not None:
             self._set_time(event, fields, groups, place)
@@ -205,7 +207,7 @@ class _LogReader:
         return event
 
     def _set_time(self, event: ExtractedEvent, fields: dict[str, Any], groups: dict[str, Any], place: str) -> None:
-        """Gives an event the time of its line, or else that of the event before.  Raises Mistake."""
+        """Gives an event the time of its line, or else that of the event before.  Raises UsageError."""
         rules = self.rules
         assert rules.time is not None
         is_text = type(groups) is PlainLine
@@ -221,7 +223,7 @@ class _LogReader:
         if seconds is None:
             how = f"as `time_format` says: {rules.times.format}" if rules.times.format else "of a kind that is known"
             hint = "`time` is the group, or an expression over groups; `time_format` how it is written"
-            raise Mistake(f"{place}: `{said}` is no time {how}", hint)
+            raise UsageError(f"{place}: `{said}` is no time {how}", hint)
         self.time = event.time = event.fields["ts"] = seconds
         event.written_time = said
 
@@ -233,16 +235,16 @@ class _LogReader:
         for n in range(1, len(parts) + 1):
             if found := self.rules.file.search("/".join(parts[-n:]).replace("//", "/")):
                 return found.groupdict()
-        raise Mistake(f"{self.path}: its name does not match `file` of {self.rules.name}: {self.rules.file.pattern}")
+        raise UsageError(f"{self.path}: its name does not match `file` of {self.rules.name}: {self.rules.file.pattern}")
 
     def _text(self) -> Iterator[str]:
         source = Log("-") if str(self.path) == "-" else None  # a copy on disk
         try:
-            with text_of(source.path if source else self.path, self.rules.encoding) as f:
+            with open_text(source.path if source else self.path, self.rules.encoding) as f:
                 for line in f:
                     yield line.rstrip("\n")
         except (*DAMAGED, UnicodeError) as why:
-            raise Mistake(f"{self.path}: {(getattr(why, 'strerror', None) or str(why)).lower()}") from None
+            raise UsageError(f"{self.path}: {(getattr(why, 'strerror', None) or str(why)).lower()}") from None
 
     def _pattern_place(self) -> str:
         """The place of the current regular expression in the rules."""
@@ -267,7 +269,7 @@ def _has_missing(x: Any) -> bool:
     return any(map(_has_missing, x)) if isinstance(x, list) else x is MISSING
 
 
-def _pair_messages(rules: Rules, events: list[ExtractedEvent]) -> None:
+def _pair_messages(rules: ExtractionRules, events: list[ExtractedEvent]) -> None:
     """Gives each message and its receipt the same `mid`."""
     n = 0
     for pair in rules.pairs:
@@ -297,10 +299,10 @@ def _merged(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
         yield e
 
 
-def packed(events: list[dict[str, Any]], name: str) -> bytes:
+def encode_events(events: list[dict[str, Any]], name: str) -> bytes:
     """The events as the content of a file: NDJSON, gzipped if the name ends in .gz."""
     text = "".join(json.dumps(e, separators=(",", ":")) + "\n" for e in events).encode()
     return gzip.compress(text, mtime=0) if name.endswith(".gz") else text
 
 
-__all__ = ["ExtractedEvent", "extract", "packed", "read_rules"]
+__all__ = ["ExtractedEvent", "encode_events", "extract_events", "read_rules"]

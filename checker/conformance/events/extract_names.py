@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from spectrace.checker.conformance.events.compiler import WORDS, free, parsed
-from spectrace.checker.conformance.events.expressions import Reader
+from spectrace.checker.conformance.events.compiler import WORDS, free_names, parse_expression
+from spectrace.checker.conformance.events.expressions import FieldCompiler
 from spectrace.checker.conformance.events.toml_file import TomlFile
-from spectrace.checker.settings import nearest
+from spectrace.checker.settings import suggest_name
 
 BUILT_IN = {*WORDS, "missing", "_"}
 
 
-def names_in(expression: Any, reader: Reader) -> set[str]:
+def names_in(expression: Any, reader: FieldCompiler) -> set[str]:
     """The groups and fields that an expression reads, also through `[fields]`."""
     if not isinstance(expression, str):
         return set()
-    names = set(free(parsed(expression)))
+    names = set(free_names(parse_expression(expression)))
     defined = reader.names.uses
     names = names.union(*(defined[name] for name in names & defined.keys()))
     return names - defined.keys() - reader.budget.functions.keys() - BUILT_IN
@@ -33,5 +33,5 @@ def check_names(source: TomlFile, names: Iterable[str], known: set[str], near: A
     """Raises Mistake for a name that is not known.  `what`: what such a name should be."""
     for name in sorted(set(names) - known):
         groups = ", ".join(sorted(known))
-        hint = nearest(name, known) or f"there are {groups}; a text needs quotes, as in \"'{name}'\""
+        hint = suggest_name(name, known) or f"there are {groups}; a text needs quotes, as in \"'{name}'\""
         raise source.mistake(f"`{name}` is no {what}", near, hint)

@@ -6,7 +6,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.checker.conformance.events.extract_rules import Rules
+from spectrace.checker.conformance.events.extract_rules import ExtractionRules
 
 
 @dataclass
@@ -25,10 +25,10 @@ class Tally:
 
 
 @dataclass
-class Report:
+class ExtractionReport:
     """The counts of one extraction."""
 
-    rules: Rules
+    rules: ExtractionRules
     lines: int = 0  # without empty ones
     matches: Counter[int] = field(default_factory=Counter)  # by the index of the rule
     unreadable: Tally = field(default_factory=Tally)  # lines that do not have the format

@@ -11,12 +11,12 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from spectrace.checker.conformance.events.expressions import MISSING, Getter, Reader
+from spectrace.checker.conformance.events.expressions import MISSING, FieldCompiler, Getter
 from spectrace.checker.conformance.events.extract_names import check_names, names_in, rule_expressions
 from spectrace.checker.conformance.events.regex import compile_pattern
 from spectrace.checker.conformance.events.toml_file import TomlFile, read_toml
-from spectrace.checker.conformance.logs.times import AnyTimes
-from spectrace.checker.settings import Mistake, nearest
+from spectrace.checker.conformance.logs.times import AnyTimeReader
+from spectrace.checker.settings import UsageError, suggest_name
 
 KEYS = (
     "line",
@@ -41,7 +41,7 @@ GROUP = "group of any pattern"
 
 
 @dataclass
-class Rule:
+class ExtractionRule:
     """One kind of event.  `match`: groups of a line, each with a pattern that it must contain.  `give`: the fields of the event.
     `learn`: what is stored for later lines, as table → (key, value).  `when`: a further condition.  `at`: its line in the
     file.  `reads_text`: it also applies to whole lines that are not JSON."""
@@ -55,7 +55,7 @@ class Rule:
 
 
 @dataclass
-class Pair:
+class MessagePairing:
     """Matches messages with their receipts: those with equal keys, first in first out.  `send`, `receive`: whether an event sends
     or receives a message.  `sent`, `received`: the key of that message."""
 
@@ -66,7 +66,7 @@ class Pair:
 
 
 @dataclass
-class Rules:
+class ExtractionRules:
     """A file of rules, compiled.
 
     `line`: the patterns that split a line into groups; without any, the whole line is one group named "line".  `json`, `logfmt`:
@@ -82,11 +82,11 @@ class Rules:
     file: Pattern
     encoding: str | None
     time: Getter | None
-    times: AnyTimes
+    times: AnyTimeReader
     meta: dict[str, Any]
     give: dict[str, Getter]
-    events: list[Rule]
-    pairs: list[Pair]
+    events: list[ExtractionRule]
+    pairs: list[MessagePairing]
 
     @property
     def name(self) -> str:
@@ -96,7 +96,7 @@ class Rules:
     def has_time_key(self) -> bool:
         return "time" in self.source.data()
 
-    def place_of(self, rule: Rule) -> str:
+    def place_of(self, rule: ExtractionRule) -> str:
         return f"{self.name}:{rule.at}" if rule.at else self.name
 
 
@@ -114,14 +114,14 @@ class _File:
         self.data = self.source.data()
         self.check_keys(self.data, KEYS, "the file", None)
         self.heads = [n for n, x in enumerate(self.source.text.split("\n"), 1) if re.match(r"\s*\[\[\s*event\s*\]\]", x)]
-        self.reader = Reader(self.texts(self.data, "fields"), self.source)
+        self.reader = FieldCompiler(self.texts(self.data, "fields"), self.source)
 
     def check_keys(self, data: Any, keys: tuple[str, ...], where: str, near: Any) -> None:
         if not isinstance(data, dict):
             raise self.source.mistake(f"{where} is a table", near)
         for key in data:
             if key not in keys:
-                raise self.source.mistake(f"{where} has no `{key}`", key, nearest(key, keys) or f"it has {', '.join(keys)}")
+                raise self.source.mistake(f"{where} has no `{key}`", key, suggest_name(key, keys) or f"it has {', '.join(keys)}")
 
     def table(self, data: dict[str, Any], key: str) -> dict[str, Any]:
         found = data.get(key, {})
@@ -146,7 +146,7 @@ class _File:
         """One regular expression, or a list of them."""
         try:
             return [compile_pattern(x) for x in (given if isinstance(given, list) else [given])]
-        except Mistake as why:
+        except UsageError as why:
             raise self.source.mistake(why.text, given if isinstance(given, str) else near, why.hint) from None
 
     def names(self, key: str, default: list[str]) -> list[str]:
@@ -160,7 +160,7 @@ class _File:
     def getters(self, data: dict[str, Any], key: str) -> dict[str, Getter]:
         return {name: self.reader.read(text) for name, text in self.table(data, key).items()}
 
-    def rule(self, r: Any, at: int) -> Rule:
+    def rule(self, r: Any, at: int) -> ExtractionRule:
         self.check_keys(r, ("match", "give", "learn", "when"), "[[event]]", at)
         learn = {}
         for table, entry in self.table(r, "learn").items():
@@ -168,18 +168,18 @@ class _File:
                 raise self.source.mistake(f"`{table}` of `learn` is {{ key = …, value = … }}", at)
             learn[table] = self.reader.read(entry["key"]), self.reader.read(entry["value"])
         match = [(part, p) for part, given in self.table(r, "match").items() for p in self.patterns(given, at)]
-        return Rule(match, self.getters(r, "give"), learn, self.reader.read(r.get("when", "true")), at)
+        return ExtractionRule(match, self.getters(r, "give"), learn, self.reader.read(r.get("when", "true")), at)
 
-    def pair(self, p: Any) -> Pair:
+    def pair(self, p: Any) -> MessagePairing:
         keys = ("send", "receive", "sent", "received")
         self.check_keys(p, keys, "[[pair]]", "[[pair]]")
         if lacking := [k for k in keys if k not in p]:
             hint = "conditions `send` and `receive`, and their keys `sent`, `received`"
             raise self.source.mistake(f"[[pair]] needs `{lacking[0]}`", "[[pair]]", hint)
-        reader = Reader(file=self.source)  # over the fields that events give, not over groups
-        return Pair(*(reader.read(p[k]) for k in keys))
+        reader = FieldCompiler(file=self.source)  # over the fields that events give, not over groups
+        return MessagePairing(*(reader.read(p[k]) for k in keys))
 
-    def rules(self) -> Rules:
+    def rules(self) -> ExtractionRules:
         events = self.data.get("event")
         if not isinstance(events, list) or not events:
             raise self.source.mistake(
@@ -193,7 +193,7 @@ class _File:
         time = self.reader.read(self.text("time", "time")) if "time" in self.data or not json + logfmt else _usual_time
         pairs = self.data.get("pair", [])
         pairs = pairs if isinstance(pairs, list) else [pairs]
-        rules = Rules(
+        rules = ExtractionRules(
             self.source,
             line,
             json,
@@ -212,8 +212,8 @@ class _File:
         self.check_pairs(rules, pairs)
         return rules
 
-    def check_groups(self, rules: Rules) -> None:
-        """Raises Mistake for a name that is no group, and marks the rules that read whole lines."""
+    def check_groups(self, rules: ExtractionRules) -> None:
+        """Raises UsageError for a name that is no group, and marks the rules that read whole lines."""
         of_line = {name for p in (*rules.line, rules.file) for name in p.groupindex}
         of_line |= {table for rule in rules.events for table in rule.learn}
         if not rules.line:
@@ -233,10 +233,10 @@ class _File:
                 used = matched if "line" in matched else matched.union(*(names_in(x, self.reader) for x in expressions))
                 rule.reads_text = "line" in used and used <= known
 
-    def check_pairs(self, rules: Rules, pairs: list[dict[str, Any]]) -> None:
-        """Raises Mistake if a [[pair]] reads a field that no event has."""
+    def check_pairs(self, rules: ExtractionRules, pairs: list[dict[str, Any]]) -> None:
+        """Raises UsageError if a [[pair]] reads a field that no event has."""
         given = {"ts", "at", "mid", *rules.give, *(name for rule in rules.events for name in rule.give)}
-        reader = Reader()
+        reader = FieldCompiler()
         for pair in pairs:
             for expression in pair.values():
                 check_names(self.source, names_in(expression, reader), given, expression, "field of any event")
@@ -249,10 +249,10 @@ class _File:
             raise self.source.mistake(f"`{name}` is no encoding", "encoding", "for example latin-1 or cp1252") from None
         return name or None
 
-    def times(self) -> AnyTimes:
+    def times(self) -> AnyTimeReader:
         try:
-            return AnyTimes(self.names("time_format", [""]), self.text("zone", ""))
-        except Mistake as why:
+            return AnyTimeReader(self.names("time_format", [""]), self.text("zone", ""))
+        except UsageError as why:
             raise self.source.mistake(why.text, "zone", why.hint) from None
 
 
@@ -262,6 +262,6 @@ def _usual_time(fields: dict[str, Any]) -> Any:
     return found.get("$date", found) if isinstance(found, dict) else found
 
 
-def read_rules(path: str | Path) -> Rules:
-    """The rules in a file.  Raises Mistake."""
+def read_rules(path: str | Path) -> ExtractionRules:
+    """The rules in a file.  Raises UsageError."""
     return _File(path).rules()

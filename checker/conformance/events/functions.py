@@ -13,7 +13,7 @@ from functools import lru_cache
 from typing import Any
 
 from spectrace.checker.conformance.events.regex import TooCostly, compile_pattern, search
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 MAX_ITEMS = 20_000_000  # items visited or built by one expression on one line
 MAX_BITS = 20_000  # of a product
@@ -51,7 +51,7 @@ class Missing:
 MISSING = Missing()
 
 
-class Budget:
+class ExpressionBudget:
     """The budget of one expression on one line, and the functions and operators that draw on it."""
 
     def __init__(self) -> None:
@@ -186,7 +186,7 @@ def _json(text: Any) -> Any:
 def _pattern(text: Any) -> re.Pattern[str] | None:
     try:
         return compile_pattern(text)
-    except Mistake:
+    except UsageError:
         return None  # built from fields; a constant pattern was checked when the binding was read
 
 

@@ -9,7 +9,7 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.conformance.events.expressions import MISSING, Fields, get
-from spectrace.checker.conformance.events.extract_rules import Rules
+from spectrace.checker.conformance.events.extract_rules import ExtractionRules
 from spectrace.checker.conformance.events.regex import WATCHDOG
 from spectrace.checker.conformance.logs.lines import decode_line
 
@@ -24,7 +24,7 @@ class PlainLine(dict[str, Any]):
 class LineGroups:
     """Reads the named groups of lines."""
 
-    def __init__(self, rules: Rules) -> None:
+    def __init__(self, rules: ExtractionRules) -> None:
         self.rules = rules
         self.line_patterns = [(p.match, p.pattern) for p in rules.line]
         self.reads_text = any(rule.reads_text for rule in rules.events)

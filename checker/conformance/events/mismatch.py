@@ -10,10 +10,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from spectrace.checker.conformance.events.expressions import Fields
-from spectrace.checker.conformance.events.extract_rules import Pattern, Rules, spans_lines
+from spectrace.checker.conformance.events.extract_rules import ExtractionRules, Pattern, spans_lines
 from spectrace.checker.conformance.events.line_groups import LineGroups, as_text, lookup
-from spectrace.checker.conformance.events.regex import TooCostly, search, short
-from spectrace.checker.settings import Mistake
+from spectrace.checker.conformance.events.regex import TooCostly, search, shorten
+from spectrace.checker.settings import UsageError
 
 MAX_LINES = 8  # lines that are compared with every rule
 MAX_SHOWN = 50  # characters of a pattern or line in a message
@@ -32,7 +32,7 @@ class _Group:
 
 
 @dataclass(order=True)
-class Fit:
+class PartialMatch:
     """How far a regular expression matches a text.  `head`: the longest prefix of the pattern that matches, of `length`
     characters.  `pattern_left`, `text_left`: what remains of the pattern and of the text."""
 
@@ -48,7 +48,7 @@ class Fit:
         return f"it matches up to `{_end(self.head)}`, but then `{_start(self.pattern_left)}` is not {where}"
 
 
-def cuts(pattern: str) -> list[tuple[int, int]]:
+def cut_positions(pattern: str) -> list[tuple[int, int]]:
     """The positions where a regular expression can be cut, with the number of groups open there.  A prefix up to a cut matches
     whatever the whole pattern matches."""
     found: list[tuple[int, int]] = []
@@ -85,11 +85,11 @@ def cuts(pattern: str) -> list[tuple[int, int]]:
     return found
 
 
-def fit(pattern: Pattern, text: str, anchored: bool) -> Fit:
+def match_partially(pattern: Pattern, text: str, anchored: bool) -> PartialMatch:
     """How far a pattern matches.  `anchored`: it must match at the beginning of the text."""
     if search(pattern, text, anchored):
-        return Fit(len(pattern.pattern), pattern.pattern, "", "")
-    places = cuts(pattern.pattern)
+        return PartialMatch(len(pattern.pattern), pattern.pattern, "", "")
+    places = cut_positions(pattern.pattern)
     low, best = 0, None
     high = len(places)
     while low < high:
@@ -105,7 +105,7 @@ def fit(pattern: Pattern, text: str, anchored: bool) -> Fit:
         else:
             high = mid
     end = places[low - 1][0] if best else 0
-    return Fit(end, pattern.pattern[:end], pattern.pattern[end:], text[best.end() :] if best else text)
+    return PartialMatch(end, pattern.pattern[:end], pattern.pattern[end:], text[best.end() :] if best else text)
 
 
 def _start(text: str) -> str:
@@ -117,36 +117,36 @@ def _end(text: str) -> str:
     return text if len(text) <= MAX_SHOWN else "… " + text[2 - MAX_SHOWN :]
 
 
-class Mismatch:
+class NoLineMatches:
     """No line of some logs is an event.  `logs`: their names and first lines."""
 
-    def __init__(self, rules: Rules, logs: list[tuple[str, Sample]]) -> None:
+    def __init__(self, rules: ExtractionRules, logs: list[tuple[str, Sample]]) -> None:
         self.rules = rules
         self.lines = [(f"{name}:{number}", text) for name, sample in logs for number, text in sample]
 
-    def mistake(self) -> Mistake:
+    def mistake(self) -> UsageError:
         groups = LineGroups(self.rules)
         matched = [(at, text, m) for at, text in self.lines for m in groups.all(text, {})]
         if not matched and (not self.rules.line or any(p.match(text) for p in self.rules.line for _, text in self.lines)):
             at, text = self.lines[0]
             where = "" if not self.rules.each else ", or `each` finds none in it"
-            hint = f"it is `{short(text)}`; `line` says how a line of text looks"
-            return Mistake(f"{at}: no line has fields in {'logfmt' if self.rules.logfmt else 'JSON'}{where}", hint)
+            hint = f"it is `{shorten(text)}`; `line` says how a line of text looks"
+            return UsageError(f"{at}: no line has fields in {'logfmt' if self.rules.logfmt else 'JSON'}{where}", hint)
         if not matched:
             fits = [
-                (fit(p, self._text_from(index) if spans_lines(p) else text, True), p, at, text)
+                (match_partially(p, self._text_from(index) if spans_lines(p) else text, True), p, at, text)
                 for index, (at, text) in enumerate(self.lines[:MAX_LINES])
                 for p in self.rules.line
             ]
             best, pattern, at, text = max(fits, key=lambda x: x[0])  # the first one wins a tie
             place = self.rules.source.mistake("", pattern.pattern).text.rstrip(": ")
-            return Mistake(
+            return UsageError(
                 f"{at}: no line matches `line` ({place}).  This one comes closest: {best.describe()}",
-                f"it is `{short(text)}`",
+                f"it is `{shorten(text)}`",
             )
         tries = [x for at, text, m in matched[:MAX_LINES] for x in self._rule_fits(at, text, m)]
         _, _, described, at, text = max(tries, key=lambda x: x[:2])
-        return Mistake(f"{at}: no line is an event.  This one comes closest: {described}", f"it is `{short(text)}`")
+        return UsageError(f"{at}: no line is an event.  This one comes closest: {described}", f"it is `{shorten(text)}`")
 
     def _text_from(self, index: int) -> str:
         """A line and those after it."""
@@ -156,7 +156,7 @@ class Mismatch:
         """For each rule: how many parts of a line match, how far the first failing part matches, an explanation, and the line."""
         for rule in self.rules.events:
             which = f"the [[event]] at {self.rules.name}:{rule.at}"
-            fits = [(fit(p, as_text(lookup(groups, part)), False), part) for part, p in rule.match]
+            fits = [(match_partially(p, as_text(lookup(groups, part)), False), part) for part, p in rule.match]
             if bad := [x for x in fits if x[0].pattern_left]:
                 closest, part = bad[0]
                 yield len(fits) - len(bad), closest.length, f"for `{part}` of {which}, {closest.describe()}", at, text

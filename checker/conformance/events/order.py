@@ -13,11 +13,11 @@ from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding
 from spectrace.checker.conformance.events.causality import CausalOrder, PairClocks
-from spectrace.checker.conformance.events.event import Event, Grouping, hashable
-from spectrace.checker.conformance.events.expressions import MISSING, Fields, Getter, Reader, key_of
-from spectrace.checker.conformance.logs.lines import Line, Log
-from spectrace.checker.conformance.logs.times import Times
-from spectrace.checker.settings import Mistake
+from spectrace.checker.conformance.events.event import Grouping, LogEvent, make_hashable
+from spectrace.checker.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
+from spectrace.checker.conformance.logs.lines import Log, LogLine
+from spectrace.checker.conformance.logs.times import TimeReader
+from spectrace.checker.settings import UsageError
 
 DECIMAL = re.compile(r"-?\d+(\.\d+)?", re.ASCII)
 MAX_READ_AHEAD = 20_000  # events read ahead to find the next one
@@ -26,7 +26,7 @@ MAX_READ_AHEAD = 20_000  # events read ahead to find the next one
 class Ordering:
     """The order of events as the binding defines it, for a number of `files`."""
 
-    def __init__(self, binding: Binding, reader: Reader, files: int = 1) -> None:
+    def __init__(self, binding: Binding, reader: FieldCompiler, files: int = 1) -> None:
         self.binding, self.kind = binding, binding.order.by
         if self.kind not in ("file", "clock", "time", "pairs"):
             raise binding.mistake(f"the order is by file, clock, time or pairs, not by `{self.kind}`", self.kind)
@@ -35,7 +35,7 @@ class Ordering:
             reader.read(x) for x in (binding.order.loose, binding.order.sent, binding.order.received)
         )
         self.grouping, self.agreement = Grouping(binding, reader), Agreement(binding, reader)
-        self.times = Times()
+        self.times = TimeReader()
         self.by_time = False  # timestamps order the events that clocks leave concurrent
         self.ignore = [reader.read(x) for x in binding.ignore]
         merges = binding.order.merge and (self.kind == "file" or (self.kind == "clock" and not binding.order.shuffled))
@@ -54,7 +54,7 @@ class Ordering:
         if self.kind in ("pairs", "clock") and binding.send.id and binding.receive.id:
             self.sent, self.received = message_ids(binding, reader)
 
-    def events(self, logs: Sequence[Iterable[Line]]) -> Iterator[Event]:
+    def events(self, logs: Sequence[Iterable[LogLine]]) -> Iterator[LogEvent]:
         """All events in one linear extension of the order."""
         merge = self.binding.order.merge and len(logs) > 1
         timed = self.kind == "time" or (merge and self.kind == "file")
@@ -73,11 +73,11 @@ class Ordering:
                 e.deadline = e.time
             yield e
 
-    def _events_of(self, log: Iterable[Line], source: int, timed: bool, merged: bool) -> Iterator[Event]:
+    def _events_of(self, log: Iterable[LogLine], source: int, timed: bool, merged: bool) -> Iterator[LogEvent]:
         """The events of one log, with their nodes, clocks and times.  An ignored event needs neither."""
         last = -inf
         for e in self.grouping.events(log):
-            e.node = hashable(self.node(e.data))
+            e.node = make_hashable(self.node(e.data))
             e.source = source
             try:
                 if self.kind == "clock":
@@ -85,16 +85,16 @@ class Ordering:
                 # The time of an ignored line must not hold back the lines after it in a merge.
                 if (timed or self.by_time) and not (merged and self.is_ignored(e)):
                     last = self._time_of(e, last, log)
-            except Mistake:
+            except UsageError:
                 if not self.is_ignored(e):
                     raise
             e.time = last if timed or self.by_time else 0.0
             yield e
 
-    def is_ignored(self, e: Event) -> bool:
+    def is_ignored(self, e: LogEvent) -> bool:
         return any(condition(e.data) for condition in self.ignore)
 
-    def _with_deadlines(self, events: Iterator[Event]) -> Iterator[Event]:
+    def _with_deadlines(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
         """Sets how late each event may have happened.  One that is not `loose` may only be as late
         as the last loose event of its node, which it has to follow."""
         sent_ids: set[Any] = set()
@@ -109,28 +109,30 @@ class Ordering:
             e.deadline = min(own_deadline, deadlines.get(e.node, -inf))
             yield e
 
-    def _clock_of(self, e: Event) -> dict[str, int]:
+    def _clock_of(self, e: LogEvent) -> dict[str, int]:
         clock = self.clock(e.lines[-1].data)
         if clock is MISSING or e.node is None:
             return {}
         if not isinstance(clock, dict) or not all(isinstance(n, int) for n in clock.values()):
-            raise Mistake(f"{e.place}: `{self.binding.order.clock}` is not a vector clock: an object with a number for each node")
+            raise UsageError(
+                f"{e.place}: `{self.binding.order.clock}` is not a vector clock: an object with a number for each node"
+            )
         if str(e.node) not in clock:
-            raise Mistake(f"{e.place}: the vector clock has nothing for `{e.node}` itself")
+            raise UsageError(f"{e.place}: the vector clock has nothing for `{e.node}` itself")
         return clock
 
-    def _time_of(self, e: Event, last: float, log: Iterable[Line]) -> float:
+    def _time_of(self, e: LogEvent, last: float, log: Iterable[LogLine]) -> float:
         """The time of an event.  An event of no node, such as a header, may have none: then it has that of its predecessor."""
         t = self._seconds(e, is_table=isinstance(log, Log) and bool(log.columns))
         if t is None and (self.by_time or (e.node is None and self.time(e.data) is MISSING)):
             return last
         if t is None:
-            raise Mistake(
+            raise UsageError(
                 f"{e.place}: `{self.binding.order.time}` is neither a number nor a date", "dates are written as in ISO 8601"
             )
         return t
 
-    def _seconds(self, e: Event, is_table: bool) -> float | None:
+    def _seconds(self, e: LogEvent, is_table: bool) -> float | None:
         """The time of an event, if it has one: a number as it is, a date in seconds."""
         t = self.time(e.data)
         if is_table and isinstance(t, str) and DECIMAL.fullmatch(t):  # `1.50` beside `1.5`
@@ -139,7 +141,7 @@ class Ordering:
             return self.times.read(t)
         return t if isinstance(t, int | float) and t == t else None
 
-    def _merged(self, streams: list[Iterator[Event]], timed: bool) -> Iterator[Event]:
+    def _merged(self, streams: list[Iterator[LogEvent]], timed: bool) -> Iterator[LogEvent]:
         """Merges the queues of files or nodes, yielding each event as soon as it is ready."""
         if timed:
             yield from _by_time(streams)
@@ -171,7 +173,7 @@ class Ordering:
             self.misordered = causal.misordered
             yield e
 
-    def may_wait(self, e: Event, f: Event) -> bool:
+    def may_wait(self, e: LogEvent, f: LogEvent) -> bool:
         """May e, which was yielded before f, happen after f?"""
         if not self.reorders or f.time > e.deadline or e.unsent_id in f.sent_ids:
             return False
@@ -197,7 +199,7 @@ Statements = dict[tuple[int, Any], tuple[Any, str]]  # (rule, key) → field and
 class Agreement:
     """[[agree]], compiled: lines with the same key must have the same value."""
 
-    def __init__(self, binding: Binding, reader: Reader) -> None:
+    def __init__(self, binding: Binding, reader: FieldCompiler) -> None:
         self.rules = [(a, reader.read(a.of), reader.read(a.field)) for a in binding.agree]
         self.ignored = [reader.read(x) for x in binding.ignore] if self.rules else []
 
@@ -205,7 +207,7 @@ class Agreement:
         """The key and the value that each rule reads from a line."""
         return [(key_of(of(data)), field_(data)) for _, of, field_ in self.rules]
 
-    def conflict(self, e: Event, statements: Statements) -> str:
+    def conflict(self, e: LogEvent, statements: Statements) -> str:
         """How an event contradicts an earlier one, "" if it does not.  Adds what the event says to `statements`."""
         if not self.rules or any(x(e.data) is True for x in self.ignored):
             return ""
@@ -219,13 +221,13 @@ class Agreement:
         return ""
 
 
-def _by_time(streams: list[Iterator[Event]]) -> Iterator[Event]:
+def _by_time(streams: list[Iterator[LogEvent]]) -> Iterator[LogEvent]:
     import heapq
 
     yield from heapq.merge(*streams, key=lambda e: e.time)
 
 
-def message_ids(binding: Binding, reader: Reader) -> tuple[Callable[[Fields], list[Any]], Getter]:
+def message_ids(binding: Binding, reader: FieldCompiler) -> tuple[Callable[[Fields], list[Any]], Getter]:
     """The ids that an event sends, and the one that it receives, as functions."""
     s, r = binding.send, binding.receive
     each, one, got, when = reader.read(s.each), reader.read(s.id), reader.read(r.id), reader.read(r.when)

@@ -1,6 +1,6 @@
 """Regular expressions from users' files: errors in them become Mistakes, and a search that takes too long is stopped.
 
-`(a+)+b` needs exponential time on some lines.  Inside `limited_searches`, a timer of CPU time stops a search after
+`(a+)+b` needs exponential time on some lines.  Inside `limit_search_time`, a timer of CPU time stops a search after
 SEARCH_SECONDS.  That needs the main thread and a system with such timers; elsewhere nothing stops it.
 """
 
@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 SEARCH_SECONDS = 5.0  # of CPU time, for one search
 TIMER_SECONDS = 0.25
@@ -39,14 +39,14 @@ class Watchdog(threading.local):
         self.ticks += 1
         if self.ticks * TIMER_SECONDS >= SEARCH_SECONDS:
             self.number_at_last_tick = -1
-            raise TooCostly(f"the regular expression `{short(self.pattern)}` takes too long")
+            raise TooCostly(f"the regular expression `{shorten(self.pattern)}` takes too long")
 
 
 WATCHDOG = Watchdog()
 
 
 @contextmanager
-def limited_searches() -> Iterator[None]:
+def limit_search_time() -> Iterator[None]:
     """Stops searches in the block that take too long."""
     able = threading.current_thread() is threading.main_thread() and hasattr(signal, "setitimer")
     if not able or WATCHDOG.on:
@@ -74,19 +74,21 @@ def search(pattern: re.Pattern[str], text: str, anchored: bool = False) -> re.Ma
 
 
 def compile_pattern(text: Any) -> re.Pattern[str]:
-    """The compiled regular expression.  Raises Mistake."""
+    """The compiled regular expression.  Raises UsageError."""
     if not isinstance(text, str):
-        raise Mistake(f"`{short(str(text))}` is not a regular expression, but should be a text")
+        raise UsageError(f"`{shorten(str(text))}` is not a regular expression, but should be a text")
     if len(text) > MAX_PATTERN:
-        raise Mistake(f"`{short(text)}` has {len(text):,} letters, which is too long for a regular expression")
+        raise UsageError(f"`{shorten(text)}` has {len(text):,} letters, which is too long for a regular expression")
     try:
         return re.compile(text)
     except re.error as why:
-        raise Mistake(f"`{short(text)}` is no regular expression: {why}") from None
+        raise UsageError(f"`{shorten(text)}` is no regular expression: {why}") from None
     except (OverflowError, RecursionError, MemoryError) as why:
-        raise Mistake(f"`{short(text)}` is too much for a regular expression: {str(why) or 'it is nested too deep'}") from None
+        raise UsageError(
+            f"`{shorten(text)}` is too much for a regular expression: {str(why) or 'it is nested too deep'}"
+        ) from None
 
 
-def short(text: str) -> str:
+def shorten(text: str) -> str:
     """Shortens a text for an error message."""
     return text if len(text) <= 120 else text[:118] + " …"

@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from itertools import accumulate
 
 from spectrace.checker.conformance.events.expressions import Fields
-from spectrace.checker.conformance.events.extract_rules import Rules, spans_lines
+from spectrace.checker.conformance.events.extract_rules import ExtractionRules, spans_lines
 from spectrace.checker.conformance.events.line_groups import COLOUR, LineGroups
 from spectrace.checker.conformance.events.regex import WATCHDOG
 
 
 @dataclass(slots=True)
-class Record:
+class TextRecord:
     """`number`: its first line.  `groups`: those of `line`; None if no pattern matches."""
 
     number: int
@@ -25,15 +25,15 @@ class Record:
         return self.text.count("\n") + 1
 
 
-class Records:
+class TextRecords:
     """The records of one log.  `number`: the line that is being matched."""
 
-    def __init__(self, rules: Rules) -> None:
+    def __init__(self, rules: ExtractionRules) -> None:
         self.rules = rules
         self.groups = LineGroups(rules)
         self.number = 0
 
-    def read(self, lines: Iterable[str]) -> Iterator[Record]:
+    def read(self, lines: Iterable[str]) -> Iterator[TextRecord]:
         """Raises TooCostly."""
         lines = (COLOUR.sub("", line) if "\x1b" in line else line for line in lines)
         if any(map(spans_lines, self.rules.line)):
@@ -45,9 +45,9 @@ class Records:
         for self.number, text in numbered:
             if text and not text.isspace():
                 WATCHDOG.number += 1
-                yield Record(self.number, text, self.groups.split(text))
+                yield TextRecord(self.number, text, self.groups.split(text))
 
-    def _matches(self, lines: list[str]) -> Iterator[Record]:
+    def _matches(self, lines: list[str]) -> Iterator[TextRecord]:
         """The records if a pattern spans lines.  A record ends with the last line of its match."""
         text = "\n".join(lines) + "\n"
         starts = [0, *accumulate(len(line) + 1 for line in lines)]
@@ -56,7 +56,7 @@ class Records:
         while index < len(lines):
             self.number = index + 1
             WATCHDOG.number += 1
-            record = Record(self.number, lines[index], None)
+            record = TextRecord(self.number, lines[index], None)
             if not record.text.strip():
                 index += 1
                 continue

@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.checker.library import load_bytes
-from spectrace.checker.settings import Mistake
-from spectrace.checker.source import decoded
+from spectrace.checker.settings import UsageError
+from spectrace.checker.source import decode_text
 
 
 @dataclass
@@ -20,10 +20,10 @@ class TomlFile:
     file: str
     text: str
 
-    def mistake(self, what: str, near: Any = None, hint: str | None = None) -> Mistake:
+    def mistake(self, what: str, near: Any = None, hint: str | None = None) -> UsageError:
         """A Mistake with the line of `near`, which is a line number or a text in the file."""
         at = near if isinstance(near, int) else self._line(near) if isinstance(near, str) and near else 0
-        return Mistake(f"{self.file}{f':{at}' if at else ''}: {what}", hint)
+        return UsageError(f"{self.file}{f':{at}' if at else ''}: {what}", hint)
 
     def _line(self, near: str) -> int:
         """The line of a text: as a whole value or key if possible, else as a part of one.  0 if it is nowhere."""
@@ -38,7 +38,7 @@ class TomlFile:
         return self.text.count("\n", 0, at) + 1 if at >= 0 else 0
 
     def data(self) -> dict[str, Any]:
-        """The content of the file.  Raises Mistake."""
+        """The content of the file.  Raises UsageError."""
         try:
             return tomllib.loads(self.text)
         except tomllib.TOMLDecodeError as why:
@@ -49,8 +49,8 @@ class TomlFile:
 
 
 def read_toml(path: str | Path) -> str:
-    """The text of a TOML file, UTF-8 or UTF-16.  Raises Mistake."""
+    """The text of a TOML file, UTF-8 or UTF-16.  Raises UsageError."""
     try:
-        return decoded(load_bytes(Path(path)))
+        return decode_text(load_bytes(Path(path)))
     except UnicodeDecodeError as why:
-        raise Mistake(f"{path} is not {why.encoding.upper()} text") from None
+        raise UsageError(f"{path} is not {why.encoding.upper()} text") from None

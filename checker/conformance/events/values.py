@@ -15,13 +15,13 @@ from spectrace.checker.conformance.logs.tables import ROUNDED
 from spectrace.checker.core import types
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.values import REST, Bag, Id, Map, Rec, Sparse, Value
-from spectrace.checker.settings import Mistake, nearest
+from spectrace.checker.settings import UsageError, suggest_name
 
 NUMBER = re.compile(r"-?\d{1,400}", re.ASCII)  # some programs write numbers as strings
 DECIMAL = re.compile(r"-?\d{1,400}(\.\d{1,400})?([eE][+-]?\d\d?)?", re.ASCII)
 
 
-class Unreadable(Exception):
+class UnreadableValue(Exception):
     """The JSON value is not of the expected type."""
 
     def __init__(self, text: str, hint: str | None = None) -> None:
@@ -29,7 +29,7 @@ class Unreadable(Exception):
         self.hint = hint
 
 
-class Foreign(Mistake):
+class ForeignValue(UsageError):
     """A value that no state of the spec can have, in a field that was readable on other lines.  This means that the log
     contradicts the spec, not that the binding is wrong."""
 
@@ -53,7 +53,7 @@ class Decoder:
         self.identities = {s: {name: Id(s, i) for i, name in enumerate(_names(instance, s))} for s in instance.model.sorts}
 
     def read(self, t: types.Type, j: Any) -> Value:
-        """The value of type t.  Ranges are not checked.  Raises Unreadable."""
+        """The value of type t.  Ranges are not checked.  Raises UnreadableValue."""
         known = self.readers.get(id(t))  # keyed by id, as hashing a type is slow
         if known is None:
             known = self.readers[id(t)] = t, self._reader(t)
@@ -64,8 +64,8 @@ class Decoder:
         raises Foreign, or Mistake if the field was never readable."""
         try:
             found = self.read(t, j)
-        except Unreadable as why:
-            kind = Foreign if text in self.readable_fields else Mistake
+        except UnreadableValue as why:
+            kind = ForeignValue if text in self.readable_fields else UsageError
             raise kind(f"{at.place}: `{text}`: {why}", why.hint) from None
         self.readable_fields.add(text)
         return found
@@ -117,12 +117,12 @@ class Decoder:
             case types.Enum(_, members):
                 if j in members:
                     return j
-                raise Unreadable(f"{_shown(j)} is no {types.show(t)}", self._hint(name, j, members))
+                raise UnreadableValue(f"{_shown(j)} is no {types.show(t)}", self._hint(name, j, members))
             case types.Sort(s, _):
                 return self._identity(s, j)
             case _ if isinstance(j, list | dict):
                 return self._structure(t, j)
-        raise Unreadable(f"{_shown(j)} is no {types.show(t)}")
+        raise UnreadableValue(f"{_shown(j)} is no {types.show(t)}")
 
     def _literal(self, t: types.Type, text: str) -> Value:
         if text == "none" and isinstance(t, types.Option):
@@ -138,11 +138,11 @@ class Decoder:
         known = self.identities[sort]
         found = known.get(j) if isinstance(j, str) else known.get(text_of(j)) if not isinstance(j, list | dict) else None
         if found is None:
-            raise Unreadable(f"{_shown(j)} is no {sort}", self._hint(sort, j, known))
+            raise UnreadableValue(f"{_shown(j)} is no {sort}", self._hint(sort, j, known))
         return found
 
     def _hint(self, name: str | None, j: Any, known: Any) -> str:
-        close = nearest(text_of(j), known)
+        close = suggest_name(text_of(j), known)
         listed = ", ".join(list(known)[:12]) + (" …" if len(known) > 12 else "")
         return f"{close or f'there are {listed}'}; `[values.{name}]` says what is written otherwise"
 
@@ -163,17 +163,17 @@ class Decoder:
                 for x in j:
                     bag = bag.add(self.read(e, x))
                 return bag
-            case types.MapOf(k, v) if isinstance(j, dict) and types.is_vast(t):
+            case types.MapOf(k, v) if isinstance(j, dict) and types.is_sparse(t):
                 pairs = {self.read(k, int(x)): self.read(v, y) for x, y in j.items() if x != REST}
                 if REST in j:
                     return Sparse(self.read(v, j[REST]), pairs)
-                raise Unreadable(f"{_shown(j)} lacks the value of all other keys, `{REST}`")
+                raise UnreadableValue(f"{_shown(j)} lacks the value of all other keys, `{REST}`")
             case types.MapOf(k, v) if isinstance(j, dict):
                 found = {self.read(k, int(x) if isinstance(k, types.Int) else x): self.read(v, y) for x, y in j.items()}
                 if len(found) == types.card(k):
                     return Map(found)
-                raise Unreadable(f"{_shown(j)} should have each {types.show(k)} as a key")
-        raise Unreadable(f"{_shown(j)} is no {types.show(t)}")
+                raise UnreadableValue(f"{_shown(j)} should have each {types.show(k)} as a key")
+        raise UnreadableValue(f"{_shown(j)} is no {types.show(t)}")
 
 
 def _is_whole_number(text: str) -> bool:

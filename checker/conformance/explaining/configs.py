@@ -7,8 +7,8 @@ from functools import cached_property
 from typing import Any
 
 from spectrace.checker.conformance.explaining.footprints import Footprint
-from spectrace.checker.conformance.explaining.in_flight import InFlight
-from spectrace.checker.conformance.explaining.plans import Call
+from spectrace.checker.conformance.explaining.in_flight import MessagesInFlight
+from spectrace.checker.conformance.explaining.plans import ActionCall
 from spectrace.checker.conformance.explaining.rules import DecodedEvent
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.values import Rec
@@ -16,7 +16,7 @@ from spectrace.checker.fast_dataclass import dataclass
 
 
 @dataclass(eq=False, slots=True)
-class Pending:
+class PendingEvent:
     """An event that was read and may happen later.  Other pending events are named by `number`."""
 
     decoded: DecodedEvent
@@ -27,7 +27,7 @@ class Pending:
     dependents: set[int] = field(default_factory=set)  # may have to wait for it
 
 
-Waiting = tuple[Pending, ...]  # in the order in which they were read
+Waiting = tuple[PendingEvent, ...]  # in the order in which they were read
 
 
 @dataclass(frozen=True, eq=False)
@@ -37,7 +37,7 @@ class KilledProcess:
 
     node: Any
     state: State
-    in_flight: InFlight
+    in_flight: MessagesInFlight
     used: tuple[int, ...]
     restart: DecodedEvent
     after: State | None
@@ -57,7 +57,7 @@ class Config:
     """One explanation of the log so far."""
 
     state: State
-    in_flight: InFlight
+    in_flight: MessagesInFlight
     used: tuple[int, ...]  # for each [[silent]] rule, how many steps were taken by it
     waiting: Waiting = ()  # events that were postponed
     killed: tuple[KilledProcess, ...] = ()  # processes whose last step may have left no line
@@ -65,7 +65,7 @@ class Config:
 
 
 @dataclass(slots=True)
-class Progress:
+class EventProgress:
     """The result of some steps of an event."""
 
     state: State
@@ -77,18 +77,18 @@ class Progress:
 
 
 @dataclass
-class Note:
+class RejectionNote:
     """Why a step does not explain an event.  Only kept for a diagnosis."""
 
     kind: str  # before, blocked, fault, after, sent, twice, property, received, astray, early, late, foreign
     config: Config
-    call: Call | None = None
+    call: ActionCall | None = None
     state: State | None = None  # after the step, or where it was tried
     what: Any = None  # details, which depend on the kind: see `Reasons`
 
 
 @dataclass
-class Statistics:
+class SearchStatistics:
     """Statistics of a search, for the report."""
 
     actions: dict[str, int] = field(default_factory=dict)

@@ -5,18 +5,18 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from spectrace.checker.conformance.explaining.rules import Call, Comparison
-from spectrace.checker.conformance.explaining.validate import Result
+from spectrace.checker.conformance.explaining.rules import ActionCall, StateComparison
+from spectrace.checker.conformance.explaining.validate import LogResult
 from spectrace.checker.core.ir import Require, base_name
 
 
 class Coverage:
     """The counts of one validation."""
 
-    def __init__(self, result: Result) -> None:
+    def __init__(self, result: LogResult) -> None:
         self.result = result
         self.rules = result.rules
-        comparisons: dict[str, Comparison] = {}
+        comparisons: dict[str, StateComparison] = {}
         for k in self.rules.kinds:
             for x in (*k.before, *k.after):
                 comparisons.setdefault(f"{x.text} = {x.field}" if x.field else x.text, x)
@@ -104,7 +104,7 @@ class Coverage:
         return out + ([f"properties not looked at: {', '.join(skipped)}"] if skipped else [])
 
 
-def _lacks_self(c: Call) -> bool:
+def _lacks_self(c: ActionCall) -> bool:
     return any(name == "self" for name, _ in c.action.params) and "self" not in c.args and "self" not in c.named
 
 

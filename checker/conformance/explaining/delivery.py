@@ -7,24 +7,24 @@ from functools import cached_property
 from typing import Any
 
 from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.explaining.configs import Config, Note, Progress
+from spectrace.checker.conformance.explaining.configs import Config, EventProgress, RejectionNote
 from spectrace.checker.conformance.explaining.duplicates import Duplicates
-from spectrace.checker.conformance.explaining.in_flight import Delivered, Discarded, ExtraCopy, InFlight, MessagesById
-from spectrace.checker.conformance.explaining.matchings import matchings
-from spectrace.checker.conformance.explaining.messages import AddressedMessage, Identities, Pattern, Received, SentLine
-from spectrace.checker.conformance.explaining.plans import Call
-from spectrace.checker.conformance.explaining.rules import DecodedEvent, Rules, calls_in
-from spectrace.checker.conformance.following.steps import Machine
-from spectrace.checker.core.instance import Message
-from spectrace.checker.core.meaning import State, in_order
+from spectrace.checker.conformance.explaining.in_flight import Delivered, DiscardedId, ExtraCopy, MessagesById, MessagesInFlight
+from spectrace.checker.conformance.explaining.matchings import find_matchings
+from spectrace.checker.conformance.explaining.messages import AddressedMessage, Identities, MessagePattern, ReceivedLine, SentLine
+from spectrace.checker.conformance.explaining.plans import ActionCall
+from spectrace.checker.conformance.explaining.rules import BindingRules, DecodedEvent, calls_in
+from spectrace.checker.conformance.following.steps import StepRunner
+from spectrace.checker.core.instance import MessageType
+from spectrace.checker.core.meaning import State, sort_elements
 from spectrace.checker.core.values import Rec, Value
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 
 class Delivery:
     """The network of one search.  `note`: is called with each reason why a message does not match."""
 
-    def __init__(self, rules: Rules, machine: Machine, note: Callable[[Note], None]) -> None:
+    def __init__(self, rules: BindingRules, machine: StepRunner, note: Callable[[RejectionNote], None]) -> None:
         self.rules, self.machine, self.note = rules, machine, note
         self.instance, self.binding = machine.instance, rules.binding
         self.set_network = self.instance.network == "set"
@@ -41,7 +41,7 @@ class Delivery:
             return True
         m = c.in_flight.get(r.id)
         if self.machine.network_outside and (m is None or not any(x.fits(m) for x in r.patterns) or _is_consumed(c, m)):
-            self.note(Note("received", c, what=(r, m, None)))
+            self.note(RejectionNote("received", c, what=(r, m, None)))
             return False
         if m is None and self.inferred:
             m = c.in_flight.get(Delivered("id", r.id))
@@ -50,11 +50,11 @@ class Delivery:
         to = m.to if m.to and me is not None and me not in m.to else None
         sender = r.sender if r.sender and m.sender is not None and m.sender not in r.sender else None
         if to or sender:
-            self.note(Note("astray", c, what=(r, m, to, sender)))
+            self.note(RejectionNote("astray", c, what=(r, m, to, sender)))
         return not (to or sender)
 
     def receivable(
-        self, c: Config, p: Progress, call: Call, args: dict[str, Value], o: DecodedEvent, quiet: bool
+        self, c: Config, p: EventProgress, call: ActionCall, args: dict[str, Value], o: DecodedEvent, quiet: bool
     ) -> Iterator[tuple[Rec | None, State]]:
         """The messages that a step can receive (None for an action without a message), each with the state in which it does.
         `quiet`: the step left no line, so it need not receive the message of the event."""
@@ -80,9 +80,9 @@ class Delivery:
         if c.consumed:
             found = [m for m in found if not _is_consumed(c, m)]
         if r and r.open:
-            yield from ((m, self.machine.with_message(p.state, m)) for m in in_order(found))
+            yield from ((m, self.machine.with_message(p.state, m)) for m in sort_elements(found))
         else:
-            yield from ((m, p.state) for m in in_order(found))
+            yield from ((m, p.state) for m in sort_elements(found))
             if self.inferred:
                 by_id = mid if self.rules.messages.paired else MISSING
                 for m in self.inferred.candidates(c, p, decl, by_id, patterns):
@@ -91,21 +91,21 @@ class Delivery:
                         found += [m] if states else []
                         yield from ((m, state) for state in states)
         if not found:
-            self.note(Note("received", c, call, p.state, (r, None if mid is MISSING else c.in_flight.get(mid), me)))
+            self.note(RejectionNote("received", c, call, p.state, (r, None if mid is MISSING else c.in_flight.get(mid), me)))
 
     @cached_property
-    def unlogged_calls(self) -> frozenset[Call]:
+    def unlogged_calls(self) -> frozenset[ActionCall]:
         return frozenset(calls_in(self.rules.unlogged.plans if self.rules.unlogged else ()))
 
-    def with_traffic(self, messages: InFlight, p: Progress) -> InFlight:
+    def with_traffic(self, messages: MessagesInFlight, p: EventProgress) -> MessagesInFlight:
         """Remembers the messages that steps discarded, and those that may arrive again."""
         if p.discarded:
-            messages = messages.changed({Discarded(m): m for m in p.discarded})
+            messages = messages.changed({DiscardedId(m): m for m in p.discarded})
         if self.inferred and p.received:
             messages = messages.changed(self.inferred.entries(p.received))
         return messages
 
-    def wants_discarded(self, c: Config, state: State, call: Call, args: dict[str, Value], r: Received | None) -> bool:
+    def wants_discarded(self, c: Config, state: State, call: ActionCall, args: dict[str, Value], r: ReceivedLine | None) -> bool:
         """Could a handler use a message that has left the network as useless?  In another order of
         the events it might have stayed."""
         if call.action.receive is None or id(call.action) not in self.machine.discard_guards:
@@ -117,13 +117,13 @@ class Delivery:
             exact = patterns[0].whole()
         candidates = [exact] if exact is not None else [m for _, m in c.in_flight.items()]
         return any(
-            c.in_flight.get(Discarded(m)) is not None
+            c.in_flight.get(DiscardedId(m)) is not None
             and matches(m, decl, args.get("self"), patterns)
             and not self.machine.discards(call.action, self.with_receiver(args, m), m, state)
             for m in candidates
         )
 
-    def in_flight(self, c: Config, p: Progress, decl: Any, mid: Any, me: Value, patterns: list[Any]) -> Any:
+    def in_flight(self, c: Config, p: EventProgress, decl: Any, mid: Any, me: Value, patterns: list[Any]) -> Any:
         """The messages in flight that can be received."""
         known = c.in_flight.get(mid) if mid is not MISSING else None
         if self.machine.network_outside:
@@ -138,7 +138,7 @@ class Delivery:
         there = self.machine.deliverable(p.state, decl, me)
         return [m for m in there if m == known] if known is not None else there
 
-    def _completions(self, c: Config, p: Progress, decl: Any, patterns: list[Any], me: Value) -> list[Rec]:
+    def _completions(self, c: Config, p: EventProgress, decl: Any, patterns: list[Any], me: Value) -> list[Rec]:
         """For an `open` receive: the messages in flight that can supply what the line leaves out; none if the line gives all
         fields."""
         is_complete = all(len(x.known) >= len(decl.full.fields) - (decl.to is not None and me is not None) for x in patterns)
@@ -153,10 +153,12 @@ class Delivery:
             fields = decl.full.fields
             open_ = [n for i, (n, _) in enumerate(fields) if i not in known]
             if open_:
-                raise Mistake(f"{o.event.place}: of the message {decl.name} this line does not give {', '.join(open_)}")
+                raise UsageError(f"{o.event.place}: of the message {decl.name} this line does not give {', '.join(open_)}")
             yield Rec(decl.name, tuple(known[i] for i in range(len(fields))))
 
-    def discarded_message(self, c: Config, state: State, call: Call, args: dict[str, Value], r: Received | None) -> Rec | None:
+    def discarded_message(
+        self, c: Config, state: State, call: ActionCall, args: dict[str, Value], r: ReceivedLine | None
+    ) -> Rec | None:
         """A sent message that matches the received one, but that the receiver discards.  The network may have dropped it already,
         or may keep it for other receivers."""
         if r is None or r.open or id(call.action) not in self.machine.discard_guards:
@@ -168,7 +170,7 @@ class Delivery:
             known = c.in_flight.get(r.id)
             found = [] if known is None else [known]
         elif whole is not None and not self.machine.network_outside:
-            found = [whole] if whole in state[decl.var] or c.in_flight.get(Discarded(whole)) is not None else []
+            found = [whole] if whole in state[decl.var] or c.in_flight.get(DiscardedId(whole)) is not None else []
         else:
             found = [m for _, m in c.in_flight.items()]
             if not self.machine.network_outside:  # it is still there for other receivers
@@ -185,7 +187,7 @@ class Delivery:
             return args
         return {**args, "self": message.values[len(decl.payload.fields)]}
 
-    def handles(self, call: Call, o: DecodedEvent) -> bool:
+    def handles(self, call: ActionCall, o: DecodedEvent) -> bool:
         """Does this handler take the message that the event received?"""
         receive = call.action.receive
         return o.received is not None and any(p.message.name == receive.message for p in o.received.patterns if receive)
@@ -213,7 +215,7 @@ class Delivery:
         old = c.in_flight.get(line.id) if self.set_network else None
         return frozenset() if old is None else old.to if isinstance(old, AddressedMessage) else None
 
-    def _updated(self, messages: InFlight, add: MessagesById, gone: Any) -> InFlight:
+    def _updated(self, messages: MessagesInFlight, add: MessagesById, gone: Any) -> MessagesInFlight:
         """The messages in flight after some were sent and one was received."""
         if self.inferred and gone is not MISSING and (received := messages.get(gone)) is not None:
             messages = messages.changed({Delivered("id", gone): received})
@@ -225,25 +227,25 @@ class Delivery:
         add = {messages.unused_copy(i) if i != gone and messages.get(i) == m else i: m for i, m in add.items()}
         return messages.changed(add, gone if leaves else None) if add or leaves else messages
 
-    def after(self, c: Config, o: DecodedEvent, p: Progress) -> Iterator[InFlight]:
+    def after(self, c: Config, o: DecodedEvent, p: EventProgress) -> Iterator[MessagesInFlight]:
         """The messages in flight after an event, for each way to assign ids to the messages sent."""
         gone = o.received.id if o.received and p.taken and not self.set_network and not self.duplicates else MISSING
         if o.sent is None:
             yield self._updated(c.in_flight, {}, gone)
             return
         any_way = False
-        for add in matchings(o.sent, p.sent, self.binding.send.complete, self.set_network):
+        for add in find_matchings(o.sent, p.sent, self.binding.send.complete, self.set_network):
             any_way, add = True, self._with_addresses(c, o, add) if self.rules.messages.with_addresses else add
             twice = next((i for i, m in add.items() if i != gone and self._with_id(c, i) not in (None, m)), MISSING)
             if twice is MISSING:
                 yield self._updated(c.in_flight, add, gone)
             else:
-                self.note(Note("twice", c, None, p.state, (twice, c.in_flight.get(twice), add[twice])))
+                self.note(RejectionNote("twice", c, None, p.state, (twice, c.in_flight.get(twice), add[twice])))
         if not any_way:
-            self.note(Note("sent", c, None, p.state, (o.sent, [m for m, n in p.sent.items() for _ in range(n)])))
+            self.note(RejectionNote("sent", c, None, p.state, (o.sent, [m for m, n in p.sent.items() for _ in range(n)])))
 
 
-def matches(m: Rec, decl: Message, receiver: Value, patterns: list[Pattern]) -> bool:
+def matches(m: Rec, decl: MessageType, receiver: Value, patterns: list[MessagePattern]) -> bool:
     """Is it such a message, for this receiver (None: any), as one of the patterns (if any) says?"""
     if m.name != decl.name:
         return False

@@ -12,21 +12,21 @@ from dataclasses import dataclass, field
 from itertools import chain, islice
 from typing import Any
 
-from spectrace.checker.conformance.events.event import Event
-from spectrace.checker.conformance.explaining.configs import Config, Note
+from spectrace.checker.conformance.events.event import LogEvent
+from spectrace.checker.conformance.explaining.configs import Config, RejectionNote
 from spectrace.checker.conformance.explaining.history import message_history
 from spectrace.checker.conformance.explaining.reasons import Reasons
 from spectrace.checker.conformance.explaining.rules import DecodedEvent, EventRule, calls_in, without_names
-from spectrace.checker.conformance.explaining.search import Search
-from spectrace.checker.conformance.explaining.validate import Result, Stopped
+from spectrace.checker.conformance.explaining.search import LogSearch
+from spectrace.checker.conformance.explaining.validate import LogResult, StopPoint
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 MAX_STATES = 4  # configurations that a diagnosis starts from
 MAX_CANDIDATES = 6
 LATER_EVENTS = 12  # a remedy counts if it also explains this many later events
 
-RuledEvent = tuple[Event, EventRule]
+RuledEvent = tuple[LogEvent, EventRule]
 Events = list[RuledEvent]
 
 
@@ -55,10 +55,10 @@ class Diagnosis:
 class Diagnoser:
     """Diagnoses one rejection."""
 
-    def __init__(self, result: Result, logs: list[Log]) -> None:
+    def __init__(self, result: LogResult, logs: list[Log]) -> None:
         assert result.stopped
         self.result, self.stopped, self.logs = result, result.stopped, logs
-        self.search: Search = result.stopped.search
+        self.search: LogSearch = result.stopped.search
         self.reasons = Reasons(self.search)
         self.decoded: dict[int, DecodedEvent] = {}  # by position, for the sake of their caches
         self.configs = self.stopped.before[:MAX_STATES]
@@ -97,7 +97,7 @@ class Diagnoser:
             next((n.what[0].property.name for n in broken), None),
         )
 
-    def _reasons(self) -> tuple[list[Note], list[Note]]:
+    def _reasons(self) -> tuple[list[RejectionNote], list[RejectionNote]]:
         """Why steps do not explain the event; and the properties violated by steps that would."""
         self.search.checks_properties = False
         try:
@@ -109,9 +109,9 @@ class Diagnoser:
         broken = [n for n in self._notes()[0] if n.kind == "property"]
         return notes, [n for n in broken if any(n.state == c.state for c in found)] or broken
 
-    def _notes(self) -> tuple[list[Note], list[Config]]:
+    def _notes(self) -> tuple[list[RejectionNote], list[Config]]:
         """Reruns the search on the rejected event.  Returns the notes on failing steps, and the configurations reached."""
-        notes: list[Note] = []
+        notes: list[RejectionNote] = []
         self.search.notes = notes
         self.search.replay_left = {e.seq for e, _ in self.stopped.ahead}
         try:
@@ -121,7 +121,7 @@ class Diagnoser:
 
     def _happen(self, configs: list[Config], events: Events) -> list[Config]:
         """The configurations after these events in this very order; none if one cannot be read."""
-        with suppress(Mistake):
+        with suppress(UsageError):
             for e, kind in events:
                 o = self.search.decode(configs, e, kind) if configs else None
                 if o is None:
@@ -136,7 +136,7 @@ class Diagnoser:
         self.search.replay_left = {e.seq for e, _ in [*first, *later]}
         configs = self._happen(configs, first)
         needed = {e.seq for e, _ in later[:LATER_EVENTS]}
-        with suppress(Mistake):
+        with suppress(UsageError):
             for n, (e, kind) in enumerate(later):
                 if not configs or (n >= LATER_EVENTS and not _waits_for(configs[0], needed)):
                     break
@@ -214,14 +214,14 @@ def _waits_for(c: Config, positions: set[int]) -> bool:
     return any(w.decoded.event.seq in positions for w in c.waiting)
 
 
-def _on_other_nodes(e: Event, others: list[Event]) -> bool:
+def _on_other_nodes(e: LogEvent, others: list[LogEvent]) -> bool:
     """Could a log have misordered e relative to `others`?  Not if one is from e's node, as a node logs in its own order."""
     return e.node is None or all(o.node != e.node for o in others)
 
 
-def diagnose(result: Result, logs: list[Log]) -> Diagnosis:
+def diagnose(result: LogResult, logs: list[Log]) -> Diagnosis:
     """Explains why a log is rejected."""
     return Diagnoser(result, logs).diagnose()
 
 
-__all__ = ["Diagnosis", "Stopped", "diagnose"]
+__all__ = ["Diagnosis", "StopPoint", "diagnose"]

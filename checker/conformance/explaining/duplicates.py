@@ -10,26 +10,26 @@ from collections.abc import Iterable
 from typing import Any
 
 from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.explaining.configs import Config, Progress
+from spectrace.checker.conformance.explaining.configs import Config, EventProgress
 from spectrace.checker.conformance.explaining.in_flight import Delivered, MessagesById
-from spectrace.checker.conformance.explaining.messages import Pattern
-from spectrace.checker.conformance.following.steps import Machine
-from spectrace.checker.core.instance import Message, Transition
-from spectrace.checker.core.meaning import State, in_order
-from spectrace.checker.core.traversal import assigned
-from spectrace.checker.core.types import member
+from spectrace.checker.conformance.explaining.messages import MessagePattern
+from spectrace.checker.conformance.following.steps import StepRunner
+from spectrace.checker.core.instance import MessageType, Transition
+from spectrace.checker.core.meaning import State, sort_elements
+from spectrace.checker.core.traversal import assigned_variables
+from spectrace.checker.core.types import is_member
 from spectrace.checker.core.values import Rec
 
 
 class Duplicates:
     """The duplicates that these fault actions allow."""
 
-    def __init__(self, machine: Machine, actions: list[Transition]) -> None:
+    def __init__(self, machine: StepRunner, actions: list[Transition]) -> None:
         self.machine = machine
         self.instance = machine.instance
         self.counters: dict[str, str] = {}  # the variable that counts a fault → its message, "" for all
         for action in actions:
-            for name in assigned(action.body):
+            for name in assigned_variables(action.body):
                 if self.instance.vars[name].hidden == "fault":
                     self.counters[name] = action.name.partition(" of ")[2]
 
@@ -42,7 +42,9 @@ class Duplicates:
             return Delivered("channel", (self.instance.messages[m.name].var, *m.values[-2:]))
         return Delivered("content", m)
 
-    def candidates(self, c: Config, p: Progress, decl: Message, message_id: Any, patterns: list[Pattern]) -> list[Rec]:
+    def candidates(
+        self, c: Config, p: EventProgress, decl: MessageType, message_id: Any, patterns: list[MessagePattern]
+    ) -> list[Rec]:
         """The messages that were received and can arrive again now."""
         delivered = c.in_flight.changed(self.entries(p.received)) if p.received else c.in_flight
         if message_id is not MISSING:
@@ -52,7 +54,7 @@ class Duplicates:
         else:
             messages = list({m for _, m in delivered.items()})
         of_this_kind = [m for m in messages if m is not None and m.name == decl.name]
-        return list(in_order([m for m in of_this_kind if delivered.get(self._key(m)) == m]))
+        return list(sort_elements([m for m in of_this_kind if delivered.get(self._key(m)) == m]))
 
     def with_copy(self, state: State, m: Rec) -> list[State]:
         """The states in which a copy of the message can be received: one for each fault that has
@@ -60,6 +62,6 @@ class Duplicates:
         states = []
         for counter, target in self.counters.items():
             count = state[counter] + 1
-            if target in ("", m.name) and member(count, self.instance.vars[counter].type):
+            if target in ("", m.name) and is_member(count, self.instance.vars[counter].type):
                 states.append({**self.machine.with_message(state, m), counter: count})
         return states

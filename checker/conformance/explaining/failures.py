@@ -8,7 +8,7 @@ from spectrace.checker.fast_dataclass import dataclass
 
 
 @dataclass
-class Failure:
+class EventFailure:
     """Nothing explains an event in these configurations, which have the same waiting events."""
 
     decoded: DecodedEvent
@@ -18,13 +18,13 @@ class Failure:
     due: bool  # in some order, no later event could have helped it
 
 
-class Failures:
+class EventFailures:
     """The first failure of each event from `first_open` on.  Some order explains all events before
     that position."""
 
     def __init__(self) -> None:
         self.first_open = 0
-        self.by_position: dict[int, Failure] = {}
+        self.by_position: dict[int, EventFailure] = {}
 
     def note_success(self, waiting: Waiting, position: int) -> None:
         """Some order explains the events up to a position, except the waiting ones."""
@@ -42,7 +42,7 @@ class Failures:
         known = self.by_position.get(o.event.seq)
         due = due or (known is not None and known.due)
         if known is None or (is_first and not known.is_first):
-            self.by_position[o.event.seq] = Failure(o, configs, position, is_first, due)
+            self.by_position[o.event.seq] = EventFailure(o, configs, position, is_first, due)
         else:
             known.due = due
 
@@ -51,7 +51,7 @@ class Failures:
         if failure := self.by_position.get(o.event.seq):
             failure.due = True
 
-    def cause(self) -> Failure | None:
+    def cause(self) -> EventFailure | None:
         """The failure of an event that no order explains together with all events before it.  An
         event that was still waiting for help when the search ended is no such cause."""
         due = [failure for failure in self.by_position.values() if failure.due]

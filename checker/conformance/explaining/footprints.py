@@ -11,15 +11,15 @@ from enum import Enum
 from typing import Any, NamedTuple
 
 from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.explaining.messages import Received
-from spectrace.checker.conformance.explaining.plans import Call, Item
-from spectrace.checker.conformance.explaining.rules import DecodedEvent, Rules, calls_in
+from spectrace.checker.conformance.explaining.messages import ReceivedLine
+from spectrace.checker.conformance.explaining.plans import ActionCall, PlanItem
+from spectrace.checker.conformance.explaining.rules import BindingRules, DecodedEvent, calls_in
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.traversal import BINDERS, parts, statements
 from spectrace.checker.core.values import Value
 from spectrace.checker.fast_dataclass import dataclass
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 ANY = object()  # the key of an access to a whole variable, or to an unknown cell
 OTHER_PROCESS = object()
@@ -79,7 +79,7 @@ class Footprints:
     """Computes the footprints of events.  Unless `exact`, they leave out ghosts and the removal of
     discarded messages, which decide no step unless a property or a fault notices them."""
 
-    def __init__(self, rules: Rules, exact: bool) -> None:
+    def __init__(self, rules: BindingRules, exact: bool) -> None:
         self.rules = rules
         self.instance = rules.instance
         compared = (x.expr for kind in rules.kinds for x in (*kind.before, *kind.after))
@@ -123,7 +123,7 @@ class Footprints:
             accesses.update(_instantiate(self._action_template(call.action), {"self": OTHER_PROCESS} if is_own else {}))
         return frozenset(accesses)
 
-    def _of_plans(self, plans: list[list[Item]], o: DecodedEvent, received: Received | None) -> Iterator[Access]:
+    def _of_plans(self, plans: list[list[PlanItem]], o: DecodedEvent, received: ReceivedLine | None) -> Iterator[Access]:
         for call in calls_in(plans):
             handled = call.action.receive.message if call.action.receive else None
             patterns = [x for x in received.patterns if x.message.name == handled] if received else []
@@ -142,12 +142,12 @@ class Footprints:
             if received and received.open:
                 yield Access(("message", handled), sender, Mode.SEND)
 
-    def _arguments(self, o: DecodedEvent, call: Call) -> dict[str, Value]:
+    def _arguments(self, o: DecodedEvent, call: ActionCall) -> dict[str, Value]:
         """The arguments that are the same in every round of a call."""
         if not call.indexed:
             try:
                 return self.rules.arguments(o, call, 0)
-            except Mistake:  # the search reports it, if it tries this call
+            except UsageError:  # the search reports it, if it tries this call
                 pass
         return {name: o.env[name] for name in call.named if name in o.env}
 
@@ -204,7 +204,7 @@ def variables_in(instance: Instance, expressions: Iterable[ir.Expr]) -> set[Hash
     return {access.target for e in expressions for access in _reads(instance, e, {})}
 
 
-def reads_network(rules: Rules) -> bool:
+def reads_network(rules: BindingRules) -> bool:
     """Does a comparison of the binding, or an action of the protocol, ask which messages were sent?"""
     instance = rules.instance
     expressions = [x.expr for kind in rules.kinds for x in (*kind.before, *kind.after)]

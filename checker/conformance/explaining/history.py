@@ -8,10 +8,10 @@ from typing import Any
 
 from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.events.order import Ordering, message_ids
-from spectrace.checker.conformance.explaining.search import Search
-from spectrace.checker.conformance.explaining.validate import Stopped
+from spectrace.checker.conformance.explaining.search import LogSearch
+from spectrace.checker.conformance.explaining.validate import StopPoint
 from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 
 @dataclass
@@ -34,7 +34,7 @@ class MessageHistory:
         return [f"{text}, after it is received here" if self.is_sent_later else text]
 
 
-def message_history(search: Search, logs: list[Log], stopped: Stopped) -> MessageHistory:
+def message_history(search: LogSearch, logs: list[Log], stopped: StopPoint) -> MessageHistory:
     """Reads the logs again, up to the rejected event or the first later one that sends its id."""
     messages = search.rules.messages
     history = MessageHistory()
@@ -48,7 +48,7 @@ def message_history(search: Search, logs: list[Log], stopped: Stopped) -> Messag
     if history.id is MISSING:
         return history
     waiting = {e.seq for e, _ in stopped.ahead}
-    with suppress(Mistake):  # an unreadable line ends what is known
+    with suppress(UsageError):  # an unreadable line ends what is known
         for e in order.events(logs):
             is_earlier = e.seq < stopped.event.seq
             if not is_earlier and history.sent_at:

@@ -26,7 +26,7 @@ class ExtraCopy:
 
 
 @dataclass(frozen=True, slots=True)
-class Discarded:
+class DiscardedId:
     """Stands for the id of a message that the spec has discarded, as its receiver had no use for it."""
 
     message: Rec
@@ -41,7 +41,7 @@ class Delivered:
     key: Any
 
 
-class InFlight:
+class MessagesInFlight:
     """id → message.  Immutable.  `_sum` is the sum of the hashes of all pairs."""
 
     __slots__ = ("_base", "_over", "_sum")
@@ -53,7 +53,7 @@ class InFlight:
         return hash(self._sum)
 
     def __eq__(self, other: object) -> bool:
-        if not isinstance(other, InFlight) or self._sum != other._sum:
+        if not isinstance(other, MessagesInFlight) or self._sum != other._sum:
             return False
         if self._base is other._base:
             return all(self.get(k) == other.get(k) for k in {**self._over, **other._over})
@@ -71,7 +71,7 @@ class InFlight:
         """The first unused copy of an id."""
         return next(c for n in count() if self.get(c := ExtraCopy(key, n)) is None)
 
-    def changed(self, add: MessagesById, gone: Any = None) -> InFlight:
+    def changed(self, add: MessagesById, gone: Any = None) -> MessagesInFlight:
         """A copy with the messages `add`, and without the message whose id is `gone`."""
         new: dict[Any, Rec | None] = dict(add)
         if gone is not None:
@@ -82,5 +82,5 @@ class InFlight:
             total += (0 if m is None else hash((k, m))) - (0 if old is None else hash((k, old)))
         over = {**self._over, **new}
         if len(over) <= 32 + isqrt(len(self._base)):
-            return InFlight(self._base, over, total)
-        return InFlight(dict(InFlight(self._base, over).items()), None, total)
+            return MessagesInFlight(self._base, over, total)
+        return MessagesInFlight(dict(MessagesInFlight(self._base, over).items()), None, total)

@@ -12,29 +12,29 @@ from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding
-from spectrace.checker.conformance.events.expressions import MISSING, Reader
+from spectrace.checker.conformance.events.expressions import MISSING, FieldCompiler
 from spectrace.checker.conformance.events.values import NUMBER, text_of
 from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.core import ir
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.model import Fault, InstanceDecl, Model
-from spectrace.checker.core.recent import Recent
-from spectrace.checker.core.rooms import UNLIMITED_ROOMS
-from spectrace.checker.core.sizes import superfluous
+from spectrace.checker.core.model import FaultDecl, InstanceDecl, Model
+from spectrace.checker.core.recent import RecentCache
+from spectrace.checker.core.rooms import UNLIMITED_CAPACITIES
+from spectrace.checker.core.sizes import removed_sizes
 from spectrace.checker.core.types import INT
 from spectrace.checker.errors import BindError
-from spectrace.checker.settings import nearest
+from spectrace.checker.settings import suggest_name
 
 UNLIMITED = 1 << 30  # larger than any capacity that is needed
-INSTANCE_CACHE = Recent[Instance]()
+INSTANCE_CACHE = RecentCache[Instance]()
 
 
-def instance_for(model: Model, binding: Binding, logs: list[Log], reader: Reader, name: str | None = None) -> Instance:
+def instance_for(model: Model, binding: Binding, logs: list[Log], reader: FieldCompiler, name: str | None = None) -> Instance:
     """The instance that the binding describes.  Raises Mistake, BindError."""
     name = name or binding.instance
     if name is not None and name not in model.instances:
-        raise binding.mistake(f"{model.name} has no instance `{name}`", name, nearest(name, model.instances))
+        raise binding.mistake(f"{model.name} has no instance `{name}`", name, suggest_name(name, model.instances))
     base = model.instances[name] if name else InstanceDecl("trace")
     sizes, names = _sizes(model, binding, logs, reader)
     decl = replace(
@@ -64,29 +64,31 @@ def without_capacity(model: Model) -> Model:
     """The model with unlimited network capacity."""
     plenty = ir.Const(INT, UNLIMITED)
     messages = {n: replace(m, cap=None) for n, m in model.messages.items()}
-    return replace(model, network=replace(model.network, capacity=plenty), messages=messages, rooms=UNLIMITED_ROOMS)
+    return replace(model, network=replace(model.network, capacity=plenty), messages=messages, capacities=UNLIMITED_CAPACITIES)
 
 
-def _fault(model: Model, binding: Binding, text: str) -> Fault:
+def _fault(model: Model, binding: Binding, text: str) -> FaultDecl:
     found = re.fullmatch(r"\s*(crash|stop|loss|duplication)\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d+))?\s*", text)
     if not found or (found[1] in ("crash", "stop") and not found[2]):
         raise binding.mistake(f"`{text}` is no fault", text, "for example `crash(Server) <= 10`, or `loss`")
     known: Any = model.processes if found[1] in ("crash", "stop") else model.messages
     if found[2] and found[2] not in known:
-        raise binding.mistake(f"{model.name} has no `{found[2]}`", text, nearest(found[2], known))
-    return Fault(found[1], found[2], ir.Const(INT, int(found[3] or UNLIMITED)))
+        raise binding.mistake(f"{model.name} has no `{found[2]}`", text, suggest_name(found[2], known))
+    return FaultDecl(found[1], found[2], ir.Const(INT, int(found[3] or UNLIMITED)))
 
 
-def _sizes(model: Model, binding: Binding, logs: list[Log], reader: Reader) -> tuple[dict[str, Any], dict[str, tuple[str, ...]]]:
+def _sizes(
+    model: Model, binding: Binding, logs: list[Log], reader: FieldCompiler
+) -> tuple[dict[str, Any], dict[str, tuple[str, ...]]]:
     sizes: dict[str, Any] = {}
     names: dict[str, tuple[str, ...]] = {}
     found = _sizes_from_logs(binding, logs, reader)
     for key, v in binding.sizes.items():
-        if key in superfluous(model):
+        if key in removed_sizes(model):
             continue
         if key not in model.sorts and key not in model.params:
             known = [*model.sorts, *model.params]
-            raise binding.mistake(f"`{key}` is no sort or parameter of {model.name}", key, nearest(key, known))
+            raise binding.mistake(f"`{key}` is no sort or parameter of {model.name}", key, suggest_name(key, known))
         if isinstance(v, dict):
             v = found[key]
         if key in model.sorts and isinstance(v, list):
@@ -101,7 +103,7 @@ def _sizes(model: Model, binding: Binding, logs: list[Log], reader: Reader) -> t
     return sizes, names
 
 
-def _sizes_from_logs(binding: Binding, logs: list[Log], reader: Reader) -> dict[str, Any]:
+def _sizes_from_logs(binding: Binding, logs: list[Log], reader: FieldCompiler) -> dict[str, Any]:
     """Finds the sizes given by `from` and `max`, in one pass through the logs."""
     wanted: dict[str, tuple[str, list[Any]]] = {}
     for key, v in binding.sizes.items():

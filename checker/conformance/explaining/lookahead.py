@@ -14,10 +14,10 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
-from spectrace.checker.conformance.events.event import Event
+from spectrace.checker.conformance.events.event import LogEvent
 from spectrace.checker.conformance.events.expressions import MISSING, Fields, Getter
 from spectrace.checker.conformance.events.order import Ordering, message_ids
-from spectrace.checker.conformance.events.values import Foreign
+from spectrace.checker.conformance.events.values import ForeignValue
 from spectrace.checker.conformance.explaining.footprints import (
     ANY,
     CONFLICTS,
@@ -28,18 +28,18 @@ from spectrace.checker.conformance.explaining.footprints import (
     depends_on,
     variables_in,
 )
-from spectrace.checker.conformance.explaining.rules import DecodedEvent, Rules
+from spectrace.checker.conformance.explaining.rules import BindingRules, DecodedEvent
 from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.fast_dataclass import dataclass
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
-Chains = dict[Any, list[Event]]  # the events of each node, which cannot overtake one another
+Chains = dict[Any, list[LogEvent]]  # the events of each node, which cannot overtake one another
 EVERYTHING = Access(("everything",), ANY, Mode.WRITE)
 VISIBLE = Access(("properties",), ANY, Mode.WRITE)  # the event changes what a property reads
 
 
 @dataclass(frozen=True)
-class Restart:
+class RestartEvent:
     """An event with which a killed process restarts.  `previous`: the position of its last event."""
 
     decoded: DecodedEvent
@@ -52,15 +52,15 @@ class Lookahead:
     property has refused a step.  Otherwise orders are kept apart for the properties, from the
     first event at or after this position that changes what they read."""
 
-    def __init__(self, rules: Rules, order: Ordering, checked_from: int | None) -> None:
+    def __init__(self, rules: BindingRules, order: Ordering, checked_from: int | None) -> None:
         self.rules = rules
         self.order = order
         self.checked_from = checked_from
         self.footprints = Footprints(rules, exact=checked_from is not None)
         self.conflicts = CONFLICTS
         self.index: dict[tuple[Hashable, Mode], dict[Any, Chains]] = defaultdict(dict)
-        self.restarts: dict[Any, list[Restart]] = defaultdict(list)
-        self.last: Event | None = None
+        self.restarts: dict[Any, list[RestartEvent]] = defaultdict(list)
+        self.last: LogEvent | None = None
         self.sends: Counter[Any] = Counter()  # by id, only with [unlogged]
         self.receipts: Counter[Any] = Counter()
         skipped = rules.binding.skip
@@ -72,16 +72,16 @@ class Lookahead:
         """Reads the logs up to their end or their first error, which the search reports if it
         gets there."""
         previous: dict[Any, int] = {}
-        with suppress(Mistake):
+        with suppress(UsageError):
             for e in self.order.events(logs):
                 kind = self.rules.kind(e)
                 if kind is None:
                     continue
                 self.last = e
-                with suppress(Foreign):  # the search ends at such an event
+                with suppress(ForeignValue):  # the search ends at such an event
                     if self.rules.is_restart(e):
                         o = self.rules.decode(e, kind)
-                        self.restarts[e.node].append(Restart(o, previous.get(e.node, -1), self.footprints.of_last_step(o)))
+                        self.restarts[e.node].append(RestartEvent(o, previous.get(e.node, -1), self.footprints.of_last_step(o)))
                     if self.rules.unlogged and self.rules.messages.paired:
                         self._count_ids(e)
                     if self.order.reorders:
@@ -92,7 +92,7 @@ class Lookahead:
             # The copy that was sent under an id may be gone, and an equal message take its place.
             self.conflicts = {**CONFLICTS, Mode.RECEIVE_BY_ID: (Mode.SEND,)}
 
-    def _count_ids(self, e: Event) -> None:
+    def _count_ids(self, e: LogEvent) -> None:
         sent_ids, received_id = self.message_ids
         self.sends.update(sent_ids(e.data))
         if (message_id := received_id(e.data)) is not MISSING:
@@ -108,7 +108,7 @@ class Lookahead:
             return not self.receipts.keys() <= self.sends.keys()
         return not self.receipts <= self.sends
 
-    def _add(self, e: Event, footprint: Footprint) -> None:
+    def _add(self, e: LogEvent, footprint: Footprint) -> None:
         light = replace(e, lines=[], data={})
         chain = (e.source,) if e.node is None else e.node
         for access in (*footprint, EVERYTHING):
@@ -126,7 +126,7 @@ class Lookahead:
             return footprint | {VISIBLE}
         return footprint
 
-    def horizon(self, e: Event, footprint: Footprint) -> int:
+    def horizon(self, e: LogEvent, footprint: Footprint) -> int:
         """The position of the last event that may overtake e and on which e may depend; -1 if none."""
         if self.restarts:  # a last step can happen at any time, so no two events are independent
             return self._last_overtaker(e, EVERYTHING)
@@ -142,7 +142,7 @@ class Lookahead:
         """Could it matter, properties aside, that one event comes after the other?"""
         return bool(self.restarts) or depends_on(later - {VISIBLE}, earlier, self.conflicts)
 
-    def _last_overtaker(self, e: Event, access: Access) -> int:
+    def _last_overtaker(self, e: LogEvent, access: Access) -> int:
         last = -1
         for mode in self.conflicts[access.mode]:
             by_key = self.index.get((access.target, mode), {})
@@ -155,7 +155,7 @@ class Lookahead:
                         last = max(last, chain[end - 1].seq)
         return last
 
-    def coming_restarts(self, position: int, waiting: set[int]) -> Iterator[Restart]:
+    def coming_restarts(self, position: int, waiting: set[int]) -> Iterator[RestartEvent]:
         """The restarts that are the next event of their process, when all events up to a position
         have happened except the waiting ones."""
         first_open = min(waiting, default=position + 1)

@@ -11,7 +11,7 @@ from spectrace.checker.conformance.explaining.messages import SentLine
 from spectrace.checker.core.values import Rec
 
 
-def matchings(lines: list[SentLine], sent: dict[Rec, int], complete: bool, shared: bool) -> Iterator[MessagesById]:
+def find_matchings(lines: list[SentLine], sent: dict[Rec, int], complete: bool, shared: bool) -> Iterator[MessagesById]:
     """All assignments of messages to lines, each as id → message.  `sent`: message → how often it was sent.  `complete`: each
     message must have a line.  `shared`: one message to several receivers may have several lines."""
     seen: set[Any] = set()

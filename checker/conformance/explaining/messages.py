@@ -12,20 +12,20 @@ from dataclasses import dataclass
 from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding
-from spectrace.checker.conformance.events.event import Event
-from spectrace.checker.conformance.events.expressions import MISSING, Fields, Getter, Reader, key_of
-from spectrace.checker.conformance.events.values import Decoder, Unreadable
-from spectrace.checker.core.instance import Instance, Message
+from spectrace.checker.conformance.events.event import LogEvent
+from spectrace.checker.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
+from spectrace.checker.conformance.events.values import Decoder, UnreadableValue
+from spectrace.checker.core.instance import Instance, MessageType
 from spectrace.checker.core.types import Type
 from spectrace.checker.core.values import Rec, Value
-from spectrace.checker.settings import nearest
+from spectrace.checker.settings import suggest_name
 
 
 @dataclass
-class Pattern:
+class MessagePattern:
     """What is known of a message: its kind, and some values by position in the full record."""
 
-    message: Message
+    message: MessageType
     known: dict[int, Value]
 
     def fits(self, m: Rec) -> bool:
@@ -55,11 +55,11 @@ class AddressedMessage(Rec):
 
 
 @dataclass
-class Received:
+class ReceivedLine:
     """What an event says about the message it received.  `patterns`: one for each kind that it may be.  `open`: it may come from
     outside the log.  `sender`: set only where the spec's message has no sender."""
 
-    patterns: list[Pattern]
+    patterns: list[MessagePattern]
     id: Any
     open: bool
     sender: Identities = None
@@ -70,23 +70,23 @@ class SentLine:
     """What an event says about a message it sent.  `lost`: the sender knows that it did not arrive.  `to`: only where the spec's
     message has no receiver."""
 
-    patterns: list[Pattern]
+    patterns: list[MessagePattern]
     id: Any
     lost: bool
     to: Identities = None
 
 
-class Messages:
+class MessageReader:
     """Reads messages as the binding describes them."""
 
-    def __init__(self, binding: Binding, instance: Instance, reader: Reader, decoder: Decoder) -> None:
+    def __init__(self, binding: Binding, instance: Instance, reader: FieldCompiler, decoder: Decoder) -> None:
         self.binding, self.instance, self.reader, self.decoder = binding, instance, reader, decoder
         self.unknown: Counter[str] = Counter()  # kinds of messages that the binding does not cover
         for name in binding.message:
             if name not in instance.messages:
                 known = instance.messages
                 what = f"{instance.model.name} has no message `{name}`"
-                raise binding.mistake(what, f"message.{name}", nearest(name, known))
+                raise binding.mistake(what, f"message.{name}", suggest_name(name, known))
         self.kinds = {n: self._kind(n, m) for n, m in instance.messages.items()}
         self.receiver_types = {n: self._receiver_types(n) for n in instance.messages}
         self.process_types = self._receiver_types(None)
@@ -110,7 +110,7 @@ class Messages:
     def _optional(self, text: str | None) -> Getter | None:
         return None if text is None else self.reader.read(text)
 
-    def _kind(self, name: str, m: Message) -> tuple[Getter, list[tuple[int, Type, Getter, str]]]:
+    def _kind(self, name: str, m: MessageType) -> tuple[Getter, list[tuple[int, Type, Getter, str]]]:
         given = dict(self.binding.message.get(name, {}))
         when = given.pop("when", f'"{name}" in [type, message, name, kind]')
         names = [n for n, _ in m.payload.fields]
@@ -118,7 +118,7 @@ class Messages:
         if unknown:
             have = f"it has {', '.join(names)}" if names else "it has none"
             raise self.binding.mistake(
-                f"the message {name} has no field `{unknown[0]}`", unknown[0], nearest(unknown[0], names) or have
+                f"the message {name} has no field `{unknown[0]}`", unknown[0], suggest_name(unknown[0], names) or have
             )
         fields = [
             (i, t, self.reader.read(given[n]) if n in given else self.reader.field(n), str(given.get(n, n)))
@@ -128,7 +128,7 @@ class Messages:
 
     # ── reading ──
 
-    def received(self, e: Event) -> Received | None:
+    def received(self, e: LogEvent) -> ReceivedLine | None:
         """What an event says about the message it received; None if it received none of the spec."""
         if not self.when(e.data):
             return None
@@ -142,9 +142,9 @@ class Messages:
             if self.sender and not any(p.message.sender for p in patterns)
             else None
         )
-        return Received(patterns, mid, self.binding.receive.open, sender) if patterns else None
+        return ReceivedLine(patterns, mid, self.binding.receive.open, sender) if patterns else None
 
-    def sent(self, e: Event) -> list[SentLine] | None:
+    def sent(self, e: LogEvent) -> list[SentLine] | None:
         """What an event says about the messages it sent; None if it says nothing."""
         if not self.sends:
             return None
@@ -179,21 +179,21 @@ class Messages:
         """The identities that a field may name, if any."""
         found = set()
         for t in types if raw is not MISSING else ():
-            with suppress(Unreadable):
+            with suppress(UnreadableValue):
                 found.add(self.decoder.read(t, raw))
         return frozenset(found) or None
 
-    def _patterns(self, e: Event, data: Any, text: str) -> list[Pattern]:
+    def _patterns(self, e: LogEvent, data: Any, text: str) -> list[MessagePattern]:
         if text == "missing":  # only the id identifies the message
-            return [Pattern(m, {}) for m in self.instance.messages.values()]
+            return [MessagePattern(m, {}) for m in self.instance.messages.values()]
         if not isinstance(data, dict):
             return []
         found = [n for n, (when, _) in self.kinds.items() if when(data)]
         if not found:
             self.unknown[_title(data)] += 1
-        return [Pattern(self.instance.messages[n], self._known(e, n, data)) for n in found]
+        return [MessagePattern(self.instance.messages[n], self._known(e, n, data)) for n in found]
 
-    def _known(self, e: Event, name: str, data: Fields) -> dict[int, Value]:
+    def _known(self, e: LogEvent, name: str, data: Fields) -> dict[int, Value]:
         known = {}
         for i, t, getter, text in self.kinds[name][1]:
             raw = getter(data)
@@ -201,11 +201,11 @@ class Messages:
                 known[i] = self._read(e, t, raw, f"{text} of {name}")
         return known
 
-    def _add_address(self, e: Event, p: Pattern, t: Type | None, at: int, raw: Any, text: str) -> None:
+    def _add_address(self, e: LogEvent, p: MessagePattern, t: Type | None, at: int, raw: Any, text: str) -> None:
         if t is not None and raw is not MISSING:
             p.known[at % len(p.message.full.fields)] = self._read(e, t, raw, text)
 
-    def _read(self, e: Event, t: Type, raw: Any, text: str) -> Value:
+    def _read(self, e: LogEvent, t: Type, raw: Any, text: str) -> Value:
         return self.decoder.field(e, t, raw, text)
 
 

@@ -12,13 +12,13 @@ from itertools import count
 from math import inf
 from typing import Protocol
 
-from spectrace.checker.conformance.events.event import Event
+from spectrace.checker.conformance.events.event import LogEvent
 from spectrace.checker.conformance.events.order import Ordering
-from spectrace.checker.conformance.explaining.configs import Config, Pending, Statistics, Waiting
-from spectrace.checker.conformance.explaining.failures import Failures
+from spectrace.checker.conformance.explaining.configs import Config, PendingEvent, SearchStatistics, Waiting
+from spectrace.checker.conformance.explaining.failures import EventFailures
 from spectrace.checker.conformance.explaining.footprints import ENABLING, Footprints, depends_on
 from spectrace.checker.conformance.explaining.lookahead import VISIBLE, Lookahead
-from spectrace.checker.conformance.explaining.rules import DecodedEvent, Rules
+from spectrace.checker.conformance.explaining.rules import BindingRules, DecodedEvent
 from spectrace.checker.fast_dataclass import replace
 
 MAX_WAITING = 256  # events that wait at the same time
@@ -31,13 +31,13 @@ NUMBERS = count()  # of pending events; positions can repeat in the mutants of a
 Groups = dict[Waiting, list[Config]]
 
 
-class Steps(Protocol):
+class EventStepper(Protocol):
     """What the orders need of the search."""
 
-    rules: Rules
+    rules: BindingRules
     order: Ordering
-    statistics: Statistics
-    failures: Failures
+    statistics: SearchStatistics
+    failures: EventFailures
     position: int
     checks_properties: bool
 
@@ -51,15 +51,15 @@ class Steps(Protocol):
 class Orders:
     """What both strategies share."""
 
-    def __init__(self, steps: Steps) -> None:
+    def __init__(self, steps: EventStepper) -> None:
         self.steps = steps
         self.order = steps.order
 
-    def _pending(self, o: DecodedEvent, waiting: Iterable[Pending]) -> Pending:
+    def _pending(self, o: DecodedEvent, waiting: Iterable[PendingEvent]) -> PendingEvent:
         earlier = {w.number for w in waiting if not self.order.may_wait(w.decoded.event, o.event)}
-        return Pending(o, next(NUMBERS), predecessors=earlier)
+        return PendingEvent(o, next(NUMBERS), predecessors=earlier)
 
-    def _happen(self, configs: list[Config], event: Pending, rest: Waiting, due: bool) -> list[Config]:
+    def _happen(self, configs: list[Config], event: PendingEvent, rest: Waiting, due: bool) -> list[Config]:
         """The configurations after an event, in which the `rest` waits."""
         before = [c if c.waiting is rest else replace(c, waiting=rest) for c in configs]
         after = self.steps.happen(before, event.decoded)
@@ -73,7 +73,7 @@ class Orders:
 class GreedyOrder(Orders):
     """All configurations have the same waiting events."""
 
-    def __init__(self, steps: Steps) -> None:
+    def __init__(self, steps: EventStepper) -> None:
         super().__init__(steps)
         self.footprints: Footprints | None = None
 
@@ -123,11 +123,11 @@ class AllOrders(Orders):
     Without a `lookahead`, every event depends on all others, and times are taken to increase.
     `stays_open(o)`: the event may have to wait for lines that are not written yet."""
 
-    def __init__(self, steps: Steps, lookahead: Lookahead | None, stays_open: Callable[[DecodedEvent], bool]) -> None:
+    def __init__(self, steps: EventStepper, lookahead: Lookahead | None, stays_open: Callable[[DecodedEvent], bool]) -> None:
         super().__init__(steps)
         self.lookahead = lookahead
         self.stays_open = stays_open
-        self.current: Event | None = None  # the event that was read last
+        self.current: LogEvent | None = None  # the event that was read last
         self.checked_events = 0  # events read from which on the properties are checked
 
     def advance(self, frontier: list[Config], o: DecodedEvent) -> list[Config]:
@@ -151,7 +151,7 @@ class AllOrders(Orders):
                 self.steps.failures.note_due(waiting[0].decoded)
         return self._limit(kept | self._close(reached))
 
-    def _link(self, o: DecodedEvent, waiting: set[Pending]) -> Pending:
+    def _link(self, o: DecodedEvent, waiting: set[PendingEvent]) -> PendingEvent:
         """The new event, related to all that wait in some configuration."""
         event = self._pending(o, waiting)
         if self.lookahead:
@@ -167,7 +167,7 @@ class AllOrders(Orders):
                 event.dependents.add(w.number)
         return event
 
-    def _depends(self, later: Pending, earlier: Pending) -> bool:
+    def _depends(self, later: PendingEvent, earlier: PendingEvent) -> bool:
         if self.lookahead is None or later.footprint is None or earlier.footprint is None:
             return True
         return self.lookahead.depends(later.footprint, earlier.footprint)
@@ -211,12 +211,12 @@ class AllOrders(Orders):
                             reached.setdefault(rest, []).extend(after)
         return kept
 
-    def _happen(self, configs: list[Config], event: Pending, rest: Waiting, due: bool) -> list[Config]:
+    def _happen(self, configs: list[Config], event: PendingEvent, rest: Waiting, due: bool) -> list[Config]:
         if self.lookahead and self.lookahead.checked_from:
             self.steps.checks_properties = self.checked_events > sum(map(self._starts_checks, rest))
         return super()._happen(configs, event, rest, due)
 
-    def _starts_checks(self, event: Pending) -> bool:
+    def _starts_checks(self, event: PendingEvent) -> bool:
         return self.lookahead is not None and self.lookahead.is_checked(event.decoded.event.seq) and _is_visible(event)
 
     def _limit(self, groups: Groups) -> list[Config]:
@@ -256,5 +256,5 @@ def _without(waiting: Waiting, i: int) -> Waiting:
     return (*waiting[:i], *waiting[i + 1 :])
 
 
-def _is_visible(event: Pending) -> bool:
+def _is_visible(event: PendingEvent) -> bool:
     return event.footprint is not None and VISIBLE in event.footprint

@@ -8,24 +8,24 @@ from __future__ import annotations
 from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding
-from spectrace.checker.conformance.events.event import Event
-from spectrace.checker.conformance.events.expressions import MISSING, Getter, Reader
-from spectrace.checker.conformance.events.values import Decoder, Foreign
+from spectrace.checker.conformance.events.event import LogEvent
+from spectrace.checker.conformance.events.expressions import MISSING, FieldCompiler, Getter
+from spectrace.checker.conformance.events.values import Decoder, ForeignValue
 from spectrace.checker.core.binder import Binder
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Apply, Expr, Fit, Read
 from spectrace.checker.core.subtyping import TypeMismatch
-from spectrace.checker.core.traversal import free
-from spectrace.checker.core.types import BOOL, INT, Enum, Int, Option, Record, Seq, Set, Sort, Type, member, show
+from spectrace.checker.core.traversal import free_names
+from spectrace.checker.core.types import BOOL, INT, Enum, Int, Option, Record, Seq, Set, Sort, Type, is_member, show
 from spectrace.checker.core.values import Map, Rec, Value
 from spectrace.checker.errors import SpecErrors
 from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.language import Phrases
-from spectrace.checker.settings import nearest
+from spectrace.checker.settings import suggest_name
 
 
 @dataclass(frozen=True)
-class Path:
+class StatePath:
     """A place in the state: a variable and the steps inside it (an expression for an index, a text for a field)."""
 
     var: str
@@ -35,7 +35,7 @@ class Path:
 
 
 @dataclass
-class Name:
+class BoundName:
     """A name defined in the binding, with its type.  `want` reads the field that it stands for, and `text` is that field as the
     binding writes it."""
 
@@ -47,10 +47,10 @@ class Name:
         self.needs_range_check = isinstance(self.type.elem if isinstance(self.type, Option) else self.type, Int | Record)
 
 
-class PhraseReader:
+class StateExpressionReader:
     """Reads the binding's expressions over the state.  `phrases`: the parser for the model, which is slow to create."""
 
-    def __init__(self, instance: Instance, binding: Binding, reader: Reader, phrases: Phrases) -> None:
+    def __init__(self, instance: Instance, binding: Binding, reader: FieldCompiler, phrases: Phrases) -> None:
         self.instance, self.binding = instance, binding
         self.phrases = phrases
         self.binder = Binder(instance.model, instance.sizes)
@@ -60,13 +60,13 @@ class PhraseReader:
         self.model_types: dict[str, Type] = {}
         self.names = {n: self._name(n, text, reader) for n, text in binding.names.items()}
 
-    def _name(self, name: str, text: str, reader: Reader) -> Name:
+    def _name(self, name: str, text: str, reader: FieldCompiler) -> BoundName:
         kind, equals, want = (part.strip() for part in text.partition("="))
         if not equals or want.startswith("="):
             raise self.binding.mistake(f"`{name}` of [names] is `TYPE = FIELD`, not `{text}`", text)
         t = self.type(kind, text)
         self.model_types[name] = t
-        return Name(self.binder.type(t), reader.read(want, text), want)
+        return BoundName(self.binder.type(t), reader.read(want, text), want)
 
     def type(self, text: str, near: str) -> Type:
         """A type by its name; also `T?`, `set[T]` and `seq[T]`."""
@@ -77,7 +77,7 @@ class PhraseReader:
                 return make(self.type(text[4:-1].strip(), near))
         types = {**self.instance.model.types, "bool": BOOL, "int": INT}
         if text not in types:
-            raise self.binding.mistake(f"{self.instance.model.name} has no type `{text}`", near, nearest(text, types))
+            raise self.binding.mistake(f"{self.instance.model.name} has no type `{text}`", near, suggest_name(text, types))
         return types[text]
 
     def expr(self, text: str) -> tuple[Expr, frozenset[str]]:
@@ -92,7 +92,7 @@ class PhraseReader:
             raise self.binding.mistake(f"`{text}`: {d.message}", text, hint) from None
         except TypeMismatch as why:
             raise self.binding.mistake(f"`{text}`: {why}", text) from None
-        return e, free(e) & frozenset(self.names)
+        return e, free_names(e) & frozenset(self.names)
 
     def condition(self, text: str) -> tuple[Expr, frozenset[str]]:
         e, names = self.expr(text)
@@ -100,7 +100,7 @@ class PhraseReader:
             raise self.binding.mistake(f"`{text}` is a {show(e.type)}, and should be a condition", text)
         return e, names
 
-    def path(self, text: str) -> Path:
+    def path(self, text: str) -> StatePath:
         """A place in the state.  Raises Mistake."""
         e, _ = self.expr(text)
         steps: list[Expr | str] = []
@@ -117,9 +117,9 @@ class PhraseReader:
                     inner = inner.value
                 case _:
                     raise self.binding.mistake(f"`{text}` is no variable or part of one", text)
-        return Path(inner.var, tuple(reversed(steps)), e.type, text)
+        return StatePath(inner.var, tuple(reversed(steps)), e.type, text)
 
-    def env(self, e: Event) -> dict[str, Value]:
+    def env(self, e: LogEvent) -> dict[str, Value]:
         """The values of the names for one event, without those whose field is missing."""
         out = {}
         for name, n in self.names.items():
@@ -127,8 +127,8 @@ class PhraseReader:
             if raw is MISSING or (raw is None and not isinstance(n.type, Option)):
                 continue
             v = out[name] = self.decoder.field(e, n.type, raw, n.text)
-            if n.needs_range_check and not member(v, n.type):
-                raise Foreign(f"{e.place}: `{n.text}`: {v} is no {show(n.type)}")
+            if n.needs_range_check and not is_member(v, n.type):
+                raise ForeignValue(f"{e.place}: `{n.text}`: {v} is no {show(n.type)}")
         return out
 
 
@@ -138,7 +138,7 @@ def overlap(a: Type, b: Type) -> bool:
     return type(a) is type(b) and (not isinstance(a, Sort | Enum | Record) or a.name == b.name)  # type: ignore[attr-defined]
 
 
-def put(machine: Any, state: dict[str, Value], path: Path, env: dict[str, Value], value: Value) -> dict[str, Value]:
+def put(machine: Any, state: dict[str, Value], path: StatePath, env: dict[str, Value], value: Value) -> dict[str, Value]:
     """A copy of the state with `value` at `path`."""
 
     def inside(old: Value, steps: tuple[Any, ...]) -> Value:

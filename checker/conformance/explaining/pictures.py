@@ -8,33 +8,33 @@ from contextlib import suppress
 from pathlib import PurePath
 from typing import Any
 
-from spectrace.checker.conformance.events.event import Event as Logged
+from spectrace.checker.conformance.events.event import LogEvent as Logged
 from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.explaining.configs import Config
-from spectrace.checker.conformance.explaining.messages import Pattern
+from spectrace.checker.conformance.explaining.messages import MessagePattern
 from spectrace.checker.conformance.explaining.rules import EventRule
-from spectrace.checker.conformance.explaining.validate import Result
-from spectrace.checker.core.meaning import World, in_network
+from spectrace.checker.conformance.explaining.validate import LogResult
+from spectrace.checker.core.meaning import EvaluationScope, messages_in_network
 from spectrace.checker.core.values import Rec
-from spectrace.checker.report.display import Change, Display
-from spectrace.checker.report.pictures.behaviour import Behaviour, DrawnStep, Event, TakenMessage
-from spectrace.checker.settings import Mistake
+from spectrace.checker.report.display import Display, StateChange
+from spectrace.checker.report.pictures.behaviour import Diagram, DrawnStep, TakenMessage, TraceEvent
+from spectrace.checker.settings import UsageError
 
 
-class Rejection:
+class RejectionDiagram:
     """Draws the last events before a rejection, and the rejected one.
 
     Where several behaviours explain the log, the values are those of one of them."""
 
-    def __init__(self, result: Result) -> None:
+    def __init__(self, result: LogResult) -> None:
         assert result.stopped
         self.result, self.stopped, self.rules = result, result.stopped, result.rules
         self.display = Display(result.instance)
         self.processes = self.display.processes()
         self.sent: dict[Any, int] = {}  # id of a message, or the message → the event that sent it
 
-    def behaviour(self, **fields: Any) -> Behaviour:
-        """The picture.  fields: other arguments of `Behaviour`."""
+    def behaviour(self, **fields: Any) -> Diagram:
+        """The picture.  fields: other arguments of `Diagram`."""
         s = self.stopped
         configs = [*(p.before[0] for p in s.past), s.before[0]]
         steps = [
@@ -45,7 +45,7 @@ class Rejection:
         omitted = self.result.explained - len(s.past)
         begin = f"after the first {omitted:,} events" if omitted > 0 else "initially"
         first = self.display.cells(configs[0].state)
-        return Behaviour(
+        return Diagram(
             processes=self.processes, owners=self.display.owners(), first=first, steps=steps, begin=begin, wrong=True, **fields
         )
 
@@ -57,7 +57,7 @@ class Rejection:
         passed = self._received(e, before, who)
         name = passed.text.partition("(")[0] if passed else kind.title
         label = f"{who + ': ' if who else ''}{kind.title}{f' {passed.text}' if passed else ''}  ({self._place(e)})"
-        event = Event(who, "handler" if passed else "action", name, passed, tuple(sent))
+        event = TraceEvent(who, "handler" if passed else "action", name, passed, tuple(sent))
         return DrawnStep(label, event, tuple(changes), tuple(text for text, _ in sent), after is None)
 
     def _place(self, e: Logged) -> str:
@@ -70,9 +70,9 @@ class Rejection:
         yield self.stopped.event.lines[0]
         yield from (p.event.lines[0] for p in self.stopped.past)
 
-    def _process(self, e: Logged, changes: list[Change]) -> str | None:
+    def _process(self, e: Logged, changes: list[StateChange]) -> str | None:
         """The process that the binding names, or whose variables change; otherwise the node of the log."""
-        with suppress(Mistake):
+        with suppress(UsageError):
             itself = self.rules.phrase_reader.env(e).get("self")
             name = None if itself is None else self.display.value(itself)
             found = [p for p in self.processes if name is not None and (p == name or p.endswith(f" {name}"))]
@@ -87,7 +87,7 @@ class Rejection:
 
     def _new_messages(self, n: int, e: Logged, before: Config, after: Config) -> Iterator[tuple[str, str | None]]:
         """What an event sends: as its lines say, or what is new in the spec's network."""
-        with suppress(Mistake):
+        with suppress(UsageError):
             for line in self.rules.messages.sent(e) or ():
                 if line.id is not MISSING and line.patterns:
                     self.sent[line.id] = n
@@ -97,11 +97,11 @@ class Rejection:
             yield self.display.message(m, ends=False), self.display.receiver(m)
 
     def _network(self, c: Config) -> Counter[Rec]:
-        world = World(self.result.instance, c.state)
-        return Counter(m for name in self.result.instance.messages for m in in_network(world, name))
+        world = EvaluationScope(self.result.instance, c.state)
+        return Counter(m for name in self.result.instance.messages for m in messages_in_network(world, name))
 
     def _received(self, e: Logged, before: Config, who: str | None) -> TakenMessage | None:
-        with suppress(Mistake):
+        with suppress(UsageError):
             got = self.rules.messages.received(e)
             if got is None or not got.patterns:
                 return None
@@ -123,11 +123,11 @@ class Rejection:
             return None
         return self._process(self.stopped.past[at - 1].event, [])
 
-    def _text(self, p: Pattern) -> str:
+    def _text(self, p: MessagePattern) -> str:
         m = p.whole()
         return self.display.message(m, ends=False) if m else p.message.name
 
 
-def of_log(result: Result, **fields: Any) -> Behaviour:
+def draw_rejected_log(result: LogResult, **fields: Any) -> Diagram:
     """The picture of a rejected log."""
-    return Rejection(result).behaviour(**fields)
+    return RejectionDiagram(result).behaviour(**fields)

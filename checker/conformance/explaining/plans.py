@@ -12,20 +12,20 @@ import re
 from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding, Texts
-from spectrace.checker.conformance.events.compiler import parsed
-from spectrace.checker.conformance.events.expressions import Getter, Reader
-from spectrace.checker.conformance.explaining.messages import Messages
-from spectrace.checker.conformance.explaining.phrases import PhraseReader, overlap
+from spectrace.checker.conformance.events.compiler import parse_expression
+from spectrace.checker.conformance.events.expressions import FieldCompiler, Getter
+from spectrace.checker.conformance.explaining.messages import MessageReader
+from spectrace.checker.conformance.explaining.phrases import StateExpressionReader, overlap
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Choose, base_name
 from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.types import Type
 from spectrace.checker.fast_dataclass import dataclass
-from spectrace.checker.settings import Mistake, nearest
+from spectrace.checker.settings import UsageError, suggest_name
 
 
 @dataclass(frozen=True, eq=False)
-class Call:
+class ActionCall:
     """One action with its arguments: name → (type, field, the field's text).  `named`: parameters that take their value from
     [names].  `indexed`: an argument uses the number of the round, `i`.  `only_received`: only for the message that the event
     received."""
@@ -38,19 +38,24 @@ class Call:
 
 
 @dataclass(frozen=True, eq=False)
-class Item:
+class PlanItem:
     """One place in a plan.  kind: "" once, "?" optional, "*" any number of times, "n" as often as `count` says."""
 
-    calls: tuple[Call, ...]
+    calls: tuple[ActionCall, ...]
     kind: str = ""
     count: Getter | None = None
 
 
-class Planner:
+class PlanParser:
     """Parses plans."""
 
     def __init__(
-        self, binding: Binding, instance: Instance, reader: Reader, phrase_reader: PhraseReader, messages: Messages
+        self,
+        binding: Binding,
+        instance: Instance,
+        reader: FieldCompiler,
+        phrase_reader: StateExpressionReader,
+        messages: MessageReader,
     ) -> None:
         self.binding, self.instance, self.reader, self.phrase_reader, self.messages = (
             binding,
@@ -60,18 +65,18 @@ class Planner:
             messages,
         )
 
-    def plan(self, text: str, args: Texts, near: Any) -> list[Item]:
-        """The items of a plan.  Raises Mistake."""
+    def plan(self, text: str, args: Texts, near: Any) -> list[PlanItem]:
+        """The items of a plan.  Raises UsageError."""
         used: set[str] = set()
         items = [self._item(part.strip(), args, used, near) for part in _split(text, ";") if part.strip()]
         unknown = [a for a in args if a not in used]
         if unknown:
             have = sorted({n for i in items for c in i.calls for n in _parameters(c.action)})
-            hint = nearest(unknown[0], have) or (f"there are {', '.join(have)}" if have else None)
+            hint = suggest_name(unknown[0], have) or (f"there are {', '.join(have)}" if have else None)
             raise self.binding.mistake(f"no step of `{text}` has a parameter or choice `{unknown[0]}`", near, hint)
         return items
 
-    def _item(self, text: str, args: Texts, used: set[str], near: Any) -> Item:
+    def _item(self, text: str, args: Texts, used: set[str], near: Any) -> PlanItem:
         kind, count = "", None
         times = re.fullmatch(r"(\([^{]*\)|[^({]+)\{([^{}]*)\}(.*)", text)
         if times:
@@ -81,9 +86,9 @@ class Planner:
         if text.startswith("(") and text.endswith(")"):
             text = text[1:-1]
         calls = [c for part in _split(text, "|") for c in self._calls(part.strip(), args, used, near)]
-        return Item(tuple(calls), kind, count)
+        return PlanItem(tuple(calls), kind, count)
 
-    def _calls(self, text: str, args: Texts, used: set[str], near: Any) -> list[Call]:
+    def _calls(self, text: str, args: Texts, used: set[str], near: Any) -> list[ActionCall]:
         name, bracket, inside = text.partition("(")
         own: Texts = {}
         if bracket:
@@ -93,8 +98,8 @@ class Planner:
 
     def _arguments(self, inside: str, text: str, near: Any) -> Texts:
         try:
-            call: ast.expr | None = parsed("f(" + inside)
-        except Mistake:
+            call: ast.expr | None = parse_expression("f(" + inside)
+        except UsageError:
             call = None
         if not isinstance(call, ast.Call) or call.args or any(k.arg is None for k in call.keywords):
             raise self.binding.mistake(f"`{text}`: arguments are written `name = field`", near)
@@ -115,13 +120,13 @@ class Planner:
         ]
         if not found:
             known = sorted({a.name.split("#")[0] for a in actions})
-            hint = nearest(name, known) or f"there are {', '.join(known)}"
+            hint = suggest_name(name, known) or f"there are {', '.join(known)}"
             if name.split(" ")[0] in ("crash", "stop", "loss", "duplication"):
                 hint = f'declare it: `faults = ["{name.split(" ")[0]}{f"({name.split()[1]})" if " " in name else ""}"]`'
             raise self.binding.mistake(f"{self.instance.model.name} has no step `{name}`", near, hint)
         return found
 
-    def _call(self, action: Transition, args: Texts, own: set[str], used: set[str], near: Any, only_received: bool) -> Call:
+    def _call(self, action: Transition, args: Texts, own: set[str], used: set[str], near: Any, only_received: bool) -> ActionCall:
         parameters = _parameters(action)
         given = {n: x for n, x in args.items() if n in parameters}
         unknown = own - set(given)
@@ -133,7 +138,7 @@ class Planner:
         indexed = any(isinstance(x, str) and re.search(r"\bi\b", x) for x in given.values())
         names = self.phrase_reader.names
         named = tuple(n for n, t in parameters.items() if n not in given and n in names and overlap(t, names[n].type))
-        return Call(action, read, named, indexed, only_received)
+        return ActionCall(action, read, named, indexed, only_received)
 
 
 def _parameters(action: Transition) -> dict[str, Type]:

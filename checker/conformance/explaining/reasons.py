@@ -7,31 +7,38 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from spectrace.checker.conformance.events.event import Event
+from spectrace.checker.conformance.events.event import LogEvent
 from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.explaining.configs import Config, Note, Progress
+from spectrace.checker.conformance.explaining.configs import Config, EventProgress, RejectionNote
 from spectrace.checker.conformance.explaining.delivery import matches
 from spectrace.checker.conformance.explaining.history import MessageHistory
-from spectrace.checker.conformance.explaining.messages import Pattern
+from spectrace.checker.conformance.explaining.messages import MessagePattern
 from spectrace.checker.conformance.explaining.phrases import overlap
-from spectrace.checker.conformance.explaining.plans import Call
-from spectrace.checker.conformance.explaining.rules import Comparison, EventRule
-from spectrace.checker.conformance.explaining.search import Search
-from spectrace.checker.conformance.explaining.validate import Stopped
-from spectrace.checker.conformance.following.steps import Machine, TooOpen, fault_text
+from spectrace.checker.conformance.explaining.plans import ActionCall
+from spectrace.checker.conformance.explaining.rules import EventRule, StateComparison
+from spectrace.checker.conformance.explaining.search import LogSearch
+from spectrace.checker.conformance.explaining.validate import StopPoint
+from spectrace.checker.conformance.following.steps import StepRunner, TooManyOpenValues, fault_text
 from spectrace.checker.core import model as m
 from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance, Message, Transition
+from spectrace.checker.core.instance import Instance, MessageType, Transition
 from spectrace.checker.core.ir import Const, base_name
-from spectrace.checker.core.meaning import Fault, State, World, in_network, in_order, take
-from spectrace.checker.core.types import INT, Type, member, values
+from spectrace.checker.core.meaning import (
+    EvaluationError,
+    EvaluationScope,
+    State,
+    consume_message,
+    messages_in_network,
+    sort_elements,
+)
+from spectrace.checker.core.types import INT, Type, is_member, values
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.errors import BindError
 from spectrace.checker.fast_dataclass import Same
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.explain import Explainer
 from spectrace.checker.report.stuck import obstacle, run
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 from spectrace.checker.source import line_name
 from spectrace.checker.verdict import Step
 
@@ -47,27 +54,27 @@ def _with_other_faults(of: Same[Instance]) -> Instance:
     model, name = instance.model, instance.name
     known = {(f.kind, f.target) for f in model.instances[name].faults}
     new = [("crash", p) for p in model.processes] + ([("loss", None)] if instance.network != "set" else [])
-    faults = tuple(m.Fault(k, p, Const(INT, 1)) for k, p in new if (k, p) not in known)
+    faults = tuple(m.FaultDecl(k, p, Const(INT, 1)) for k, p in new if (k, p) not in known)
     return bind(replace(model, instances={name: replace(model.instances[name], faults=faults)}), name, dict(instance.sizes))
 
 
 class Reasons:
     """Describes the notes of one search."""
 
-    def __init__(self, search: Search, instance: Instance | None = None) -> None:
+    def __init__(self, search: LogSearch, instance: Instance | None = None) -> None:
         self.search, self.instance, self.machine = search, instance or search.instance, search.machine
         self.display, self.explainer = Display(self.instance), Explainer(self.instance)
         self.source = self.instance.model.source
         self.history = MessageHistory()
 
-    def describe(self, notes: list[Note], s: Stopped, limit: int) -> tuple[list[str], list[dict[str, Any]]]:
+    def describe(self, notes: list[RejectionNote], s: StopPoint, limit: int) -> tuple[list[str], list[dict[str, Any]]]:
         """At most `limit` distinct reasons, best first; and the values that differ, as data."""
         rows: dict[str, int] = {}
         different: list[dict[str, Any]] = []
         for n in notes:
             try:
                 lines = list(self._note(n, s, different))
-            except (Fault, Mistake, TooOpen):
+            except (EvaluationError, UsageError, TooManyOpenValues):
                 lines = []
             for line in lines:
                 rows.setdefault(line, RANK.index(n.kind) if n.kind in RANK else len(RANK))
@@ -75,7 +82,7 @@ class Reasons:
         unique = {(d["expression"], d["when"], str(d["spec"])): d for d in different}
         return best[:limit], list(unique.values())[:limit]
 
-    def _note(self, n: Note, s: Stopped, different: list[dict[str, Any]]) -> Iterator[str]:
+    def _note(self, n: RejectionNote, s: StopPoint, different: list[dict[str, Any]]) -> Iterator[str]:
         match n.kind:
             case "after" | "before":
                 yield self._differs(n, different)
@@ -104,10 +111,10 @@ class Reasons:
 
     # ── one method for each kind of note ──
 
-    def _differs(self, n: Note, different: list[dict[str, Any]]) -> str:
+    def _differs(self, n: RejectionNote, different: list[dict[str, Any]]) -> str:
         comparison, want, got = n.what
         when = "after the step" if n.kind == "after" else "before the step"
-        if isinstance(got, Fault):
+        if isinstance(got, EvaluationError):
             return f"{when} `{comparison.text}` has no value: {got.text}"
         spec = self.value(got, comparison.type)
         if comparison.want is None:
@@ -120,24 +127,24 @@ class Reasons:
         different.append({"expression": comparison.text, "when": n.kind, "spec": spec, "log": log, "field": comparison.field})
         return f"{when} `{comparison.text}` is {spec} in the spec, but {log} in the log (`{comparison.field}`)"
 
-    def _operands(self, comparison: Comparison, n: Note) -> str:
+    def _operands(self, comparison: StateComparison, n: RejectionNote) -> str:
         env = self.search.rules.phrase_reader.env(self._event) if self._event else {}
-        pairs = self.explainer.values(comparison.expr, env, World(self.instance, n.state or {}))
+        pairs = self.explainer.values(comparison.expr, env, EvaluationScope(self.instance, n.state or {}))
         return ": " + ", ".join(f"{a} = {b}" for a, b in pairs) if pairs else ""
 
-    _event: Event | None = None
+    _event: LogEvent | None = None
 
-    def _blocked(self, call: Call, args: dict[str, Value], message: Rec | None, state: State) -> Iterator[str]:
+    def _blocked(self, call: ActionCall, args: dict[str, Value], message: Rec | None, state: State) -> Iterator[str]:
         label, seen = self._label(call, args), False
         for env in self._params(call.action.params, args):
-            world = World(self.instance, state)
+            world = EvaluationScope(self.instance, state)
             bound = dict(env)
             if message is not None and call.action.receive:
                 bound.update(zip(call.action.receive.fields, message.values, strict=False))
                 if call.action.receive.sender:
                     bound[call.action.receive.sender] = message.values[-1]
                 if not self.search.machine.network_outside:
-                    world = World(self.instance, take(world, self.instance.messages[message.name], message))
+                    world = EvaluationScope(self.instance, consume_message(world, self.instance.messages[message.name], message))
             for stop in run(call.action.body, bound, world):
                 if stop.kind == "blocked":
                     seen = True
@@ -153,11 +160,11 @@ class Reasons:
             return
         (name, t), rest = params[0], params[1:]
         key = base_name(name)
-        for v in ([given[key]] if member(given[key], t) else []) if key in given else values(t):
+        for v in ([given[key]] if is_member(given[key], t) else []) if key in given else values(t):
             for env in self._params(rest, given):
                 yield {name: v, **env}
 
-    def _received(self, n: Note) -> Iterator[str]:
+    def _received(self, n: RejectionNote) -> Iterator[str]:
         """Why a handler, or the event as a whole, has no message to receive."""
         r, known, me = n.what
         who = f"{self._label(n.call, {})}: " if n.call else ""
@@ -190,11 +197,13 @@ class Reasons:
             assert decl
             yield f"{who}no message {self._pattern(patterns[0]) if patterns else decl.name} is on its way here"
 
-    def _queued(self, n: Note, decl: Message, me: Value, patterns: list[Pattern], known: Rec | None) -> Rec | None:
+    def _queued(
+        self, n: RejectionNote, decl: MessageType, me: Value, patterns: list[MessagePattern], known: Rec | None
+    ) -> Rec | None:
         """A message in a fifo channel that a handler could receive if it were the first."""
         if self.instance.network != "fifo" or n.state is None:
             return None
-        messages = in_network(World(self.instance, n.state), decl.name)
+        messages = messages_in_network(EvaluationScope(self.instance, n.state), decl.name)
         return next((x for x in messages if known in (None, x) and matches(x, decl, me, patterns)), None)
 
     def _no_duplicate(self) -> str:
@@ -204,7 +213,7 @@ class Reasons:
             return "the faults of the instance allow no further copy here"
         return 'the network makes no copies (`faults = ["duplication"]` in the binding allows them)'
 
-    def _astray(self, n: Note) -> str:
+    def _astray(self, n: RejectionNote) -> str:
         r, m, to, sender = n.what
         ends = [f"was sent to {' or '.join(sorted(map(self.value, to)))}, and another receives it"] if to else []
         ends += (
@@ -212,7 +221,7 @@ class Reasons:
         )
         return f"the message {r.id}, {self.display.message(m)}, {', and '.join(ends)}"
 
-    def _sent(self, n: Note) -> str:
+    def _sent(self, n: RejectionNote) -> str:
         lines, sent = n.what
         spec = ", ".join(self.display.sent(m) for m in sent) or "nothing"
         log = ", ".join(" or ".join(map(self._pattern, x.patterns)) for x in lines) or "nothing"
@@ -225,7 +234,7 @@ class Reasons:
         inside = [f"{n} = {self.value(p.known[i], t)}" for i, (n, t) in enumerate(fields) if i in p.known]
         return f"{p.message.name}({', '.join(inside)})"
 
-    def _property(self, n: Note) -> str:
+    def _property(self, n: RejectionNote) -> str:
         breach, _ = n.what
         p = breach.property
         assignment = ", ".join(f"{k} = {self.value(v)}" for k, v in breach.env)
@@ -242,7 +251,7 @@ class Reasons:
         text = self.display.value(v, t)
         return text if len(text) <= 160 else text[:158] + " …"
 
-    def _label(self, call: Call | None, args: dict[str, Value]) -> str:
+    def _label(self, call: ActionCall | None, args: dict[str, Value]) -> str:
         if call is None:
             return ""
         inside = ", ".join(f"{n} = {self.value(v)}" for n, v in args.items())
@@ -252,23 +261,23 @@ class Reasons:
     def _place(self, node: Any) -> str:
         return self.instance.model.place(node)
 
-    def reads_as(self, e: Event, kind: EventRule) -> str:
+    def reads_as(self, e: LogEvent, kind: EventRule) -> str:
         """How the binding reads a line."""
         self._event = e
         try:
             names = self.search.rules.phrase_reader.env(e)
-        except Mistake:
+        except UsageError:
             names = {}
         assignment = ", ".join(f"{n} = {self.value(v)}" for n, v in names.items())
         at = f", {self.search.binding.file}:{kind.rule.at}" if kind.rule.at else ""
         return f"{kind.title}{at}" + (f", with {assignment}" if assignment else "")
 
-    def past(self, e: Event, kind: EventRule) -> str:
+    def past(self, e: LogEvent, kind: EventRule) -> str:
         return f"{e.place}  {kind.title}"
 
     # ── alternatives ──
 
-    def enabled(self, c: Config, e: Event) -> list[str]:
+    def enabled(self, c: Config, e: LogEvent) -> list[str]:
         """The steps that this process (or any, if unknown) could take: at most two for each action, and one for steps that differ
         only in a choice."""
         found: dict[str, dict[str, str]] = {}
@@ -279,12 +288,12 @@ class Reasons:
         shown = [label for labels in found.values() for label in list(labels.values())[:2]]
         return sorted(shown, key=lambda x: " receives " not in x)[:8]
 
-    def steps(self, c: Config, e: Event, actions: Iterable[Transition] | None = None) -> Iterator[tuple[str, Config]]:
+    def steps(self, c: Config, e: LogEvent, actions: Iterable[Transition] | None = None) -> Iterator[tuple[str, Config]]:
         """The steps that are possible in a configuration for the process of the event, each as its label and the configuration
         after it."""
         try:
             env = self.search.rules.phrase_reader.env(e)
-        except Mistake:
+        except UsageError:
             env = {}
         names = self.search.rules.phrase_reader.names
         for action in self.instance.actions if actions is None else actions:
@@ -293,13 +302,13 @@ class Reasons:
             for message in self._messages(action, c, own.get("self")):
                 yield from self._steps(action, c, own, message)
 
-    def faults(self, c: Config, e: Event) -> Iterator[tuple[str, Config]]:
+    def faults(self, c: Config, e: LogEvent) -> Iterator[tuple[str, Config]]:
         """The crashes and losses that are possible in a configuration, of the kinds that the binding does not declare."""
         try:
             other = _with_other_faults(Same(self.instance))
             with_faults = Reasons(self.search, other)
-            with_faults.machine = Machine(other, self.search.machine.network_outside)
-        except (BindError, Mistake):
+            with_faults.machine = StepRunner(other, self.search.machine.network_outside)
+        except (BindError, UsageError):
             return
         extra = {v.name: v.init.value for v in other.vars.values() if v.name not in c.state and isinstance(v.init, Const)}
         inside = replace(c, state={**c.state, **extra})
@@ -310,10 +319,10 @@ class Reasons:
         if action.receive is None:
             return [None]
         decl = self.instance.messages[action.receive.message]
-        there = self.search.delivery.in_flight(c, Progress(c.state), decl, MISSING, me, [])
+        there = self.search.delivery.in_flight(c, EventProgress(c.state), decl, MISSING, me, [])
         n = len(decl.payload.fields)
         fit = [m for m in there if m.name == decl.name and (not decl.to or me is None or m.values[n] == me)]
-        return list(in_order(list(dict.fromkeys(fit))))[:4]
+        return list(sort_elements(list(dict.fromkeys(fit))))[:4]
 
     def _steps(self, action: Transition, c: Config, own: dict[str, Value], message: Rec | None) -> Iterator[tuple[str, Config]]:
         machine = self.machine
@@ -334,7 +343,7 @@ class Reasons:
                 yield self.display.label(step, c.state), replace(c, state=state, in_flight=in_flight)
                 if count >= 8:
                     return
-        except TooOpen:
+        except TooManyOpenValues:
             return
 
 

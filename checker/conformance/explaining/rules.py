@@ -12,12 +12,12 @@ from dataclasses import field, replace
 from functools import cached_property
 from typing import Any
 
-from spectrace.checker.conformance.events.binding import Binding, Rule, SilentSteps, Texts, UnloggedSteps
-from spectrace.checker.conformance.events.event import Event
-from spectrace.checker.conformance.events.expressions import MISSING, Fields, Getter, Reader, Round
-from spectrace.checker.conformance.explaining.messages import Messages, Received, SentLine
-from spectrace.checker.conformance.explaining.phrases import Path, PhraseReader
-from spectrace.checker.conformance.explaining.plans import Call, Item, Planner
+from spectrace.checker.conformance.events.binding import Binding, EventSection, SilentSteps, Texts, UnloggedSteps
+from spectrace.checker.conformance.events.event import LogEvent
+from spectrace.checker.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, Round
+from spectrace.checker.conformance.explaining.messages import MessageReader, ReceivedLine, SentLine
+from spectrace.checker.conformance.explaining.phrases import StateExpressionReader, StatePath
+from spectrace.checker.conformance.explaining.plans import ActionCall, PlanItem, PlanParser
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.meaning import State
@@ -25,11 +25,11 @@ from spectrace.checker.core.types import Type
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.language import Phrases
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 
 @dataclass
-class Comparison:
+class StateComparison:
     """Compares an expression over the state with a field of the event; without a field, the expression is a condition that must
     hold."""
 
@@ -44,10 +44,10 @@ class Comparison:
 
 
 @dataclass
-class Setting:
+class InitialSetting:
     """A part of the initial state, and the field that gives it."""
 
-    path: Path
+    path: StatePath
     field: str
     want: Getter
 
@@ -56,12 +56,12 @@ class Setting:
 class EventRule:
     """An [[event]] of the binding, compiled."""
 
-    rule: Rule
+    rule: EventSection
     when: Getter
-    plans: list[list[Item]]
-    before: list[Comparison]
-    after: list[Comparison]
-    sets: list[Setting]
+    plans: list[list[PlanItem]]
+    before: list[StateComparison]
+    after: list[StateComparison]
+    sets: list[InitialSetting]
     seen: int = 0  # how many events it has explained
 
     @property
@@ -76,16 +76,16 @@ class SilentRule:
 
     silent: SilentSteps
     when: Getter
-    plan: list[Item]
-    own_plan: list[Item]
+    plan: list[PlanItem]
+    own_plan: list[PlanItem]
 
 
 @dataclass(frozen=True)
-class Unlogged:
+class UnloggedRule:
     """An [unlogged] of the binding, compiled."""
 
     when: Getter
-    plans: list[list[Item]]
+    plans: list[list[PlanItem]]
 
     @cached_property
     def reads_fields(self) -> bool:
@@ -99,71 +99,71 @@ class DecodedEvent:
     """A decoded event: the values of its [names] (`env`), the values to compare before and after it, its messages, and the parts
     of the initial state that it sets."""
 
-    event: Event
+    event: LogEvent
     kind: EventRule
     env: dict[str, Value]
-    before: list[tuple[Comparison, Value]]
-    after: list[tuple[Comparison, Value]]
-    received: Received | None
+    before: list[tuple[StateComparison, Value]]
+    after: list[tuple[StateComparison, Value]]
+    received: ReceivedLine | None
     sent: list[SentLine] | None
-    sets: list[tuple[Setting, Value]]
+    sets: list[tuple[InitialSetting, Value]]
     args: dict[Any, list[dict[str, Value]]] = field(default_factory=dict)  # a cache: call → its arguments in each round
     line_counts: dict[Rec, int] = field(default_factory=dict)  # message → how many lines may report it
     last_messages: dict[Any, dict[Rec, State]] = field(default_factory=dict)  # a cache: what killed processes can have sent
     late: bool = False  # it sets the initial state of a node that has already taken a step
 
 
-def _actions(plans: list[list[Item]]) -> set[str]:
+def _actions(plans: list[list[PlanItem]]) -> set[str]:
     return {c.action.name for c in calls_in(plans)}
 
 
-def calls_in(plans: Iterable[list[Item]]) -> Iterator[Call]:
+def calls_in(plans: Iterable[list[PlanItem]]) -> Iterator[ActionCall]:
     return (call for plan in plans for item in plan for call in item.calls)
 
 
-def without_names(plan: list[Item], names: Iterable[str]) -> list[Item]:
+def without_names(plan: list[PlanItem], names: Iterable[str]) -> list[PlanItem]:
     """The plan in which these parameters do not take their values from [names]."""
     freed = set(names)
     if not any(freed.intersection(call.named) for call in calls_in([plan])):
         return plan
 
-    def free(call: Call) -> Call:
+    def free(call: ActionCall) -> ActionCall:
         return replace(call, named=tuple(name for name in call.named if name not in freed))
 
     return [replace(item, calls=tuple(map(free, item.calls))) for item in plan]
 
 
-class Rules:
+class BindingRules:
     """All rules of a binding, for one instance."""
 
-    def __init__(self, binding: Binding, instance: Instance, reader: Reader, phrases: Phrases) -> None:
+    def __init__(self, binding: Binding, instance: Instance, reader: FieldCompiler, phrases: Phrases) -> None:
         self.binding, self.instance, self.reader = binding, instance, reader
-        self.phrase_reader = PhraseReader(instance, binding, reader, phrases)
+        self.phrase_reader = StateExpressionReader(instance, binding, reader, phrases)
         self.decoder = self.phrase_reader.decoder
-        self.messages = Messages(binding, instance, reader, self.decoder)
-        self.planner = Planner(binding, instance, reader, self.phrase_reader, self.messages)
+        self.messages = MessageReader(binding, instance, reader, self.decoder)
+        self.planner = PlanParser(binding, instance, reader, self.phrase_reader, self.messages)
         self.ignored: Counter[str] = Counter()
         self.ignore = [(text, self.reader.read(text)) for text in binding.ignore]
         self.general = self._comparisons(binding.before), self._comparisons(binding.after)
         self.kinds = [self._kind(r) for r in binding.event]
         if binding.receive.when != "false":
-            self.kinds.append(self._kind(Rule("receive", binding.receive.when, "receive")))
+            self.kinds.append(self._kind(EventSection("receive", binding.receive.when, "receive")))
         self.silent_rules = [self._silent_rule(s) for s in binding.silent]
         self.unlogged = self._unlogged(binding.unlogged) if binding.unlogged.do else None
         logged = [p for k in self.kinds for p in k.plans] + [q.plan for q in self.silent_rules]
         self.unlogged_only = _actions(self.unlogged.plans if self.unlogged else []) - _actions(logged)
         if not self.kinds:
-            raise Mistake(f"{binding.file}: it has no [[event]], so it describes no line", "see `spectrace docs validate`")
+            raise UsageError(f"{binding.file}: it has no [[event]], so it describes no line", "see `spectrace docs validate`")
 
     # ── compile the binding ──
 
-    def _kind(self, r: Rule) -> EventRule:
+    def _kind(self, r: EventSection) -> EventRule:
         own_before, own_after = self._comparisons(r.before), self._comparisons(r.after)
         before = [*(self.general[0] if r.observe else []), *own_before, *self._conditions(r.require_before)]
         after = [*(self.general[1] if r.observe else []), *own_after, *self._conditions(r.require)]
         texts = [r.do] if isinstance(r.do, str) else r.do
         plans = [self.planner.plan(t, r.args, r.at) for t in texts]
-        sets = [Setting(self.phrase_reader.path(lhs), str(rhs), self.reader.read(rhs)) for lhs, rhs in r.set.items()]
+        sets = [InitialSetting(self.phrase_reader.path(lhs), str(rhs), self.reader.read(rhs)) for lhs, rhs in r.set.items()]
         return EventRule(r, self.reader.read(r.when), plans, before, after, sets)
 
     def _silent_rule(self, s: SilentSteps) -> SilentRule:
@@ -174,25 +174,25 @@ class Rules:
 
     def add_silent_rule(self, actions: list[Transition]) -> None:
         """Lets one of these actions happen silently before each event."""
-        plan = [Item(tuple(Call(action, {}, ()) for action in actions))]
+        plan = [PlanItem(tuple(ActionCall(action, {}, ()) for action in actions))]
         steps = SilentSteps(" | ".join(dict.fromkeys(action.name for action in actions)))
         self.silent_rules.append(SilentRule(steps, self.reader.read(steps.when), plan, plan))
 
-    def calls(self) -> Iterator[Call]:
+    def calls(self) -> Iterator[ActionCall]:
         """All calls of all rules."""
         yield from calls_in(plan for kind in self.kinds for plan in kind.plans)
         yield from calls_in(rule.plan for rule in self.silent_rules)
         yield from calls_in(self.unlogged.plans if self.unlogged else ())
 
-    def is_restart(self, e: Event) -> bool:
+    def is_restart(self, e: LogEvent) -> bool:
         """May a last step that left no line have come before this event?"""
         return self.unlogged is not None and bool(self.unlogged.when(e.data))
 
-    def _unlogged(self, s: UnloggedSteps) -> Unlogged:
+    def _unlogged(self, s: UnloggedSteps) -> UnloggedRule:
         texts = [s.do] if isinstance(s.do, str) else s.do
-        return Unlogged(self.reader.read(s.when), [self.planner.plan(t, s.args, t) for t in texts])
+        return UnloggedRule(self.reader.read(s.when), [self.planner.plan(t, s.args, t) for t in texts])
 
-    def _comparisons(self, table: Texts) -> list[Comparison]:
+    def _comparisons(self, table: Texts) -> list[StateComparison]:
         out = []
         for lhs, rhs in table.items():
             as_before = isinstance(rhs, dict)
@@ -200,20 +200,20 @@ class Rules:
                 raise self.binding.mistake(f"`{lhs}` is a field, or {{ update = FIELD }}", lhs)
             text = rhs["update"] if as_before else rhs
             e, names = self.phrase_reader.expr(lhs)
-            out.append(Comparison(lhs, e, e.type, names, str(text), self.reader.read(text), as_before))
+            out.append(StateComparison(lhs, e, e.type, names, str(text), self.reader.read(text), as_before))
         return out
 
-    def _conditions(self, texts: Iterable[str]) -> list[Comparison]:
+    def _conditions(self, texts: Iterable[str]) -> list[StateComparison]:
         out = []
         for text in texts:
             e, names = self.phrase_reader.condition(text)
-            out.append(Comparison(text, e, e.type, names))
+            out.append(StateComparison(text, e, e.type, names))
         return out
 
     # ── decode an event ──
 
-    def kind(self, e: Event) -> EventRule | None:
-        """The rule for an event, None if it is ignored.  Raises Mistake if there is none."""
+    def kind(self, e: LogEvent) -> EventRule | None:
+        """The rule for an event, None if it is ignored.  Raises UsageError if there is none."""
         for text, when in self.ignore:
             if when(e.data):
                 self.ignored[text] += len(e.lines)
@@ -221,13 +221,13 @@ class Rules:
         for k in self.kinds:
             if k.when(e.data):
                 return k
-        raise Mistake(
+        raise UsageError(
             f"{e.place}: no [[event]] of {self.binding.file} matches this line, and it is not ignored: {_shown(e.data)}",
             "add a rule for it, or a condition to `ignore`",
         )
 
-    def decode(self, e: Event, kind: EventRule) -> DecodedEvent:
-        """Decodes an event.  Raises Mistake if a field is not of the expected type."""
+    def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
+        """Decodes an event.  Raises UsageError if a field is not of the expected type."""
         env = self.phrase_reader.env(e)
         received = self.messages.received(e)
         sent = self.messages.sent(e) if kind.rule.sends else None
@@ -236,8 +236,10 @@ class Rules:
             e, kind, env, self._wanted(e, kind.before, env), self._wanted(e, kind.after, env), received, sent, sets
         )
 
-    def _wanted(self, e: Event, comparisons: list[Comparison], env: dict[str, Value]) -> list[tuple[Comparison, Value]]:
-        out: list[tuple[Comparison, Value]] = []
+    def _wanted(
+        self, e: LogEvent, comparisons: list[StateComparison], env: dict[str, Value]
+    ) -> list[tuple[StateComparison, Value]]:
+        out: list[tuple[StateComparison, Value]] = []
         for comparison in comparisons:
             if not comparison.names <= env.keys():
                 continue
@@ -251,7 +253,7 @@ class Rules:
                 out.append((comparison, MISSING))
         return out
 
-    def arguments(self, o: DecodedEvent, call: Call, i: int) -> dict[str, Value]:
+    def arguments(self, o: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
         """The arguments of one step, without those that the event does not give."""
         out: dict[str, Value] = {}
         data = o.event.data if not call.indexed else Round(o.event.data, i)
@@ -264,9 +266,9 @@ class Rules:
                 out[name] = o.env[name]
         return out
 
-    def read(self, e: Event, t: Type, raw: Any, text: str) -> Value:
+    def read(self, e: LogEvent, t: Type, raw: Any, text: str) -> Value:
         if raw is MISSING:
-            raise Mistake(f"{e.place}: this line has no `{text}`", "the binding needs it")
+            raise UsageError(f"{e.place}: this line has no `{text}`", "the binding needs it")
         return self.decoder.field(e, t, raw, text)
 
 
@@ -277,4 +279,13 @@ def _shown(data: Fields) -> str:
     return text if len(text) <= 100 else text[:98] + " …"
 
 
-__all__ = ["Call", "Comparison", "DecodedEvent", "EventRule", "Item", "Rules", "Setting", "SilentRule"]
+__all__ = [
+    "ActionCall",
+    "BindingRules",
+    "DecodedEvent",
+    "EventRule",
+    "InitialSetting",
+    "PlanItem",
+    "SilentRule",
+    "StateComparison",
+]

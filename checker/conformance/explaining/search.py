@@ -12,19 +12,19 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Any
 
-from spectrace.checker.conformance.events.event import Event
+from spectrace.checker.conformance.events.event import LogEvent
 from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.events.order import Ordering
-from spectrace.checker.conformance.events.values import Foreign
-from spectrace.checker.conformance.explaining.configs import Config, Note, Progress, Statistics
+from spectrace.checker.conformance.events.values import ForeignValue
+from spectrace.checker.conformance.explaining.configs import Config, EventProgress, RejectionNote, SearchStatistics
 from spectrace.checker.conformance.explaining.delivery import Delivery
-from spectrace.checker.conformance.explaining.failures import Failures
+from spectrace.checker.conformance.explaining.failures import EventFailures
 from spectrace.checker.conformance.explaining.footprints import depends_on
 from spectrace.checker.conformance.explaining.lookahead import Lookahead
 from spectrace.checker.conformance.explaining.orders import MAX_WAITING, AllOrders, GreedyOrder
 from spectrace.checker.conformance.explaining.phrases import put
-from spectrace.checker.conformance.explaining.plans import Call, Item
-from spectrace.checker.conformance.explaining.rules import Comparison, DecodedEvent, EventRule, Rules
+from spectrace.checker.conformance.explaining.plans import ActionCall, PlanItem
+from spectrace.checker.conformance.explaining.rules import BindingRules, DecodedEvent, EventRule, StateComparison
 from spectrace.checker.conformance.explaining.unlogged import (
     after_unlogged_send,
     last_step_before,
@@ -33,32 +33,34 @@ from spectrace.checker.conformance.explaining.unlogged import (
     with_last_step,
     with_restart,
 )
-from spectrace.checker.conformance.following.properties import Properties
-from spectrace.checker.conformance.following.steps import Machine, TooOpen, fault_text, lacks_room
-from spectrace.checker.core.meaning import Fault, Outcome, State
+from spectrace.checker.conformance.following.properties import PropertyChecker
+from spectrace.checker.conformance.following.steps import StepRunner, TooManyOpenValues, fault_text, is_overflow
+from spectrace.checker.core.meaning import ActionOutcome, EvaluationError, State
 from spectrace.checker.core.types import card
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.fast_dataclass import replace
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 MAX_KEPT = 16  # candidates kept for a diagnosis when none explains the event
 
-SilentPlans = list[tuple[int, list[Item]]]  # the number of a [[silent]] rule, and its steps
+SilentPlans = list[tuple[int, list[PlanItem]]]  # the number of a [[silent]] rule, and its steps
 Counts = tuple[int, ...]
 
 
-class TooManyWays(Mistake):
+class TooManyInstances(UsageError):
     """A step has more values of its open parameters than can be tried."""
 
 
-class Search:
+class LogSearch:
     """Explains events by the steps of one instance."""
 
-    def __init__(self, rules: Rules, machine: Machine, properties: Properties, order: Ordering, thorough: bool) -> None:
+    def __init__(
+        self, rules: BindingRules, machine: StepRunner, properties: PropertyChecker, order: Ordering, thorough: bool
+    ) -> None:
         self.rules, self.machine, self.properties, self.order, self.thorough = rules, machine, properties, order, thorough
         self.instance, self.binding = machine.instance, rules.binding
-        self.statistics = Statistics()
-        self.notes: list[Note] | None = None
+        self.statistics = SearchStatistics()
+        self.notes: list[RejectionNote] | None = None
         self.acted: dict[Any, int] = {}  # node → position of its first step; its initial state must be set before
         self.start_violates = False  # all initial states violate a property, and no line has set another one yet
         self.frontier: list[Config] = []  # the configurations where the search ended
@@ -67,7 +69,7 @@ class Search:
         self.position = -1  # of the event that was read last
         self.replay_end = -1  # a diagnosis replays the events up to here, in other orders
         self.replay_left: set[int] = set()  # the positions of those that it has not read yet
-        self.failures = Failures()
+        self.failures = EventFailures()
         self.refuted = False  # the event that was read last is wrong in every order and state
         self.lookahead: Lookahead | None = None
         self.checks_properties = True
@@ -100,7 +102,7 @@ class Search:
 
     # ── one event ──
 
-    def advance(self, frontier: list[Config], e: Event, kind: EventRule) -> list[Config]:
+    def advance(self, frontier: list[Config], e: LogEvent, kind: EventRule) -> list[Config]:
         """The configurations after one more event was read.  In some of them events may wait."""
         o = self.decode(frontier, e, kind)
         self.refuted = o is None
@@ -112,17 +114,17 @@ class Search:
             return self.greedy_order.advance(frontier, o)
         return self.all_orders.advance(frontier, o)
 
-    def decode(self, frontier: list[Config], e: Event, kind: EventRule) -> DecodedEvent | None:
+    def decode(self, frontier: list[Config], e: LogEvent, kind: EventRule) -> DecodedEvent | None:
         """Reads the next event.  None if it contradicts other lines or the types of the spec."""
         self.position = e.seq
         self.replay_left.discard(e.seq)
         try:
             o = self.rules.decode(e, kind)
-        except Foreign as why:
-            self._note(Note("foreign", frontier[0], what=why))
+        except ForeignValue as why:
+            self._note(RejectionNote("foreign", frontier[0], what=why))
             return None
         if e.clock_error or e.conflict:
-            self._note(Note("early", frontier[0]))
+            self._note(RejectionNote("early", frontier[0]))
             return None
         if o.sets:
             first_steps = self.acted.values() if e.node is None else [self.acted.get(e.node, e.seq)]
@@ -150,7 +152,7 @@ class Search:
         """Removes duplicates.  Of configurations that differ only in what they have used up, keeps those with the least."""
         if len(configs) < 2:
             return configs
-        best = Minimal()
+        best = MinimalConfigs()
         for c in configs:
             best.add(c, c.used)
         return self.within_limit(best.configs())
@@ -186,7 +188,7 @@ class Search:
             return configs
         notes = self.notes
         self.notes = None if notes is None else []
-        seen = Minimal()
+        seen = MinimalConfigs()
         level = [(c, (0,) * len(c.used)) for c in configs]
         while level and seen.size <= self.binding.states:
             steps = [step for c, runs in level for step in self._hidden_steps(c, runs, o, plans, restarts)]
@@ -275,10 +277,10 @@ class Search:
         self.notes = notes
         return found
 
-    def _run_quietly(self, c: Config, plan: list[Item], o: DecodedEvent) -> Iterator[Progress]:
+    def _run_quietly(self, c: Config, plan: list[PlanItem], o: DecodedEvent) -> Iterator[EventProgress]:
         try:
-            yield from self._run_plan(c, Progress(c.state), plan, 0, o, True)
-        except TooManyWays as why:
+            yield from self._run_plan(c, EventProgress(c.state), plan, 0, o, True)
+        except TooManyInstances as why:
             if not self.thorough:
                 raise
             self.statistics.cut = why.text
@@ -303,7 +305,7 @@ class Search:
         if o.received and o.received.patterns and not self.delivery.fits(c, o):
             return
         for plan in o.kind.plans:
-            for p in self._run_plan(c, Progress(c.state), plan, 0, o, False):
+            for p in self._run_plan(c, EventProgress(c.state), plan, 0, o, False):
                 if not self._compare(c, o.after, o, p.state, "after"):
                     continue
                 for in_flight in self.delivery.after(c, o, p):
@@ -311,7 +313,7 @@ class Search:
 
     def _set_initial(self, c: Config, o: DecodedEvent) -> Iterator[Config]:
         if o.late:
-            self._note(Note("late", c))
+            self._note(RejectionNote("late", c))
             return
         state = c.state
         for s, v in o.sets:
@@ -320,21 +322,23 @@ class Search:
             self.start_violates = False
             yield replace(c, state=state)
 
-    def _compare(self, c: Config, wanted: list[tuple[Comparison, Value]], o: DecodedEvent, state: State, kind: str) -> bool:
+    def _compare(self, c: Config, wanted: list[tuple[StateComparison, Value]], o: DecodedEvent, state: State, kind: str) -> bool:
         for comparison, want in wanted:
             try:
                 got = self.machine.value(comparison.expr, o.env, state)
                 due = self.machine.value(comparison.expr, o.env, c.state) if want is MISSING else want
-            except Fault as fault:
-                self._note(Note(kind, c, None, state, (comparison, want, fault)))
+            except EvaluationError as fault:
+                self._note(RejectionNote(kind, c, None, state, (comparison, want, fault)))
                 return False
             if got != due:
-                self._note(Note(kind, c, None, state, (comparison, want, got)))
+                self._note(RejectionNote(kind, c, None, state, (comparison, want, got)))
                 return False
             comparison.seen += 1
         return True
 
-    def _run_plan(self, c: Config, p: Progress, plan: list[Item], at: int, o: DecodedEvent, quiet: bool) -> Iterator[Progress]:
+    def _run_plan(
+        self, c: Config, p: EventProgress, plan: list[PlanItem], at: int, o: DecodedEvent, quiet: bool
+    ) -> Iterator[EventProgress]:
         """All ways through a plan from item `at` on.  `quiet`: the steps left no line, so they need not match the messages of the
         event."""
         if at == len(plan):
@@ -347,7 +351,7 @@ class Search:
         for r in self._repeat(c, p, item, o, quiet) if item.kind == "*" else self._run_rounds(c, p, item, o, quiet):
             yield from self._run_plan(c, r, plan, at + 1, o, quiet)
 
-    def _run_rounds(self, c: Config, p: Progress, item: Item, o: DecodedEvent, quiet: bool) -> list[Progress]:
+    def _run_rounds(self, c: Config, p: EventProgress, item: PlanItem, o: DecodedEvent, quiet: bool) -> list[EventProgress]:
         rows = [p]
         for i in range(self._rounds(item, o)):
             rows = [r for q in rows for r in self._calls(c, q, item, i, o, quiet)]
@@ -358,7 +362,7 @@ class Search:
                 break
         return rows
 
-    def _repeat(self, c: Config, p: Progress, item: Item, o: DecodedEvent, quiet: bool) -> Iterator[Progress]:
+    def _repeat(self, c: Config, p: EventProgress, item: PlanItem, o: DecodedEvent, quiet: bool) -> Iterator[EventProgress]:
         """The results of one or more rounds of `A*`, until a round brings nothing new."""
         rounds_differ = any(call.indexed for call in item.calls)
         seen = {self._progress_key(p, o, quiet)}
@@ -375,14 +379,14 @@ class Search:
                 yield from rows
         self.statistics.cut = f"more than {self.binding.repeat} rounds of `*` (`repeat` in the binding)"
 
-    def _progress_key(self, p: Progress, o: DecodedEvent, quiet: bool) -> Any:
+    def _progress_key(self, p: EventProgress, o: DecodedEvent, quiet: bool) -> Any:
         """Equal for two results of steps from which the event goes on in the same way."""
         counts_matter = not quiet and o.sent is not None and not self.delivery.set_network
         sent = frozenset(p.sent.items() if counts_matter else p.sent)
         received = frozenset(Counter(p.received).items()) if p.received and not self.delivery.set_network else None
         return tuple(p.state.values()), sent, p.taken, frozenset(p.discarded), received
 
-    def _as_reported(self, rows: list[Progress], o: DecodedEvent, quiet: bool) -> list[Progress]:
+    def _as_reported(self, rows: list[EventProgress], o: DecodedEvent, quiet: bool) -> list[EventProgress]:
         """Drops the candidates that sent more messages than the log reports."""
         if quiet or o.sent is None or not self.binding.send.complete:
             return rows
@@ -391,26 +395,28 @@ class Search:
             lines[m] = sum(any(p.fits(m) for p in line.patterns) for line in o.sent)
         return [r for r in rows if all(lines[m] and (self.delivery.set_network or n <= lines[m]) for m, n in r.sent.items())]
 
-    def _rounds(self, item: Item, o: DecodedEvent) -> int:
+    def _rounds(self, item: PlanItem, o: DecodedEvent) -> int:
         if item.kind == "n":
             n = item.count(o.event.data) if item.count else MISSING
             if not isinstance(n, int):
-                raise Mistake(f"{o.event.place}: the number of steps is missing, or not a number")
+                raise UsageError(f"{o.event.place}: the number of steps is missing, or not a number")
             return n
         return 1
 
-    def _must_take(self, plan: list[Item], o: DecodedEvent) -> bool:
+    def _must_take(self, plan: list[PlanItem], o: DecodedEvent) -> bool:
         """Must this plan receive the message of the event?"""
         return o.received is not None and any(call.action.receive for item in plan for call in item.calls)
 
-    def _calls(self, c: Config, p: Progress, item: Item, i: int, o: DecodedEvent, quiet: bool) -> Iterator[Progress]:
+    def _calls(
+        self, c: Config, p: EventProgress, item: PlanItem, i: int, o: DecodedEvent, quiet: bool
+    ) -> Iterator[EventProgress]:
         for call in item.calls:
             if call.only_received and not self.delivery.handles(call, o):
                 continue
             try:
                 args = self._arguments(o, call, i)
-            except Foreign as why:  # another step may not need this field
-                self._note(Note("foreign", c, what=why))
+            except ForeignValue as why:  # another step may not need this field
+                self._note(RejectionNote("foreign", c, what=why))
                 continue
             ways = 0
             for message, state in self.delivery.receivable(c, p, call, args, o, quiet):
@@ -426,7 +432,7 @@ class Search:
             if self.delivery.discarded_message(c, p.state, call, args, received) is not None:
                 yield replace(p, taken=True, actions=(*p.actions, call.action.name))  # the message was discarded
 
-    def _arguments(self, o: DecodedEvent, call: Call, i: int) -> dict[str, Value]:
+    def _arguments(self, o: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
         known = o.args.setdefault(call, [])
         if not call.indexed:
             i = 0
@@ -434,7 +440,9 @@ class Search:
             known.append(self.rules.arguments(o, call, len(known)))
         return known[i]
 
-    def _step(self, c: Config, p: Progress, call: Call, args: dict[str, Value], message: Rec | None) -> Iterator[Progress]:
+    def _step(
+        self, c: Config, p: EventProgress, call: ActionCall, args: dict[str, Value], message: Rec | None
+    ) -> Iterator[EventProgress]:
         taken = p.taken or message is not None
         received = p.received if message is None else (*p.received, message)
         ways = 0
@@ -442,9 +450,9 @@ class Search:
             for out in self.machine.outcomes(call.action, args, message, p.state):
                 ways += 1
                 if out.state is None:
-                    self._note(Note("fault", c, call, p.state, (args, message, out.fault)))
+                    self._note(RejectionNote("fault", c, call, p.state, (args, message, out.fault)))
                     self._doubt()
-                    if out.fault and lacks_room(out.fault):
+                    if out.fault and is_overflow(out.fault):
                         self.statistics.cut = fault_text(self.instance, out.fault)
                     continue
                 state = out.state
@@ -454,32 +462,32 @@ class Search:
                     discarded = (
                         (*p.discarded, *self.machine.discarded(p.state, state, out.sent)) if self.machine.discarding else ()
                     )
-                    yield Progress(state, sent, taken, (*p.actions, call.action.name), discarded, received)
-        except TooOpen as why:
-            raise TooManyWays(f"{self.binding.file}: {why}", f"give it: `args = {{ {why.name} = … }}`") from None
+                    yield EventProgress(state, sent, taken, (*p.actions, call.action.name), discarded, received)
+        except TooManyOpenValues as why:
+            raise TooManyInstances(f"{self.binding.file}: {why}", f"give it: `args = {{ {why.name} = … }}`") from None
         if not ways:
-            self._note(Note("blocked", c, call, p.state, (args, message)))
+            self._note(RejectionNote("blocked", c, call, p.state, (args, message)))
 
-    def _count(self, call: Call, out: Outcome) -> None:
+    def _count(self, call: ActionCall, out: ActionOutcome) -> None:
         self.statistics.actions[call.action.name] = self.statistics.actions.get(call.action.name, 0) + 1
 
-    def _violates(self, c: Config, before: State | None, after: State, call: Call | None) -> bool:
+    def _violates(self, c: Config, before: State | None, after: State, call: ActionCall | None) -> bool:
         breach = self.properties.breach(before, after) if self.checks_properties else None
         if breach:
             self._doubt()
-            self._note(Note("property", c, call, after, (breach, before)))
+            self._note(RejectionNote("property", c, call, after, (breach, before)))
         return breach is not None
 
     def _doubt(self) -> None:
         if self.first_doubt is None:
             self.first_doubt = self.position
 
-    def _note(self, note: Note) -> None:
+    def _note(self, note: RejectionNote) -> None:
         if self.notes is not None:
             self.notes.append(note)
 
 
-class Minimal:
+class MinimalConfigs:
     """A set of configurations, without those that have only used up more than another."""
 
     def __init__(self) -> None:

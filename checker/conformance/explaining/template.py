@@ -18,7 +18,7 @@ from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.core import types
 from spectrace.checker.core.ir import base_name
 from spectrace.checker.core.model import Model
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 KINDS = ("ev", "event", "type", "kind", "name", "action", "msg")
 NODES = ("node", "nid", "server", "process", "host", "replica", "instance", "pid", "id")
@@ -34,7 +34,7 @@ MAX_LINES, MAX_LISTED, MAX_REMEMBERED = 200_000, 12, 48  # lines read; values li
 
 
 @dataclass
-class Sent:
+class SentFields:
     """How lines report sent messages: the field with the list, its items, and their fields for receiver, message and id."""
 
     path: str
@@ -47,7 +47,7 @@ class Sent:
 HEADER = "meta"  # the kind of the first line that `spectrace extract` writes
 
 
-class Fields:
+class FieldStatistics:
     """Statistics of the fields in a log: how often each path occurs, its kinds of values, and its values if they are few."""
 
     def __init__(self, log: Log) -> None:
@@ -63,7 +63,7 @@ class Fields:
             self.rows.append(line.data)
             self._add("", line.data)
         if not self.n:
-            raise Mistake(f"{log.name}: there are no lines in it")
+            raise UsageError(f"{log.name}: there are no lines in it")
         often = [p for p in self.count if 2 * self.count[p] >= self.n and all(x.isidentifier() for x in p.split("."))]
         self.node = _best_named([p for p in often if 0 < len(self.values[p]) <= MAX_LISTED], NODES)
         texts = [p for p in often if p != self.node and self.kinds[p]["text"]]
@@ -74,7 +74,7 @@ class Fields:
         self.sent = self._sends()
         self.receiving = self._receiving()
 
-    def _sends(self) -> Sent | None:
+    def _sends(self) -> SentFields | None:
         """The list of sent messages, if there is one."""
         for p in self.count:
             rows = [x for r in self.rows if isinstance(xs := _at(r, p), list) for x in xs]
@@ -82,7 +82,7 @@ class Fields:
                 have = set.intersection(*(set(x) for x in rows))
                 to, what, mid = (next((n for n in names if n in have), None) for names in (RECEIVERS, MESSAGES, IDS))
                 if to:
-                    return Sent(p, rows, to, what, mid if mid in self.count else None)
+                    return SentFields(p, rows, to, what, mid if mid in self.count else None)
         return None
 
     def _receiving(self) -> set[str]:
@@ -152,15 +152,15 @@ def _text(x: Any) -> str:
     return msgspec.json.encode(x).decode()
 
 
-def template(file: str, model: Model | None) -> str:
-    """The text of a binding for a log.  Raises Mistake."""
-    f = Fields(Log(file))
+def make_template(file: str, model: Model | None) -> str:
+    """The text of a binding for a log.  Raises UsageError."""
+    f = FieldStatistics(Log(file))
     parts = [_head(f, file, model), _fields(f), _sizes(f, model), _order(f), _after_section(f, model), _messages(f, model)]
     parts.append(_events(f, model))
     return "\n".join(x for part in parts for x in part) + "\n"
 
 
-def _head(f: Fields, file: str, model: Model | None) -> list[str]:
+def _head(f: FieldStatistics, file: str, model: Model | None) -> list[str]:
     top = [f"# Made from {f.n:,} lines of {file}. Lines with ? are guesses; `spectrace docs validate` explains the format."]
     crashing = [f'"crash({p}) <= 10"' for p in _crashing(f, model)] if model else []
     faults = [f"faults = [{', '.join(crashing)}]  # ?"] if crashing else []
@@ -168,7 +168,7 @@ def _head(f: Fields, file: str, model: Model | None) -> list[str]:
     return [*top, f'spec = "{model.name}"' if model else '# spec = "NAME"', *faults, *ignored, ""]
 
 
-def _crashing(f: Fields, model: Model) -> list[str]:
+def _crashing(f: FieldStatistics, model: Model) -> list[str]:
     """The processes of nodes that restart in the log."""
     known = {_normalized(n): n for n, p in model.processes.items() if p.ident is None}
     other = [n for n, p in model.processes.items() if p.ident is not None]
@@ -177,7 +177,7 @@ def _crashing(f: Fields, model: Model) -> list[str]:
     return sorted({p for n in nodes for p in ([known[n]] if n in known else other)})
 
 
-def _fields(f: Fields) -> list[str]:
+def _fields(f: FieldStatistics) -> list[str]:
     out = [f"# {'field':30} {'lines':>8}  values"]
     for p, n in sorted(f.count.items()):
         seen = f.values[p]
@@ -186,7 +186,7 @@ def _fields(f: Fields) -> list[str]:
     return [*out, ""]
 
 
-def _sizes(f: Fields, model: Model | None) -> list[str]:
+def _sizes(f: FieldStatistics, model: Model | None) -> list[str]:
     out, singles = ["[sizes]"], _single_processes(f, model)
     for name in model.sorts if model else []:
         close = _similar_field(name, f)
@@ -212,7 +212,7 @@ def _sizes(f: Fields, model: Model | None) -> list[str]:
     return [*out, *(["", "[names]", *names] if names else []), ""]
 
 
-def _parameters(f: Fields, model: Model) -> list[str]:
+def _parameters(f: FieldStatistics, model: Model) -> list[str]:
     """The parameters of global actions, with fields of similar names.  An argument without a field is tried with all values."""
     out: dict[str, str] = {}
     for a in model.actions:
@@ -222,7 +222,7 @@ def _parameters(f: Fields, model: Model) -> list[str]:
     return list(out.values())
 
 
-def _field_of(name: str, t: types.Type, f: Fields) -> str | None:
+def _field_of(name: str, t: types.Type, f: FieldStatistics) -> str | None:
     """The field for a parameter: one with its name, else with the name of its type, else with a similar name or, for a name of
     one letter, with that first letter."""
     like = [p for p in f.count if p not in ("i", "at", "ts") and p.isidentifier() and _fits(f.kinds[p], t)]
@@ -242,7 +242,7 @@ def _self_process(model: Model | None) -> str | None:
     return next((p for p in model.processes if p in model.sorts), None) if model else None
 
 
-def _single_processes(f: Fields, model: Model | None) -> list[str]:
+def _single_processes(f: FieldStatistics, model: Model | None) -> list[str]:
     """Nodes that are named like singleton processes.  These have no identity, so `self` does not apply to them."""
     single = {_normalized(n) for n, p in (model.processes if model else {}).items() if p.ident is None}
     return [n for n in (f.words(f.node) if f.node else ()) if _normalized(n) in single]
@@ -252,12 +252,12 @@ def _listed(words: list[str]) -> str:
     return "[" + ", ".join(f"'{w}'" for w in words) + "]"
 
 
-def _order(f: Fields) -> list[str]:
+def _order(f: FieldStatistics) -> list[str]:
     by = ['by = "clock"', f'clock = "{f.clock}"'] if f.clock else ['by = "file"  # or "clock", "pairs", "time"']
     return ["[order]", *by, *([f'node = "{f.node}"'] if f.node else []), ""]
 
 
-def _after_section(f: Fields, model: Model | None) -> list[str]:
+def _after_section(f: FieldStatistics, model: Model | None) -> list[str]:
     """The variables of the spec, with fields of similar names or the same values."""
     out, written, singles = ["[after]"], dict[str, dict[str, str]](), _single_processes(f, model)
     for name, v in (model.vars if model else {}).items():
@@ -313,7 +313,7 @@ def _fits(kinds: Counter[str], t: types.Type) -> bool:
     return kinds.keys() <= able
 
 
-def _field_with_members(f: Fields, members: tuple[str, ...]) -> str | None:
+def _field_with_members(f: FieldStatistics, members: tuple[str, ...]) -> str | None:
     """The field whose values are mostly members of an enumeration."""
     known = {_normalized(m) for m in members}
     hits = {p: [_normalized(w) in known for w in f.words(p)] for p in f.count if p not in (f.node, f.event)}
@@ -321,14 +321,14 @@ def _field_with_members(f: Fields, members: tuple[str, ...]) -> str | None:
     return best if best and sum(hits[best]) > 1 and 2 * sum(hits[best]) >= len(hits[best]) else None
 
 
-def _messages(f: Fields, model: Model | None) -> list[str]:
+def _messages(f: FieldStatistics, model: Model | None) -> list[str]:
     """The sections for sent and received messages."""
     if not model or not model.messages:
         return []
     return _sent_and_received(f, model) if f.sent else _receive_section(f, model)
 
 
-def _sent_and_received(f: Fields, model: Model) -> list[str]:
+def _sent_and_received(f: FieldStatistics, model: Model) -> list[str]:
     """[send] and [receive] for lines that list what they sent, as `EventLog` writes them."""
     s = f.sent
     assert s
@@ -386,7 +386,7 @@ def _quoted(text: str) -> str:
     return f'"{text}"' if '"' not in text else f"'{text}'" if "'" not in text else _text(text)
 
 
-def _receive_section(f: Fields, model: Model) -> list[str]:
+def _receive_section(f: FieldStatistics, model: Model) -> list[str]:
     """[receive] for lines with an object whose field names a message of the spec."""
     called = {_normalized(n): n for n in model.messages}
     found = [(p, hits) for p in f.count if "." in p and (hits := [w for w in f.words(p) if _normalized(w) in called])]
@@ -407,7 +407,7 @@ def _receive_section(f: Fields, model: Model) -> list[str]:
     return [*out, ""]
 
 
-def _sender(f: Fields, where: str, inside: list[str]) -> list[str]:
+def _sender(f: FieldStatistics, where: str, inside: list[str]) -> list[str]:
     """The field that may name the sender: in the message, or else in the line."""
     own = _best_named(inside, SENDERS)
     if own:
@@ -416,7 +416,7 @@ def _sender(f: Fields, where: str, inside: list[str]) -> list[str]:
     return ["# from = '_" + "".join(f'["{x}"]' for x in other.split(".")) + "'"] if other else []
 
 
-def _events(f: Fields, model: Model | None) -> list[str]:
+def _events(f: FieldStatistics, model: Model | None) -> list[str]:
     """A rule for each kind of event, with actions and handlers of similar names."""
     out: list[str] = []
     steps: dict[str, str] = {}
@@ -443,7 +443,7 @@ def _events(f: Fields, model: Model | None) -> list[str]:
     return out
 
 
-def _similar_field(name: str, f: Fields, excluded: tuple[str, ...] = ()) -> str | None:
+def _similar_field(name: str, f: FieldStatistics, excluded: tuple[str, ...] = ()) -> str | None:
     """The field with the most similar name, ignoring fields nested in one of `excluded`."""
     ends: dict[str, str] = {}
     for p in sorted(f.count, key=lambda p: p.count("."), reverse=True):

@@ -15,16 +15,16 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Any
 
-from spectrace.checker.conformance.events.event import Event
+from spectrace.checker.conformance.events.event import LogEvent
 from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.explaining.configs import Config, KilledProcess, Progress
-from spectrace.checker.conformance.explaining.in_flight import InFlight
-from spectrace.checker.conformance.explaining.plans import Item
-from spectrace.checker.conformance.explaining.rules import DecodedEvent, Unlogged
+from spectrace.checker.conformance.explaining.configs import Config, EventProgress, KilledProcess
+from spectrace.checker.conformance.explaining.in_flight import MessagesInFlight
+from spectrace.checker.conformance.explaining.plans import PlanItem
+from spectrace.checker.conformance.explaining.rules import DecodedEvent, UnloggedRule
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.values import Rec
 
-Steps = Callable[[Config, list[Item], DecodedEvent], Iterator[Progress]]
+Steps = Callable[[Config, list[PlanItem], DecodedEvent], Iterator[EventProgress]]
 Explain = Callable[[Config, DecodedEvent], Iterator[Config]]
 
 
@@ -40,7 +40,7 @@ def with_last_step(c: Config, restart: DecodedEvent, stepped: State) -> tuple[Ki
 
 def with_bare_last_step(c: Config, restart: DecodedEvent, sent: tuple[Rec, ...]) -> tuple[KilledProcess, ...]:
     """The same with the messages of the step in place of the states, which keep more configurations apart."""
-    return (*c.killed, KilledProcess(restart.event.node, {}, InFlight(), (), restart, None, sent=sent))
+    return (*c.killed, KilledProcess(restart.event.node, {}, MessagesInFlight(), (), restart, None, sent=sent))
 
 
 def with_bare_restart(c: Config, restart: DecodedEvent) -> tuple[KilledProcess, ...]:
@@ -60,7 +60,7 @@ def with_restart(c: Config, o: DecodedEvent, after: State) -> tuple[KilledProces
 
 
 def after_unlogged_send(
-    c: Config, o: DecodedEvent, unlogged: Unlogged, run_plan: Steps, explain: Explain, network_outside: bool
+    c: Config, o: DecodedEvent, unlogged: UnloggedRule, run_plan: Steps, explain: Explain, network_outside: bool
 ) -> Iterator[Config]:
     """The configurations in which the received message was sent by a step that left no line."""
     r = o.received
@@ -97,8 +97,8 @@ def _with_id(c: Config, i: int, message_id: Any, messages: list[Rec]) -> Iterato
 
 
 def _last_steps(
-    c: Config, g: KilledProcess, o: DecodedEvent, unlogged: Unlogged, run_plan: Steps, explain: Explain
-) -> Iterator[Progress]:
+    c: Config, g: KilledProcess, o: DecodedEvent, unlogged: UnloggedRule, run_plan: Steps, explain: Explain
+) -> Iterator[EventProgress]:
     """The unlogged steps that a killed process may have taken last: those that send the event's message,
     and after which its restart leads to the same state."""
     assert o.received
@@ -115,7 +115,7 @@ def _last_steps(
                 yield p
 
 
-def _merged(restart: Event, e: Event) -> Event:
+def _merged(restart: LogEvent, e: LogEvent) -> LogEvent:
     """The restart, with the fields of the line that received the message."""
     return replace(restart, data={**e.data, **restart.data})
 

@@ -16,22 +16,22 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.checker.conformance.events.binding import Binding
-from spectrace.checker.conformance.events.event import Event
-from spectrace.checker.conformance.events.expressions import Reader
+from spectrace.checker.conformance.events.event import LogEvent
+from spectrace.checker.conformance.events.expressions import FieldCompiler
 from spectrace.checker.conformance.events.order import Ordering
 from spectrace.checker.conformance.events.toml_file import TomlFile, read_toml
 from spectrace.checker.conformance.explaining import footprints
 from spectrace.checker.conformance.explaining.configs import Config
 from spectrace.checker.conformance.explaining.duplicates import Duplicates
-from spectrace.checker.conformance.explaining.in_flight import InFlight
+from spectrace.checker.conformance.explaining.in_flight import MessagesInFlight
 from spectrace.checker.conformance.explaining.instance import instance_for
 from spectrace.checker.conformance.explaining.lookahead import Lookahead
-from spectrace.checker.conformance.explaining.rules import EventRule, Rules
-from spectrace.checker.conformance.explaining.search import Search
-from spectrace.checker.conformance.following.layered import layered
-from spectrace.checker.conformance.following.properties import Properties, reads_network
+from spectrace.checker.conformance.explaining.rules import BindingRules, EventRule
+from spectrace.checker.conformance.explaining.search import LogSearch
+from spectrace.checker.conformance.following.layered import layer_large_maps
+from spectrace.checker.conformance.following.properties import PropertyChecker, reads_network
 from spectrace.checker.conformance.following.start import start_states
-from spectrace.checker.conformance.following.steps import Machine
+from spectrace.checker.conformance.following.steps import StepRunner
 from spectrace.checker.conformance.logs.lines import Log
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
@@ -39,7 +39,7 @@ from spectrace.checker.core.symmetry import with_free_parameters
 from spectrace.checker.exits import VERDICTS
 from spectrace.checker.language import Phrases
 from spectrace.checker.library import shipped_binding
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
 READ_AHEAD = 24  # events read ahead for a diagnosis
@@ -49,27 +49,27 @@ READ_AHEAD = 24  # events read ahead for a diagnosis
 class PastEvent:
     """An event that was explained, and the configurations before it."""
 
-    event: Event
+    event: LogEvent
     kind: EventRule
     before: list[Config]
 
 
 @dataclass
-class Stopped:
+class StopPoint:
     """Where the search stopped: the event that nothing explains, the configurations `before` it, and the events before (`past`)
     and after it (`later`) as they were read.  `ahead`: the next events that have not happened in these configurations."""
 
-    event: Event
+    event: LogEvent
     kind: EventRule
     before: list[Config]
     past: list[PastEvent]
-    ahead: list[tuple[Event, EventRule]]
-    later: list[tuple[Event, EventRule]]
-    search: Search
+    ahead: list[tuple[LogEvent, EventRule]]
+    later: list[tuple[LogEvent, EventRule]]
+    search: LogSearch
 
 
 @dataclass
-class Result:
+class LogResult:
     """The result of a validation.  verdict: "accept", "reject", "inconclusive".
 
     events: how many were read and not ignored.  explained: how many of these are explained.  explanations: the number of
@@ -79,13 +79,13 @@ class Result:
     verdict: str
     instance: Instance
     binding: Binding
-    rules: Rules
-    search: Search
+    rules: BindingRules
+    search: LogSearch
     lines: int = 0
     events: int = 0
     explained: int = 0
     explanations: int = 0
-    stopped: Stopped | None = None
+    stopped: StopPoint | None = None
     thorough: bool = False
     seconds: float = 0.0
     why: str = ""
@@ -103,7 +103,7 @@ class Validation:
     """One spec, one binding, some logs."""
 
     def __init__(self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None) -> None:
-        self.reader = Reader(binding.fields, binding)
+        self.reader = FieldCompiler(binding.fields, binding)
         self.binding, self.logs = binding, logs
         self.following = False
         self.shared_ids: set[Any] = set()
@@ -120,8 +120,8 @@ class Validation:
         for log in self.logs:
             log.follow = on and not log.interrupted
 
-    def run(self, follow: bool = False) -> Result:
-        """The verdict.  With `follow`, waits for more lines until the log is rejected or the user interrupts.  Raises Mistake for
+    def run(self, follow: bool = False) -> LogResult:
+        """The verdict.  With `follow`, waits for more lines until the log is rejected or the user interrupts.  Raises UsageError for
         an unreadable log or binding."""
         self.following = follow
         started = time.perf_counter()
@@ -131,7 +131,7 @@ class Validation:
         result.seconds = time.perf_counter() - started
         return result
 
-    def _search_completely(self, first: Result) -> Result:
+    def _search_completely(self, first: LogResult) -> LogResult:
         """The verdict of a complete search, after the cheap one has failed."""
         while True:
             lookahead = self._lookahead(None)
@@ -149,7 +149,7 @@ class Validation:
             if self._is_growing() and not result.search.is_past_lookahead():
                 return result
 
-    def _search_with_properties(self, doubt: int) -> Result:
+    def _search_with_properties(self, doubt: int) -> LogResult:
         """Tries the orders that differ only for properties.  These are many, so the properties are
         first checked only from the position of the first violation on.  That can only accept more."""
         result = self._search(True, self._lookahead(doubt))
@@ -171,9 +171,9 @@ class Validation:
             return self._lookahead(checked_from)
         return lookahead
 
-    def search(self, thorough: bool) -> Search:
+    def search(self, thorough: bool) -> LogSearch:
         """A search from the beginning."""
-        rules = Rules(self.binding, self.instance, self.reader, self.phrases)
+        rules = BindingRules(self.binding, self.instance, self.reader, self.phrases)
         called = {call.action.kind for call in rules.calls()}
         duplications = [a for a in self.instance.actions if a.kind == "duplication"]
         outside = self.outside and rules.messages.paired and self.instance.network != "fifo"
@@ -183,15 +183,15 @@ class Validation:
         infers_duplicates = bool(duplications) and "duplication" not in called
         if infers_duplicates and network_is_read:  # then it matters when the copy is made
             rules.add_silent_rule(duplications)
-        machine = Machine(self.instance, outside and not (network_is_read or duplications or "loss" in called))
+        machine = StepRunner(self.instance, outside and not (network_is_read or duplications or "loss" in called))
         order = Ordering(self.binding, self.reader, len(self.logs))
         order.shared_ids = set(self.shared_ids)
-        search = Search(rules, machine, Properties(machine, self.binding.skip), order, thorough)
+        search = LogSearch(rules, machine, PropertyChecker(machine, self.binding.skip), order, thorough)
         if infers_duplicates and not network_is_read:
             search.delivery.inferred = Duplicates(machine, duplications)
         return search
 
-    def _search(self, thorough: bool, lookahead: Lookahead | None = None) -> Result:
+    def _search(self, thorough: bool, lookahead: Lookahead | None = None) -> LogResult:
         search = self.search(thorough)
         search.can_start_again = True
         if lookahead:
@@ -200,7 +200,7 @@ class Validation:
                 search.order.max_read_ahead = inf
         self.follow(self.following)
         result = self._explain_events(
-            search, Result("accept", self.instance, self.binding, search.rules, search, thorough=thorough)
+            search, LogResult("accept", self.instance, self.binding, search.rules, search, thorough=thorough)
         )
         if search.delivery.needs_network:
             self.outside = False
@@ -208,7 +208,7 @@ class Validation:
         self.unexplained = set(search.failures.by_position)
         return result
 
-    def _explain_events(self, search: Search, result: Result) -> Result:
+    def _explain_events(self, search: LogSearch, result: LogResult) -> LogResult:
         """Explains all events in turn."""
         frontier = self.start(search)
         past = deque[PastEvent]()
@@ -236,7 +236,7 @@ class Validation:
         result.explanations = len(search.frontier)
         return result
 
-    def _rejected(self, result: Result, read: list[PastEvent], unread: list[tuple[Event, EventRule]]) -> Result:
+    def _rejected(self, result: LogResult, read: list[PastEvent], unread: list[tuple[LogEvent, EventRule]]) -> LogResult:
         """`read`: the last events; all but one of them are counted as explained so far."""
         search = result.search
         last = read[-1]
@@ -252,7 +252,7 @@ class Validation:
         ahead += [(p.event, p.kind) for p in read if p.event.seq > position]
         search.frontier = [replace(c, waiting=()) for c in configs]
         later = [(p.event, p.kind) for p in read if p.event.seq > event.seq]
-        result.stopped = Stopped(event, kind, search.frontier, past, ahead + unread, later + unread, search)
+        result.stopped = StopPoint(event, kind, search.frontier, past, ahead + unread, later + unread, search)
         result.explained -= len(read) - 1 - len(past)
         result.explanations = len(configs)
         if search.statistics.cut and not search.refuted:
@@ -262,7 +262,7 @@ class Validation:
             result.verdict = "reject"
         return result
 
-    def start(self, search: Search) -> list[Config]:
+    def start(self, search: LogSearch) -> list[Config]:
         """The configurations before the first event.  An identity parameter may be any identity."""
         used = (0,) * len(search.rules.silent_rules)
         limit = self.binding.states
@@ -271,14 +271,14 @@ class Validation:
             text = f"{self.instance.model.name} has more than {limit:,} initial states here"
             states = list(islice(start_states(self.instance), limit + 1))
             if len(states) > limit:
-                raise Mistake(text)
+                raise UsageError(text)
             search.statistics.cut = f"{text}, so its parameters were taken to be the first identities"
-        found = [Config(layered(s), InFlight(), used) for s in states]
+        found = [Config(layer_large_maps(s), MessagesInFlight(), used) for s in states]
         valid = [c for c in found if search.properties.breach(None, c.state) is None]
         search.start_violates = not valid
         return valid or found
 
-    def events(self, search: Search, result: Result) -> Iterator[tuple[Event, EventRule]]:
+    def events(self, search: LogSearch, result: LogResult) -> Iterator[tuple[LogEvent, EventRule]]:
         """The events that are not ignored."""
         for e in search.order.events(self.logs):
             result.lines += len(e.lines)
@@ -288,10 +288,10 @@ class Validation:
                 result.fields.update(p for line in e.lines for p in _paths(line.data))
                 yield e, kind
         if not result.lines:
-            raise Mistake(f"{', '.join(log.name for log in self.logs)}: there are no lines in it")
+            raise UsageError(f"{', '.join(log.name for log in self.logs)}: there are no lines in it")
 
 
-def _is_final(search: Search) -> bool:
+def _is_final(search: LogSearch) -> bool:
     """Would a complete search stop where this cheap one did?"""
     if search.order.gave_up_waiting:
         return False
@@ -308,17 +308,17 @@ def _paths(data: dict[str, Any]) -> Iterator[str]:
             yield from (f"{key}.{k}" for k in value)
 
 
-def _readable(events: Iterator[tuple[Event, EventRule]]) -> Iterator[tuple[Event, EventRule]]:
+def _readable(events: Iterator[tuple[LogEvent, EventRule]]) -> Iterator[tuple[LogEvent, EventRule]]:
     """The events up to the first unreadable line.  The error is ignored, as these events only serve a diagnosis."""
     try:
         yield from events
-    except Mistake:
+    except UsageError:
         return
 
 
-def binding_beside(spec: str, traces: list[str]) -> str:
+def find_binding(spec: str, traces: list[str]) -> str:
     """The binding for a trace: `binding.toml`, or one named after the spec, in the trace's folder or the two above; otherwise the
-    one shipped for the spec.  Another binding in the same folder wins if its `lines` match the trace.  Raises Mistake."""
+    one shipped for the spec.  Another binding in the same folder wins if its `lines` match the trace.  Raises UsageError."""
     name = Path(spec).stem.split("/")[-1]
     for trace in traces:
         folder = Path(trace).resolve().parent if trace != "-" else Path.cwd()
@@ -329,7 +329,7 @@ def binding_beside(spec: str, traces: list[str]) -> str:
     if known := shipped_binding(name):
         return str((_matching_binding(known, traces[0]) if traces else None) or known)
     hint = "give it with --binding; `spectrace docs validate` explains bindings"
-    raise Mistake("there is no binding.toml beside the trace", hint)
+    raise UsageError("there is no binding.toml beside the trace", hint)
 
 
 def _matching_binding(file: Path, trace: str) -> Path | None:
@@ -339,11 +339,11 @@ def _matching_binding(file: Path, trace: str) -> Path | None:
     for p in others if first else ():
         try:
             wanted = TomlFile(str(p), read_toml(p)).data().get("lines")
-        except Mistake:
+        except UsageError:
             continue
-        if isinstance(wanted, str) and any(map(Reader().read(wanted), (line.data for line in first))):
+        if isinstance(wanted, str) and any(map(FieldCompiler().read(wanted), (line.data for line in first))):
             return p
     return None
 
 
-__all__ = ["Result", "Stopped", "Validation", "binding_beside"]
+__all__ = ["LogResult", "StopPoint", "Validation", "find_binding"]

@@ -16,13 +16,13 @@ from dataclasses import field, replace
 from itertools import product
 from typing import Any
 
-from spectrace.checker.conformance.following.shared import Shared
+from spectrace.checker.conformance.following.shared import SharedSequence
 from spectrace.checker.conformance.following.shared import common_prefix as shared_prefix
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Property
-from spectrace.checker.core.sequences import common as compared
-from spectrace.checker.core.traversal import free, parts
+from spectrace.checker.core.sequences import common_prefix_length as compared
+from spectrace.checker.core.traversal import free_names, parts
 from spectrace.checker.core.types import Int, Option, Seq, Tuple, Type, card, values
 from spectrace.checker.core.values import Value
 from spectrace.checker.fast_dataclass import dataclass
@@ -34,7 +34,7 @@ Evaluate = Callable[[ir.Expr, dict[str, Value]], Value]  # evaluates an expressi
 
 
 @dataclass(frozen=True)
-class Input:
+class ClauseInput:
     """Something a body depends on besides the index.  kind: "items" of a sequence, up to the index + `offset`; a "bound" that the
     index is compared with; or any other "value".  `names`: values of quantified variables in the expression."""
 
@@ -48,7 +48,7 @@ class Input:
         if old is new or (self.kind != "items" and old == new):
             return 1 << 62
         if self.kind == "items":
-            return common(old, new) - self.offset
+            return common_prefix_length(old, new) - self.offset
         return min(old, new) if self.kind == "bound" else 0
 
 
@@ -59,7 +59,7 @@ class Scan:
 
     name: str
     over: ir.Expr
-    inputs: list[Input]
+    inputs: list[ClauseInput]
     rest: ir.Expr
     # Row → the inputs, and the index up to which the body held
     known: dict[int, tuple[tuple[Any, ...], int]] = field(default_factory=dict)
@@ -84,16 +84,18 @@ class Prefix:
     def same(self, row: dict[str, Value], found: tuple[Any, ...]) -> bool | None:
         """Are the prefixes equal?  `found`: the values of `exprs`.  None if a length is outside of its sequence."""
         a, m, b, n = found
-        if not (0 <= m <= (a.n if type(a) is Shared else len(a)) and 0 <= n <= (b.n if type(b) is Shared else len(b))):
+        if not (
+            0 <= m <= (a.n if type(a) is SharedSequence else len(a)) and 0 <= n <= (b.n if type(b) is SharedSequence else len(b))
+        ):
             return None
         if m != n or a is b:
             return bool(m == n)
-        if type(a) is Shared and type(b) is Shared and (both := shared_prefix(a, b)) is not None:
+        if type(a) is SharedSequence and type(b) is SharedSequence and (both := shared_prefix(a, b)) is not None:
             return bool(both >= n)
         before = self.known.get(id(row))
         if before and before[2] >= n and before[0] is a and before[1] is b:
             return True
-        sure = min(before[2], common(before[0], a), common(before[1], b)) if before else 0
+        sure = min(before[2], common_prefix_length(before[0], a), common_prefix_length(before[1], b)) if before else 0
         if sure < n and a[sure:n] != b[sure:n]:
             return False
         self.known[id(row)] = a, b, max(sure, n)
@@ -101,7 +103,7 @@ class Prefix:
 
 
 @dataclass
-class Clause:
+class PropertyClause:
     """A part of a property.  `cells`: the variables that it reads, with the binders that index them (None: read in other ways
     too).  `rows`: all assignments of values to the binders.  `frame`: the inputs of the scan or prefix as one expression; its
     value is None if the guard is false."""
@@ -140,7 +142,7 @@ class Clause:
 
     def _scan_holds(self, scan: Scan, row: dict[str, Value], found: tuple[Any, ...], value: Evaluate) -> bool:
         over, start = found[0], 0
-        n = over.n if type(over) is Shared else len(over)
+        n = over.n if type(over) is SharedSequence else len(over)
         before = scan.known.get(id(row))
         if before is not None:
             old, start = before
@@ -153,18 +155,18 @@ class Clause:
         return True
 
 
-def is_cheap(c: Clause) -> bool:
+def is_cheap(c: PropertyClause) -> bool:
     """Does the body of a clause, and its guard, only quantify over small types, so that it stays cheap in long runs?"""
     return not any(map(_is_expensive, (c.body, *((c.guard,) if c.guard else ()))))
 
 
-def common(a: tuple[Value, ...], b: tuple[Value, ...]) -> int:
+def common_prefix_length(a: tuple[Value, ...], b: tuple[Value, ...]) -> int:
     """The length of the common prefix of two sequences."""
-    found = shared_prefix(a, b) if type(a) is Shared and type(b) is Shared else None
+    found = shared_prefix(a, b) if type(a) is SharedSequence and type(b) is SharedSequence else None
     return compared(a, b) if found is None else found
 
 
-def clauses(instance: Instance, p: Property) -> Iterator[Clause]:
+def split_into_clauses(instance: Instance, p: Property) -> Iterator[PropertyClause]:
     """Splits a property into clauses: it holds if all of them do.  A clause may fault if an earlier one is false."""
     for binders, guards, body, scan in _split(p.expr, (), ()):
         prefix = _prefix(body) if scan is None else None
@@ -172,7 +174,7 @@ def clauses(instance: Instance, p: Property) -> Iterator[Clause]:
             body, guard = _implies(guards, body), None
         else:
             guard = _and(guards) if guards else None
-        c = Clause(p, binders, guard, body, scan, prefix, _frame(guard, scan or prefix))
+        c = PropertyClause(p, binders, guard, body, scan, prefix, _frame(guard, scan or prefix))
         at = frozenset(n for n, _ in binders)
         for e in (body, *((guard,) if guard else ()), *((scan.over,) if scan else ())):
             for var, b in reads_at(instance, e, at):
@@ -287,34 +289,36 @@ def _side(e: ir.Expr) -> tuple[ir.Expr, ir.Expr | None]:
     return e, None
 
 
-def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> Iterator[Input]:
+def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> Iterator[ClauseInput]:
     """What an expression depends on besides the index i."""
-    mine = tuple((n, v) for n, v in names if n in free(e))
-    if i not in free(e):
+    mine = tuple((n, v) for n, v in names if n in free_names(e))
+    if i not in free_names(e):
         if not isinstance(e, ir.Const):
-            yield Input("value", e, 0, mine)
+            yield ClauseInput("value", e, 0, mine)
         return
     match e:
-        case ir.Apply(op="index", args=(s, at)) if isinstance(s.type, Seq) and i not in free(s) and _offset(at, i) is not None:
-            yield Input("items", s, max(_offset(at, i) or 0, 0), mine)
-        case ir.Apply(op="lt" | "le" | "gt" | "ge", args=(a, b)) if _offset(a, i) == 0 and i not in free(b):
-            yield Input("bound", b, 0, mine)
-        case ir.Apply(op="lt" | "le" | "gt" | "ge", args=(a, b)) if _offset(b, i) == 0 and i not in free(a):
-            yield Input("bound", a, 0, mine)
+        case ir.Apply(op="index", args=(s, at)) if (
+            isinstance(s.type, Seq) and i not in free_names(s) and _offset(at, i) is not None
+        ):
+            yield ClauseInput("items", s, max(_offset(at, i) or 0, 0), mine)
+        case ir.Apply(op="lt" | "le" | "gt" | "ge", args=(a, b)) if _offset(a, i) == 0 and i not in free_names(b):
+            yield ClauseInput("bound", b, 0, mine)
+        case ir.Apply(op="lt" | "le" | "gt" | "ge", args=(a, b)) if _offset(b, i) == 0 and i not in free_names(a):
+            yield ClauseInput("bound", a, 0, mine)
         case ir.Local():
             pass
         case ir.Quant(name=n) | ir.Fold(name=n) | ir.SetOf(name=n) if (t := _small_domain(e)) is not None:
             for v in values(t):
                 for x in _quantified(e):
                     yield from _inputs(x, i, (*names, (n, v)))
-        case ir.Let(name=n, value=v, body=body) if i not in free(v):
+        case ir.Let(name=n, value=v, body=body) if i not in free_names(v):
             for of in _inputs(body, i, names):
                 within = replace(e, type=of.expr.type, body=of.expr)
-                yield replace(of, expr=within, names=names) if n in free(of.expr) else of
-        case ir.Let(name=n, value=v, body=body) if i not in free(body) and _offset(v, i) == 0:  # the index by another name
+                yield replace(of, expr=within, names=names) if n in free_names(of.expr) else of
+        case ir.Let(name=n, value=v, body=body) if i not in free_names(body) and _offset(v, i) == 0:  # the index by another name
             yield from _inputs(body, n, names)
         case ir.Quant() | ir.Fold() | ir.SetOf() | ir.Mapping() | ir.Let():  # its bound variable has no value outside
-            yield from (Input("value", x) for x in _reads(e))
+            yield from (ClauseInput("value", x) for x in _reads(e))
         case _:
             for x in parts(e):
                 yield from _inputs(x, i, names)
@@ -403,4 +407,4 @@ def _binder(e: ir.Expr, binders: frozenset[str], names: dict[str, str]) -> str |
     return e.name if e.name in binders else names.get(e.name)
 
 
-__all__ = ["Clause", "Input", "Scan", "clauses", "common", "is_cheap", "reads_at"]
+__all__ = ["ClauseInput", "PropertyClause", "Scan", "common_prefix_length", "is_cheap", "reads_at", "split_into_clauses"]

@@ -12,8 +12,8 @@ from collections.abc import Iterable
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Local
-from spectrace.checker.core.local import discards
-from spectrace.checker.core.meaning import State, World, evaluate
+from spectrace.checker.core.local import find_discards
+from spectrace.checker.core.meaning import EvaluationScope, State, evaluate
 from spectrace.checker.core.traversal import reads
 from spectrace.checker.core.values import Rec
 
@@ -24,7 +24,7 @@ class DiscardedMessages:
     def __init__(self, instance: Instance, asked: set[str]) -> None:
         self.instance = instance
         discarded = {a.receive.message for a in instance.model.actions if a.receive and a.receive.discard is not None}
-        found = discards(instance) if discarded & asked else []
+        found = find_discards(instance) if discarded & asked else []
         self.tests = {d.message: d.of(Local(d.record, "m")) for d in found if d.message in asked}
         self.reads = {name: reads(e) for name, e in self.tests.items()}
         self.alive: dict[Rec, None] = {}
@@ -43,7 +43,7 @@ class DiscardedMessages:
         written, new = set(written), dict.fromkeys(m for m in sent if m.name in self.tests)
         old = [m for m in self.alive if not written.isdisjoint(self.reads[m.name])]
         self.alive |= new
-        world = World(self.instance, state)
+        world = EvaluationScope(self.instance, state)
         gone = [m for m in dict.fromkeys((*old, *new)) if evaluate(self.tests[m.name], {"m": m}, world)]
         for m in gone:
             del self.alive[m]

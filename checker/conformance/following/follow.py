@@ -2,7 +2,7 @@
 
 The network is not part of the state.  A separate log keeps the kinds of messages that properties read: with a set network all
 that were sent and can still be used, otherwise those in flight.  An invariant is checked after each step that can affect it.  If
-it cannot be split into cheap `clauses`, it is checked less and less often as the run grows, and once more at the end.  The caller
+it cannot be split into cheap `split_into_clauses`, it is checked less and less often as the run grows, and once more at the end.  The caller
 (a simulation or a recorded run) provides the steps and compares the results.
 """
 
@@ -14,20 +14,20 @@ from copy import copy
 from functools import lru_cache
 from typing import Any
 
-from spectrace.checker.conformance.following.clauses import clauses, is_cheap
+from spectrace.checker.conformance.following.clauses import is_cheap, split_into_clauses
 from spectrace.checker.conformance.following.discarded import DiscardedMessages
-from spectrace.checker.conformance.following.properties import Properties
-from spectrace.checker.conformance.following.shared import root
+from spectrace.checker.conformance.following.properties import PropertyChecker
+from spectrace.checker.conformance.following.shared import new_root
 from spectrace.checker.conformance.following.start import start_states
 from spectrace.checker.conformance.following.steps import Valuations
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.local import IN_FLIGHT
-from spectrace.checker.core.meaning import Fault, State
+from spectrace.checker.core.meaning import EvaluationError, State
 from spectrace.checker.core.model import Property
 from spectrace.checker.core.types import MapOf, Seq
 from spectrace.checker.core.values import Bag, Map, Rec, Value
-from spectrace.checker.engines.python.compiled import Compiled, Disabled, Predicate, Step, chosen
-from spectrace.checker.engines.python.module import TooLarge
+from spectrace.checker.engines.python.compiled import CompiledAction, CompiledInstance, CompiledProperty, Disabled, unwrap_choice
+from spectrace.checker.engines.python.module import DomainTooLarge
 from spectrace.checker.fast_dataclass import Same, dataclass
 
 STEPS_PER_RATE = 200  # the first 200 relevant steps are all checked, then every 2nd of the next 200, then every 3rd, …
@@ -92,13 +92,13 @@ class MessageLog:
 
 
 @dataclass(frozen=True)
-class Finding:
+class PropertyFinding:
     """A violated property.  kind: "invariant" | "step" | "fault".  `fault`: set for the last kind."""
 
     kind: str
     name: str
     text: str = ""
-    fault: Fault | None = None
+    fault: EvaluationError | None = None
 
 
 class NotEnabled(Exception):
@@ -115,7 +115,7 @@ class Follower:
     def __init__(self, instance: Instance, processes: int) -> None:
         self.instance, self.processes = instance, processes
         self.compiled, values, costly = _functions(Same(instance))
-        self.empty = root()
+        self.empty = new_root()
         cells = {n: v.type.val if v.keyed and isinstance(v.type, MapOf) else v.type for n, v in instance.vars.items()}
         self.sequences = frozenset(n for n, t in cells.items() if isinstance(t, Seq))
         self.state: State = self._shared(next(start_states(instance)), self.sequences)
@@ -132,7 +132,7 @@ class Follower:
             self.logged = set(instance.messages)
         self.discarded = DiscardedMessages(instance, self.logged)
         self.unreached = [p for p in self.compiled.predicates if p.property.kind == "reachable"]
-        self.cheap_properties = Properties(values, costly)
+        self.cheap_properties = PropertyChecker(values, costly)
         names = {c.property.name for c in self.cheap_properties.clauses}
         rest = [p for p in self.compiled.predicates if p.property.name not in names]
         self.invariants = [p for p in rest if p.property.kind in ("invariant", "lemma")]
@@ -165,9 +165,9 @@ class Follower:
         return {n: state[n][me] if keyed else state[n] for n, keyed in mine}
 
     def take(
-        self, step: Step, me: Value, params: tuple[Value, ...], received: Rec | None, choose: Callable[[int], Value]
+        self, step: CompiledAction, me: Value, params: tuple[Value, ...], received: Rec | None, choose: Callable[[int], Value]
     ) -> list[Rec]:
-        """Takes a step and returns the messages it sends.  `choose(site)`: the choice made there.  Raises NotEnabled, Fault."""
+        """Takes a step and returns the messages it sends.  `choose(site)`: the choice made there.  Raises NotEnabled, EvaluationError."""
         a = step.action
         given = (me, *params) if a.params and a.params[0][0] == "self" else params
         fields: tuple[Value, ...] = ()
@@ -180,7 +180,7 @@ class Follower:
             if x in every:
                 found = (x,) if options is None else options((x,))
                 for y in found:
-                    return chosen(y)
+                    return unwrap_choice(y)
             raise Disabled(site)
 
         try:
@@ -214,7 +214,7 @@ class Follower:
         if var := self.networks.get(m.name):
             self.state = {**self.state, var: _changed(self.state[var], m, n)}
 
-    def start(self, who: Value, me: Value, own: State) -> Finding | None:
+    def start(self, who: Value, me: Value, own: State) -> PropertyFinding | None:
         """A process has started with the initial values `own`.  `who`: the name of its node.  `me`: its identity."""
         before = self.state
         for v, x in own.items():
@@ -235,20 +235,20 @@ class Follower:
                 state = {**state, n: self.empty + x}
         return state
 
-    def check_start(self, who: Value, before: State) -> Finding | None:
+    def check_start(self, who: Value, before: State) -> PropertyFinding | None:
         """Counts a process as started, and checks the properties once all have."""
         self.taken += 1
         self.started.add(who)
         return self._check(before, None) if len(self.started) == self.processes else None
 
-    def check(self, before: State, step: Step, sent: Iterable[Rec], received: Rec | None) -> Finding | None:
+    def check(self, before: State, step: CompiledAction, sent: Iterable[Rec], received: Rec | None) -> PropertyFinding | None:
         """Checks the properties after a step."""
         self.taken += 1
         messages = {*(m.name for m in sent), *([received.name] if received else []), *self.networks.values(), IN_FLIGHT}
         self.previous_log.after = self.log
         return self._check(before, {*step.writes, *messages})
 
-    def _check(self, before: State, written: set[str] | None) -> Finding | None:
+    def _check(self, before: State, written: set[str] | None) -> PropertyFinding | None:
         for p in self.invariants:
             if self._is_due(p, written) and (found := self._evaluate(p, self.state, self.log)):
                 return found
@@ -262,11 +262,11 @@ class Follower:
                 return found
         return None
 
-    def _evaluate(self, p: Predicate, before: State, log: MessageLog) -> Finding | None:
+    def _evaluate(self, p: CompiledProperty, before: State, log: MessageLog) -> PropertyFinding | None:
         """The violation or fault of a property, if any.  A `reachable` property that is true is noted in `witnesses`."""
         try:
             holds = p.holds(before, self.state, log)
-        except Fault as fault:
+        except EvaluationError as fault:
             return _finding(p.property, fault) if self.cheap_properties.is_spec_fault(p.property, fault) else None
         if p.property.kind != "reachable":
             return None if holds else _finding(p.property, None)
@@ -279,23 +279,23 @@ class Follower:
         """The properties that go through too many values, or that lacked room in some state."""
         return [*(p.name for p, _ in self.compiled.skipped), *self.cheap_properties.without_room]
 
-    def _is_due(self, p: Predicate, written: set[str] | None) -> bool:
+    def _is_due(self, p: CompiledProperty, written: set[str] | None) -> bool:
         """Is a state property to be checked after a step that wrote these variables?"""
         if written is not None and not p.depends(written) and p.asks.isdisjoint(written):
             return False
         n = self.relevant_steps[p.property.name] = self.relevant_steps[p.property.name] + 1
         return n % (1 + n // STEPS_PER_RATE) == 0
 
-    def end(self) -> Finding | None:
+    def end(self) -> PropertyFinding | None:
         """Checks every invariant once more."""
         self.relevant_steps.clear()
         return self._check(self.state, None) if len(self.started) == self.processes else None
 
 
-def _finding(p: Property, fault: Fault | None) -> Finding:
+def _finding(p: Property, fault: EvaluationError | None) -> PropertyFinding:
     if fault:
-        return Finding("fault", p.name, fault.text, fault)
-    return Finding("step" if p.kind == "step" else "invariant", p.name)
+        return PropertyFinding("fault", p.name, fault.text, fault)
+    return PropertyFinding("step" if p.kind == "step" else "invariant", p.name)
 
 
 def _changed(network: Value, m: Rec, n: int) -> Value:
@@ -311,11 +311,11 @@ def _changed(network: Value, m: Rec, n: int) -> Value:
 
 
 @lru_cache(maxsize=16)
-def _functions(of: Same[Instance]) -> tuple[Compiled, Valuations, frozenset[str]]:
+def _functions(of: Same[Instance]) -> tuple[CompiledInstance, Valuations, frozenset[str]]:
     """The compiled functions of an instance (cached, as many runs share it), and the properties that are too costly to check
     after each step: they read messages, or have a clause that is not cheap."""
     instance = of.it
-    compiled, values = Compiled(instance, log=True), Valuations(instance)
+    compiled, values = CompiledInstance(instance, log=True), Valuations(instance)
     known = {p.property.name: p for p in compiled.predicates}
     cheap = {p.name for p in instance.properties if p.name in known and not known[p.name].asks and _is_cheap(values, p)}
     return compiled, values, frozenset(p.name for p in instance.properties if p.name not in cheap)
@@ -323,14 +323,14 @@ def _functions(of: Same[Instance]) -> tuple[Compiled, Valuations, frozenset[str]
 
 def _is_cheap(values: Valuations, p: Property) -> bool:
     try:
-        for c in clauses(values.instance, p):
+        for c in split_into_clauses(values.instance, p):
             for e in (c.body, *((c.guard,) if c.guard else ()), *((c.frame,) if c.frame else ())):
                 values.valuation(e)
             if not is_cheap(c):
                 return False
-    except TooLarge:
+    except DomainTooLarge:
         return False
     return True
 
 
-__all__ = ["Finding", "Follower", "MessageLog", "NotEnabled"]
+__all__ = ["Follower", "MessageLog", "NotEnabled", "PropertyFinding"]

@@ -1,6 +1,6 @@
 """Maps with thousands of keys, for logs with thousands of nodes.
 
-A plain `Map` is copied on every update.  A `Layered` map shares a large base with its predecessors and copies only a small
+A plain `Map` is copied on every update.  A `LayeredMap` map shares a large base with its predecessors and copies only a small
 overlay of recent changes.  When the overlay grows to about the square root of the base's size, the two are merged.  It equals the
 plain map with the same pairs.
 """
@@ -18,7 +18,7 @@ MIN_LAYERED_KEYS = 256  # maps with at least this many keys are layered
 MAX_PREDECESSORS = 7  # how many a map remembers, besides the direct one
 
 
-class Layered(Map):
+class LayeredMap(Map):
     """A total map with many keys.  Invariant: the keys of `_upper` are also in `_lower`; `_sum` is the sum of the hashes of all
     pairs."""
 
@@ -63,7 +63,7 @@ class Layered(Map):
             return False
         if self is other:
             return True
-        if isinstance(other, Layered):
+        if isinstance(other, LayeredMap):
             if self._lower is other._lower:
                 return all(self[k] == other[k] for k in {**self._upper, **other._upper})
             return hash(self) == hash(other) and self.whole() == other.whole()
@@ -95,7 +95,7 @@ class Layered(Map):
     def new(self, old: Map) -> list[tuple[Value, Value]]:
         if (keys := self._since(old)) is not None:
             return [(k, x) for k in keys if (x := self[k]) is not old[k]]
-        if isinstance(old, Layered) and self._lower is old._lower:
+        if isinstance(old, LayeredMap) and self._lower is old._lower:
             return [(k, x) for k in {**old._upper, **self._upper} if (x := self[k]) is not old[k]]
         return [(k, x) for k, x in self.items() if x is not old[k]]
 
@@ -112,15 +112,15 @@ class Layered(Map):
         total = None if self._sum is None else self._sum - hash((key, old)) + hash((key, value))
         upper = {**self._upper, key: value}
         if len(upper) ** 2 > len(self._lower):
-            found = Layered({**self._lower, **upper}, None, total)
+            found = LayeredMap({**self._lower, **upper}, None, total)
         else:
-            found = Layered(self._lower, upper, total)
+            found = LayeredMap(self._lower, upper, total)
         found._made = ((ref(self), key), *getattr(self, "_made", ())[:MAX_PREDECESSORS])
         return found
 
 
-def layered(state: State) -> State:
+def layer_large_maps(state: State) -> State:
     """The state with large maps replaced by layered ones."""
     if not any(type(x) is Map and len(x) >= MIN_LAYERED_KEYS for x in state.values()):
         return state
-    return {v: Layered(dict(x)) if type(x) is Map and len(x) >= MIN_LAYERED_KEYS else x for v, x in state.items()}
+    return {v: LayeredMap(dict(x)) if type(x) is Map and len(x) >= MIN_LAYERED_KEYS else x for v, x in state.items()}

@@ -1,6 +1,6 @@
 """Checks the properties of a spec after each step, and only those cases of `forall p, q: P` that the step can have changed.
 
-A property does not hold where it has a spec fault.  `clauses` limits the cost of each case.
+A property does not hold where it has a spec fault.  `split_into_clauses` limits the cost of each case.
 """
 
 from __future__ import annotations
@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from spectrace.checker.conformance.following.clauses import Clause, Evaluate, clauses, reads_at
-from spectrace.checker.conformance.following.steps import Valuation, Valuations, lacks_room
+from spectrace.checker.conformance.following.clauses import Evaluate, PropertyClause, reads_at, split_into_clauses
+from spectrace.checker.conformance.following.steps import Valuation, Valuations, is_overflow
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr, base_name
-from spectrace.checker.core.meaning import Fault, State
+from spectrace.checker.core.meaning import EvaluationError, State
 from spectrace.checker.core.model import Property
 from spectrace.checker.core.types import Type
 from spectrace.checker.core.values import Map, Value
@@ -20,32 +20,34 @@ from spectrace.checker.fast_dataclass import dataclass
 
 Rows = list[dict[str, Value]]
 Changed = tuple[tuple[str, tuple[Value, ...] | None], ...]
-Plan = list[tuple[Clause, Valuation, Rows]]  # the clauses to check, with their rows
+Plan = list[tuple[PropertyClause, Valuation, Rows]]  # the clauses to check, with their rows
 MAX_PLANS = 1000  # cached plans
 
 
 @dataclass(frozen=True)
-class Breach:
+class PropertyViolation:
     """A property that is false or has a `fault`, with the values of its quantified variables."""
 
     property: Property
     env: tuple[tuple[str, Value], ...]
-    fault: Fault | None = None
+    fault: EvaluationError | None = None
 
 
-class Properties:
+class PropertyChecker:
     """Checks what a step can have changed."""
 
     def __init__(self, values: Valuations, skip: Iterable[str]) -> None:
         self.values, skipped = values, set(skip)
         kept = [p for p in values.instance.properties if p.kind != "reachable" and p.name not in skipped]
-        self.clauses = [c for p in kept for c in clauses(values.instance, p)]
+        self.clauses = [c for p in kept for c in split_into_clauses(values.instance, p)]
         self.last: State | None = None  # the last state that was checked and found correct
         self.plans: dict[Changed | None, Plan] = {}
         self.pending: dict[int, Rows] = {}  # clause of a step property → rows to check again, even if unchanged
-        self.without_room: dict[str, Fault] = {}  # properties that could not be evaluated in some state, for lack of room
+        self.without_room: dict[
+            str, EvaluationError
+        ] = {}  # properties that could not be evaluated in some state, for lack of room
 
-    def breach(self, before: State | None, after: State) -> Breach | None:
+    def breach(self, before: State | None, after: State) -> PropertyViolation | None:
         """The first property that does not hold after a step; `before` is None for an initial state."""
         if before is None or before is not self.last:
             self.pending.clear()
@@ -75,32 +77,32 @@ class Properties:
         return None
 
     def _first_breach(
-        self, c: Clause, first_value: Valuation, rows: Rows, state: State, after: State | None, value: Evaluate
-    ) -> Breach | None:
+        self, c: PropertyClause, first_value: Valuation, rows: Rows, state: State, after: State | None, value: Evaluate
+    ) -> PropertyViolation | None:
         """The first of `rows` in which a clause does not hold."""
         for row in rows:
             try:
                 found = first_value(state, after, row)
                 if found is not True and found is not None and not c.holds_given(row, found, value):
                     return _breach(c, row)
-            except Fault:
+            except EvaluationError:
                 if breach := self._breach_without_frame(c, row, value):
                     return breach
         return None
 
-    def _breach_without_frame(self, c: Clause, row: dict[str, Value], value: Evaluate) -> Breach | None:
+    def _breach_without_frame(self, c: PropertyClause, row: dict[str, Value], value: Evaluate) -> PropertyViolation | None:
         try:
             return None if c.holds_without_frame(row, value) else _breach(c, row)
-        except Fault as fault:
+        except EvaluationError as fault:
             return _breach(c, row, fault) if self.is_spec_fault(c.property, fault) else None
 
-    def is_spec_fault(self, p: Property, fault: Fault) -> bool:
+    def is_spec_fault(self, p: Property, fault: EvaluationError) -> bool:
         """False if the property lacks room, now or earlier: a clause that was not evaluated may be the guard of later ones."""
-        if lacks_room(fault):
+        if is_overflow(fault):
             self.without_room.setdefault(p.name, fault)
         return p.name not in self.without_room
 
-    def _step_rows(self, c: Clause, rows: Rows) -> Rows:
+    def _step_rows(self, c: PropertyClause, rows: Rows) -> Rows:
         """The rows of a step property to check: those that this step changed, and those that the previous step changed, where
         even a step that changes nothing may now be a violation."""
         before = self.pending.get(id(c), c.rows)
@@ -122,7 +124,7 @@ class Properties:
         plan = self.plans[changed] = [x for x in found if x[2] or x[0].property.kind == "step"]
         return plan
 
-    def _rows(self, c: Clause, changed: dict[str, tuple[Value, ...] | None]) -> Rows:
+    def _rows(self, c: PropertyClause, changed: dict[str, tuple[Value, ...] | None]) -> Rows:
         """The rows whose binders include a process with a changed cell, or all rows."""
         touched: dict[str, set[Value]] = {}
         for var in changed.keys() & c.cells.keys():
@@ -134,8 +136,8 @@ class Properties:
         return _merged([c.rows_by_binder[n, k] for n, keys in touched.items() for k in keys])
 
 
-def _breach(c: Clause, row: dict[str, Value], fault: Fault | None = None) -> Breach:
-    return Breach(c.property, tuple((base_name(n), v) for n, v in row.items()), fault)
+def _breach(c: PropertyClause, row: dict[str, Value], fault: EvaluationError | None = None) -> PropertyViolation:
+    return PropertyViolation(c.property, tuple((base_name(n), v) for n, v in row.items()), fault)
 
 
 def _changes(before: State, after: State) -> Changed:

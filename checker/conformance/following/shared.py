@@ -1,6 +1,6 @@
-"""Sequences of a run: `Shared` is a tuple that shares its items with all sequences that begin the same way.
+"""Sequences of a run: `SharedSequence` is a tuple that shares its items with all sequences that begin the same way.
 
-The long logs of nodes in a run differ only at their ends.  All sequences that grow from one `root` are paths in one tree.  A
+The long logs of nodes in a run differ only at their ends.  All sequences that grow from one `new_root` are paths in one tree.  A
 `Chain` is a run of items; where a sequence continues differently, another chain branches off.  Appending, taking a prefix and
 comparing two sequences take constant time, however long they are.
 Invariant: a sequence ends in the chain that has its last item, so two sequences of one root are equal if and only if they end at
@@ -43,7 +43,7 @@ class Chain:
         return found
 
 
-class Shared(tuple[Any, ...]):
+class SharedSequence(tuple[Any, ...]):
     """The first `n` items on the path to and in a chain."""
 
     chain: Chain
@@ -66,13 +66,13 @@ class Shared(tuple[Any, ...]):
             c = c.at(i)
         return c.items[i - c.start]
 
-    def prefix(self, n: int) -> Shared:
+    def prefix(self, n: int) -> SharedSequence:
         """The first n items.  n is at most the length."""
         if n == self.n:
             return self
         return _shared(self.chain.at(n - 1), n) if n > 0 else _shared((*self.chain.before, self.chain)[0], 0)
 
-    def push(self, x: Any) -> Shared:
+    def push(self, x: Any) -> SharedSequence:
         """The sequence with one more item."""
         c, n = self.chain, self.n
         at = n - c.start
@@ -110,7 +110,7 @@ class Shared(tuple[Any, ...]):
         return (*other, *self)
 
     def __eq__(self, other: object) -> bool:
-        if type(other) is Shared and other.chain.root is self.chain.root:
+        if type(other) is SharedSequence and other.chain.root is self.chain.root:
             return self.chain is other.chain and self.n == other.n
         return isinstance(other, tuple) and len(other) == self.n and self._between(0, self.n) == list(other)
 
@@ -130,18 +130,18 @@ class Shared(tuple[Any, ...]):
         return tuple, (list(self),)
 
 
-def _shared(chain: Chain, n: int) -> Shared:
-    v = tuple.__new__(Shared)
+def _shared(chain: Chain, n: int) -> SharedSequence:
+    v = tuple.__new__(SharedSequence)
     v.chain, v.n = chain, n
     return v
 
 
-def root() -> Shared:
+def new_root() -> SharedSequence:
     """An empty sequence from which others grow."""
     return _shared(Chain(None, 0, []), 0)
 
 
-def common_prefix(a: Shared, b: Shared) -> int | None:
+def common_prefix(a: SharedSequence, b: SharedSequence) -> int | None:
     """The length of the common prefix; None if the sequences have different roots."""
     c, d = a.chain, b.chain
     if c is d:
@@ -154,4 +154,4 @@ def common_prefix(a: Shared, b: Shared) -> int | None:
     return min(ends)
 
 
-__all__ = ["Shared", "common_prefix", "root"]
+__all__ = ["SharedSequence", "common_prefix", "new_root"]

@@ -9,11 +9,11 @@ from spectrace.checker.core.instance import Instance, Var
 from spectrace.checker.core.ir import Node
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.values import Value
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 
 
 def start_states(instance: Instance) -> Iterator[State]:
-    """The initial states.  Raises Mistake if there is none, BindError if an initial value faults."""
+    """The initial states.  Raises UsageError if there is none, BindError if an initial value faults."""
     without_value: dict[str, Var] = {}
 
     def every(v: Var, _: Value, values: list[Value]) -> list[Value]:
@@ -28,10 +28,10 @@ def start_states(instance: Instance) -> Iterator[State]:
     yield from states
 
 
-def no_initial_state(instance: Instance, variable: Node) -> Mistake:
+def no_initial_state(instance: Instance, variable: Node) -> UsageError:
     """The error for a spec without an initial state.  `variable`: the declaration whose set of initial values is empty."""
     model = instance.model
-    return Mistake(f"{model.place(variable)}: {model.name} has no initial state, as this variable has no value to choose from")
+    return UsageError(f"{model.place(variable)}: {model.name} has no initial state, as this variable has no value to choose from")
 
 
 __all__ = ["no_initial_state", "start_states"]

@@ -1,6 +1,6 @@
 """Runs the actions of an instance with the parameters, choices and received message that an event gives.
 
-The search accesses the spec only through `Machine`, which compiles the instance (engines/python) and the expressions of the
+The search accesses the spec only through `StepRunner`, which compiles the instance (engines/python) and the expressions of the
 binding.  Parameters that an event does not give are enumerated if they have few values.
 """
 
@@ -13,19 +13,19 @@ from functools import lru_cache
 from math import prod
 from typing import Any
 
-from spectrace.checker.conformance.following.layered import MIN_LAYERED_KEYS, layered
-from spectrace.checker.core.instance import Instance, Message, Transition
+from spectrace.checker.conformance.following.layered import MIN_LAYERED_KEYS, layer_large_maps
+from spectrace.checker.core.instance import Instance, MessageType, Transition
 from spectrace.checker.core.ir import Expr, Fit, Require, base_name
-from spectrace.checker.core.meaning import Env, Fault, Outcome, State
-from spectrace.checker.core.rooms import with_room
-from spectrace.checker.core.subtyping import within
+from spectrace.checker.core.meaning import ActionOutcome, Env, EvaluationError, State
+from spectrace.checker.core.rooms import with_capacities_of
+from spectrace.checker.core.subtyping import is_subtype
 from spectrace.checker.core.types import card, values
 from spectrace.checker.core.values import Rec, Value
-from spectrace.checker.engines.python.compiled import Compiled
-from spectrace.checker.engines.python.module import INDENT, Module, TooLarge
-from spectrace.checker.engines.python.source import Writer
+from spectrace.checker.engines.python.compiled import CompiledInstance
+from spectrace.checker.engines.python.module import INDENT, DomainTooLarge, GeneratedModule
+from spectrace.checker.engines.python.source import StatementWriter
 from spectrace.checker.fast_dataclass import Same
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 from spectrace.checker.source import line_name
 
 MAX_VALUES = 4096  # the most values to try for parameters that an event does not give
@@ -33,7 +33,7 @@ MAX_VALUES = 4096  # the most values to try for parameters that an event does no
 Valuation = Callable[[State, State | None, Env], Value]
 
 
-class TooOpen(Exception):
+class TooManyOpenValues(Exception):
     """An event leaves a parameter open, and there are too many ways (`n`) to choose the open parameters."""
 
     def __init__(self, action: Transition, name: str, n: int) -> None:
@@ -43,16 +43,16 @@ class TooOpen(Exception):
         self.name = base_name(name)
 
 
-def lacks_room(fault: Fault) -> bool:
+def is_overflow(fault: EvaluationError) -> bool:
     """Is the fault only that a value outgrew a size that the spec leaves out?  That is a limit of this program.
     Compiled code does not set `fault.needs`, so for its faults the types of the `Fit` are compared."""
     e = fault.node
-    return bool(fault.needs) or (isinstance(e, Fit) and within(e.value.type, with_room(e.type, e.value.type)))
+    return bool(fault.needs) or (isinstance(e, Fit) and is_subtype(e.value.type, with_capacities_of(e.type, e.value.type)))
 
 
-def fault_text(instance: Instance, fault: Fault) -> str:
+def fault_text(instance: Instance, fault: EvaluationError) -> str:
     """A fault with its place, for a diagnosis."""
-    what = "a value is too large for this program" if lacks_room(fault) else "the spec has a fault here"
+    what = "a value is too large for this program" if is_overflow(fault) else "the spec has a fault here"
     return f"{what}: {fault.text} ({instance.model.place(fault.node)})"
 
 
@@ -64,7 +64,7 @@ class Valuations:
         self.valuations: dict[int, tuple[Expr, Valuation]] = {}
 
     def value(self, e: Expr, env: Env, state: State, after: State | None = None) -> Value:
-        """The value of an expression.  Raises Fault."""
+        """The value of an expression.  Raises EvaluationError."""
         return self.function(e)(state, after, env)
 
     def function(self, e: Expr) -> Valuation:
@@ -76,8 +76,8 @@ class Valuations:
 
     def valuation(self, e: Expr) -> Valuation:
         """Compiles an expression to a function of a state, the next state and the values of names."""
-        module = Module(self.instance)
-        w = Writer(module)
+        module = GeneratedModule(self.instance)
+        w = StatementWriter(module)
         names = sorted(_free(e))
         for n in names:
             w.env[n] = w.name(n)
@@ -92,12 +92,12 @@ class Valuations:
 
 
 @lru_cache(maxsize=16)
-def _actions(instance: Same[Instance], network_outside: bool) -> Compiled:
+def _actions(instance: Same[Instance], network_outside: bool) -> CompiledInstance:
     """The compiled actions, for all searches in an instance."""
-    return Compiled(replace(instance.it, properties=(), bound=None), log=network_outside)
+    return CompiledInstance(replace(instance.it, properties=(), bound=None), log=network_outside)
 
 
-class Machine(Valuations):
+class StepRunner(Valuations):
     """An instance that can be run.  `network_outside`: messages are kept outside of the state, whose network stays empty."""
 
     def __init__(self, instance: Instance, network_outside: bool) -> None:
@@ -105,9 +105,9 @@ class Machine(Valuations):
         self.network_outside = network_outside
         try:
             self.compiled = _actions(Same(instance), network_outside)
-        except TooLarge as why:
+        except DomainTooLarge as why:
             place = instance.model.place(why.node)
-            raise Mistake(
+            raise UsageError(
                 f"{place}: {why}", "make it smaller in [sizes]: `{ max = FIELD }` is the least that a log needs"
             ) from None
         self.steps = {id(s.action): s for s in self.compiled.steps}
@@ -119,23 +119,25 @@ class Machine(Valuations):
         self.has_large_maps = any(n >= MIN_LAYERED_KEYS for n in instance.sizes.values() if isinstance(n, int))
         self.refusals: Counter[int] = Counter()  # `require` or `choose` → how often it refused a step
 
-    def outcomes(self, action: Transition, given: Env, message: Rec | None, state: State) -> Iterator[Outcome]:
+    def outcomes(self, action: Transition, given: Env, message: Rec | None, state: State) -> Iterator[ActionOutcome]:
         """All outcomes of an action in a state, with these parameters and choices (by their names in the spec) and this message.
         An outcome that faults has no state."""
         self.check_open_parameters(action, given)
         for choices, _, result in self.compiled._ways(self.steps[id(action)], state, given, message):
-            if isinstance(result, Fault):
-                yield Outcome(None, choices, message, (), result)
+            if isinstance(result, EvaluationError):
+                yield ActionOutcome(None, choices, message, (), result)
             elif isinstance(result, int):
                 self.refusals[result] += 1
             else:
-                yield Outcome(layered(result[0]) if self.has_large_maps else result[0], choices, message, tuple(result[1]))
+                yield ActionOutcome(
+                    layer_large_maps(result[0]) if self.has_large_maps else result[0], choices, message, tuple(result[1])
+                )
 
-    def deliverable(self, state: State, m: Message, receiver: Value) -> Iterable[Rec]:
+    def deliverable(self, state: State, m: MessageType, receiver: Value) -> Iterable[Rec]:
         """The messages of a kind that a receiver (None: any) can take now, in any order."""
         if receiver is None and m.to is not None and self.instance.network == "fifo":
-            return [x for to in values(m.to) for x in self.compiled._deliverable(m, state, to)]
-        return self.compiled._deliverable(m, state, receiver)
+            return [x for to in values(m.to) for x in self.compiled.deliverable_messages(m, state, to)]
+        return self.compiled.deliverable_messages(m, state, receiver)
 
     def discarded(self, before: State, after: State, sent: Iterable[Rec]) -> Iterator[Rec]:
         """The messages that a step discarded from the network."""
@@ -170,10 +172,10 @@ class Machine(Valuations):
         return f"line {line_name(span.line)}: {source.line(span.line).strip()}" if span else ""
 
     def check_open_parameters(self, action: Transition, given: Env) -> None:
-        """Raises TooOpen if the parameters that are not given have too many values together."""
+        """Raises TooManyOpenValues if the parameters that are not given have too many values together."""
         left = [(n, name) for name, n in self.large_params[id(action)] if base_name(name) not in given]
         if left and prod(n for n, _ in left) > MAX_VALUES:
-            raise TooOpen(action, max(left)[1], prod(n for n, _ in left))
+            raise TooManyOpenValues(action, max(left)[1], prod(n for n, _ in left))
 
 
 def _guard(a: Transition) -> Require:
@@ -182,6 +184,6 @@ def _guard(a: Transition) -> Require:
 
 
 def _free(e: Expr) -> frozenset[str]:
-    from spectrace.checker.core.traversal import free
+    from spectrace.checker.core.traversal import free_names
 
-    return free(e) - {""}
+    return free_names(e) - {""}

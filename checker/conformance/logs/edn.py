@@ -37,7 +37,7 @@ class NotEdn(Exception):
         self.line = line
 
 
-def forms(text: str) -> Iterator[tuple[int, Any]]:
+def parse_forms(text: str) -> Iterator[tuple[int, Any]]:
     """The forms of a text with their line numbers; if the text is a single vector, its items.  Raises NotEdn."""
     found = list(_items(_tokens(text), None))
     if len(found) == 1 and isinstance(found[0][1], _List):
@@ -46,7 +46,7 @@ def forms(text: str) -> Iterator[tuple[int, Any]]:
         yield from found
 
 
-def columns(text: str) -> Iterator[tuple[int, Any]]:
+def parse_columns(text: str) -> Iterator[tuple[int, Any]]:
     """Parses lines of the form `process  :type  :f  value`, ignoring any logger prefix."""
     for n, line in enumerate(text.split("\n"), 1):
         m = COLUMNS.match(line) or OTHER_TYPE.match(line)
@@ -55,7 +55,7 @@ def columns(text: str) -> Iterator[tuple[int, Any]]:
                 rest = [x for _, x in _items(_tokens(m[4] or ""), None)]
             except NotEdn as why:
                 raise NotEdn(n, str(why)) from None
-            value = plain(rest[0]) if rest else None
+            value = to_json(rest[0]) if rest else None
             yield n, {"process": _atom(m[1]), "type": m[2], "f": m[3], "value": value}
 
 
@@ -66,12 +66,12 @@ class _List:
         self.items = items
 
 
-def plain(x: Any) -> Any:
+def to_json(x: Any) -> Any:
     """A form as JSON."""
     if isinstance(x, _List):
-        return [plain(y) for _, y in x.items]
+        return [to_json(y) for _, y in x.items]
     if isinstance(x, dict):
-        return {k: plain(v) for k, v in x.items()}
+        return {k: to_json(v) for k, v in x.items()}
     return x
 
 
@@ -125,12 +125,12 @@ def _form(line: int, kind: str, text: str, tokens: Iterator[tuple[int, str, str]
             return text[2:]
     items = list(_items(tokens, {"{": "}", "#{": "}", "[": "]", "(": ")"}[text]))
     if text == "#{":
-        items.sort(key=lambda item: json.dumps(plain(item[1]), sort_keys=True))
+        items.sort(key=lambda item: json.dumps(to_json(item[1]), sort_keys=True))
     if text != "{":
         return _List(items)
     if len(items) % 2:
         raise NotEdn(line, "a map has a key without a value")
-    pairs = {str(plain(k)): v for (_, k), (_, v) in zip(items[::2], items[1::2], strict=True)}
+    pairs = {str(to_json(k)): v for (_, k), (_, v) in zip(items[::2], items[1::2], strict=True)}
     if 2 * len(pairs) < len(items):
         raise NotEdn(line, "two keys of a map have the same name")
     return pairs

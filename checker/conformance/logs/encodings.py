@@ -11,7 +11,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any, BinaryIO
 
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 from spectrace.checker.source import MARKS
 
 LATIN = "spectrace-latin"
@@ -25,12 +25,12 @@ def _first_bytes(path: Path) -> bytes:
         return f.read(6)
 
 
-def is_packed(path: Path) -> bool:
+def is_compressed(path: Path) -> bool:
     return _first_bytes(path).startswith((ZSTD, *PACKED))
 
 
-def unpacked(path: Path) -> BinaryIO:
-    """Opens a file for reading, and decompresses it if it is compressed.  Raises Mistake."""
+def open_decompressed(path: Path) -> BinaryIO:
+    """Opens a file for reading, and decompresses it if it is compressed.  Raises UsageError."""
     first = _first_bytes(path)
     if first.startswith(ZSTD):
         return io.BufferedReader(_zstd(path))
@@ -45,7 +45,7 @@ def _zstd(path: Path) -> Any:
             return import_module(module).open(path, "rb")
         except ImportError:
             continue
-    raise Mistake(f"{path} is compressed by Zstandard", "`python -m pip install zstandard`, or unpack it by `zstd -d`")
+    raise UsageError(f"{path} is compressed by Zstandard", "`python -m pip install zstandard`, or unpack it by `zstd -d`")
 
 
 def encoding_of(first: bytes) -> str:
@@ -59,9 +59,9 @@ def encoding_of(first: bytes) -> str:
     return "utf-8"
 
 
-def text_of(path: Path, encoding: str | None = None) -> io.TextIOWrapper:
+def open_text(path: Path, encoding: str | None = None) -> io.TextIOWrapper:
     """Opens a file as text."""
-    f = unpacked(path)
+    f = open_decompressed(path)
     return io.TextIOWrapper(f, encoding or encoding_of(f.peek(64)), errors=LATIN)  # type: ignore[attr-defined]
 
 

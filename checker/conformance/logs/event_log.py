@@ -30,15 +30,18 @@ class EventLog:
     after each restart, so that message ids stay unique.  `clock`: the vector clock of the last line before a restart."""
 
     def __init__(self, node: str, to: str | Path | TextIO, incarnation: int = 0, clock: Mapping[str, int] | None = None) -> None:
-        self.node, self.incarnation = arguments.converted("node", node, Hashable), incarnation  # numbers can name nodes, too
-        self.clock: dict[str, int] = arguments.converted("clock", clock or {}, Mapping[Hashable, int])
+        self.node, self.incarnation = (
+            arguments.convert_argument("node", node, Hashable),
+            incarnation,
+        )  # numbers can name nodes, too
+        self.clock: dict[str, int] = arguments.convert_argument("clock", clock or {}, Mapping[Hashable, int])
         self.out = _opened(to)
         self.lock, self.sent = threading.RLock(), 0
 
     def step(self, ev: str, received: Header | None = None, **fields: Any) -> Step:
         """One step, as a context or a decorator.  `received`: the header of the message that it handles."""
         if received and not (isinstance(received, Mapping) and received.keys() >= {"src", "mid", "vc"}):
-            raise arguments.WrongArgument(f"received={received!r}: it takes the header that `send` returned")
+            raise arguments.InvalidArgumentError(f"received={received!r}: it takes the header that `send` returned")
         return Step(self, ev, received, fields)
 
     def event(self, ev: str, **fields: Any) -> None:
@@ -59,7 +62,7 @@ class EventLog:
             raise system_error(why) from why
 
 
-@arguments.checked
+@arguments.validate_arguments
 def _opened(to: str | Path | TextIO) -> TextIO:
     """The file of a log.  It stays open as long as the node runs."""
     return open(to, "a", encoding="utf-8") if isinstance(to, str | Path) else to

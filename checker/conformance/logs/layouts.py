@@ -14,7 +14,7 @@ MAX_LITERAL = 10_000  # longest Python literal in a cell, in characters
 FRAME = re.compile(rb'\s*\{\s*"(?:(?:columns|index)"\s*:\s*\[|schema"\s*:\s*\{\s*"fields"|[^"]*"\s*:\s*\{\s*"0"\s*:)')
 
 
-def literal(x: str) -> Any:
+def parse_literal(x: str) -> Any:
     """Parses a Python list, tuple or dict literal; returns the text unchanged if it is not one."""
     try:
         return msgspec.json.decode(msgspec.json.encode(ast.literal_eval(x))) if len(x) <= MAX_LITERAL else x
@@ -22,7 +22,7 @@ def literal(x: str) -> Any:
         return x
 
 
-def frame(data: bytes) -> Iterator[Row] | None:
+def pandas_rows(data: bytes) -> Iterator[Row] | None:
     """The rows of a table that pandas wrote as one JSON object, whatever its `orient`; None if it is not one."""
     try:
         whole = msgspec.json.decode(data)
@@ -39,7 +39,7 @@ def frame(data: bytes) -> Iterator[Row] | None:
     return enumerate((dict(zip(names, r, strict=True)) for r in zip(*(c.values() for c in columns), strict=True)), 1)
 
 
-def array(data: bytes, decoder: msgspec.json.Decoder[Any]) -> Iterator[Row]:
+def array_items(data: bytes, decoder: msgspec.json.Decoder[Any]) -> Iterator[Row]:
     """The items of a JSON array.  Raises DecodeError."""
     at, line = 0, 1
     for raw in msgspec.json.decode(data, type=list[msgspec.Raw]):

@@ -21,11 +21,11 @@ from typing import Any, BinaryIO
 
 import msgspec
 
-from spectrace.checker.conformance.logs.encodings import DAMAGED, LATIN, encoding_of, unpacked
-from spectrace.checker.conformance.logs.layouts import FRAME, array, frame, literal
-from spectrace.checker.conformance.logs.tables import Table, log_rows, read_table
+from spectrace.checker.conformance.logs.encodings import DAMAGED, LATIN, encoding_of, open_decompressed
+from spectrace.checker.conformance.logs.layouts import FRAME, array_items, pandas_rows, parse_literal
+from spectrace.checker.conformance.logs.tables import CsvTable, log_rows, read_table
 from spectrace.checker.exits import not_a_file
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 Raw = bytes
 BOM = b"\xef\xbb\xbf"  # UTF-8 byte order mark
@@ -35,7 +35,7 @@ POLL_SECONDS = 0.1  # seconds between two reads of a log that is followed
 
 
 @dataclass(slots=True)
-class Line:
+class LogLine:
     """One line of a log; `number` counts from 1."""
 
     file: str
@@ -82,9 +82,9 @@ class Log(metaclass=_LogType):
         self.path = self._spooled() if name == "-" else Path(name)
         if not self.path.is_file():
             what = "is a directory" if self.path.is_dir() else "no such file"
-            raise Mistake(f"{name}: {what}", "a trace is an NDJSON file (compressed, too), an ITF file, or `-`") from not_a_file(
-                name
-            )
+            raise UsageError(
+                f"{name}: {what}", "a trace is an NDJSON file (compressed, too), an ITF file, or `-`"
+            ) from not_a_file(name)
 
     def _spooled(self) -> Path:
         self.spool = tempfile.NamedTemporaryFile(prefix="spectrace-")  # noqa: SIM115  # lives as long as this object
@@ -93,25 +93,25 @@ class Log(metaclass=_LogType):
         return Path(self.spool.name)
 
     def open(self) -> BinaryIO:
-        return unpacked(self.path)
+        return open_decompressed(self.path)
 
     def bytes(self) -> bytes:
-        """The whole content as UTF-8.  Raises Mistake."""
+        """The whole content as UTF-8.  Raises UsageError."""
         try:
             with self.open() as f:
                 data = f.read().removeprefix(BOM)
             known = encoding_of(data[:64])
             return data if known == "utf-8" else data.decode(known).encode()
         except UnicodeError:
-            raise Mistake(f"{self.name}: it begins as {known.upper()}, but later bytes are not") from None
+            raise UsageError(f"{self.name}: it begins as {known.upper()}, but later bytes are not") from None
         except DAMAGED as why:
-            raise Mistake(f"{self.name}: {_reason(why)}") from None
+            raise UsageError(f"{self.name}: {_reason(why)}") from None
 
-    def table(self) -> Table | None:
-        """The content as a table (CSV); None if it is not one.  Raises Mistake."""
+    def table(self) -> CsvTable | None:
+        """The content as a table (CSV); None if it is not one.  Raises UsageError."""
         data = self.bytes()
         if data.startswith(WORKBOOKS):
-            raise Mistake(f"{self.name}: this is a workbook or an archive", "save the table as CSV")
+            raise UsageError(f"{self.name}: this is a workbook or an archive", "save the table as CSV")
         return read_table(data.decode("utf-8", LATIN), self.name)
 
     def _rows(self, f: BinaryIO) -> Iterator[Raw]:
@@ -140,7 +140,7 @@ class Log(metaclass=_LogType):
         if (now.st_dev, now.st_ino) != (was.st_dev, was.st_ino) or now.st_size < f.tell():
             raise OSError("another file has its name now, or it was cut; a log that is followed only grows")
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[LogLine]:
         number, Log.latest = 0, self
         try:
             with self.open() as f:
@@ -168,24 +168,24 @@ class Log(metaclass=_LogType):
                     if type(data) is not dict:
                         raise self._no_object(number, raw)
                     self.at = number
-                    yield Line(self.name, number, data)
+                    yield LogLine(self.name, number, data)
         except UnicodeError as why:
-            raise Mistake(f"{self.name}:{number + 1}: no {why.encoding.upper()}: {why.reason}") from None  # type: ignore[attr-defined]
+            raise UsageError(f"{self.name}:{number + 1}: no {why.encoding.upper()}: {why.reason}") from None  # type: ignore[attr-defined]
         except msgspec.DecodeError as why:
-            raise Mistake(f"{self.name}:{number}: not JSON: {why}", self._hint(number)) from None
+            raise UsageError(f"{self.name}:{number}: not JSON: {why}", self._hint(number)) from None
         except RecursionError:
-            raise Mistake(f"{self.name}:{number}: nested too deep") from None
+            raise UsageError(f"{self.name}:{number}: nested too deep") from None
         except DAMAGED as why:
-            raise Mistake(f"{self.name}: after line {number}: {_reason(why)}") from None
+            raise UsageError(f"{self.name}: after line {number}: {_reason(why)}") from None
 
     def _layout(self, start: str) -> Iterator[tuple[int, Any]] | None:
         """The rows of a JSON array or a table; None for NDJSON."""
         if start.startswith("{"):
-            return frame(self.bytes())
+            return pandas_rows(self.bytes())
         if start.startswith("["):
             data = self.bytes()
             try:
-                return iter(list(array(data, self.decoder)))
+                return iter(list(array_items(data, self.decoder)))
             except msgspec.DecodeError:
                 return None
         if self.table_rows is None:
@@ -195,14 +195,14 @@ class Log(metaclass=_LogType):
             self.table_rows = list(log_rows(table))
         return ((number, dict(row)) for number, row in self.table_rows)
 
-    def _line(self, number: int, data: Any) -> Line:
+    def _line(self, number: int, data: Any) -> LogLine:
         if type(data) is not dict:
             raise self._no_object(number, msgspec.json.encode(data))
         self.at = number
-        return Line(self.name, number, data)
+        return LogLine(self.name, number, data)
 
-    def _no_object(self, number: int, raw: Raw) -> Mistake:
-        return Mistake(f"{self.name}:{number}: not a JSON object: {_cut(raw)}", "each line of a log is one object")
+    def _no_object(self, number: int, raw: Raw) -> UsageError:
+        return UsageError(f"{self.name}:{number}: not a JSON object: {_cut(raw)}", "each line of a log is one object")
 
     def _hint(self, number: int) -> str | None:
         """A hint for a line that is not JSON."""
@@ -222,7 +222,7 @@ def decode_line(raw: Raw, decoder: msgspec.json.Decoder[Any] = DECODER) -> Any:
     try:
         return decoder.decode(raw)
     except msgspec.DecodeError:
-        if raw.startswith(b"{'") and isinstance(found := literal(raw.decode(errors="replace").strip()), dict):
+        if raw.startswith(b"{'") and isinstance(found := parse_literal(raw.decode(errors="replace").strip()), dict):
             return found
         if b"NaN" not in raw and b"Infinity" not in raw:
             raise

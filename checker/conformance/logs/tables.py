@@ -17,8 +17,8 @@ from typing import Any
 
 import msgspec
 
-from spectrace.checker.conformance.logs.layouts import Row, literal
-from spectrace.checker.settings import Mistake
+from spectrace.checker.conformance.logs.layouts import Row, parse_literal
+from spectrace.checker.settings import UsageError
 
 SEPARATORS = ",;\t"
 SEPARATOR_LINE = re.compile(r'"?sep=([^\r\n"])"?[,;\t]*(?=[\r\n])')  # a first line for Excel
@@ -39,7 +39,7 @@ Cells = tuple[int, list[str]]  # a line number, and cells with their quotes and 
 
 
 @dataclass
-class Table:
+class CsvTable:
     """A table whose cells are still text.  An empty cell is an empty text."""
 
     name: str
@@ -58,8 +58,8 @@ class _Header:
     fits: bool
 
 
-def read_table(text: str, name: str) -> Table | None:
-    """The table in a text; None if no row names columns.  Raises Mistake."""
+def read_table(text: str, name: str) -> CsvTable | None:
+    """The table in a text; None if no row names columns.  Raises UsageError."""
     header = _find_header(text, name)
     if header is None:
         return None
@@ -67,7 +67,7 @@ def read_table(text: str, name: str) -> Table | None:
     columns[0] = columns[0].removeprefix("# ")
     for column, count in Counter(columns).items():
         if column and count > 1:
-            raise Mistake(f"{name}:{header.line}: {count} columns are called `{column}`")
+            raise UsageError(f"{name}:{header.line}: {count} columns are called `{column}`")
     is_padded = any(cell != cell.strip() for cell in header.cells)
     rows = []
     for line, cells in _split_rows(text, header.separator, name):
@@ -84,26 +84,26 @@ def read_table(text: str, name: str) -> Table | None:
         elif _width(texts):
             _check_named(texts, columns, f"{name}:{line}", header.line)
             rows.append((line, {c: x for c, x in zip(columns, texts, strict=False) if c}))
-    return Table(name, header.separator, [c for c in columns if c], rows)
+    return CsvTable(name, header.separator, [c for c in columns if c], rows)
 
 
 def _check_named(texts: list[str], columns: list[str], place: str, header_line: int) -> None:
-    """Raises Mistake if a column without a name has a value.  The first may hold row numbers."""
+    """Raises UsageError if a column without a name has a value.  The first may hold row numbers."""
     hint = "one row names all columns; a cell that contains the separator needs double quotes"
     if len(texts) > len(columns) and _width(texts) > len(columns):
         what = f"{_width(texts)} cells, but line {header_line} names {len(columns)} fields"
-        raise Mistake(f"{place}: {what}", hint)
+        raise UsageError(f"{place}: {what}", hint)
     for index in range(1, min(len(texts), len(columns))):
         if not columns[index] and texts[index].strip():
             what = f"column {index + 1} has a value, but no name in line {header_line}"
-            raise Mistake(f"{place}: {what}", hint)
+            raise UsageError(f"{place}: {what}", hint)
 
 
 # ── rows and cells ──
 
 
 def _split_rows(text: str, separator: str, name: str) -> Iterator[Cells]:
-    """The rows of a text.  A quoted cell may span lines.  Raises Mistake."""
+    """The rows of a text.  A quoted cell may span lines.  Raises UsageError."""
     mark = re.escape(separator)
     cell_pattern = re.compile(rf'( *"(?:[^"]|"")*+" *|(?! *")[^{mark}\r\n]*)({mark}|\r\n|\r|\n|\Z)')
     position = 0
@@ -123,7 +123,7 @@ def _split_rows(text: str, separator: str, name: str) -> Iterator[Cells]:
             cell = cell_pattern.match(text, position)
             if cell is None:
                 what = f"the quotes of cell {len(cells) + 1} do not close at its end"
-                raise Mistake(f"{name}:{number}: {what}", 'inside of quotes, a quote is written ""')
+                raise UsageError(f"{name}:{number}: {what}", 'inside of quotes, a quote is written ""')
             cells.append(cell[1])
             end = cell[2]
             position = cell.end()
@@ -160,7 +160,7 @@ def _find_header(text: str, name: str) -> _Header | None:
     headers = []
     for separator in declared[1] if declared else SEPARATORS:
         rows: list[Cells] = []
-        with suppress(Mistake):  # reported when the rows are read, if this is the separator
+        with suppress(UsageError):  # reported when the rows are read, if this is the separator
             rows.extend(islice(_split_rows(text, separator, name), HEADER_ROWS + SAMPLE_ROWS))
         headers += _possible_headers(rows[1:] if declared else rows, separator)
     return max(headers, key=lambda h: (h.fits, _width(h.cells), -h.line), default=None)
@@ -202,12 +202,12 @@ def cell_value(text: str) -> Any:
         try:
             return msgspec.json.decode(word)
         except (msgspec.DecodeError, RecursionError):
-            value = literal(word)
+            value = parse_literal(word)
             return value if isinstance(value, list | dict) else text
     return WORDS.get(word, text)
 
 
-def log_rows(table: Table) -> Iterator[Row]:
+def log_rows(table: CsvTable) -> Iterator[Row]:
     """The rows as lines of a log.  An empty cell is a missing field."""
     columns = [{row.get(column, "") for _, row in table.rows} for column in table.columns]
     numbers = _formatted_numbers([set(map(str.strip, texts)) - {""} for texts in columns])

@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta, timezone, tzinfo
 from decimal import Decimal
 from typing import Any
 
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 UNITS = {"s": 0, "ms": 3, "us": 6, "µs": 6, "ns": 9}
 NUMBER = re.compile(r"[+-]?\d+(\.\d+)?(e[+-]?\d\d?)?", re.ASCII)
@@ -59,7 +59,7 @@ def tiebreak(x: Any) -> Decimal:
     return Decimal(text) if NUMBER.fullmatch(text) else below_microseconds(text)
 
 
-def date(text: str) -> datetime | None:
+def parse_date(text: str) -> datetime | None:
     """A date as in ISO 8601.  It may end in ` UTC` or ` +0100`, as PostgreSQL and Go write it."""
     try:
         return datetime.fromisoformat(text)
@@ -71,7 +71,7 @@ def date(text: str) -> datetime | None:
         return None
 
 
-class Times:
+class TimeReader:
     """Reads times.  `format`: "" (a number or an ISO 8601 date), a unit of numbers, "iso", or a format of `strptime`.  `zone`:
     the time zone of dates without one; default: that of the machine."""
 
@@ -114,7 +114,7 @@ class Times:
         return round(int(x) / 10.0**self.places, 6)
 
     def _date(self, text: str) -> float | None:
-        found = date(text)
+        found = parse_date(text)
         return None if found is None else self._seconds(found)
 
     def _parsed(self, text: str) -> float | None:
@@ -135,11 +135,11 @@ class Times:
             return None
 
 
-class AnyTimes:
+class AnyTimeReader:
     """Times in one of several formats: the first that fits.  Without a format, the usual ones are tried."""
 
     def __init__(self, formats: list[str], zone: str = "") -> None:
-        self.every = [Times(f, zone) for f in (("", *USUAL_FORMATS) if formats == [""] else formats)]
+        self.every = [TimeReader(f, zone) for f in (("", *USUAL_FORMATS) if formats == [""] else formats)]
         self.format = " or ".join(formats)
 
     def after(self, x: Any, last: float) -> float | None:
@@ -152,7 +152,7 @@ class AnyTimes:
 
 
 def _zone(name: str) -> tzinfo | None:
-    """A time zone by its name or offset.  Raises Mistake."""
+    """A time zone by its name or offset.  Raises UsageError."""
     from zoneinfo import ZoneInfo
 
     if not name:
@@ -165,4 +165,4 @@ def _zone(name: str) -> tzinfo | None:
     try:
         return ZoneInfo(name)
     except (KeyError, ValueError, OSError):
-        raise Mistake(f"`{name}` is no time zone", "for example UTC, +02:00 or Europe/Zurich") from None
+        raise UsageError(f"`{name}` is no time zone", "for example UTC, +02:00 or Europe/Zurich") from None

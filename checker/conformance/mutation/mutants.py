@@ -11,7 +11,7 @@ import random
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from spectrace.checker.conformance.logs.lines import Line
+from spectrace.checker.conformance.logs.lines import LogLine
 from spectrace.checker.fast_dataclass import dataclass
 
 KINDS = ("field", "drop", "duplicate", "swap")
@@ -34,14 +34,14 @@ class Mutant:
 
     @property
     def field(self) -> str:
-        return named(self.path)
+        return format_path(self.path)
 
     @property
     def span(self) -> int:
         """The number of lines that it replaces."""
         return 2 if self.kind == "swap" else 1
 
-    def applied(self, lines: list[Line]) -> list[Line]:
+    def applied(self, lines: list[LogLine]) -> list[LogLine]:
         """The lines that replace the `span` lines from `at` on."""
         one = lines[self.at]
         match self.kind:
@@ -51,12 +51,12 @@ class Mutant:
                 return [one, one]
             case "swap":
                 return [lines[self.at + 1], one]
-        return [changed(one, self.path, self.new)]
+        return [replace_value(one, self.path, self.new)]
 
 
-def changed(line: Line, path: Path, value: Any) -> Line:
+def replace_value(line: LogLine, path: Path, value: Any) -> LogLine:
     """The line with another value at a path."""
-    return Line(line.file, line.number, _put(line.data, path, value))
+    return LogLine(line.file, line.number, _put(line.data, path, value))
 
 
 def _put(data: Any, path: Path, value: Any) -> Any:
@@ -67,7 +67,7 @@ def _put(data: Any, path: Path, value: Any) -> Any:
     return copy
 
 
-def named(path: Path) -> str:
+def format_path(path: Path) -> str:
     """A path as text.  The items of a list share one name, but those of a nested list (a row) have a name each."""
     text = ""
     for before, key in zip((None, *path), path, strict=False):
@@ -78,22 +78,22 @@ def named(path: Path) -> str:
     return text
 
 
-def places(value: Any, path: Path = ()) -> Iterator[tuple[Path, Any]]:
+def mutable_fields(value: Any, path: Path = ()) -> Iterator[tuple[Path, Any]]:
     """Everything in a line that can be changed, with its path and value."""
     if isinstance(value, dict):
         for k, v in value.items():
-            yield from places(v, (*path, k))
+            yield from mutable_fields(v, (*path, k))
         return
     if isinstance(value, list):
         for i, v in enumerate(value):
-            yield from places(v, (*path, i))
+            yield from mutable_fields(v, (*path, i))
     yield path, value
 
 
 class Sampler:
     """Draws mutants of the lines in some files.  `skip(line)`: lines that say nothing about the behaviour."""
 
-    def __init__(self, files: list[list[Line]], seed: int, skip: Callable[[Line], bool]) -> None:
+    def __init__(self, files: list[list[LogLine]], seed: int, skip: Callable[[LogLine], bool]) -> None:
         self.files, self.random, self.skip = files, random.Random(seed), skip
         self.lines = [(f, i) for f, lines in enumerate(files) for i, line in enumerate(lines) if not skip(line)]
         self._seen: dict[str, dict[str, Any]] = {}
@@ -113,8 +113,8 @@ class Sampler:
 
     def _fields(self, limit: int) -> list[Mutant]:
         for f, i in self.lines:
-            for path, v in places(self.files[f][i].data):
-                name = named(path)
+            for path, v in mutable_fields(self.files[f][i].data):
+                name = format_path(path)
                 seen = self._seen.setdefault(name, {})
                 if isinstance(v, list):
                     self._lengths.setdefault(name, set()).add(len(v))
@@ -135,9 +135,9 @@ class Sampler:
         """All changes of fields; None if there are more than `limit`."""
         mutants: dict[str, Mutant] = {}
         for f, i in self.lines:
-            for path, old in places(self.files[f][i].data):
+            for path, old in mutable_fields(self.files[f][i].data):
                 indices = range(len(old)) if isinstance(old, list) else [0]
-                for new in (v for at in indices for v in self._alternatives(named(path), old, at)):
+                for new in (v for at in indices for v in self._alternatives(format_path(path), old, at)):
                     mutant = Mutant("field", f, i, path, old, new)
                     mutants[repr(mutant)] = mutant
                     if len(mutants) > limit:
@@ -146,13 +146,13 @@ class Sampler:
 
     def _field(self, f: int, i: int) -> Mutant | None:
         by_name: dict[str, list[tuple[Path, Any]]] = {}
-        for path, v in places(self.files[f][i].data):
-            by_name.setdefault(named(path), []).append((path, v))
+        for path, v in mutable_fields(self.files[f][i].data):
+            by_name.setdefault(format_path(path), []).append((path, v))
         if not by_name:
             return None
         path, old = self.random.choice(by_name[self.random.choice(list(by_name))])
         at = self.random.randrange(len(old)) if isinstance(old, list) and old else 0
-        values = self._alternatives(named(path), old, at)
+        values = self._alternatives(format_path(path), old, at)
         return Mutant("field", f, i, path, old, self.random.choice(values)) if values else None
 
     def _alternatives(self, field: str, old: Any, i: int) -> list[Any]:
@@ -172,4 +172,4 @@ class Sampler:
         return seen
 
 
-__all__ = ["KINDS", "Mutant", "Sampler", "changed", "named", "places"]
+__all__ = ["KINDS", "Mutant", "Sampler", "format_path", "mutable_fields", "replace_value"]

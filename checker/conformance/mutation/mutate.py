@@ -18,18 +18,18 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from spectrace.checker.conformance.events.event import Event
-from spectrace.checker.conformance.logs.lines import Line
+from spectrace.checker.conformance.events.event import LogEvent
+from spectrace.checker.conformance.logs.lines import LogLine
 from spectrace.checker.conformance.mutation.mutants import Mutant
 from spectrace.checker.conformance.mutation.validators import Validator
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 UNUSED_VALUE = "\0"  # a value that no field has
 NEAR_EVENTS = 3  # a rejection within this many events of the change is near
 
 
 @dataclass
-class Outcome:
+class MutantOutcome:
     """The result of a mutant.  `place`, `title`: of the changed line and its event.  `is_`: rejected, same, explained, unread or
     inconclusive.  For a rejection, `distance` is the number of events since the change, and `at` the place of the rejected
     event."""
@@ -55,7 +55,7 @@ class Score:
     counts: Counter[str] = field(default_factory=Counter)
     distances: list[int] = field(default_factory=list)
 
-    def add(self, o: Outcome) -> None:
+    def add(self, o: MutantOutcome) -> None:
         self.counts[o.is_] += 1
         if o.is_ == "rejected":
             self.distances.append(o.distance)
@@ -82,19 +82,19 @@ class Score:
             "mutants": self.all,
             **{n: self.counts[n] for n in names},
             "not_equivalent": self.different,
-            "rejected_of_all": share(self.rejected, self.all),
-            "rejected_of_not_equivalent": share(self.rejected, self.different),
-            "at_the_change": share(self.within(0), self.rejected),
-            f"within_{NEAR_EVENTS}": share(self.within(NEAR_EVENTS), self.rejected),
+            "rejected_of_all": format_share(self.rejected, self.all),
+            "rejected_of_not_equivalent": format_share(self.rejected, self.different),
+            "at_the_change": format_share(self.within(0), self.rejected),
+            f"within_{NEAR_EVENTS}": format_share(self.within(NEAR_EVENTS), self.rejected),
             "farthest": max(self.distances, default=0),
         }
 
 
-def share(part: int, whole: int) -> float | None:
+def format_share(part: int, whole: int) -> float | None:
     return round(part / whole, 4) if whole else None
 
 
-def scores(outcomes: Iterable[Outcome], key: Callable[[Outcome], Any]) -> dict[Any, Score]:
+def group_scores(outcomes: Iterable[MutantOutcome], key: Callable[[MutantOutcome], Any]) -> dict[Any, Score]:
     """A score for each key, in the order in which they occur."""
     out: dict[Any, Score] = {}
     for o in outcomes:
@@ -112,14 +112,14 @@ class Difference:
     mutant: Mutant
     at: int
     removed: int
-    added: list[Event]
+    added: list[LogEvent]
 
 
-class Differences:
+class DifferenceFinder:
     """Finds the events that mutants change.  That is simple if each line is an event and the file is in order; otherwise the
     changed log is ordered again."""
 
-    def __init__(self, validator: Validator, files: list[list[Line]]) -> None:
+    def __init__(self, validator: Validator, files: list[list[LogLine]]) -> None:
         self.validator, self.files = validator, files
         self.order = validator.order
         self.events = list(self.order.events(files))
@@ -143,15 +143,15 @@ class Differences:
                 return Difference(m, at, 1, [alone])
         return self._ordered(m, [*lines[: m.at], *new, *lines[m.at + m.span :]])
 
-    def _contents(self, line: Line) -> list[Any]:
+    def _contents(self, line: LogLine) -> list[Any]:
         return self.order.agreement.content(line.data)
 
-    def _event(self, line: Line, seq: int) -> Event:
+    def _event(self, line: LogLine, seq: int) -> LogEvent:
         (e,) = self.order.events([[line]])
         e.seq = seq
         return e
 
-    def _ordered(self, m: Mutant, lines: list[Line]) -> Difference:
+    def _ordered(self, m: Mutant, lines: list[LogLine]) -> Difference:
         files = [*self.files[: m.file], lines, *self.files[m.file + 1 :]]
         new, old = list(self.order.events(files)), self.events
         start = next((i for i, (a, b) in enumerate(zip(old, new, strict=False)) if not _alike(a, b)), min(len(old), len(new)))
@@ -161,7 +161,7 @@ class Differences:
         return Difference(m, start, len(old) - start - end, new[start : len(new) - end])
 
 
-def _alike(a: Event, b: Event) -> bool:
+def _alike(a: LogEvent, b: LogEvent) -> bool:
     return (
         (a.clock_error, a.conflict) == (b.clock_error, b.conflict)
         and len(a.lines) == len(b.lines)
@@ -176,15 +176,15 @@ class Mutation:
     """Validates mutants of a log.  `make()` creates fresh validators: cheaper ones first, and last the one that decides.
     `horizon`: a mutant counts as accepted after this many further events."""
 
-    def __init__(self, make: Callable[[], list[Validator]], files: list[list[Line]], horizon: int) -> None:
+    def __init__(self, make: Callable[[], list[Validator]], files: list[list[LogLine]], horizon: int) -> None:
         self.make, self.files, self.horizon = make, files, horizon
-        self.differences = Differences(make()[-1], files)
+        self.differences = DifferenceFinder(make()[-1], files)
         self.events = self.differences.events
         self.checkpoints: list[
             list[Validator]
         ] = []  # for each validator with cheap copies: one before each event, one at the end
 
-    def first_rejected(self) -> Event | None:
+    def first_rejected(self) -> LogEvent | None:
         """None if the original is accepted, otherwise the event that nothing explains."""
         for validator in self.make():
             checkpoints, bad = [validator.copy()], None
@@ -199,7 +199,7 @@ class Mutation:
                 bad = self.events[-1]
         return bad
 
-    def outcomes(self, mutants: list[Mutant]) -> list[Outcome]:
+    def outcomes(self, mutants: list[Mutant]) -> list[MutantOutcome]:
         """The results of mutants: first of those whose log cannot be ordered, then of the others in the order of the log."""
         found = [(m, self._difference(m)) for m in mutants]
         todo = sorted((p for _, p in found if p), key=lambda p: p.at)
@@ -219,29 +219,29 @@ class Mutation:
         """None if the changed log cannot even be ordered."""
         try:
             return self.differences.of(m)
-        except Mistake:
+        except UsageError:
             return None
 
-    def _rejected_without_order(self, m: Mutant) -> Outcome:
+    def _rejected_without_order(self, m: Mutant) -> MutantOutcome:
         line = self.files[m.file][m.at]
         title = self.make()[-1].title(self.events[self.differences.position[id(line)]])
-        return Outcome(m, line.place, title, "rejected", 0, line.place)
+        return MutantOutcome(m, line.place, title, "rejected", 0, line.place)
 
-    def _outcome(self, p: Difference, validators: list[Validator]) -> Outcome:
+    def _outcome(self, p: Difference, validators: list[Validator]) -> MutantOutcome:
         line = self.files[p.mutant.file][p.mutant.at]
-        ends: tuple[int, Event, str] | None = None
+        ends: tuple[int, LogEvent, str] | None = None
         title = validators[-1].title(self.events[self.differences.position[id(line)]])
         all_checkpoints: list[Any] = self.checkpoints[len(self.checkpoints) - len(validators) :] or [None] * len(validators)
         for validator, checkpoints in zip(validators, all_checkpoints, strict=True):
             if (ends := self._run(validator, checkpoints, p)) is None:
-                return Outcome(p.mutant, line.place, title, self._accepted(validators[-1], p))
+                return MutantOutcome(p.mutant, line.place, title, self._accepted(validators[-1], p))
         assert ends
         n, e, cut = ends
         if cut:
-            return Outcome(p.mutant, line.place, title, "inconclusive")
-        return Outcome(p.mutant, line.place, title, "rejected", max(0, n - max(len(p.added) - 1, 0)), e.place)
+            return MutantOutcome(p.mutant, line.place, title, "inconclusive")
+        return MutantOutcome(p.mutant, line.place, title, "rejected", max(0, n - max(len(p.added) - 1, 0)), e.place)
 
-    def _run(self, validator: Validator, checkpoints: list[Validator] | None, p: Difference) -> tuple[int, Event, str] | None:
+    def _run(self, validator: Validator, checkpoints: list[Validator] | None, p: Difference) -> tuple[int, LogEvent, str] | None:
         """Validates a mutant.  None if it is accepted; otherwise the number of events from the first change to the rejected one,
         that event, and the limit that the search reached (empty if none)."""
         mutated, start, next_comparison = validator.copy(), p.at + p.removed, 0
@@ -276,7 +276,7 @@ class Mutation:
         unread = never is not None and never.at == p.at and self._contents(validator, never.added) == old
         return "unread" if unread else "same"
 
-    def _contents(self, validator: Validator, events: list[Event]) -> list[Any]:
+    def _contents(self, validator: Validator, events: list[LogEvent]) -> list[Any]:
         """The decoded contents of the events that are not ignored."""
         return [x for x in map(validator.content, events) if x is not None]
 
@@ -284,7 +284,7 @@ class Mutation:
 _shared_mutation: Mutation
 
 
-def run_mutants(mutation: Mutation, mutants: list[Mutant], jobs: int) -> Iterator[Outcome]:
+def run_mutants(mutation: Mutation, mutants: list[Mutant], jobs: int) -> Iterator[MutantOutcome]:
     """All results, computed in several processes if that pays off."""
     # A forked process would wait forever for the locks that other threads hold now.
     can_fork = "fork" in multiprocessing.get_all_start_methods() and threading.active_count() == 1
@@ -298,8 +298,8 @@ def run_mutants(mutation: Mutation, mutants: list[Mutant], jobs: int) -> Iterato
             yield from found
 
 
-def _outcomes_of(mutants: list[Mutant]) -> list[Outcome]:
+def _outcomes_of(mutants: list[Mutant]) -> list[MutantOutcome]:
     return _shared_mutation.outcomes(mutants)
 
 
-__all__ = ["Mutation", "Outcome", "Score", "run_mutants", "scores", "share"]
+__all__ = ["MutantOutcome", "Mutation", "Score", "format_share", "group_scores", "run_mutants"]

@@ -10,15 +10,15 @@ from collections.abc import Iterable
 from itertools import count
 from typing import Any, Protocol
 
-from spectrace.checker.conformance.events.event import Event
+from spectrace.checker.conformance.events.event import LogEvent
 from spectrace.checker.conformance.events.order import Ordering
 from spectrace.checker.conformance.explaining.configs import Config
-from spectrace.checker.conformance.explaining.failures import Failures
-from spectrace.checker.conformance.explaining.rules import DecodedEvent, Rules
-from spectrace.checker.conformance.explaining.search import Search
+from spectrace.checker.conformance.explaining.failures import EventFailures
+from spectrace.checker.conformance.explaining.rules import BindingRules, DecodedEvent
+from spectrace.checker.conformance.explaining.search import LogSearch
 from spectrace.checker.conformance.explaining.validate import Validation
-from spectrace.checker.conformance.records.record import Rejected, Replay
-from spectrace.checker.settings import Mistake
+from spectrace.checker.conformance.records.record import LineRejected, Replay
+from spectrace.checker.settings import UsageError
 
 UNREADABLE = count()  # the contents of events that cannot be decoded: each is unequal to all others
 
@@ -29,7 +29,7 @@ class Validator(Protocol):
     order: Ordering
     cheap_copies: bool  # a copy can be kept for every event of the log
 
-    def take(self, e: Event) -> bool:
+    def take(self, e: LogEvent) -> bool:
         """Takes an event; False if nothing explains it."""
 
     def end(self) -> bool:
@@ -40,10 +40,10 @@ class Validator(Protocol):
     def same(self, other: Any) -> bool:
         """Will both accept the same further events?"""
 
-    def content(self, e: Event) -> Any:
+    def content(self, e: LogEvent) -> Any:
         """The decoded content of an event: equal for two events that mean the same."""
 
-    def title(self, e: Event) -> str:
+    def title(self, e: LogEvent) -> str:
         """The kind of event, for reports."""
 
     @property
@@ -57,7 +57,7 @@ class LogValidator:
 
     cheap_copies = True
 
-    def __init__(self, search: Search, frontier: list[Config], acted: frozenset[Any] = frozenset()) -> None:
+    def __init__(self, search: LogSearch, frontier: list[Config], acted: frozenset[Any] = frozenset()) -> None:
         self.search, self.frontier, self.acted, self.order = search, frontier, acted, search.order
 
     @classmethod
@@ -67,17 +67,17 @@ class LogValidator:
 
     def copy(self) -> LogValidator:
         self.search.statistics.cut = ""
-        self.search.failures = Failures()
+        self.search.failures = EventFailures()
         return LogValidator(self.search, self.frontier, self.acted)
 
-    def take(self, e: Event) -> bool:
+    def take(self, e: LogEvent) -> bool:
         self.search.acted = dict.fromkeys(self.acted, -1)
         try:
             kind = self.search.rules.kind(e)
             if kind is None:
                 return True
             self.frontier = self.search.advance(self.frontier, e, kind)
-        except Mistake:
+        except UsageError:
             return False
         if not kind.sets:
             self.acted |= {e.node}
@@ -93,18 +93,18 @@ class LogValidator:
     def same(self, other: LogValidator) -> bool:
         return self.acted == other.acted and _frontier_key(self.frontier) == _frontier_key(other.frontier)
 
-    def content(self, e: Event) -> Any:
+    def content(self, e: LogEvent) -> Any:
         rules = self.search.rules
         try:
             kind = rules.kind(e)
             return None if kind is None else (id(kind), e.node, e.clock, e.time, *_contents(rules, rules.decode(e, kind)))
-        except Mistake:
+        except UsageError:
             return next(UNREADABLE)
 
-    def title(self, e: Event) -> str:
+    def title(self, e: LogEvent) -> str:
         try:
             kind = self.search.rules.kind(e)
-        except Mistake:
+        except UsageError:
             return "unreadable"
         return kind.title if kind else "ignored"
 
@@ -115,7 +115,7 @@ def _frontier_key(frontier: Iterable[Config]) -> set[Any]:
     }
 
 
-def _contents(rules: Rules, o: DecodedEvent) -> Any:
+def _contents(rules: BindingRules, o: DecodedEvent) -> Any:
     """Everything that an event says: compared values, messages, and arguments of steps."""
     steps = []
     for item in (item for plan in o.kind.plans for item in plan):
@@ -137,29 +137,29 @@ class RecordValidator:
     def copy(self) -> RecordValidator:
         return RecordValidator(self.replay.copy(), self.order)
 
-    def take(self, e: Event) -> bool:
+    def take(self, e: LogEvent) -> bool:
         try:
             self.replay.line(e)
-        except (Rejected, Mistake):
+        except (LineRejected, UsageError):
             return False
         return True
 
     def end(self) -> bool:
         try:
             self.replay.finish()
-        except Rejected:
+        except LineRejected:
             return False
         return True
 
     def same(self, other: RecordValidator) -> bool:
         return bool(self.replay.position() == other.replay.position())
 
-    def content(self, e: Event) -> Any:
+    def content(self, e: LogEvent) -> Any:
         """The replay's state after the event, which determines everything else in the line."""
         after = self.copy()
         return (after.replay.position(), after.title(e)) if after.take(e) else next(UNREADABLE)
 
-    def title(self, e: Event) -> str:
+    def title(self, e: LogEvent) -> str:
         return str(e.data.get("action") or e.data.get("event"))
 
 

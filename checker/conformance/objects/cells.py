@@ -11,11 +11,11 @@ from collections import defaultdict
 from collections.abc import Iterator
 from typing import Any
 
-from spectrace.checker.conformance.logs.lines import Line
-from spectrace.checker.conformance.logs.tables import ROUNDED, ROUNDED_HINT, Table, cell_value
+from spectrace.checker.conformance.logs.lines import LogLine
+from spectrace.checker.conformance.logs.tables import ROUNDED, ROUNDED_HINT, CsvTable, cell_value
 from spectrace.checker.conformance.objects import fields
 from spectrace.checker.conformance.objects.json_values import canonical, value_text
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 VALUES = {*fields.ARGUMENTS, *fields.ANSWERS, *fields.OLD, *fields.NEW}
 TIMES = {*fields.FIRST, *fields.LAST, *fields.LENGTHS, *fields.STAMPS} - VALUES
@@ -24,8 +24,8 @@ WITHOUT_ARGUMENT = {"read", "dequeue", "acquire", "release", "increment", "decre
 DECIMAL_COMMA = re.compile(r" *-?\d+,\d+(?:[eE][+-]?\d+)? *", re.ASCII)
 
 
-def table_lines(table: Table) -> Iterator[Line]:
-    """The rows of a table.  An empty cell is null.  Raises Mistake."""
+def table_lines(table: CsvTable) -> Iterator[LogLine]:
+    """The rows of a table.  An empty cell is null.  Raises UsageError."""
     names = {column: fields.field_name(column) for column in table.columns}
     texts = _cells_that_stay_text(table, names)
     decimal_comma = _has_decimal_commas(table, names)
@@ -38,7 +38,7 @@ def table_lines(table: Table) -> Iterator[Line]:
             name = names[column]
             if name in COMPARED and ROUNDED.fullmatch(cell):
                 what = f"`{column}` is {cell}: a spreadsheet has rounded it"
-                raise Mistake(f"{table.name}:{number}: {what}", ROUNDED_HINT)
+                raise UsageError(f"{table.name}:{number}: {what}", ROUNDED_HINT)
             if decimal_comma and name in TIMES and DECIMAL_COMMA.fullmatch(cell):
                 cell = cell.replace(",", ".")
             if cell in texts and name in COMPARED:
@@ -47,10 +47,10 @@ def table_lines(table: Table) -> Iterator[Line]:
                 value = cell_value(cell)
                 is_piece = holds_texts and name in VALUES and isinstance(value, int | float)
                 data[column] = cell if is_piece else value
-        yield Line(table.name, number, data)
+        yield LogLine(table.name, number, data)
 
 
-def _appends_texts(table: Table, names: dict[str, str]) -> bool:
+def _appends_texts(table: CsvTable, names: dict[str, str]) -> bool:
     """Does the history append to texts?  Then `1.0` and `true` are pieces of one."""
     operations = [column for column in table.columns if names[column] in fields.NAMES]
     if not any(row.get(c, "").lower() == "append" for _, row in table.rows for c in operations):
@@ -58,13 +58,13 @@ def _appends_texts(table: Table, names: dict[str, str]) -> bool:
     return not any(cell.startswith("[") for _, row in table.rows for cell in row.values())
 
 
-def _has_decimal_commas(table: Table, names: dict[str, str]) -> bool:
+def _has_decimal_commas(table: CsvTable, names: dict[str, str]) -> bool:
     """Spreadsheets use semicolons where the comma is the decimal mark."""
     times = (cell for _, row in table.rows for c, cell in row.items() if names[c] in TIMES)
     return table.separator == ";" and not any("." in cell for cell in times)
 
 
-def _cells_that_stay_text(table: Table, names: dict[str, str]) -> set[str]:
+def _cells_that_stay_text(table: CsvTable, names: dict[str, str]) -> set[str]:
     """The written cells that would otherwise be mistaken for no value, or for another value."""
     written: dict[str, set[str]] = defaultdict(set)
     for _, row in table.rows:
@@ -89,7 +89,7 @@ def _cells_that_stay_text(table: Table, names: dict[str, str]) -> set[str]:
 
 def _written_columns(cells: dict[str, str]) -> tuple[str, ...]:
     """The columns of a row whose values the operation can store."""
-    meanings = fields.meant(fields.first(cells, (*fields.NAMES, "type"), "").strip())
+    meanings = fields.possible_actions(fields.first(cells, (*fields.NAMES, "type"), "").strip())
     if "cas" in meanings:
         return (fields.first_name(cells, fields.NEW) or "",)
     return () if WITHOUT_ARGUMENT.intersection(meanings) else fields.ARGUMENTS

@@ -9,11 +9,11 @@ from datetime import UTC, datetime, timedelta
 from decimal import Context, Decimal
 from typing import Any
 
-from spectrace.checker.conformance.logs.lines import Line
+from spectrace.checker.conformance.logs.lines import LogLine
 from spectrace.checker.conformance.logs.tables import ROUNDED_HINT
-from spectrace.checker.conformance.logs.times import WrittenFloat, below_microseconds, date
+from spectrace.checker.conformance.logs.times import WrittenFloat, below_microseconds, parse_date
 from spectrace.checker.conformance.objects.fields import FIRST, LAST, LENGTHS, STAMPS, TIMES, UNITS, is_blank
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 NUMBER = re.compile(r"-?\d{1,30}(\.\d{1,30})?(e[+-]?\d\d?)?", re.ASCII | re.IGNORECASE)
 DURATION = re.compile(r"([0-9]+(?:\.[0-9]+)?) ?([a-zµ]+)")
@@ -30,7 +30,7 @@ DAY_FORMATS = ("%Y-%m-%d", "%Y/%m/%d", "%d.%m.%Y", "%d %b %Y", "%d-%b-%Y", "%b %
 AMBIGUOUS_DAY = re.compile(r"\d\d?/\d\d?/(?:\d\d){1,2}", re.ASCII)
 
 
-class Clock:
+class HistoryClock:
     """Reads times.  `units`: for each file, and each field whose name has a unit, the decimal places of that unit (3 for
     milliseconds).  `uncertainty`: the seconds by which two clocks may differ."""
 
@@ -41,8 +41,8 @@ class Clock:
         self.dated = False  # the times are Unix times or dates
         self.notation = ""  # of the first time; see `_check_notation`
 
-    def read(self, line: Line, name: str) -> int | None:
-        """The time in a field; None if there is none.  Raises Mistake."""
+    def read(self, line: LogLine, name: str) -> int | None:
+        """The time in a field; None if there is none.  Raises UsageError."""
         x = line.data.get(name)
         if (number := _number(x)) is not None:
             self._check_notation(line, name, "absolute")
@@ -56,10 +56,10 @@ class Clock:
             self.dated = True
             microseconds = (moment - EPOCH) // timedelta(microseconds=1)
             return _scaled(microseconds, 6) + _scaled(below_microseconds(x), 0)
-        raise Mistake(f"{line.place}: `{name}` should be a time, not {x!r:.60}: a number, or a date as in ISO 8601")
+        raise UsageError(f"{line.place}: `{name}` should be a time, not {x!r:.60}: a number, or a date as in ISO 8601")
 
-    def _check_notation(self, line: Line, name: str, notation: str) -> None:
-        """Raises Mistake if a time cannot be compared with the first one."""
+    def _check_notation(self, line: LogLine, name: str, notation: str) -> None:
+        """Raises UsageError if a time cannot be compared with the first one."""
         self.notation = self.notation or notation
         if notation == self.notation:
             return
@@ -68,7 +68,7 @@ class Clock:
         else:
             why = "the day or the month may come first"
         what = f"`{name}` is {line.data[name]!r:.60}, and {why}"
-        raise Mistake(f"{line.place}: {what}", "write all times alike, as in 2026-03-04T10:00:01Z")
+        raise UsageError(f"{line.place}: {what}", "write all times alike, as in 2026-03-04T10:00:01Z")
 
     def _unit(self, x: int) -> int:
         """The unit of the first number, or of this one if both are Unix times."""
@@ -81,28 +81,30 @@ class Clock:
             self.dated = is_unix_time
         return places if self.dated and is_unix_time else self.places
 
-    def length(self, line: Line, name: str) -> int | None:
-        """The duration in a field, which is a number or a text such as `1.5ms`; None if there is none.  Raises Mistake."""
+    def length(self, line: LogLine, name: str) -> int | None:
+        """The duration in a field, which is a number or a text such as `1.5ms`; None if there is none.  Raises UsageError."""
         x = line.data.get(name)
         if is_blank(x):
             return None
         units = self.units[line.file]
         if (number := _number(x)) is not None:
             if name not in units and (not self.dated or (self.places == 9 and number != int(number))):
-                raise Mistake(f"{line.place}: which unit has `{name}`?", UNIT_HINT)
+                raise UsageError(f"{line.place}: which unit has `{name}`?", UNIT_HINT)
             return _scaled(number, units.get(name, self.places or 0))
         if (seconds := length_of(x)) is None:
-            raise Mistake(f"{line.place}: `{name}` should be a duration, not {x!r:.60}", UNIT_HINT)
+            raise UsageError(f"{line.place}: `{name}` should be a duration, not {x!r:.60}", UNIT_HINT)
         return _scaled(round(seconds * 1e9), 9)
 
-    def check_unit(self, line: Line, name: str) -> None:
-        """For an uncertainty in seconds, the unit of the times must be known.  Raises Mistake."""
+    def check_unit(self, line: LogLine, name: str) -> None:
+        """For an uncertainty in seconds, the unit of the times must be known.  Raises UsageError."""
         if self.uncertainty and name not in self.units[line.file] and not self.dated:
-            raise Mistake(f"{line.place}: which unit has `{name}`?  The clocks may differ by {self.uncertainty:g} s", UNIT_HINT)
+            raise UsageError(
+                f"{line.place}: which unit has `{name}`?  The clocks may differ by {self.uncertainty:g} s", UNIT_HINT
+            )
 
 
-def check_not_rounded(line: Line, name: str) -> None:
-    """Raises Mistake for a time such as 1.79801E+18, whose last digits are lost."""
+def check_not_rounded(line: LogLine, name: str) -> None:
+    """Raises UsageError for a time such as 1.79801E+18, whose last digits are lost."""
     x = line.data.get(name)
     text = x.text if isinstance(x, WrittenFloat) else str(x)
     if "e" not in text.lower() or not isinstance(number := _number(x), Decimal):
@@ -110,14 +112,14 @@ def check_not_rounded(line: Line, name: str) -> None:
     has_few_digits = len(number.as_tuple().digits) < ROUNDED_DIGITS
     if has_few_digits and number >= ROUNDED_FROM:
         what = f"`{name}` is {text}: a spreadsheet has rounded the times, and their order is lost"
-        raise Mistake(f"{line.place}: {what}", ROUNDED_HINT)
+        raise UsageError(f"{line.place}: {what}", ROUNDED_HINT)
 
 
 def _parse_date(text: str) -> tuple[datetime, str] | None:
     """A date and its notation: only those of one notation can be compared.
 
     That is "absolute", "local" without a time zone, or the day itself if it is ambiguous."""
-    if moment := date(text):
+    if moment := parse_date(text):
         return (moment, "absolute") if moment.tzinfo else (moment.replace(tzinfo=UTC), "local")
     parts = DAY_AND_TIME.fullmatch(text)
     if parts is None:
@@ -127,7 +129,7 @@ def _parse_date(text: str) -> tuple[datetime, str] | None:
     hour = int(hours)
     if half:
         hour = hour % 12 + (12 if half == "PM" else 0)
-    moment = date(f"1970-01-01 {hour:02}:{rest}Z")
+    moment = parse_date(f"1970-01-01 {hour:02}:{rest}Z")
     if moment is None:
         return None
     if AMBIGUOUS_DAY.fullmatch(day):
@@ -174,9 +176,9 @@ def is_time(x: Any) -> bool:
     return isinstance(x, str) and _parse_date(x.strip()) is not None
 
 
-def interval(lines: list[Line]) -> tuple[str, str, str] | None:
+def find_interval_fields(lines: list[LogLine]) -> tuple[str, str, str] | None:
     """The names of the start, end and duration fields (one of them empty), if each operation is one line.  None if calls and
-    answers have separate lines.  Raises Mistake."""
+    answers have separate lines.  Raises UsageError."""
     for names in (TIMES, [(a, b) for a in (*FIRST, *LAST, *STAMPS) for b in LENGTHS]):
         for a, b in names:
             both = next((x for x in lines if a in x.data and b in x.data), None)
@@ -184,6 +186,6 @@ def interval(lines: list[Line]) -> tuple[str, str, str] | None:
                 continue
             if a in STAMPS:
                 hint = "name it `start` or `end`, or write two times"
-                raise Mistake(f"{both.place}: did the operation begin or end at `{a}`, which took `{b}`?", hint)
+                raise UsageError(f"{both.place}: did the operation begin or end at `{a}`, which took `{b}`?", hint)
             return (a, b, "") if b not in LENGTHS else (a, "", b) if a in FIRST else ("", a, b)
     return None

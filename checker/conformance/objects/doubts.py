@@ -8,8 +8,8 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from spectrace.checker.conformance.logs.tables import NUMBER
-from spectrace.checker.conformance.objects.fields import meant
-from spectrace.checker.conformance.objects.histories import History, Operation
+from spectrace.checker.conformance.objects.fields import possible_actions
+from spectrace.checker.conformance.objects.histories import ClientOperation, History
 from spectrace.checker.conformance.objects.json_values import objects_in, value_text
 
 GROUPED_DIGITS = re.compile(r"-?[1-9]\d{0,2}(?:[, ']\d{3})+(?:\.\d+)?", re.ASCII)
@@ -39,7 +39,7 @@ def warnings(history: History, verdict: str) -> Iterator[str]:
     if verdict == "accept":
         if _all_overlap(operations):
             yield "all operations overlap in time, so their order was not checked"
-        reads = [o for o in operations if "read" in meant(o.f)]
+        reads = [o for o in operations if "read" in possible_actions(o.f)]
         if reads and not any(o.known for o in reads):
             yield "no read has a known outcome, so no value was checked"
     if verdict == "reject":
@@ -50,11 +50,11 @@ def warnings(history: History, verdict: str) -> Iterator[str]:
             yield (f"`{returned.f}` returns objects, but none is written; if a field of them holds the result, name it `value`")
 
 
-def _returns_unopened_object(o: Operation) -> bool:
-    return o.known and isinstance(o.answer, dict) and "read" in meant(o.f)
+def _returns_unopened_object(o: ClientOperation) -> bool:
+    return o.known and isinstance(o.answer, dict) and "read" in possible_actions(o.f)
 
 
-def _all_overlap(operations: list[Operation]) -> bool:
+def _all_overlap(operations: list[ClientOperation]) -> bool:
     """Are there several operations, of which none returns before another is called?"""
     return len(operations) > 1 and min(o.ret for o in operations) > operations[-1].call
 

@@ -14,8 +14,8 @@ from spectrace.checker.conformance.objects.fields import (
     ERRORS,
     first,
     is_error,
-    normalized,
-    outcome,
+    normalize_fields,
+    parse_outcome,
 )
 from spectrace.checker.conformance.objects.json_values import objects_in, value_text
 
@@ -51,16 +51,16 @@ class WrittenObjects:
         """Is a result no value, but a report that the outcome is unknown?"""
         if not isinstance(result, dict) or frozenset(result) in self.shapes:
             return False
-        report = normalized(result)
+        report = normalize_fields(result)
         error = first(report, ERRORS)
-        if report.get("unknown") or outcome(error) == "info":
+        if report.get("unknown") or parse_outcome(error) == "info":
             return True
         return is_error(error) and report.keys().isdisjoint(("value", "result"))
 
 
 def content(envelope: dict[str, Any]) -> Any:
     """What an envelope carries; the object itself if no field of it says so."""
-    parts = normalized(envelope)
+    parts = normalize_fields(envelope)
     if first(parts, PRESENCE) is False:
         return None
     return first(parts, CONTENTS, envelope)

@@ -10,9 +10,9 @@ from functools import lru_cache
 from typing import Any
 
 from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.logs.lines import Line
+from spectrace.checker.conformance.logs.lines import LogLine
 from spectrace.checker.conformance.objects.json_values import is_nan
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 NAMES = ("f", "op", "op_type", "operation", "method", "name", "action", "func", "fn", "function", "command", "cmd")
 CLIENTS = ("process", "client", "clientid", "client_id", "thread", "worker", "session")
@@ -93,7 +93,7 @@ def action_key(name: str) -> str:
 
 
 @lru_cache(maxsize=1024)
-def meant(f: str) -> tuple[str, ...]:
+def possible_actions(f: str) -> tuple[str, ...]:
     """The names of actions that an operation can mean."""
     name = action_key(f)
     return tuple(dict.fromkeys([name, *(n for names in SYNONYMS if name in names for n in names)]))
@@ -101,10 +101,10 @@ def meant(f: str) -> tuple[str, ...]:
 
 def is_operation(f: Any) -> bool:
     """Is this the name of an operation of a shipped object?"""
-    return isinstance(f, str) and (len(meant(f)) > 1 or action_key(f) in ("append", "txn"))
+    return isinstance(f, str) and (len(possible_actions(f)) > 1 or action_key(f) in ("append", "txn"))
 
 
-def normalized(d: dict[str, Any]) -> dict[str, Any]:
+def normalize_fields(d: dict[str, Any]) -> dict[str, Any]:
     """A line or an envelope with the usual names of its fields.  Keywords lose EDN's colon."""
     result = {}
     for key, value in d.items():
@@ -167,7 +167,7 @@ def is_error(x: Any) -> bool:
     return not isinstance(x, str) or x.strip().lower() not in NO_ERROR
 
 
-def truth(x: Any) -> bool | None:
+def parse_bool(x: Any) -> bool | None:
     """True or false, however it is written; None for anything else."""
     if isinstance(x, str):
         return TRUTH.get(x.strip().lower())
@@ -177,14 +177,14 @@ def truth(x: Any) -> bool | None:
 def old_and_new(given: Any) -> Any:
     """The argument of a `cas` as [old, new], if it is an object that names both."""
     if isinstance(given, dict):
-        parts = normalized(given)
+        parts = normalize_fields(given)
         pair = [first(parts, OLD, MISSING), first(parts, NEW, MISSING)]
         if MISSING not in pair:
             return pair
     return given
 
 
-def outcome(said: Any) -> str | None:
+def parse_outcome(said: Any) -> str | None:
     """Returns "ok", "fail" or "info" (outcome unknown); None for an unrecognized value.  A number is an HTTP status."""
     if isinstance(said, bool):
         return "ok" if said else "info"
@@ -203,7 +203,7 @@ def arguments(d: dict[str, Any], is_cas: bool) -> Any:
     return next((x for x in given if x is not None), None) if given else MISSING
 
 
-def unread(rows: list[dict[str, Any]]) -> list[str]:
+def find_unread_keys(rows: list[dict[str, Any]]) -> list[str]:
     """Unrecognized fields that could be keys: a few distinct strings or numbers recur in many lines."""
     known = KNOWN.union(KEYS, CALL_IDS, ARGUMENTS, ANSWERS, CHANGED, OLD, NEW, OUTCOMES, ERRORS, KINDS, ("index",))
     out = []
@@ -214,20 +214,20 @@ def unread(rows: list[dict[str, Any]]) -> list[str]:
     return out
 
 
-def outcome_of(d: dict[str, Any], line: Line) -> str:
-    """ok, fail, or info if it is unknown whether an answered operation took effect.  Raises Mistake."""
+def outcome_of(d: dict[str, Any], line: LogLine) -> str:
+    """ok, fail, or info if it is unknown whether an answered operation took effect.  Raises UsageError."""
     for name in OUTCOMES:
         if name not in d or is_blank(said := d[name]):
             continue
-        found = outcome(said)
+        found = parse_outcome(said)
         if found in ("fail", "info") or said == "ok":
             return found or "ok"
         if found is None and name != "type":
             known = ", ".join(dict.fromkeys(END))
-            raise Mistake(f"{line.place}: `{name}` is {said!r:.60}, which is no outcome of an operation", f"there are {known}")
+            raise UsageError(f"{line.place}: `{name}` is {said!r:.60}, which is no outcome of an operation", f"there are {known}")
     if not is_blank(said := d.get("ok")):
-        if truth(said) is None and outcome(said) is None:
-            raise Mistake(f"{line.place}: `ok` is {said!r:.60}, which is neither true nor false")
-        if not truth(said) and outcome(said) != "ok":
+        if parse_bool(said) is None and parse_outcome(said) is None:
+            raise UsageError(f"{line.place}: `ok` is {said!r:.60}, which is neither true nor false")
+        if not parse_bool(said) and parse_outcome(said) != "ok":
             return "info"
     return "info" if any(is_error(d[n]) for n in ERRORS if n in d) else "ok"

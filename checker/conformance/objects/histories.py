@@ -22,12 +22,12 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.conformance.events.expressions import MISSING, key_of
-from spectrace.checker.conformance.logs.edn import NotEdn, columns, forms, plain
+from spectrace.checker.conformance.logs.edn import NotEdn, parse_columns, parse_forms, to_json
 from spectrace.checker.conformance.logs.layouts import FRAME
-from spectrace.checker.conformance.logs.lines import Line, Log
+from spectrace.checker.conformance.logs.lines import Log, LogLine
 from spectrace.checker.conformance.logs.times import parse_float
 from spectrace.checker.conformance.objects.cells import table_lines
-from spectrace.checker.conformance.objects.clock import Clock, check_not_rounded, interval, is_time
+from spectrace.checker.conformance.objects.clock import HistoryClock, check_not_rounded, find_interval_fields, is_time
 from spectrace.checker.conformance.objects.envelopes import SoleField, WrittenObjects, content, resolve_sole_fields
 from spectrace.checker.conformance.objects.fields import (
     ANSWERS,
@@ -43,21 +43,21 @@ from spectrace.checker.conformance.objects.fields import (
     STAMPS,
     arguments,
     field_name,
+    find_unread_keys,
     first,
     first_name,
     is_blank,
     is_operation,
-    meant,
-    normalized,
-    outcome,
+    normalize_fields,
     outcome_of,
-    truth,
+    parse_bool,
+    parse_outcome,
+    possible_actions,
     unit_of,
-    unread,
 )
 from spectrace.checker.conformance.objects.json_values import canonical, is_nan, value_text
-from spectrace.checker.conformance.objects.transactions import kind, micro, transaction
-from spectrace.checker.settings import Mistake, nearest
+from spectrace.checker.conformance.objects.transactions import from_micro_operations, kind, transaction
+from spectrace.checker.settings import UsageError, suggest_name
 
 CODES = ("get", "put", "append")  # the numbers of operations in Porcupine's key-value store
 CHANGING = {"write", "append", "cas", "enqueue", "add", "remove", "acquire", "release"}
@@ -68,7 +68,7 @@ HINT = "`spectrace docs linearizable` explains histories"
 
 
 @dataclass
-class Operation:
+class ClientOperation:
     """One operation.  `f`: its name.  `given`, `answer`: its argument and result as JSON, or MISSING.  `call`, `ret`: the
     positions of call and answer in real time; `ret` is NEVER if the outcome is unknown.  `at`, `done`: the lines of both."""
 
@@ -77,11 +77,11 @@ class Operation:
     given: Any
     process: Any
     call: int
-    at: Line
+    at: LogLine
     answer: Any = MISSING
     explicit: bool = False  # the line has a real answer field, not just Jepsen's echo of the argument
     ret: int = NEVER
-    done: Line | None = None
+    done: LogLine | None = None
     failed: bool = False
     changed: Any = MISSING  # whether it changed anything, if a separate field says so
     envelope: dict[str, Any] | None = None  # the object from which `answer` was taken
@@ -97,7 +97,7 @@ class History:
     not, and are left out.  `ignored`: the number of lines that belong to no operation."""
 
     name: str
-    operations: list[Operation]
+    operations: list[ClientOperation]
     failed: int = 0
     ignored: int = 0
     several: bool = False  # it was read from several files
@@ -110,49 +110,51 @@ class History:
         return sum(not o.known for o in self.operations)
 
 
-def read(logs: Log | Sequence[Log], whole: bool = False, uncertainty: float = 0.0, initial: Sequence[Any] = ()) -> History:
+def read_history(
+    logs: Log | Sequence[Log], whole: bool = False, uncertainty: float = 0.0, initial: Sequence[Any] = ()
+) -> History:
     """Reads a history from one or more files.  `whole`: do not split pairs into key and value.  `uncertainty`: the maximum clock
-    skew between clients, in seconds.  `initial`: the values that the object holds at first.  Raises Mistake."""
+    skew between clients, in seconds.  `initial`: the values that the object holds at first.  Raises UsageError."""
     logs = [logs] if isinstance(logs, Log) else logs
     try:
         return _read(logs, whole, uncertainty, initial)
     except RecursionError:
-        raise Mistake(f"{', '.join(log.name for log in logs)}: nested too deep") from None
+        raise UsageError(f"{', '.join(log.name for log in logs)}: nested too deep") from None
 
 
 def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequence[Any]) -> History:
     name = ", ".join(log.name for log in logs)
     history = History(name, [], several=len(logs) > 1)
     units: dict[str, dict[str, int]] = defaultdict(dict)
-    lines = list[Line]()
+    lines = list[LogLine]()
     for log in logs:
         found = list(_lines(log))
         if not found:
-            raise Mistake(f"{log.name}: there are no lines in it", HINT)
+            raise UsageError(f"{log.name}: there are no lines in it", HINT)
         if log.truncated_line:
             history.warnings.append(f"{log.name}:{log.truncated_line} is cut off, and was left out")
         for key in dict.fromkeys(k for x in found for k in x.data):
             units[log.name] |= unit_of(key)
         lines += found
     for line in lines:
-        line.data = normalized(line.data)
-    clock = Clock(units, uncertainty)
-    names = interval(lines)
+        line.data = normalize_fields(line.data)
+    clock = HistoryClock(units, uncertainty)
+    names = find_interval_fields(lines)
     spans = _read_complete(history, lines, names, clock) if names else _read_events(history, lines, clock)
     _read_values(spans, initial)
     _rank(history, spans, clock.margin)
     if not history.operations and not history.failed:
         fields = ", ".join(f"`{k}`" for k in lines[0].data)
         shapes = "a line has `op`, `start` and `end`; or `op` and `type`, which is `invoke` or `ok`"
-        raise Mistake(f"{name}: there is no operation in it", f"{shapes}.  The first one has {fields or 'no fields'}")
+        raise UsageError(f"{name}: there is no operation in it", f"{shapes}.  The first one has {fields or 'no fields'}")
     if not whole:
         _split(history.operations)
     if all(o.key is None for o in history.operations):
-        history.unread = tuple(unread([x.data for x in lines]))
+        history.unread = tuple(find_unread_keys([x.data for x in lines]))
     return history
 
 
-def _lines(log: Log) -> Iterator[Line]:
+def _lines(log: Log) -> Iterator[LogLine]:
     """The objects in a file, with their places."""
     data = log.bytes()
     first = data.lstrip()[:1]
@@ -166,18 +168,18 @@ def _lines(log: Log) -> Iterator[Line]:
         whole = len(lines) == 1 and not any(n in lines[0].data for n in CLIENTS)
         inside = [v for v in lines[0].data.values() if _objects(v)] if whole else []
         if len(inside) == 1:  # `{"history": [...]}`
-            yield from (Line(log.name, n, x) for n, x in enumerate(inside[0], 1))
+            yield from (LogLine(log.name, n, x) for n, x in enumerate(inside[0], 1))
         else:
             yield from lines
     elif not EDN_START.match(data) and (table := log.table()):
         yield from table_lines(table)
     elif first == b"`":
-        raise Mistake(f"{log.name}: it begins with a code fence", "remove the lines with ```")
+        raise UsageError(f"{log.name}: it begins with a code fence", "remove the lines with ```")
     else:
         yield from _edn(log, data)
 
 
-def _indented_object(log: Log, data: bytes) -> list[Line]:
+def _indented_object(log: Log, data: bytes) -> list[LogLine]:
     """The only line of a file that is one object over several lines, with a list of objects."""
     if not re.match(rb"\s*\{[ \t]*[\r\n]", data) or FRAME.match(data):
         return []
@@ -185,7 +187,7 @@ def _indented_object(log: Log, data: bytes) -> list[Line]:
         whole = EXACT_TIMES.decode(data)
     except msgspec.DecodeError:
         return []
-    return [Line(log.name, 1, whole)] if any(map(_objects, whole.values())) else []
+    return [LogLine(log.name, 1, whole)] if any(map(_objects, whole.values())) else []
 
 
 def _objects(x: Any) -> bool:
@@ -197,40 +199,40 @@ def _is_json(data: bytes) -> bool:
     return re.match(rb"\s*\[?\s*(\{\s*(\"([^\"\\]|\\.)*\"\s*:|\})|[^:{]*\Z)", data) is not None
 
 
-def _array(log: Log, data: bytes) -> Iterator[Line]:
+def _array(log: Log, data: bytes) -> Iterator[LogLine]:
     try:
         items = EXACT_TIMES.decode(data)
     except msgspec.DecodeError as why:
-        raise Mistake(f"{log.name}: not JSON: {why}") from None
+        raise UsageError(f"{log.name}: not JSON: {why}") from None
     except RecursionError:
-        raise Mistake(f"{log.name}: nested too deep") from None
+        raise UsageError(f"{log.name}: nested too deep") from None
     for n, x in enumerate(items, 1):
         if not isinstance(x, dict):
-            raise Mistake(f"{log.name}: element {n} is no object", HINT)
-        yield Line(log.name, n, x)
+            raise UsageError(f"{log.name}: element {n} is no object", HINT)
+        yield LogLine(log.name, n, x)
 
 
-def _edn(log: Log, data: bytes) -> Iterator[Line]:
+def _edn(log: Log, data: bytes) -> Iterator[LogLine]:
     try:
         text = re.sub(r"\r\n?", "\n", data.decode())
         found = (
-            [(n, plain(x)) for n, x in forms(text)]
+            [(n, to_json(x)) for n, x in parse_forms(text)]
             if data.lstrip()[:1] in (b"{", b"[", b"(", b"#", b";")
-            else list(columns(text))
+            else list(parse_columns(text))
         )
     except UnicodeDecodeError:
-        raise Mistake(f"{log.name}: this is no text", HINT) from None
+        raise UsageError(f"{log.name}: this is no text", HINT) from None
     except RecursionError:
-        raise Mistake(f"{log.name}: nested too deep", HINT) from None
+        raise UsageError(f"{log.name}: nested too deep", HINT) from None
     except NotEdn as why:
-        raise Mistake(f"{log.name}:{why.line}: not EDN: {why}", HINT) from None
+        raise UsageError(f"{log.name}:{why.line}: not EDN: {why}", HINT) from None
     if not found:
         hint = "`spectrace extract` makes a history of a text log: see `spectrace docs extract`"
-        raise Mistake(f"{log.name}: this is neither JSON nor CSV nor EDN nor lines of `process :type :f value`", hint)
+        raise UsageError(f"{log.name}: this is neither JSON nor CSV nor EDN nor lines of `process :type :f value`", hint)
     for n, x in found:
         if not isinstance(x, dict):
-            raise Mistake(f"{log.name}:{n}: this is no map", HINT)
-        yield Line(log.name, n, x)
+            raise UsageError(f"{log.name}:{n}: this is no map", HINT)
+        yield LogLine(log.name, n, x)
 
 
 # ── events ──
@@ -242,14 +244,14 @@ def _event_kind(d: dict[str, Any]) -> str | None:
     return kind.lower() if isinstance(kind, str) else None
 
 
-def _positions(out: History, lines: list[Line], clock: Clock) -> list[int]:
+def _positions(out: History, lines: list[LogLine], clock: HistoryClock) -> list[int]:
     """The position of each line in real time.  That is its timestamp with several files, with clock skew, or if the timestamps
     are out of order and no `index` orders the lines.  Otherwise it is the position in the file."""
     kinds = {*BEGIN, *END}
     events = [x for x in lines if _event_kind(x.data) in kinds]
     stamp = next((s for s in STAMPS if all(is_time(x.data.get(s)) for x in events)), "")
     if events and not stamp and (out.several or clock.uncertainty):
-        raise Mistake(f"{events[0].place}: calls and answers of several clocks or files need a time each (`time`)", HINT)
+        raise UsageError(f"{events[0].place}: calls and answers of several clocks or files need a time each (`time`)", HINT)
     if not any("index" in x.data or "number" in x.data for x in events):
         for line in events:
             check_not_rounded(line, stamp)
@@ -264,11 +266,11 @@ def _positions(out: History, lines: list[Line], clock: Clock) -> list[int]:
     return [times.get(id(x), 0) for x in lines]
 
 
-def _is_ordered(times: list[int], events: list[Line]) -> bool:
+def _is_ordered(times: list[int], events: list[LogLine]) -> bool:
     return times == sorted(times) or any("index" in x.data or "number" in x.data for x in events)
 
 
-def _call_id_field(lines: list[Line]) -> str:
+def _call_id_field(lines: list[LogLine]) -> str:
     """The field that says which answer belongs to which call; empty if there is no such field."""
     events = [x.data for x in lines if _event_kind(x.data) in BEGIN or _event_kind(x.data) in END]
     for name in CALL_IDS:
@@ -278,9 +280,9 @@ def _call_id_field(lines: list[Line]) -> str:
     return ""
 
 
-def _read_events(out: History, lines: list[Line], clock: Clock) -> list[Span]:
-    open_: dict[Any, Span] = {}
-    spans: list[Span] = []
+def _read_events(out: History, lines: list[LogLine], clock: HistoryClock) -> list[TimedOperation]:
+    open_: dict[Any, TimedOperation] = {}
+    spans: list[TimedOperation] = []
     id_field = _call_id_field(lines)
     called = {key_of(first(x.data, NAMES)) for x in lines if _event_kind(x.data) in BEGIN} - {MISSING}
     for n, line in zip(_positions(out, lines, clock), lines, strict=True):
@@ -294,78 +296,78 @@ def _read_events(out: History, lines: list[Line], clock: Clock) -> list[Span]:
         ):
             if type(who) is int and first(d, NAMES) is not None and isinstance(kind, str):
                 known = sorted({*BEGIN, *END})
-                raise Mistake(
-                    f"{line.place}: `{kind}` is no kind of event", nearest(kind, known) or f"there are {', '.join(known)}"
+                raise UsageError(
+                    f"{line.place}: `{kind}` is no kind of event", suggest_name(kind, known) or f"there are {', '.join(known)}"
                 )
             is_client = first(d, CLIENTS) not in (None, "nemesis")
             if is_client and key_of(first(d, NAMES)) in called:
                 said = value_text(first(d, KINDS))
                 hint = "`type` is `invoke`, `ok`, `fail` or `info`"
-                raise Mistake(f"{line.place}: {said} is no kind of event", hint)
+                raise UsageError(f"{line.place}: {said} is no kind of event", hint)
             out.ignored += 1
             continue
         pair = d["id"] if "id" in d and "type" not in d else (str(who), str(d["number"])) if "number" in d else who
         pair = key_of(d[id_field] if id_field else pair)
         pair = (line.file, pair) if out.several else pair
         if kind in BEGIN:
-            open_[pair] = span = Span(_operation(d, line, who), n)
+            open_[pair] = span = TimedOperation(_operation(d, line, who), n)
             spans.append(span)
         elif pair in open_:
             span = open_.pop(pair)
             if n < span.begin:
-                raise Mistake(f"{line.place}: this answer comes before its call, at {span.operation.at.place}")
+                raise UsageError(f"{line.place}: this answer comes before its call, at {span.operation.at.place}")
             _check_same_operation(span.operation, line)
             status = outcome_of(d, line) if END[kind] == "ok" else END[kind]
             span.answered(d, line, status, n)
         elif END[kind] == "info":  # Jepsen reports other things as `info`, too
             out.ignored += 1
         else:
-            raise Mistake(f"{line.place}: process {pair} gets an answer without a call", HINT)
+            raise UsageError(f"{line.place}: process {pair} gets an answer without a call", HINT)
     return spans
 
 
-def _check_same_operation(o: Operation, answer: Line) -> None:
-    """Raises Mistake if an answer names another operation or key than its call."""
+def _check_same_operation(o: ClientOperation, answer: LogLine) -> None:
+    """Raises UsageError if an answer names another operation or key than its call."""
     for names in (NAMES, KEYS):
         name = first_name(o.at.data, names) or ""
         asked = o.at.data.get(name)
         said = answer.data.get(name)
         if is_blank(asked) or is_blank(said) or asked == said:
             continue
-        if names is NAMES and (not is_operation(said) or meant(said)[0] in meant(o.f)):
+        if names is NAMES and (not is_operation(said) or possible_actions(said)[0] in possible_actions(o.f)):
             continue
         what = f"this answer has `{name}` {said!r:.60}, but its call at {o.at.place} has {asked!r:.60}"
-        raise Mistake(f"{answer.place}: {what}", "calls of one client that overlap need an `id` each")
+        raise UsageError(f"{answer.place}: {what}", "calls of one client that overlap need an `id` each")
 
 
-def _operation(d: dict[str, Any], line: Line, who: Any) -> Operation:
+def _operation(d: dict[str, Any], line: LogLine, who: Any) -> ClientOperation:
     f, key, given = _name_key_and_argument(d)
     if type(f) is int and 0 <= f < len(CODES):
         f = CODES[f]
-    if f is None and micro(given):  # some histories leave it out if all operations are transactions
+    if f is None and from_micro_operations(given):  # some histories leave it out if all operations are transactions
         f = "txn"
     if not isinstance(f, str):
         fields = ", ".join(f"`{k}`" for k in d)
         if name := first_name(d, NAMES):
             hint = "each line is a call; a table has no rows of units, totals or notes"
-            raise Mistake(f"{line.place}: `{name}` is {value_text(f):.60}, which names no operation", hint)
-        raise Mistake(
+            raise UsageError(f"{line.place}: `{name}` is {value_text(f):.60}, which names no operation", hint)
+        raise UsageError(
             f"{line.place}: this call does not name its operation (`f`)",
             f"`op`, `operation` or `method` would; there are {fields}",
         )
-    return Operation(f, key, given, who, 0, line)
+    return ClientOperation(f, key, given, who, 0, line)
 
 
 def _name_key_and_argument(d: dict[str, Any]) -> tuple[Any, Any, Any]:
     """The operation that is called, its key and its argument."""
     f, key = first(d, NAMES), first(d, KEYS)
     is_named = f is not None
-    if f is None and isinstance(said := d.get("type"), str) and outcome(said) is None and said.lower() not in BEGIN:
+    if f is None and isinstance(said := d.get("type"), str) and parse_outcome(said) is None and said.lower() not in BEGIN:
         f = said
         is_named = is_operation(f)
     given = d.get("input", MISSING)
     if given is MISSING and isinstance(value := d.get("value"), dict):
-        inner = first(normalized(value), NAMES)
+        inner = first(normalize_fields(value), NAMES)
         if inner is not None and (not is_named or (is_operation(inner) and not is_operation(f))):
             given = value
     if isinstance(given, dict):
@@ -380,7 +382,7 @@ def _open_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tupl
     """The operation, key and argument of an input object.  `f`, `key`: what the line itself says.
 
     A field such as `name` or `path` belongs to the argument if the line has that information."""
-    parts = normalized(given)
+    parts = normalize_fields(given)
     taken = set[str]()
     name = first_name(parts, (*NAMES, "type", "kind"))
     if name and (not is_named or parts[name] == f or (is_operation(parts[name]) and not is_operation(f))):
@@ -400,9 +402,9 @@ def _open_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tupl
 # ── operations with two times ──
 
 
-def _read_complete(out: History, lines: list[Line], names: tuple[str, str, str], clock: Clock) -> list[Span]:
+def _read_complete(out: History, lines: list[LogLine], names: tuple[str, str, str], clock: HistoryClock) -> list[TimedOperation]:
     call, back, length = names
-    spans: list[Span] = []
+    spans: list[TimedOperation] = []
     for line in lines:
         is_call = (call or back) in line.data or _looks_like_a_call(line.data, names)
         if not is_call or first(line.data, CLIENTS) == "nemesis":
@@ -415,12 +417,12 @@ def _read_complete(out: History, lines: list[Line], names: tuple[str, str, str],
         if took is not None and (begin is None) != (end is None):
             begin, end = (end - took, end) if end is not None else ((begin or 0), (begin or 0) + took)
         d = {k: v for k, v in line.data.items() if k not in names}
-        span = Span(_operation(d, line, first(d, CLIENTS)), begin or 0)
+        span = TimedOperation(_operation(d, line, first(d, CLIENTS)), begin or 0)
         span.answered(d, line, outcome_of(d, line), end)
         if begin is None and not span.operation.failed:
-            raise Mistake(f"{line.place}: the time of the call (`{call or length}`) is missing", HINT)
+            raise UsageError(f"{line.place}: the time of the call (`{call or length}`) is missing", HINT)
         if end is not None and end < span.begin:
-            raise Mistake(f"{line.place}: it returns before it is called")
+            raise UsageError(f"{line.place}: it returns before it is called")
         spans.append(span)
     return spans
 
@@ -432,15 +434,15 @@ def _looks_like_a_call(d: dict[str, Any], times: tuple[str, ...]) -> bool:
 
 
 @dataclass
-class Span:
+class TimedOperation:
     """An operation and its times; `end` is None if it is unknown whether it took effect."""
 
-    operation: Operation
+    operation: ClientOperation
     begin: int
     end: int | None = None
     status: str = "info"  # "ok", "fail", or "info" for an unknown outcome
 
-    def answered(self, d: dict[str, Any], line: Line, status: str, end: int | None) -> None:
+    def answered(self, d: dict[str, Any], line: LogLine, status: str, end: int | None) -> None:
         o = self.operation
         o.done = line
         o.answer = first(d, (*ANSWERS, "value"), None if "number" in d else MISSING)
@@ -456,7 +458,7 @@ class Span:
             self.end = None
 
 
-def _rank(out: History, spans: list[Span], margin: int) -> None:
+def _rank(out: History, spans: list[TimedOperation], margin: int) -> None:
     """Fills the history with the operations that did not fail, their times replaced by ranks.  `margin`: the ticks by which the
     interval of each operation is widened at both ends."""
     out.failed = sum(s.operation.failed for s in spans)
@@ -474,23 +476,23 @@ def _rank(out: History, spans: list[Span], margin: int) -> None:
 # ── arguments and results ──
 
 
-def _read_values(spans: list[Span], initial: Sequence[Any]) -> None:
+def _read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
     """Decides what arguments and results stand for, which depends on what the history writes.
 
-    Raises Mistake."""
+    Raises UsageError."""
     operations = [s.operation for s in spans]
     given = resolve_sole_fields([o.given for o in operations], [o.answer for o in operations])
     for o, argument in zip(operations, given, strict=True):
         o.key = canonical(o.key)
         o.given = canonical(argument)
         o.answer = canonical(o.answer)
-    written = [*(o.given for o in operations if "read" not in meant(o.f)), *initial]
+    written = [*(o.given for o in operations if "read" not in possible_actions(o.f)), *initial]
     answered = [s for s in spans if s.status == "ok"]
     _read_outcome_words(answered, written)
     _read_success_flags(answered)
     objects = WrittenObjects(written)
     writes_nan = any(map(is_nan, written))
-    by_name: dict[tuple[str, str], list[Operation]] = defaultdict(list)
+    by_name: dict[tuple[str, str], list[ClientOperation]] = defaultdict(list)
     for span in answered:
         o = span.operation
         if is_nan(o.answer) and not writes_nan:
@@ -506,51 +508,51 @@ def _read_values(spans: list[Span], initial: Sequence[Any]) -> None:
                 o.answer = None if o.envelope is None else content(o.envelope)
     for span in answered:
         o = span.operation
-        has_result = o.answer and (o.explicit or o.given in (None, MISSING) or "read" in meant(o.f))
+        has_result = o.answer and (o.explicit or o.given in (None, MISSING) or "read" in possible_actions(o.f))
         if span.status == "ok" and span.end is None and has_result:
             hint = "give the time, or say with `status` that the outcome is unknown"
-            raise Mistake(f"{o.at.place}: `{o.f}` has a result, but no time at which it returned", hint)
+            raise UsageError(f"{o.at.place}: `{o.f}` has a result, but no time at which it returned", hint)
 
 
-def _read_outcome_words(spans: list[Span], written: list[Any]) -> None:
+def _read_outcome_words(spans: list[TimedOperation], written: list[Any]) -> None:
     """Takes results such as `timeout` for outcomes, where they cannot be values."""
     parts = (x for value in written for x in (value if isinstance(value, list) else [value]))
     texts = {x for x in parts if isinstance(x, str)}
 
-    def outcome_in(o: Operation) -> str | None:
+    def outcome_in(o: ClientOperation) -> str | None:
         is_word = o.explicit and isinstance(o.answer, str) and o.answer not in texts
-        return outcome(o.answer.strip().removeprefix(":")) if is_word else None
+        return parse_outcome(o.answer.strip().removeprefix(":")) if is_word else None
 
     # If all reads have such a result, and a `value` beside it, that is what they have read.
-    reads = [s.operation for s in spans if "read" in meant(s.operation.f)]
+    reads = [s.operation for s in spans if "read" in possible_actions(s.operation.f)]
     reads_have_values = all(outcome_in(o) and o.done and "value" in o.done.data for o in reads)
     for span in spans:
         o = span.operation
         status = outcome_in(o)
         if status is None:
             continue
-        if "read" in meant(o.f) and reads_have_values and o.done:
+        if "read" in possible_actions(o.f) and reads_have_values and o.done:
             o.answer = canonical(o.done.data["value"])
             span.set_status(status)
-        elif not CHANGING.isdisjoint(meant(o.f)):
+        elif not CHANGING.isdisjoint(possible_actions(o.f)):
             span.set_status(status)
 
 
-def _read_success_flags(spans: list[Span]) -> None:
+def _read_success_flags(spans: list[TimedOperation]) -> None:
     """A write with `success: false` has an unknown outcome, if other writes have `true` there."""
     writes = [s for s in spans if s.status == "ok" and kind(s.operation.f) in ("w", "append")]
-    if any(truth(s.operation.changed) for s in writes):
+    if any(parse_bool(s.operation.changed) for s in writes):
         for span in writes:
-            if truth(span.operation.changed) is False:
+            if parse_bool(span.operation.changed) is False:
                 span.set_status("info")
 
 
 # ── keys ──
 
 
-def _split(operations: list[Operation]) -> None:
+def _split(operations: list[ClientOperation]) -> None:
     """Splits [key, value] if all arguments are such pairs (Jepsen's independent keys)."""
-    if any(kind(o.f) == "txn" and (micro(o.given) or transaction("txn", o.given)) for o in operations):
+    if any(kind(o.f) == "txn" and (from_micro_operations(o.given) or transaction("txn", o.given)) for o in operations):
         return
     if are_transactions(operations):
         return
@@ -564,9 +566,9 @@ def _split(operations: list[Operation]) -> None:
             o.answer = o.answer[1]
 
 
-def are_transactions(operations: list[Operation]) -> bool:
+def are_transactions(operations: list[ClientOperation]) -> bool:
     """Are all arguments lists of micro-operations, whatever the operations are called?"""
-    if not all(o.key is None and micro(o.given) for o in operations):
+    if not all(o.key is None and from_micro_operations(o.given) for o in operations):
         return False
     return any(o.given for o in operations)
 

@@ -17,7 +17,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Protocol, runtime_checkable
 
-from spectrace.checker.conformance.objects.histories import Operation
+from spectrace.checker.conformance.objects.histories import ClientOperation
 
 
 @dataclass(slots=True)
@@ -35,11 +35,11 @@ class Level:
 
 
 @dataclass(slots=True)
-class Link:
+class OrderLink:
     """A node of a linked list: the operation with the index `number` took effect at the level `open` and led to `state`.
     `early`: its linearization point is earlier, at a place where it was unobservable."""
 
-    before: Link | None
+    before: OrderLink | None
     number: int
     state: int
     length: int
@@ -48,14 +48,14 @@ class Link:
 
 
 @dataclass(slots=True)
-class Found:
+class LinearizationResult:
     """The result of a search.  `verdict`: accept, reject or inconclusive.  `level`: the furthest that was reached.  `ends`:
     (state, operations that took effect) of the configurations there.  `seen[level]`: the visited configurations."""
 
     verdict: str
     configurations: int
     level: int = 0
-    ends: list[tuple[int, Link | None]] = field(default_factory=list)
+    ends: list[tuple[int, OrderLink | None]] = field(default_factory=list)
     seen: list[dict[tuple[int, int], list[Taken]]] = field(default_factory=list)
 
 
@@ -64,17 +64,17 @@ class Found:
 Taken = tuple[int, int, int]
 # (level, bit sets, state, operations so far, the state before the last unanswered operation as long as no other operation has
 # needed that one, whether an unanswered operation comes next)
-Row = tuple[int, Taken, int, Link | None, int, bool]
+Row = tuple[int, Taken, int, OrderLink | None, int, bool]
 NO_UNANSWERED = -1
 MAX_RETRY = 20_000  # limit on configurations in the extra searches that explain a rejection
 
 
-class Sequential(Protocol):
+class SequentialObject(Protocol):
     """What the search needs of an object.  States and classes of operations are numbers."""
 
     initial: list[int]
 
-    def operation(self, o: Operation) -> int: ...
+    def operation(self, o: ClientOperation) -> int: ...
 
     def reads_only(self, c: int) -> bool: ...
 
@@ -110,10 +110,10 @@ class SuccessorRule:
         return found <= level
 
 
-class Part:
+class Subhistory:
     """The operations on one key, or on keys that transactions connect."""
 
-    def __init__(self, obj: Sequential, operations: list[Operation], initial: list[int] | None = None) -> None:
+    def __init__(self, obj: SequentialObject, operations: list[ClientOperation], initial: list[int] | None = None) -> None:
         self.object, self.operations = obj, operations
         self.initial = obj.initial if initial is None else initial
         self.classes = [obj.operation(o) for o in operations]
@@ -148,7 +148,7 @@ class Part:
                 out.append(Level(i, bit, pending, len(self.unanswered)))
         return out
 
-    def search(self, limit: int) -> Found:
+    def search(self, limit: int) -> LinearizationResult:
         """Searches at most `limit` configurations.  For a rejection, `level` is that of the first answer that cannot be
         explained."""
         end = len(self.levels)
@@ -159,7 +159,7 @@ class Part:
         plain = self._from_start(min(limit, MAX_RETRY), end, None)  # a rule uses answers of later levels
         return plain if plain.verdict == "reject" else self._first_rejected(limit, found.configurations)
 
-    def _first_rejected(self, limit: int, configurations: int) -> Found:
+    def _first_rejected(self, limit: int, configurations: int) -> LinearizationResult:
         """Finds the first answer that cannot be explained, by bisection."""
         low, high = 0, len(self.levels)  # everything up to `low` can be explained, not everything up to `high`
         while high - low > 1:
@@ -172,7 +172,7 @@ class Part:
         found.verdict, found.level, found.configurations = "reject", low, configurations
         return found
 
-    def _from_start(self, limit: int, until: int, rule: SuccessorRule | None) -> Found:
+    def _from_start(self, limit: int, until: int, rule: SuccessorRule | None) -> LinearizationResult:
         rows: list[Row] = [(0, (0, 0, 0), s, None, NO_UNANSWERED, False) for s in reversed(self.initial)]
         return self._search(rows, limit, until, rule=rule)
 
@@ -186,7 +186,7 @@ class Part:
         earliest = self.object.successor_levels([self.classes[i] for i in every], since, answered, self.initial)
         return SuccessorRule(earliest) if earliest else None
 
-    def without(self, found: Found, number: int, start: int, until: int) -> bool:
+    def without(self, found: LinearizationResult, number: int, start: int, until: int) -> bool:
         """Can the search get from the configurations that `found` has at level `start` to level `until`, if the operation
         `number` is left out?"""
         out = _bit(self.levels[start], number)
@@ -194,14 +194,16 @@ class Part:
         rows: list[Row] = [(start, (live, free & ~out, u), s, None, p, False) for s, p, live, free, u in seen if not live & out]
         return self._search(rows, MAX_RETRY, until, number, self._rule(until, number)).verdict == "accept"
 
-    def _search(self, stack: list[Row], limit: int, until: int, without: int = -1, rule: SuccessorRule | None = None) -> Found:
+    def _search(
+        self, stack: list[Row], limit: int, until: int, without: int = -1, rule: SuccessorRule | None = None
+    ) -> LinearizationResult:
         """Searches depth first for a configuration at the level `until`."""
-        found = Found("reject", 0, seen=[{} for _ in range(until)])
+        found = LinearizationResult("reject", 0, seen=[{} for _ in range(until)])
         while stack:
             row = stack.pop()
             level, (live, free, used), state, link, before, unanswered = row
             if level == until:
-                return Found("accept", found.configurations, level, [(state, link)])
+                return LinearizationResult("accept", found.configurations, level, [(state, link)])
             if unanswered:
                 stack += self._after_unanswered(row, rule)
                 continue
@@ -246,7 +248,7 @@ class Part:
         length = link.length + 1 if link else 1
         answered: list[Row] = []
         if (live | free) & at.bit and before == NO_UNANSWERED:
-            how = link if live & at.bit else Link(link, at.number, state, length, level, True)
+            how = link if live & at.bit else OrderLink(link, at.number, state, length, level, True)
             answered = [(level + 1, (live & ~at.bit, free & ~at.bit, used), state, how, NO_UNANSWERED, False)]
         if live & at.bit or (free & at.bit and self.object.reads_only(self.classes[at.number])):
             return answered
@@ -257,7 +259,7 @@ class Part:
                 taken = live | bit, (free | self._unobservable(at, c)) & ~(live | bit), used
                 for s in self._after(state, c, before):
                     if s != state and (rule is None or rule.allows(level, state, s)):
-                        out.append((level, taken, s, Link(link, i, s, length, level), NO_UNANSWERED, False))
+                        out.append((level, taken, s, OrderLink(link, i, s, length, level), NO_UNANSWERED, False))
         return out + answered
 
     def _after_unanswered(self, row: Row, rule: SuccessorRule | None) -> list[Row]:
@@ -277,12 +279,14 @@ class Part:
                 done = free | self._unobservable(at, self.classes[i]) & ~live
                 needed = [s for s in leads if state_is_read or self._unchanging(at, s) & ~(live | done)]
                 needed = [s for s in needed if rule is None or rule.allows(level, state, s)]
-                out += [(level, (live, done, used | first), s, Link(link, i, s, length, level), state, False) for s in needed]
+                out += [
+                    (level, (live, done, used | first), s, OrderLink(link, i, s, length, level), state, False) for s in needed
+                ]
         return out
 
-    def order(self, links: list[Link]) -> list[Link]:
+    def order(self, links: list[OrderLink]) -> list[OrderLink]:
         """The operations from `steps`, with those that took effect unobserved moved to a place where they fit."""
-        out: list[Link] = []
+        out: list[OrderLink] = []
         for x in links:
             if x.early:
                 out.insert(*self._earlier(out, x))
@@ -290,7 +294,7 @@ class Part:
                 out.append(x)
         return out
 
-    def _earlier(self, out: list[Link], x: Link) -> tuple[int, Link]:
+    def _earlier(self, out: list[OrderLink], x: OrderLink) -> tuple[int, OrderLink]:
         """The last index in `out` at which the unobserved operation x fits, and x with the state after it there."""
         c = self.classes[x.number]
         for j in range(len(out), -1, -1):
@@ -343,9 +347,9 @@ def _add_new(seen: dict[tuple[int, int], list[Taken]], taken: Taken, state: int,
     return True
 
 
-def steps(link: Link | None) -> list[Link]:
+def steps(link: OrderLink | None) -> list[OrderLink]:
     """The operations that took effect, in order."""
-    out: list[Link] = []
+    out: list[OrderLink] = []
     while link:
         out.append(link)
         link = link.before

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.objects.histories import Operation
+from spectrace.checker.conformance.objects.histories import ClientOperation
 from spectrace.checker.core.values import Value
 
 NEVER = 1 << 60  # a level that is not reached
@@ -37,7 +37,7 @@ class Queue:
         return 0
 
 
-def without_unobserved(operations: list[Operation], puts: set[str], key: Any) -> list[Operation]:
+def without_unobserved(operations: list[ClientOperation], puts: set[str], key: Any) -> list[ClientOperation]:
     """Drops unanswered operations that nobody can have observed: enqueues whose item was never dequeued, and all dequeues if the
     answered ones account for every item.  `puts`: the names of enqueue operations.  `key`: makes items comparable."""
     out = Counter(key(o.answer) for o in operations if o.f not in puts and o.known and o.answer is not MISSING)

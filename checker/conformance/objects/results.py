@@ -6,10 +6,10 @@ import re
 from typing import Any
 
 from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.objects.fields import CHANGED, first, normalized, truth
-from spectrace.checker.conformance.objects.histories import Operation
+from spectrace.checker.conformance.objects.fields import CHANGED, first, normalize_fields, parse_bool
+from spectrace.checker.conformance.objects.histories import ClientOperation
 from spectrace.checker.conformance.objects.json_values import value_text
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 DONE = ("ok", "done", "success")  # results that only acknowledge
 FAILURE = re.compile(
@@ -23,22 +23,22 @@ def is_acknowledgement(result: Any) -> bool:
     return isinstance(result, str) and result.strip().lstrip(":").lower() in DONE
 
 
-def is_echo(o: Operation) -> bool:
+def is_echo(o: ClientOperation) -> bool:
     """Does the result only repeat the argument, as in Jepsen's histories?"""
     if o.explicit or o.answer is MISSING:
         return False
     return value_text(o.answer) == value_text(o.given)
 
 
-def succeeded(o: Operation) -> bool:
-    """The result of an operation that answers true or false.  Raises Mistake.
+def succeeded(o: ClientOperation) -> bool:
+    """The result of an operation that answers true or false.  Raises UsageError.
 
     Without a result it is true, since false would have been logged as a failure."""
     envelope = o.answer if o.envelope is None else o.envelope
     said = o.answer
     if isinstance(envelope, dict) and not is_echo(o):
-        said = first(normalized(envelope), (*CHANGED, "ok", "value", "result"), envelope)
-    if o.explicit and (stated := truth(said)) is not None:
+        said = first(normalize_fields(envelope), (*CHANGED, "ok", "value", "result"), envelope)
+    if o.explicit and (stated := parse_bool(said)) is not None:
         return stated
     if o.changed not in (None, MISSING):
         said = o.changed
@@ -46,14 +46,14 @@ def succeeded(o: Operation) -> bool:
         return True
     if is_acknowledgement(said):
         return True
-    if (stated := truth(said)) is None:
+    if (stated := parse_bool(said)) is None:
         what = f"the result of `{o.f}` is {value_text(said):.60}, which is neither true nor false"
-        raise Mistake(f"{place_of(o)}: {what}", OUTCOME_HINT)
+        raise UsageError(f"{place_of(o)}: {what}", OUTCOME_HINT)
     return stated
 
 
-def check_acknowledged(o: Operation, written: set[str]) -> None:
-    """Raises Mistake if an operation that has no result reports a failure in its place.
+def check_acknowledged(o: ClientOperation, written: set[str]) -> None:
+    """Raises UsageError if an operation that has no result reports a failure in its place.
 
     `written`: the texts of the history's values, which a write may return."""
     if o.done is None or o.envelope is not None:
@@ -61,16 +61,16 @@ def check_acknowledged(o: Operation, written: set[str]) -> None:
     is_failure = o.answer is False or (isinstance(o.answer, str) and FAILURE.search(o.answer))
     if is_failure and value_text(o.answer) not in written:
         what = f"the result of `{o.f}` is {value_text(o.answer):.60}: did it take effect?"
-        raise Mistake(f"{place_of(o)}: {what}", OUTCOME_HINT)
+        raise UsageError(f"{place_of(o)}: {what}", OUTCOME_HINT)
 
 
-def missing_result(o: Operation) -> Mistake:
+def missing_result(o: ClientOperation) -> UsageError:
     """The error for an operation whose result is needed, and is not in its line."""
     names = ", ".join(f"`{k}`" for k in (o.done or o.at).data)
     hint = f"`result` or `output` would; there are {names}"
-    return Mistake(f"{place_of(o)}: no field says what `{o.f}` was answered", hint)
+    return UsageError(f"{place_of(o)}: no field says what `{o.f}` was answered", hint)
 
 
-def place_of(o: Operation) -> str:
+def place_of(o: ClientOperation) -> str:
     """The line with the result."""
     return (o.done or o.at).place

@@ -16,28 +16,28 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.events.values import Decoder, Unreadable
+from spectrace.checker.conformance.events.values import Decoder, UnreadableValue
 from spectrace.checker.conformance.following.clauses import reads_at
 from spectrace.checker.conformance.following.properties import expressions
 from spectrace.checker.conformance.following.start import start_states
-from spectrace.checker.conformance.following.steps import TooOpen, fault_text, lacks_room
+from spectrace.checker.conformance.following.steps import TooManyOpenValues, fault_text, is_overflow
 from spectrace.checker.conformance.objects import results
-from spectrace.checker.conformance.objects.fields import action_key, meant, old_and_new
-from spectrace.checker.conformance.objects.histories import Operation
+from spectrace.checker.conformance.objects.fields import action_key, old_and_new, possible_actions
+from spectrace.checker.conformance.objects.histories import ClientOperation
 from spectrace.checker.conformance.objects.json_values import canonical, objects_in, value_text
 from spectrace.checker.conformance.objects.queue import Queue
 from spectrace.checker.conformance.objects.single_value import OTHER, NamedValues, Overwriting, SingleValue
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.ir import Assign, Choose, Node, Require, base_name
-from spectrace.checker.core.meaning import Fault, State
+from spectrace.checker.core.meaning import EvaluationError, State
 from spectrace.checker.core.model import InstanceDecl, Model
-from spectrace.checker.core.rooms import UNLIMITED_ROOMS
+from spectrace.checker.core.rooms import UNLIMITED_CAPACITIES
 from spectrace.checker.core.types import Bool, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, card
 from spectrace.checker.core.values import REST, Id, Rec, Value
-from spectrace.checker.engines.python.compiled import Compiled
-from spectrace.checker.report.trace import Plain
-from spectrace.checker.settings import Mistake, nearest
+from spectrace.checker.engines.python.compiled import CompiledInstance
+from spectrace.checker.report.trace import JsonEncoder
+from spectrace.checker.settings import UsageError, suggest_name
 
 OBJECTS = ("register", "mutex", "append_register", "counter", "element_set", "fifo_queue")  # in the order in which they are tried
 ARGUMENT_HINT = "`value`, `arg`, `args` or `input` would"
@@ -47,16 +47,16 @@ MAX_ANSWERS = 4096  # values to enumerate for an unknown answer
 
 
 class SpecObject:
-    """The object of a model, for the values in some operations.  Raises Mistake, BindError."""
+    """The object of a model, for the values in some operations.  Raises UsageError, BindError."""
 
     def __init__(
-        self, model: Model, operations: list[Operation], instance: str | None = None, initial: tuple[Any, ...] = ()
+        self, model: Model, operations: list[ClientOperation], instance: str | None = None, initial: tuple[Any, ...] = ()
     ) -> None:
         self.model, self.name = model, model.name
         if not model.actions or any(a.process for a in model.actions):
             hint = "its operations are global actions; `register` is one, see `spectrace docs linearizable`"
-            raise Mistake(f"{model.name} is no sequential object", hint)
-        self.ids: dict[str, int] = {}  # a value of the history, as `named` writes it → the index of its identity
+            raise UsageError(f"{model.name} is no sequential object", hint)
+        self.ids: dict[str, int] = {}  # a value of the history, as `identity_name` writes it → the index of its identity
         written = [*(o.given for o in operations), *initial]
         self.written = {value_text(x) for x in written}
         self.written_texts = {str(x) for x in written if _is_text(x) and x != ""}
@@ -80,9 +80,9 @@ class SpecObject:
         for x in initial:
             self._collect(x)
         self.instance = self._bind_instance(instance)
-        self.compiled = Compiled(replace(self.instance, properties=(), bound=None))
+        self.compiled = CompiledInstance(replace(self.instance, properties=(), bound=None))
         self.actions = {action_key(a.name): a for a in self.instance.actions}
-        self.plain, self.decoder = Plain(self.instance), Decoder(self.instance, {})
+        self.plain, self.decoder = JsonEncoder(self.instance), Decoder(self.instance, {})
         self.shown = [n for n, v in self.instance.vars.items() if not v.ghost and not v.hidden]
         self.texts = False  # the history writes sequences as texts
         self.overwriting: dict[str, bool] = {}
@@ -116,31 +116,33 @@ class SpecObject:
     def _bind_instance(self, name: str | None) -> Instance:
         m = self.model
         if name is not None and name not in m.instances:
-            raise Mistake(f"{m.name} has no instance `{name}`", nearest(name, m.instances))
+            raise UsageError(f"{m.name} has no instance `{name}`", suggest_name(name, m.instances))
         base = m.instances[name] if name else next(iter(m.instances.values()), InstanceDecl("history"))
         names = {s: tuple(self.ids) or ("null",) for s in m.sorts}
         given = {k: v for k, v in base.sizes.items() if k not in m.sorts and (name or m.params[k].default is None)}
         decl = replace(base, sizes=given, names=names, bound=None, expect=None)
         return bind(
-            replace(m, instances={decl.name: decl}, rooms=UNLIMITED_ROOMS), decl.name, {s: len(n) for s, n in names.items()}
+            replace(m, instances={decl.name: decl}, capacities=UNLIMITED_CAPACITIES),
+            decl.name,
+            {s: len(n) for s, n in names.items()},
         )
 
     def _collect(self, x: Any) -> None:
         if x is MISSING:
             return
-        self.ids.setdefault(named(x), len(self.ids))
+        self.ids.setdefault(identity_name(x), len(self.ids))
         if self.has_sequences and _is_text(x):
-            self.ids.setdefault(named(str(x)), len(self.ids))
+            self.ids.setdefault(identity_name(str(x)), len(self.ids))
         if _is_text(x) and self._pattern.flags & re.DOTALL:
             for c in str(x):
-                self.ids.setdefault(named(c), len(self.ids))
+                self.ids.setdefault(identity_name(c), len(self.ids))
         for y in x if isinstance(x, list) else x.values() if isinstance(x, dict) else ():
             self._collect(y)
 
     # ── operations ──
 
-    def operation(self, o: Operation) -> int:
-        """The class of an operation: a number for its action, arguments and answer.  Raises Mistake."""
+    def operation(self, o: ClientOperation) -> int:
+        """The class of an operation: a number for its action, arguments and answer.  Raises UsageError."""
         action = self._action(o)
         wanted = [(base_name(n), t) for n, t in action.params if base_name(n) != "result"]
         own = [(n, t) for n, t in wanted if n == "process"]
@@ -159,7 +161,9 @@ class SpecObject:
             and not self.changes_nothing(action)
             and self._is_parameter(action)
         ):
-            raise Mistake(f"{o.at.place}: {TooOpen(action, 'result', card(result))}", "let it be chosen: `choose result in {…}`")
+            raise UsageError(
+                f"{o.at.place}: {TooManyOpenValues(action, 'result', card(result))}", "let it be chosen: `choose result in {…}`"
+            )
         key = (action.name, tuple(known.items()))
         if key not in self.classes:
             self.classes[key] = len(self.calls)
@@ -167,18 +171,18 @@ class SpecObject:
             self.known.append({})
         return self.classes[key]
 
-    def _action(self, o: Operation) -> Transition:
+    def _action(self, o: ClientOperation) -> Transition:
         """The action of an operation.  If several names match, prefers one that takes arguments exactly if the operation has
         any."""
-        found = [self.actions[n] for n in meant(o.f) if n in self.actions]
+        found = [self.actions[n] for n in possible_actions(o.f) if n in self.actions]
         if not found:
             names = [a.name for a in self.instance.actions]
-            hint = nearest(o.f, names) or f"it has {', '.join(names)}; --object takes another spec"
-            raise Mistake(f"{o.at.place}: {self.model.name} has no operation `{o.f}`", hint)
+            hint = suggest_name(o.f, names) or f"it has {', '.join(names)}; --object takes another spec"
+            raise UsageError(f"{o.at.place}: {self.model.name} has no operation `{o.f}`", hint)
         asks = o.given not in (None, MISSING)
         return next((a for a in found if asks == any(base_name(n) not in ("result", "process") for n, _ in a.params)), found[0])
 
-    def _arguments(self, o: Operation, wanted: list[tuple[str, Type]]) -> dict[str, Value]:
+    def _arguments(self, o: ClientOperation, wanted: list[tuple[str, Type]]) -> dict[str, Value]:
         if not wanted:
             return {}
         given = o.given
@@ -187,7 +191,7 @@ class SpecObject:
             if len(given) < len(wanted):
                 fields = ", ".join(f"`{k}`" for k in o.at.data)
                 asks = ", ".join(n for n, _ in wanted)
-                raise Mistake(
+                raise UsageError(
                     f"{o.at.place}: no field says what `{o.f}` asks for ({asks})", f"{ARGUMENT_HINT}; there are {fields}"
                 )
             given = list(given.values())
@@ -197,7 +201,7 @@ class SpecObject:
             given = _by_position(o, [n for n, _ in wanted])
         if not isinstance(given, list) or len(given) != len(wanted):
             asks = ", ".join(n for n, _ in wanted)
-            raise Mistake(f"{o.at.place}: `{o.f}` asks for {len(wanted)} values ({asks}), not for {value_text(given)}")
+            raise UsageError(f"{o.at.place}: `{o.f}` asks for {len(wanted)} values ({asks}), not for {value_text(given)}")
         return {n: self._read(o, t, x) for (n, t), x in zip(wanted, given, strict=True)}
 
     def _sole_argument(self, given: Any, name: str, t: Type) -> Any:
@@ -215,7 +219,7 @@ class SpecObject:
             return False
         try:
             self._value(t, x)
-        except Unreadable:
+        except UnreadableValue:
             return False
         return True
 
@@ -229,8 +233,8 @@ class SpecObject:
     def _is_parameter(self, action: Transition) -> bool:
         return any(base_name(n) == "result" for n, _ in action.params)
 
-    def _answered(self, o: Operation, action: Transition, asks: bool, t: Type) -> Any:
-        """The result of an operation that returned.  Raises Mistake.
+    def _answered(self, o: ClientOperation, action: Transition, asks: bool, t: Type) -> Any:
+        """The result of an operation that returned.  Raises UsageError.
 
         It is MISSING only for an update that could return a number, and is merely acknowledged."""
         if o.envelope is not None and self._is_structure(t, o.envelope):
@@ -251,18 +255,18 @@ class SpecObject:
             raise results.missing_result(o)
         return o.answer
 
-    def _read(self, o: Operation, t: Type, j: Any) -> Value:
+    def _read(self, o: ClientOperation, t: Type, j: Any) -> Value:
         try:
             return self._value(t, j)
-        except Unreadable as why:
-            raise Mistake(f"{o.at.place}: `{o.f}`: {why}, which {self.model.name} wants", why.hint) from None
+        except UnreadableValue as why:
+            raise UsageError(f"{o.at.place}: `{o.f}`: {why}, which {self.model.name} wants", why.hint) from None
 
     def _value(self, t: Type, j: Any) -> Value:
         match t:
             case Option(e):
                 return None if j is None else self._value(e, j)
             case Sort(s, _):
-                return Id(s, self.ids[named(j)])
+                return Id(s, self.ids[identity_name(j)])
             case Set(e, _) if isinstance(j, list):
                 return frozenset(self._value(e, x) for x in j)
             case Bool() if j in (0, 1):
@@ -279,7 +283,7 @@ class SpecObject:
             case Record(name, parts) if isinstance(j, dict) and all(n in j for n, _ in parts):
                 return Rec(name, tuple(self._value(e, j[n]) for n, e in parts))
             case MapOf(Int(), _) if isinstance(j, dict) and not all(map(NUMBER.fullmatch, j.keys() - {REST})):
-                raise Unreadable(f"{value_text(j):.60} has keys that are no numbers")
+                raise UnreadableValue(f"{value_text(j):.60} has keys that are no numbers")
         return self.decoder.read(t, j)
 
     def _pieces(self, t: Type, text: str) -> Value:
@@ -314,32 +318,34 @@ class SpecObject:
     # ── states ──
 
     def starting(self, value: Any) -> list[int]:
-        """The initial states with this value.  Raises Mistake."""
+        """The initial states with this value.  Raises UsageError."""
         given = value if isinstance(value, dict) and value.keys() == set(self.shown) else None
         if len(self.shown) == 1 and value_text(value) in self.argument_objects:
             given = None  # a value of the history, whose field has the name of the variable
         if given is None and len(self.shown) != 1:
             names = ", ".join(self.shown)
-            raise Mistake(f"--initial: {self.name} has {len(self.shown)} variables", f"an object gives each its value: {names}")
+            raise UsageError(
+                f"--initial: {self.name} has {len(self.shown)} variables", f"an object gives each its value: {names}"
+            )
         given = given or {self.shown[0]: value}
         found = dict[str, Value]()
         for n in self.shown:
             try:
                 found[n] = self._value(self.instance.vars[n].type, given[n])
-            except Unreadable as why:
-                raise Mistake(f"--initial: {why}, which `{n}` of {self.name} wants", why.hint) from None
+            except UnreadableValue as why:
+                raise UsageError(f"--initial: {why}, which `{n}` of {self.name} wants", why.hint) from None
         return list(dict.fromkeys(self._number({**self.states[s], **found}) for s in self.initial))
 
-    def anything(self, operations: list[Operation]) -> list[int]:
-        """The initial states, plus one for each value that occurs in these operations.  Raises Mistake."""
+    def anything(self, operations: list[ClientOperation]) -> list[int]:
+        """The initial states, plus one for each value that occurs in these operations.  Raises UsageError."""
         if self.single_value is None or self.single_value.text:
-            raise Mistake(f"--any-initial is for registers and locks, not for {self.name}", "--initial says what there was")
+            raise UsageError(f"--any-initial is for registers and locks, not for {self.name}", "--initial says what there was")
         held = self.instance.vars[self.single_value.name].type
         found = [self.initial, *(self._holding(held, x) for o in operations for x in _values_of(o))]
         return list(dict.fromkeys(s for states in found for s in states))
 
     def _holding(self, t: Type, x: Any) -> list[int]:
-        with suppress(Unreadable, LookupError):
+        with suppress(UnreadableValue, LookupError):
             return [self._number_or_other({**self.states[self.initial[0]], self.shown[0]: self._value(t, x)})]
         return []
 
@@ -385,7 +391,7 @@ class SpecObject:
         return earliest
 
     def after(self, s: int, c: int) -> tuple[int, ...]:
-        """The states after an operation, none if it does not fit.  Raises Mistake for a fault of the spec."""
+        """The states after an operation, none if it does not fit.  Raises UsageError for a fault of the spec."""
         known = self.known[c]
         if s not in known:
             same = known and self._overwrites(self.calls[c][0])
@@ -396,15 +402,15 @@ class SpecObject:
         action, given = self.calls[c]
         for out in self.compiled.successors(action, self.states[s], given):
             if out.state is None:
-                assert isinstance(out.fault, Fault)
+                assert isinstance(out.fault, EvaluationError)
                 what = f"{self.model.name}: `{action.name}` in {self.state(s)}: {fault_text(self.instance, out.fault)}"
-                raise Mistake(what, None if lacks_room(out.fault) else "an object answers every call")
+                raise UsageError(what, None if is_overflow(out.fault) else "an object answers every call")
             yield self._number_or_other(out.state)
 
     def look_at(self, c: int) -> None:
         """Does nothing, as states are shown whole."""
 
-    def call(self, o: Operation, c: int) -> str:
+    def call(self, o: ClientOperation, c: int) -> str:
         """An operation with its arguments and answer, for messages."""
         _, values = self.calls[c]
         given = [self.value(v) for n, v in values.items() if n != "result"]
@@ -426,7 +432,7 @@ class SpecObject:
         return found if isinstance(found, str) else value_text(found)
 
 
-def _values_of(o: Operation) -> Iterator[Any]:
+def _values_of(o: ClientOperation) -> Iterator[Any]:
     for x in (o.given, o.answer, o.process):
         yield from _parts(x)
 
@@ -452,22 +458,22 @@ def _length(x: Any) -> int:
     return len(str(x)) if _is_text(x) else 1
 
 
-def _has_implicit_result(o: Operation) -> bool:
+def _has_implicit_result(o: ClientOperation) -> bool:
     return not o.explicit and type(o.answer) is int and not results.is_echo(o)
 
 
-def _by_position(o: Operation, names: list[str]) -> list[Any]:
-    """The fields of an argument in the order of the parameters.  Raises Mistake."""
+def _by_position(o: ClientOperation, names: list[str]) -> list[Any]:
+    """The fields of an argument in the order of the parameters.  Raises UsageError."""
     fields = {action_key(k): v for k, v in o.given.items()}
     keys = [action_key(name) for name in names]
     if all(key in fields for key in keys):
         return [fields[key] for key in keys]
-    if "cas" in meant(o.f) and isinstance(pair := old_and_new(o.given), list):
+    if "cas" in possible_actions(o.f) and isinstance(pair := old_and_new(o.given), list):
         return pair
     for position, key in enumerate(fields):
         if key in keys and keys.index(key) != position:
             what = f"`{o.f}` asks for {', '.join(names)}, not for {value_text(o.given):.60}"
-            raise Mistake(f"{o.at.place}: {what}", "name all fields like the parameters")
+            raise UsageError(f"{o.at.place}: {what}", "name all fields like the parameters")
     return list(o.given.values())
 
 
@@ -479,11 +485,11 @@ def _chooses(body: tuple[Node, ...]) -> Iterator[Choose]:
             yield from _chooses(getattr(s, part, ()))
 
 
-def named(x: Any) -> str:
+def identity_name(x: Any) -> str:
     """A value as the name of an identity.  A numeric string equals its number, since many stores answer with strings."""
     return x if isinstance(x, str) and NUMBER.fullmatch(x) else value_text(x)
 
 
 def has_operation(model: Model, f: str) -> bool:
     """Does an object have an operation of this name, or of a synonym?"""
-    return not {action_key(a.name) for a in model.actions}.isdisjoint(meant(f))
+    return not {action_key(a.name) for a in model.actions}.isdisjoint(possible_actions(f))

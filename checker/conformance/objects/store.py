@@ -17,12 +17,12 @@ import msgspec
 
 from spectrace.checker.conformance.events.expressions import MISSING
 from spectrace.checker.conformance.objects.fields import old_and_new
-from spectrace.checker.conformance.objects.histories import Operation
+from spectrace.checker.conformance.objects.histories import ClientOperation
 from spectrace.checker.conformance.objects.json_values import value_text
 from spectrace.checker.conformance.objects.results import check_acknowledged, missing_result, place_of, succeeded
-from spectrace.checker.conformance.objects.transactions import Txn, kind, micro, transaction
+from spectrace.checker.conformance.objects.transactions import Txn, from_micro_operations, kind, transaction
 from spectrace.checker.fast_dataclass import dataclass
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 CHILDREN, BITS = 16, 4  # children of a tree node; bits of a key that select one
 NIL = 0  # a key without a value, or an empty list
@@ -32,7 +32,7 @@ NAME = "transactions"
 
 
 @dataclass(frozen=True)
-class Call:
+class StoreCall:
     """An operation with interned keys and values.  `done`: did its conditions hold (None: unknown)?  `found`: the value that each
     step read (None: it does not read, or the value is unknown)."""
 
@@ -41,19 +41,19 @@ class Call:
     found: tuple[int | None, ...]
 
 
-class Store:
+class StoreObject:
     """The store for the keys and values of some operations.  `initial`: the initial value of all keys.  `keys`: (key, value) for
-    those that begin with another one.  Raises Mistake."""
+    those that begin with another one.  Raises UsageError."""
 
     name = NAME
 
-    def __init__(self, operations: list[Operation], initial: Any = MISSING, keys: tuple[tuple[Any, Any], ...] = ()) -> None:
+    def __init__(self, operations: list[ClientOperation], initial: Any = MISSING, keys: tuple[tuple[Any, Any], ...] = ()) -> None:
         self.lists = any(k == "append" for o in operations for k in _kinds(o))
         self.values: dict[Any, int] = {None: NIL}
         self.shown: list[Any] = [None]  # by number: a value, or for a list (the list before, the new item)
         self.keys: dict[str, int] = {}
-        self.classes: dict[Call, int] = {}
-        self.calls: list[Call] = []
+        self.classes: dict[StoreCall, int] = {}
+        self.calls: list[StoreCall] = []
         self.known: list[dict[int, tuple[int, ...]]] = []
         self.shown_keys: list[int] = []
         self.arguments = {value_text(o.given) for o in operations if kind(o.f) != "txn"}
@@ -80,11 +80,11 @@ class Store:
 
     # ── observed values ──
 
-    def matters(self, o: Operation) -> bool:
+    def matters(self, o: ClientOperation) -> bool:
         """Can this operation affect others?  An unanswered one can be left out if nobody read or expected what it writes."""
         return id(o) in self.needed
 
-    def _needed(self, operations: list[Operation]) -> set[int]:
+    def _needed(self, operations: list[ClientOperation]) -> set[int]:
         """The answered operations and, transitively, those whose writes a needed operation read or expected, or that may have
         made its condition fail."""
         needed, left = set[int](), operations
@@ -95,17 +95,17 @@ class Store:
                 self._observe(self.call_of[id(o)])
         return needed
 
-    def _may_be_observed(self, c: Call) -> bool:
+    def _may_be_observed(self, c: StoreCall) -> bool:
         seen = {"w": self.read, "append": self.items, "r": set[tuple[int, int]]()}
         return self._possible(c) and any(
             (k, v) in seen[kind_] or (kind_ != "r" and k in self.keys_of_failed_conditions) for kind_, k, v in c.txn.steps
         )
 
-    def _possible(self, c: Call) -> bool:
+    def _possible(self, c: StoreCall) -> bool:
         """Can the conditions of an operation hold at all?"""
         return all(v == NIL or k in self.appended_keys or (k, v) in self.written for k, v in c.txn.expects)
 
-    def _observe(self, c: Call) -> None:
+    def _observe(self, c: StoreCall) -> None:
         """Notes the values that an operation read or expected; for lists also their prefixes and items."""
         self.keys_of_failed_conditions |= {k for k, _ in c.txn.expects} if c.done is False and self._possible(c) else set()
         found = zip((k for _, k, _ in c.txn.steps), c.found, strict=True)
@@ -131,7 +131,7 @@ class Store:
                     longest[key] = max(prefixes, longest.get(key, []), key=len)
         return {k: (set(prefixes), prefixes[0]) for k, prefixes in longest.items()}
 
-    def _simplified(self, o: Operation) -> Call:
+    def _simplified(self, o: ClientOperation) -> StoreCall:
         """The Call for an operation.  If it is unanswered, all written values that nobody observed are replaced by one value, so
         that there are fewer distinct operations and states."""
         call = self.call_of[id(o)]
@@ -144,44 +144,44 @@ class Store:
 
     # ── operations ──
 
-    def operation(self, o: Operation) -> int:
+    def operation(self, o: ClientOperation) -> int:
         """The class of an operation."""
         return self.class_of[id(o)]
 
     def reads_only(self, c: int) -> bool:
         return self.calls[c].txn.reads_only
 
-    def touched(self, o: Operation) -> list[int]:
+    def touched(self, o: ClientOperation) -> list[int]:
         """The keys of an operation, as numbers."""
         return list(dict.fromkeys(self.calls[self.class_of[id(o)]].txn.keys))
 
-    def key_values(self, operations: list[Operation]) -> list[Any]:
+    def key_values(self, operations: list[ClientOperation]) -> list[Any]:
         """The keys of some operations, as the history writes them."""
         names = list(self.keys)
         found = dict.fromkeys(k for o in operations for k in self.touched(o))
         return [msgspec.json.decode(names[k]) for k in found]
 
-    def names(self, operations: list[Operation]) -> str:
+    def names(self, operations: list[ClientOperation]) -> str:
         """The keys of some operations, as text."""
         return _text(self.key_values(operations))
 
-    def _class(self, c: Call) -> int:
+    def _class(self, c: StoreCall) -> int:
         if c not in self.classes:
             self.classes[c] = len(self.calls)
             self.calls.append(c)
             self.known.append({})
         return self.classes[c]
 
-    def _call(self, o: Operation) -> Call:
+    def _call(self, o: ClientOperation) -> StoreCall:
         t = _transaction_of(o)
         if t is None:
-            raise Mistake(f"{o.at.place}: `{o.f}` of {_text(o.given)} is no transaction", FORMS_HINT)
+            raise UsageError(f"{o.at.place}: `{o.f}` of {_text(o.given)} is no transaction", FORMS_HINT)
         done, found = self._answered(o, t)
         key, value = self._key, self._value
         steps = tuple((k, key(x), value(v) if k != "r" else NIL) for k, x, v in t.steps)
-        return Call(Txn(tuple((key(x), value(v)) for x, v in t.expects), steps), done, found)
+        return StoreCall(Txn(tuple((key(x), value(v)) for x, v in t.expects), steps), done, found)
 
-    def _answered(self, o: Operation, t: Txn) -> tuple[bool | None, tuple[int | None, ...]]:
+    def _answered(self, o: ClientOperation, t: Txn) -> tuple[bool | None, tuple[int | None, ...]]:
         """Whether a transaction was done, and what each step read, as far as that is known."""
         nothing = (None,) * len(t.steps)
         a = o.answer
@@ -202,10 +202,10 @@ class Store:
             if any(k == "r" for k, _, _ in t.steps):
                 raise missing_result(o)
             return True, nothing
-        filled = micro(a) if micro(o.given) else None
+        filled = from_micro_operations(a) if from_micro_operations(o.given) else None
         is_other = filled is not None and _without_reads(filled) != _without_reads(t)
         if not isinstance(a, list) or len(a) != len(t.steps) or is_other:
-            raise Mistake(f"{place_of(o)}: {_text(a)} is no answer to {_text(o.given)}", FORMS_HINT)
+            raise UsageError(f"{place_of(o)}: {_text(a)} is no answer to {_text(o.given)}", FORMS_HINT)
         read = [v for _, _, v in filled.steps] if filled else a
         return True, tuple(self._value(v) if k == "r" else None for (k, _, _), v in zip(t.steps, read, strict=True))
 
@@ -244,7 +244,7 @@ class Store:
             known[s] = self._outcome(s, self.calls[c])
         return known[s]
 
-    def _outcome(self, s: int, c: Call) -> tuple[int, ...]:
+    def _outcome(self, s: int, c: StoreCall) -> tuple[int, ...]:
         new: dict[int, int] = {}
         contradicts = False  # a list differs from what was read of it
 
@@ -294,7 +294,7 @@ class Store:
         names = list(self.keys)
         return ", ".join(f"{names[k]} = {self._value_text(self.value_of(s, k))}" for k in self.shown_keys)
 
-    def call(self, o: Operation, c: int) -> str:
+    def call(self, o: ClientOperation, c: int) -> str:
         """An operation with its arguments and answer, for messages."""
         call, names = self.call_of[id(o)], list(self.keys)
         parts = [f"if {names[k]} = {self._value_text(v)}" for k, v in call.txn.expects]
@@ -314,7 +314,7 @@ class Store:
         return [*([] if x is None else [x]), *items[::-1]] if items else x
 
 
-def components(store: Store, operations: list[Operation]) -> list[list[Operation]]:
+def components(store: StoreObject, operations: list[ClientOperation]) -> list[list[ClientOperation]]:
     """Groups operations whose keys are connected by transactions, in the order in which they occur."""
     parent = list(range(len(store.keys)))
 
@@ -327,7 +327,7 @@ def components(store: Store, operations: list[Operation]) -> list[list[Operation
     for keys in touched:
         for k in keys[1:]:
             parent[top(k)] = top(keys[0])
-    out: dict[int, list[Operation]] = {}
+    out: dict[int, list[ClientOperation]] = {}
     for o, keys in zip(operations, touched, strict=True):
         out.setdefault(top(keys[0]) if keys else -1, []).append(o)
     return list(out.values())
@@ -338,15 +338,15 @@ def _without_reads(t: Txn) -> list[tuple[str, Any, Any]]:
     return [(k, key, None if k == "r" else value) for k, key, value in t.steps]
 
 
-def _kinds(o: Operation) -> list[str]:
+def _kinds(o: ClientOperation) -> list[str]:
     found = _transaction_of(o)
     return [k for k, _, _ in found.steps] if found else []
 
 
-def _transaction_of(o: Operation) -> Txn | None:
+def _transaction_of(o: ClientOperation) -> Txn | None:
     match kind(o.f):
         case "txn":
-            return micro(o.given) or transaction("txn", o.given)
+            return from_micro_operations(o.given) or transaction("txn", o.given)
         case "r":
             return transaction("r", [o.key])
         case "cas":
@@ -361,4 +361,4 @@ def _text(x: Any) -> str:
     return "nothing" if x is MISSING else value_text(x)
 
 
-__all__ = ["NAME", "Store", "components"]
+__all__ = ["NAME", "StoreObject", "components"]

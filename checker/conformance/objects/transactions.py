@@ -66,7 +66,7 @@ def transaction(op: Any, args: Any) -> Txn | None:
     return None
 
 
-def micro(body: Any) -> Txn | None:
+def from_micro_operations(body: Any) -> Txn | None:
     """The transaction for Jepsen's micro-operations; None if there is none."""
     return _body((), body) if isinstance(body, list) else None
 
@@ -80,7 +80,7 @@ def _body(expects: tuple[tuple[Any, Any], ...], body: list[Any]) -> Txn | None:
 def execute(op: Any, args: Any, pairs: dict[str, Any]) -> Any:
     """Executes an operation of the store that `spectrace run` serves, and returns its answer: True for a write, for `cas` whether
     it was done, for `txn` the answer of each part, or False.  None if there is no such operation."""
-    t = served(op, args)
+    t = from_store_operation(op, args)
     if t is None:
         return None
 
@@ -96,7 +96,7 @@ def execute(op: Any, args: Any, pairs: dict[str, Any]) -> Any:
     return each if op == "txn" else each[0]
 
 
-def served(op: Any, args: Any) -> Txn | None:
+def from_store_operation(op: Any, args: Any) -> Txn | None:
     """The transaction for an operation of that store; None if there is none."""
     t = transaction(op, args) if op in ("get", "put", "cas", "txn") else None
     if t is None or not all(isinstance(k, str) for k in t.keys) or (op == "txn" and not all(map(_served, args[1]))):

@@ -8,20 +8,20 @@ from typing import Any
 
 import msgspec
 
-from spectrace.checker.conformance.logs.lines import Line
-from spectrace.checker.conformance.records.checks import Node
+from spectrace.checker.conformance.logs.lines import LogLine
+from spectrace.checker.conformance.records.checks import RecordedNode
 from spectrace.checker.conformance.records.clients import Clients
-from spectrace.checker.conformance.records.values import NoValue, PlainReader
-from spectrace.checker.conformance.records.versions import as_written, known_format, read_sizes
+from spectrace.checker.conformance.records.values import NotAValue, PlainReader
+from spectrace.checker.conformance.records.versions import check_format, model_as_recorded, sizes_from_json
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.local import bind_local
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.types import Int, Record, Seq
-from spectrace.checker.errors import BindError, Mistake
+from spectrace.checker.errors import BindError, UsageError
 from spectrace.checker.fast_dataclass import Same
 
 
-class Fields(msgspec.Struct):
+class HeaderFields(msgspec.Struct):
     """The fields that need a certain type, in every format.  `nodes`: name → process and identity."""
 
     spec: str
@@ -30,18 +30,18 @@ class Fields(msgspec.Struct):
     instance: str | None = None
 
 
-def instance_of(model: Model, about: Line) -> Instance:
-    """The instance that was run.  Call this first: it checks the types of the fields.  Raises Mistake, BindError."""
-    known_format(about.data, about.place)
+def instance_of(model: Model, about: LogLine) -> Instance:
+    """The instance that was run.  Call this first: it checks the types of the fields.  Raises UsageError, BindError."""
+    check_format(about.data, about.place)
     try:
-        fields = msgspec.convert(about.data, Fields)
+        fields = msgspec.convert(about.data, HeaderFields)
     except msgspec.ValidationError as why:
         raise _damaged(about, str(why)) from None
     if fields.spec != model.name:
-        raise Mistake(f"{about.place}: this is a run of {fields.spec}, not of {model.name}")
-    model = as_written(model, about.data, about.file)
+        raise UsageError(f"{about.place}: this is a run of {fields.spec}, not of {model.name}")
+    model = model_as_recorded(model, about.data, about.file)
     try:
-        sizes = json.dumps(read_sizes(model, fields.sizes))
+        sizes = json.dumps(sizes_from_json(model, fields.sizes))
     except ValueError:
         raise _damaged(about, "`sizes` has a text where the spec needs a number") from None
     try:
@@ -56,20 +56,20 @@ def _bound(model: Same[Model], name: str | None, sizes: str) -> Instance:
     return bind_local(model.it, name, json.loads(sizes))
 
 
-def nodes_of(about: Line, reader: PlainReader) -> dict[str, Node]:
-    """The nodes of the run, by name.  Raises Mistake."""
+def nodes_of(about: LogLine, reader: PlainReader) -> dict[str, RecordedNode]:
+    """The nodes of the run, by name.  Raises UsageError."""
     identity_types = {a.process: dict(a.params).get("self") for a in reader.instance.actions}
     nodes = {}
     for name, (process, identity) in about.data["nodes"].items():
         try:
-            nodes[name] = Node(name, process, reader.read(t, identity) if (t := identity_types.get(process)) else None)
-        except NoValue as why:
+            nodes[name] = RecordedNode(name, process, reader.read(t, identity) if (t := identity_types.get(process)) else None)
+        except NotAValue as why:
             raise _damaged(about, f"the identity of {name} in `nodes`: {why}") from None
     return nodes
 
 
-def clients_of(about: Line, reader: PlainReader) -> Clients:
-    """The clients of the run.  Raises Mistake if `service` does not name a sequence of commands."""
+def clients_of(about: LogLine, reader: PlainReader) -> Clients:
+    """The clients of the run.  Raises UsageError if `service` does not name a sequence of commands."""
     clients = Clients(about.data.get("service"), bool(about.data.get("part")))
     if clients.process is not None:
         own = {n: reader.type(n) for n, v in reader.instance.vars.items() if v.process == clients.process and not v.ghost}
@@ -81,8 +81,8 @@ def clients_of(about: Line, reader: PlainReader) -> Clients:
     return clients
 
 
-def _damaged(about: Line, why: str) -> Mistake:
-    return Mistake(f"{about.place}: the first line of this record is damaged: {why}")
+def _damaged(about: LogLine, why: str) -> UsageError:
+    return UsageError(f"{about.place}: the first line of this record is damaged: {why}")
 
 
 __all__ = ["clients_of", "instance_of", "nodes_of"]

@@ -8,8 +8,8 @@ from typing import Any
 
 import msgspec
 
-from spectrace.checker.conformance.logs.lines import Line, Log
-from spectrace.checker.settings import Mistake
+from spectrace.checker.conformance.logs.lines import Log, LogLine
+from spectrace.checker.settings import UsageError
 
 RECORDER_START = b'{"n":1,"at":'  # the beginning of a recorder's first line
 
@@ -31,7 +31,7 @@ class RecordLines:
     def __init__(self, log: Log) -> None:
         self.log = log
 
-    def __iter__(self) -> Iterator[Line]:
+    def __iter__(self) -> Iterator[LogLine]:
         if not isinstance(self.log, Log):
             yield from self.log
             return
@@ -44,11 +44,11 @@ class RecordLines:
                     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
                         data = last_object(raw)
                     if isinstance(data, dict):
-                        yield Line(self.log.name, number, data)
+                        yield LogLine(self.log.name, number, data)
                     elif not raw.isspace() and not raw.startswith(b'{"'):
-                        raise Mistake(f"{self.log.name}:{number}: this is no line of a record")
+                        raise UsageError(f"{self.log.name}:{number}: this is no line of a record")
         except (OSError, EOFError) as why:
-            raise Mistake(f"{self.log.name}: {getattr(why, 'strerror', None) or why}".lower()) from None
+            raise UsageError(f"{self.log.name}: {getattr(why, 'strerror', None) or why}".lower()) from None
 
 
 def record_lines(logs: Iterable[Log]) -> list[RecordLines]:

@@ -10,19 +10,19 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
-from spectrace.checker.conformance.logs.lines import Line
+from spectrace.checker.conformance.logs.lines import LogLine
 
 
 class Stream:
     """The lines of one node.  `head`: the next line, None at the end; `last`: start and number of the last message it sent."""
 
-    def __init__(self, lines: Iterable[Line]) -> None:
+    def __init__(self, lines: Iterable[LogLine]) -> None:
         self.lines = iter(lines)
         self.last: tuple[int, ...] = (0, 0)
         self.node: str | None = None
         self.head = self._next()
 
-    def _next(self) -> Line | None:
+    def _next(self) -> LogLine | None:
         found = next(self.lines, None)
         if found and self.node is None and isinstance(node := found.data.get("node"), str):
             self.node = node
@@ -30,7 +30,7 @@ class Stream:
                 self.last = _pair(found.data.get("sent"))
         return found
 
-    def take(self) -> Line:
+    def take(self) -> LogLine:
         """Removes and returns the next line."""
         assert self.head
         line = self.head
@@ -42,7 +42,7 @@ class Stream:
         return line
 
 
-def merge_lines(logs: Sequence[Iterable[Line]]) -> Iterator[Line]:
+def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
     """All lines in one order."""
     streams = [Stream(log) for log in logs]
 

@@ -16,7 +16,7 @@ from spectrace.checker.core.local import IN_FLIGHT
 from spectrace.checker.core.traversal import parts, reads
 
 
-def without_the_past(instance: Instance) -> tuple[Instance, list[str]]:
+def without_history(instance: Instance) -> tuple[Instance, list[str]]:
     """The instance without assignments to ghosts and without the properties that cannot be checked; and the names of these."""
     unknown = {v.name for v in instance.vars.values() if v.ghost} | {IN_FLIGHT}
     actions = tuple(replace(a, body=tuple(_without(a.body, unknown))) for a in instance.actions)
@@ -89,4 +89,4 @@ class EarlierMessages:
         return self.latest.pop(node, last) <= last
 
 
-__all__ = ["EarlierMessages", "without_the_past"]
+__all__ = ["EarlierMessages", "without_history"]

@@ -7,37 +7,37 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from spectrace.checker.conformance.events.binding import Binding, Order
-from spectrace.checker.conformance.events.event import Event
-from spectrace.checker.conformance.events.expressions import Reader
+from spectrace.checker.conformance.events.binding import Binding, OrderSection
+from spectrace.checker.conformance.events.event import LogEvent
+from spectrace.checker.conformance.events.expressions import FieldCompiler
 from spectrace.checker.conformance.events.order import Ordering
-from spectrace.checker.conformance.logs.lines import Line, Log
-from spectrace.checker.conformance.records.checks import Rejected
+from spectrace.checker.conformance.logs.lines import Log, LogLine
+from spectrace.checker.conformance.records.checks import LineRejected
 from spectrace.checker.conformance.records.lines import record_lines
 from spectrace.checker.conformance.records.merge import merge_lines
 from spectrace.checker.conformance.records.replay import Replay, is_header
 from spectrace.checker.conformance.records.versions import is_shipped
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 
 def is_record(log: Log) -> bool:
     """Is the log a record of `spectrace run`?"""
     try:
         first = first_line(log)
-    except Mistake:
+    except UsageError:
         return False
     return first is not None and first.data.get("event") == "run" and {"spec", "sizes", "nodes"} <= first.data.keys()
 
 
-def first_line(lines: Iterable[Line]) -> Line | None:
+def first_line(lines: Iterable[LogLine]) -> LogLine | None:
     """The first line after an optional header."""
     return next((line for line in lines if not is_header(line)), None)
 
 
 @dataclass
-class Validated:
+class RecordResult:
     """The result for a record.  `place`, `line`: of the rejected line.  `counts`, `actions`: the number of lines for each kind of
     event, and for each action."""
 
@@ -47,7 +47,7 @@ class Validated:
     steps: int = 0
     place: str = ""
     line: dict[str, Any] = field(default_factory=dict)
-    rejected: Rejected | None = None
+    rejected: LineRejected | None = None
     counts: Counter[str] = field(default_factory=Counter)
     actions: Counter[str] = field(default_factory=Counter)
     unchecked: list[str] = field(default_factory=list)
@@ -55,29 +55,29 @@ class Validated:
     served: bool = False  # the record says how clients are served, so their answers were checked
 
 
-def ordered(logs: Sequence[Iterable[Line]]) -> Ordering:
+def order_lines(logs: Sequence[Iterable[LogLine]]) -> Ordering:
     """The order of the lines in a record, or in those of several nodes."""
-    order = Order("clock" if len(logs) > 1 else "file", clock="clock")
-    found = Ordering(Binding("<record>", "", order=order), Reader())
+    order = OrderSection("clock" if len(logs) > 1 else "file", clock="clock")
+    found = Ordering(Binding("<record>", "", order=order), FieldCompiler())
     found.forgets = True  # `Replay` checks the clocks
     return found
 
 
-def in_order(logs: Sequence[Log]) -> tuple[Line, Iterator[Event]]:
+def read_in_order(logs: Sequence[Log]) -> tuple[LogLine, Iterator[LogEvent]]:
     """The first line of a record (or of the records of all nodes of a run), and the events in order."""
     about = first_line(logs[0])
     assert about is not None
-    lines: Sequence[Iterable[Line]] = record_lines(logs)
+    lines: Sequence[Iterable[LogLine]] = record_lines(logs)
     if any(line and line.data.get("part") for line in map(first_line, logs)):
         about, lines = replace(about, data={**about.data, "part": True}), [merge_lines(lines)]
-    return about, ordered(lines).events(lines)
+    return about, order_lines(lines).events(lines)
 
 
-def validated(model: Model, logs: list[Log]) -> Validated:
-    """Validates a record, or those of all nodes of a run, against its spec.  Raises Mistake, BindError."""
-    about, events = in_order(logs)
+def validate_record(model: Model, logs: list[Log]) -> RecordResult:
+    """Validates a record, or those of all nodes of a run, against its spec.  Raises UsageError, BindError."""
+    about, events = read_in_order(logs)
     replay = Replay(model, about)
-    out = Validated(replay.instance)
+    out = RecordResult(replay.instance)
     last = about
     try:
         for e in events:
@@ -87,7 +87,7 @@ def validated(model: Model, logs: list[Log]) -> Validated:
             if isinstance(last.data.get("action"), str):
                 out.actions[last.data["action"]] += 1
         replay.finish()
-    except Rejected as why:
+    except LineRejected as why:
         if about.data.get("text", model.source.packed) != model.source.packed and not is_shipped(model):
             why.reasons.append(f"the record was made with another text of {model.name} than that of {model.source.name}")
         out.verdict, out.rejected, out.place, out.line = "reject", why, last.place, last.data
@@ -98,4 +98,14 @@ def validated(model: Model, logs: list[Log]) -> Validated:
     return out
 
 
-__all__ = ["Rejected", "Replay", "Validated", "first_line", "in_order", "is_header", "is_record", "ordered", "validated"]
+__all__ = [
+    "LineRejected",
+    "RecordResult",
+    "Replay",
+    "first_line",
+    "is_header",
+    "is_record",
+    "order_lines",
+    "read_in_order",
+    "validate_record",
+]

@@ -15,27 +15,27 @@ from copy import copy
 from dataclasses import replace
 from typing import Any
 
-from spectrace.checker.conformance.events.event import Event
-from spectrace.checker.conformance.following.follow import Finding, Follower, NotEnabled
+from spectrace.checker.conformance.events.event import LogEvent
+from spectrace.checker.conformance.following.follow import Follower, NotEnabled, PropertyFinding
 from spectrace.checker.conformance.following.steps import fault_text
-from spectrace.checker.conformance.logs.lines import Line
-from spectrace.checker.conformance.objects.transactions import served
-from spectrace.checker.conformance.records.checks import LineChecks, Node, Rejected, same
+from spectrace.checker.conformance.logs.lines import LogLine
+from spectrace.checker.conformance.objects.transactions import from_store_operation
+from spectrace.checker.conformance.records.checks import LineChecks, LineRejected, RecordedNode, same
 from spectrace.checker.conformance.records.clients import Unexplained
 from spectrace.checker.conformance.records.header import clients_of, instance_of, nodes_of
-from spectrace.checker.conformance.records.partial import EarlierMessages, without_the_past
+from spectrace.checker.conformance.records.partial import EarlierMessages, without_history
 from spectrace.checker.conformance.records.sent_messages import SentMessage, SentMessages
 from spectrace.checker.conformance.records.values import PlainReader
 from spectrace.checker.core.ir import base_name
-from spectrace.checker.core.meaning import Fault, State, World
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, State
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.values import Rec, Value
-from spectrace.checker.engines.python.compiled import Step
-from spectrace.checker.engines.python.module import TooLarge
+from spectrace.checker.engines.python.compiled import CompiledAction
+from spectrace.checker.engines.python.module import DomainTooLarge
 from spectrace.checker.report.display import Display
 from spectrace.checker.report.explain import Explainer
 from spectrace.checker.report.stuck import obstacle, run
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 # The fields of events outside of nodes, besides `n`, `at` and `event`.
 OUTSIDE_EVENTS = {
@@ -51,27 +51,27 @@ OUTSIDE_EVENTS = {
 OPTIONAL = {"client", "result", "node"}
 
 
-def is_header(line: Line) -> bool:
+def is_header(line: LogLine) -> bool:
     return "header" in line.data and "event" not in line.data
 
 
 class Replay(LineChecks):
     """Checks the lines of a record one by one."""
 
-    def __init__(self, model: Model, about: Line) -> None:
+    def __init__(self, model: Model, about: LogLine) -> None:
         d = about.data
         self.instance = instance_of(model, about)
         try:
             self.earlier = EarlierMessages() if d.get("part") else None
             self.unknown: list[str] = []  # properties that depend on what happened before the record
             if self.earlier:
-                self.instance, self.unknown = without_the_past(self.instance)
+                self.instance, self.unknown = without_history(self.instance)
             self.follower = Follower(self.instance, len(d["nodes"]))
-        except TooLarge as why:
-            raise Mistake(f"{self.instance.model.place(why.node)}: {why}") from None
+        except DomainTooLarge as why:
+            raise UsageError(f"{self.instance.model.place(why.node)}: {why}") from None
         self.plain_reader, self.display = PlainReader(self.instance), Display(self.instance)
         self.nodes = nodes_of(about, self.plain_reader)
-        self.steps: dict[tuple[str | None, str], list[Step]] = {}
+        self.steps: dict[tuple[str | None, str], list[CompiledAction]] = {}
         self._index_steps()
         self.handlers: dict[str, set[str | None]] = {}
         for a in self.instance.actions:
@@ -124,16 +124,16 @@ class Replay(LineChecks):
 
     # ── lines ──
 
-    def line(self, e: Event) -> None:
-        """Checks one line.  Raises Rejected, or Mistake if it does not belong to a record."""
+    def line(self, e: LogEvent) -> None:
+        """Checks one line.  Raises LineRejected, or Mistake if it does not belong to a record."""
         line = e.lines[0]
         d = line.data
         if is_header(line):
             return
         if e.clock_error:
-            raise Rejected("order", e.clock_error)
+            raise LineRejected("order", e.clock_error)
         if (node := d.get("node")) is not None and type(node) is not str:
-            raise Rejected("behaviour", "`node` should be a name")
+            raise LineRejected("behaviour", "`node` should be a name")
         self._check_number(line)
         self._check_time(line)
         if (what := str(d.get("event"))) in OUTSIDE_EVENTS:
@@ -149,9 +149,9 @@ class Replay(LineChecks):
             case "lost" | "duplicated":
                 m = self._message(d.get("id"))
                 if m.target != d.get("node"):
-                    raise Rejected("message", f"{d['id']} is not for {d.get('node')}, but for {m.target}")
+                    raise LineRejected("message", f"{d['id']} is not for {d.get('node')}, but for {m.target}")
                 if what == "lost" and not self.redelivers:
-                    raise Rejected("message", f"a {self.instance.network} network loses nothing")
+                    raise LineRejected("message", f"a {self.instance.network} network loses nothing")
             case "resume":
                 self._resume(d, self._node_called(d.get("node")))
             case "partition":
@@ -159,26 +159,26 @@ class Replay(LineChecks):
             case "invoke" | "return":
                 self._client(d, what)
             case _ if what not in OUTSIDE_EVENTS:
-                raise Rejected("behaviour", f"there is no event `{what}` in a record")
+                raise LineRejected("behaviour", f"there is no event `{what}` in a record")
         self.counts[what] += 1
 
-    def _resume(self, d: dict[str, Any], node: Node) -> None:
+    def _resume(self, d: dict[str, Any], node: RecordedNode) -> None:
         """The record of a node begins: its variables are taken as the line gives them."""
         f = self.follower
         if self.earlier is None or node.name in f.started:
-            raise Rejected("behaviour", f"{node.name} cannot resume here, as its earlier steps belong to this record")
+            raise LineRejected("behaviour", f"{node.name} cannot resume here, as its earlier steps belong to this record")
         own = f.own(node.process, node.identity)
         match d:
             case {"state": dict(state), "sent": [int(start), int(number)], "clock": dict(clock)} if state.keys() <= own.keys():
                 logged = {n: self._variable(n, x, {}) for n, x in state.items()}
             case _:
-                raise Rejected("state", f"`resume` should give {node.name}'s variables, its clock and its last message")
+                raise LineRejected("state", f"`resume` should give {node.name}'s variables, its clock and its last message")
         if any(type(k) is not int for k in clock.values()):
-            raise Rejected("order", "the vector clock should have a number for each node")
+            raise LineRejected("order", "the vector clock should have a number for each node")
         if missing := [v for v in own if self.instance.vars[v].durable and v not in logged]:
-            raise Rejected("state", f"`{missing[0]}` is missing")
+            raise LineRejected("state", f"`{missing[0]}` is missing")
         if not self.earlier.begin(node.name, (start, number)):
-            raise Rejected("message", f"a message that {node.name} sends later was received before")
+            raise LineRejected("message", f"a message that {node.name} sends later was received before")
         self.last_sent[node.name], node.clock, node.running = (start, number), clock, True
         self.sent.skip(node.name, start, number)
         self.earlier.handled.update(mid for (_, to), channel in self.channels.items() if to == node.name for mid in channel)
@@ -190,66 +190,68 @@ class Replay(LineChecks):
         """Checks that the line has the fields of this event, and no others."""
         have = d.keys() - {"n", "at", "event"}
         if more := sorted(have - OUTSIDE_EVENTS[what]):
-            raise Rejected("behaviour", f"`{what}` has no `{more[0]}`")
+            raise LineRejected("behaviour", f"`{what}` has no `{more[0]}`")
         if less := sorted(OUTSIDE_EVENTS[what] - have - OPTIONAL):
-            raise Rejected("behaviour", f"`{what}` has a `{less[0]}`")
+            raise LineRejected("behaviour", f"`{what}` has a `{less[0]}`")
 
     def _check_sides(self, sides: Any) -> None:
         """Checks that each node is on one side."""
         are_lists = isinstance(sides, list) and all(isinstance(side, list) for side in sides)
         if not are_lists or sorted(str(x) for side in sides for x in side) != sorted(self.nodes):
-            raise Rejected("behaviour", f"the sides of a partition are all of {', '.join(self.nodes)}")
+            raise LineRejected("behaviour", f"the sides of a partition are all of {', '.join(self.nodes)}")
 
     def _client(self, d: dict[str, Any], what: str) -> None:
         """A client sends a request or gets an answer."""
         if str(d.get("client") or d.get("node")) in self.nodes:
-            raise Rejected("behaviour", f"{d.get('client') or d.get('node')} is a node, and no client")
-        if self.simulated and self.clients.process and what == "invoke" and not served(d["op"], d["args"]):
+            raise LineRejected("behaviour", f"{d.get('client') or d.get('node')} is a node, and no client")
+        if self.simulated and self.clients.process and what == "invoke" and not from_store_operation(d["op"], d["args"]):
             # a real node accepts any request, and answers unknown ones with None
-            raise Rejected("client", f"no client asks {d['op']} {json.dumps(d['args'])}: the store has no such operation")
+            raise LineRejected("client", f"no client asks {d['op']} {json.dumps(d['args'])}: the store has no such operation")
         try:
             (self.clients.request if what == "invoke" else self.clients.answer)(d)
         except Unexplained as why:
-            raise Rejected("client", str(why)) from None
+            raise LineRejected("client", str(why)) from None
 
-    def _check_number(self, line: Line) -> None:
+    def _check_number(self, line: LogLine) -> None:
         """Checks that lines are numbered without gaps after each start of a recorder."""
         n, before = line.data.get("n"), self.numbers.get(line.file, 0)
         if n != before + 1 and not (n == 1 and line.data.get("event") == "run"):
-            raise Rejected("order", f"a line is missing: `n` is {n}, and was {before} in the line before")
+            raise LineRejected("order", f"a line is missing: `n` is {n}, and was {before} in the line before")
         self.numbers[line.file] = before + 1 if n != 1 else 1
 
-    def _check_time(self, line: Line) -> None:
+    def _check_time(self, line: LogLine) -> None:
         """Checks that time does not run backwards: in a simulation overall, on a real cluster for each node."""
         at, key = line.data.get("at"), (line.file, None if self.simulated else line.data.get("node"))
         if isinstance(at, bool) or not isinstance(at, int | float):
-            raise Rejected("order", "the time (`at`) is missing")
+            raise LineRejected("order", "the time (`at`) is missing")
         if line.data.get("event") == "run":
             self.times = {k: t for k, t in self.times.items() if k[0] != line.file}
         before = self.times.get(key, at)
         if at < before:
             of = "" if self.simulated else f" of {key[1]}"
-            raise Rejected("order", f"time runs backwards: it is {at}, and was {before} in the line before{of}")
+            raise LineRejected("order", f"time runs backwards: it is {at}, and was {before} in the line before{of}")
         self.times[key] = at
 
-    def _node_called(self, name: Any) -> Node:
+    def _node_called(self, name: Any) -> RecordedNode:
         if name not in self.nodes:
-            raise Rejected("behaviour", f"there is no node `{name}`: there are {', '.join(self.nodes)}")
+            raise LineRejected("behaviour", f"there is no node `{name}`: there are {', '.join(self.nodes)}")
         return self.nodes[name]
 
-    def _step(self, d: dict[str, Any], node: Node) -> None:
+    def _step(self, d: dict[str, Any], node: RecordedNode) -> None:
         f = self.follower
         steps = self.steps.get((node.process, str(d.get("action"))), [])
         kind = steps[0].action.kind if steps else None
         if kind is None or (kind if kind in ("start", "restart") else "step") != d["event"]:
-            raise Rejected("behaviour", f"{node.process} has no {d['event']} `{d.get('action')}`")
+            raise LineRejected("behaviour", f"{node.process} has no {d['event']} `{d.get('action')}`")
         starts = kind in ("start", "restart")
         if (kind == "start") != (node.name not in f.started):
-            raise Rejected("behaviour", f"{node.name} has started before" if kind == "start" else f"{node.name} has not started")
+            raise LineRejected(
+                "behaviour", f"{node.name} has started before" if kind == "start" else f"{node.name} has not started"
+            )
         if not starts and not node.running:
-            raise Rejected("behaviour", f"{node.name} does not run")
+            raise LineRejected("behaviour", f"{node.name} does not run")
         if kind == "restart" and node.running and self.simulated:  # on a real cluster a kill need not be recorded
-            raise Rejected("behaviour", f"{node.name} starts again, and has not crashed")
+            raise LineRejected("behaviour", f"{node.name} starts again, and has not crashed")
         before, own = f.state, {} if starts else f.own(node.process, node.identity)
         self._check_cause(d, node, kind)
         received = self._received(d.get("received"), node, d.get("clock"))
@@ -271,7 +273,7 @@ class Replay(LineChecks):
         else:
             self._check_finding(f.check(before, step, messages, whole))
 
-    def _unrecorded_state(self, d: dict[str, Any], node: Node) -> dict[str, Value] | None:
+    def _unrecorded_state(self, d: dict[str, Any], node: RecordedNode) -> dict[str, Value] | None:
         """The variables in the line of a restart, if they differ from the spec's in durable variables only; otherwise None.  In
         format 0, a node could persist a step and be killed before it recorded it."""
         now, state = self.follower.own(node.process, node.identity), d.get("state")
@@ -281,12 +283,12 @@ class Replay(LineChecks):
         other = {v for v, x in logged.items() if not same(x, now[v])}
         return logged if other and all(self.instance.vars[v].durable for v in other) else None
 
-    def _continue_from(self, node: Node, logged: dict[str, Value]) -> State:
+    def _continue_from(self, node: RecordedNode, logged: dict[str, Value]) -> State:
         """Steps of a node are missing: from here on the record is checked like one that begins in the middle of the run."""
         old = self.follower
         if self.earlier is None:
             self.earlier, self.clients.partial = EarlierMessages(), True
-            self.instance, self.unknown = without_the_past(self.instance)
+            self.instance, self.unknown = without_history(self.instance)
             self.follower = Follower(self.instance, len(self.nodes))
             self.follower.started, self.follower.taken = set(old.started), old.taken
             self._index_steps()
@@ -303,17 +305,17 @@ class Replay(LineChecks):
         for s in self.follower.compiled.steps:
             self.steps.setdefault((s.action.process, s.action.name), []).append(s)
 
-    def _check_cause(self, d: dict[str, Any], node: Node, kind: str) -> None:
+    def _check_cause(self, d: dict[str, Any], node: RecordedNode, kind: str) -> None:
         """Checks `cause`: a step without a message comes from a timer or a client's request; other steps have no cause."""
         cause, takes = d.get("cause"), d["action"] == self.requests
         if kind != "action" and cause is not None:
-            raise Rejected("behaviour", f"`{d['action']}` has no `cause`")
+            raise LineRejected("behaviour", f"`{d['action']}` has no `cause`")
         if kind == "action" and not takes and cause != "timer" and (self.requests is not None or cause is not None):
-            raise Rejected("behaviour", f"the cause of `{d['action']}` is a timer, and not {cause}")
+            raise LineRejected("behaviour", f"the cause of `{d['action']}` is a timer, and not {cause}")
         if takes and not (isinstance(cause, list) and len(cause) == 2):
-            raise Rejected("behaviour", f"the cause of `{d['action']}` is what a client has asked, and not {cause}")
+            raise LineRejected("behaviour", f"the cause of `{d['action']}` is what a client has asked, and not {cause}")
 
-    def _check_request(self, d: dict[str, Any], node: Node, step: Step) -> None:
+    def _check_request(self, d: dict[str, Any], node: RecordedNode, step: CompiledAction) -> None:
         """Checks that the step takes the command that the client requested."""
         t = next((t for n, t in step.action.params if base_name(n) == self.clients.param), None)
         try:
@@ -321,24 +323,24 @@ class Replay(LineChecks):
             client, number = d["cause"]
             self.clients.check_command(node.name, client, number, value)
         except Unexplained as why:
-            raise Rejected("client", str(why)) from None
+            raise LineRejected("client", str(why)) from None
 
-    def _check_finding(self, finding: Finding | None) -> None:
+    def _check_finding(self, finding: PropertyFinding | None) -> None:
         if finding:
             text = f": {fault_text(self.instance, finding.fault)}" if finding.fault else " is violated after this step"
-            raise Rejected("property", f"{finding.name}{text}", property=finding.name)
+            raise LineRejected("property", f"{finding.name}{text}", property=finding.name)
 
     def finish(self) -> None:
-        """Checks after the last line.  Raises Rejected."""
+        """Checks after the last line.  Raises LineRejected."""
         self._check_finding(self.follower.end())
 
     # ── the step ──
 
     def _take(
-        self, steps: list[Step], d: dict[str, Any], node: Node, received: SentMessage | None, whole: Rec | None
-    ) -> tuple[Step, list[Rec]]:
+        self, steps: list[CompiledAction], d: dict[str, Any], node: RecordedNode, received: SentMessage | None, whole: Rec | None
+    ) -> tuple[CompiledAction, list[Rec]]:
         """Takes the first of `steps` that is enabled; returns it and the messages that it sends.  `whole`: the received message
-        with its receiver and sender.  Raises Rejected if none is enabled."""
+        with its receiver and sender.  Raises LineRejected if none is enabled."""
         reasons: list[str] = []
         for step in steps:
             a = step.action
@@ -350,14 +352,16 @@ class Replay(LineChecks):
                 return step, self.follower.take(step, node.identity, params, whole, self._choices(d.get("choices")))
             except NotEnabled as why:
                 reasons += self._explain(step, node, params, received, why)
-            except Fault as fault:
+            except EvaluationError as fault:
                 reasons.append(f"{a.name}: {fault_text(self.instance, fault)}")
-        raise Rejected("behaviour", *reasons)
+        raise LineRejected("behaviour", *reasons)
 
-    def _params(self, given: Any, step: Step) -> tuple[Value, ...]:
+    def _params(self, given: Any, step: CompiledAction) -> tuple[Value, ...]:
         wanted = [(base_name(n), t) for n, t in step.action.params if n != "self"]
         if not isinstance(given, dict) or given.keys() != {n for n, _ in wanted}:
-            raise Rejected("behaviour", f"{step.action.name} has the parameters {', '.join(n for n, _ in wanted) or '(none)'}")
+            raise LineRejected(
+                "behaviour", f"{step.action.name} has the parameters {', '.join(n for n, _ in wanted) or '(none)'}"
+            )
         return tuple(self.value(t, given[n], n) for n, t in wanted)
 
     def _choices(self, given: Any) -> Any:
@@ -369,13 +373,13 @@ class Replay(LineChecks):
             at: Any = sites[site]
             pair = next(rest, None)
             if not isinstance(pair, list) or len(pair) != 2 or pair[0] != base_name(at.name):
-                raise Rejected("behaviour", f"there is no choice of `{base_name(at.name)}`")
+                raise LineRejected("behaviour", f"there is no choice of `{base_name(at.name)}`")
             return self.value(at.type, pair[1], pair[0])
 
         return choose
 
     def _explain(
-        self, step: Step, node: Node, params: tuple[Value, ...], received: SentMessage | None, why: NotEnabled
+        self, step: CompiledAction, node: RecordedNode, params: tuple[Value, ...], received: SentMessage | None, why: NotEnabled
     ) -> Iterator[str]:
         """Explains why a step is not enabled, with values."""
         a = step.action
@@ -386,8 +390,8 @@ class Replay(LineChecks):
             if a.receive.sender:
                 env[a.receive.sender] = self.nodes[received.source].party
         try:
-            ends = [s for s in run(a.body, env, World(self.instance, self.follower.state)) if s.statement is why.site]
-        except Fault:
+            ends = [s for s in run(a.body, env, EvaluationScope(self.instance, self.follower.state)) if s.statement is why.site]
+        except EvaluationError:
             ends = []
         reason = obstacle(Explainer(self.instance), ends[0]) if ends else f"not enabled ({self.instance.model.place(why.site)})"
         yield f"{node.name}: {a.name}: {reason}"

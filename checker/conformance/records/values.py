@@ -18,7 +18,7 @@ MAX_TABLE = 1000  # types with up to this many values are read through a table
 Read = Callable[[Any], Value]
 
 
-class NoValue(Exception):
+class NotAValue(Exception):
     """The JSON is not a value of the expected type."""
 
 
@@ -26,7 +26,7 @@ def _fail() -> Any:
     raise ValueError
 
 
-class Numbers(dict[str, Value]):
+class NumberRange(dict[str, Value]):
     """Maps strings to the numbers of a range that is too large to tabulate."""
 
     def __init__(self, t: types.Int) -> None:
@@ -34,7 +34,7 @@ class Numbers(dict[str, Value]):
 
     def __missing__(self, text: str) -> Value:
         n = int(text)
-        if str(n) != text or not types.member(n, self.type):
+        if str(n) != text or not types.is_member(n, self.type):
             raise KeyError(text)
         return n
 
@@ -60,12 +60,12 @@ class PlainReader:
         return v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type
 
     def read(self, t: types.Type, j: Any) -> Value:
-        """The value of type t.  Raises NoValue."""
+        """The value of type t.  Raises NotAValue."""
         try:
             return self.reader(t)(j)
         except READ_ERRORS:
             text = repr(j)
-            raise NoValue(f"{text if len(text) < 60 else text[:58] + ' …'} is no {types.show(t)}") from None
+            raise NotAValue(f"{text if len(text) < 60 else text[:58] + ' …'} is no {types.show(t)}") from None
 
     def reader(self, t: types.Type) -> Read:
         """A function that reads values of one type.  It raises one of READ_ERRORS."""
@@ -126,10 +126,10 @@ class PlainReader:
     def _bag(self, t: types.BagOf, j: list[Any]) -> Bag:
         item = self.reader(t.elem)
         found = Bag({item(x["element"]): x["count"] for x in j})
-        return found if types.member(found, t) else _fail()
+        return found if types.is_member(found, t) else _fail()
 
     def _large_map(self, t: types.MapOf, j: dict[str, Any]) -> Map:
-        keys, value, vast = self.keys(t.key), self.reader(t.val), types.is_vast(t)
+        keys, value, vast = self.keys(t.key), self.reader(t.val), types.is_sparse(t)
         pairs = {keys[x]: value(y) for x, y in j.items() if not vast or x != REST}
         if not vast:
             return Map(pairs) if len(pairs) == types.card(t.key) else _fail()
@@ -140,6 +140,6 @@ class PlainReader:
         """The values of a type, keyed by their text."""
         if t not in self.tables:
             if isinstance(t, types.Int) and types.card(t) > types.MAX_DENSE_KEYS:
-                return Numbers(t)
+                return NumberRange(t)
             self.tables[t] = {self.display.value(x): x for x in types.values(t)}
         return self.tables[t]

@@ -15,22 +15,22 @@ from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.types import Bool, Enum
 from spectrace.checker.core.values import Value
-from spectrace.checker.library import shipped
-from spectrace.checker.settings import Mistake
-from spectrace.checker.source import unpacked
+from spectrace.checker.library import shipped_specs
+from spectrace.checker.settings import UsageError
+from spectrace.checker.source import unpack_source
 
 FORMAT = 1  # the version that is written
 ARCHIVE = Path(__file__).with_name("format0.tar.xz")
 
 
-def known_format(data: Any, what: str) -> int:
-    """The format of stored data.  Raises Mistake if it is newer than this version."""
+def check_format(data: Any, what: str) -> int:
+    """The format of stored data.  Raises UsageError if it is newer than this version."""
     found = data.get("format", 0) if isinstance(data, dict) else 0
     if type(found) is not int or found < 0:
-        raise Mistake(f"{what} has no format that is known: {found}")
+        raise UsageError(f"{what} has no format that is known: {found}")
     if found > FORMAT:
         hint = "use that version, or a later one"
-        raise Mistake(f"{what} was written by a later version of spectrace (format {found}; this one knows {FORMAT})", hint)
+        raise UsageError(f"{what} was written by a later version of spectrace (format {found}; this one knows {FORMAT})", hint)
     return found
 
 
@@ -44,7 +44,7 @@ def texts_of_format_0() -> dict[str, str]:
 def is_shipped(model: Model) -> bool:
     """Is it a spec of this installation, and not a file of the user?"""
     path = Path(model.source.name).resolve()
-    return any(path == _resolved(known) for known in shipped().values())
+    return any(path == _resolved(known) for known in shipped_specs().values())
 
 
 @cache
@@ -58,29 +58,38 @@ def text_of(name: str, data: dict[str, Any]) -> str | None:
     return text if isinstance(text, str) else texts_of_format_0().get(name) if not data.get("format") else None
 
 
-def as_written(model: Model, data: dict[str, Any], of: str) -> Model:
+def model_as_recorded(model: Model, data: dict[str, Any], of: str) -> Model:
     """The spec as it was when `data` was made, if it is a shipped one.  A user's file is taken as it is."""
     text = text_of(model.name, data) if is_shipped(model) else None
-    return model if text in (None, model.source.packed) else reread(model.name, str(text), of)
+    return model if text in (None, model.source.packed) else load_stored_model(model.name, str(text), of)
 
 
-def reread(name: str, text: str, of: str) -> Model:
+def load_stored_model(name: str, text: str, of: str) -> Model:
     """The model for a text in stored data."""
     from spectrace.checker.model_cache import model_of
 
-    return model_of(unpacked(f"{name}.spec of {of}", text), refined=False)
+    return model_of(unpack_source(f"{name}.spec of {of}", text), refined=False)
 
 
-def written_sizes(instance: Instance) -> dict[str, Any]:
+def sizes_to_json(instance: Instance) -> dict[str, Any]:
     """The sizes of an instance as JSON; a number of more than 63 bits becomes a string."""
     return {n: str(v) if type(v) is int and v.bit_length() > 63 else v for n, v in instance.sizes.items()}
 
 
-def read_sizes(model: Model, given: dict[str, Any]) -> dict[str, Value]:
-    """Reads what `written_sizes` gave, without sorts and parameters that the spec does not have."""
+def sizes_from_json(model: Model, given: dict[str, Any]) -> dict[str, Value]:
+    """Reads what `sizes_to_json` gave, without sorts and parameters that the spec does not have."""
     words = {n for n, p in model.params.items() if isinstance(p.type, Bool | Enum)}
     known = {n: v for n, v in given.items() if n in model.sorts or n in model.params}
     return {n: int(v) if isinstance(v, str) and n not in words else v for n, v in known.items()}
 
 
-__all__ = ["FORMAT", "as_written", "is_shipped", "known_format", "read_sizes", "reread", "text_of", "written_sizes"]
+__all__ = [
+    "FORMAT",
+    "check_format",
+    "is_shipped",
+    "load_stored_model",
+    "model_as_recorded",
+    "sizes_from_json",
+    "sizes_to_json",
+    "text_of",
+]

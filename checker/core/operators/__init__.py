@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from spectrace.checker.core.operators import collections, integers, logic, products, sets
-from spectrace.checker.core.operators.table import TABLE, Row, Undefined
+from spectrace.checker.core.operators.table import TABLE, OperatorRow, Undefined
 from spectrace.checker.core.subtyping import TypeMismatch
 
 TABLE.update({row.name: row for rows in (logic, integers, sets, products, collections) for row in rows.ROWS})
-CALLS: dict[str, list[Row]] = {  # by the name in a spec; min and max have a row for one argument and one for two
+CALLS: dict[str, list[OperatorRow]] = {  # by the name in a spec; min and max have a row for one argument and one for two
     name: [row for row in TABLE.values() if row.called == name]
     for name in dict.fromkeys(r.called for r in TABLE.values() if r.call)
 }
 
-__all__ = ["CALLS", "TABLE", "Row", "TypeMismatch", "Undefined"]
+__all__ = ["CALLS", "TABLE", "OperatorRow", "TypeMismatch", "Undefined"]

@@ -7,23 +7,23 @@ from typing import Any
 
 from spectrace.checker.core import types
 from spectrace.checker.core.ir import Apply, Const, Expr, Fold, Let, Local, Quant, SetOf
-from spectrace.checker.core.operators.logic import least_first
+from spectrace.checker.core.operators.logic import sort_key
 from spectrace.checker.core.operators.sets import one_type, with_element
 from spectrace.checker.core.operators.table import (
     TRUE,
     Args,
-    Row,
+    OperatorRow,
     Undefined,
     apply,
     both,
     either,
-    fresh,
+    fresh_name,
     is_int,
     number,
-    want,
-    want_type,
+    require,
+    require_type,
 )
-from spectrace.checker.core.subtyping import TypeMismatch, fits, join, loose, max_elements, ordered
+from spectrace.checker.core.subtyping import TypeMismatch, fits, is_ordered, join, max_elements, result_set_type
 from spectrace.checker.core.values import Bag, Map
 
 
@@ -34,7 +34,7 @@ def _index(args: Args, _: Any) -> types.Type:
             raise TypeMismatch(f"a key of type {types.show(t.key)}, not {types.show(key)}", 1)
         return t.val
     if isinstance(t, types.Seq):
-        want_type(is_int(key), "a number as the index", key, 1)
+        require_type(is_int(key), "a number as the index", key, 1)
         return t.elem
     raise TypeMismatch(f"a map or sequence, not {types.show(t)}", 0)
 
@@ -54,7 +54,7 @@ def _has_index(n: Apply) -> Expr:
 
 def _with_index(args: Args, attr: Any) -> types.Type:
     of = _index(args[:2], attr)
-    want(fits(args[2], of), f"{types.show(of)}, not {types.show(args[2])}", 2)
+    require(fits(args[2], of), f"{types.show(of)}, not {types.show(args[2])}", 2)
     return args[0]
 
 
@@ -66,7 +66,7 @@ def _put(n: Apply, c: Any, i: Any, v: Any) -> Any:
 
 
 def _map(args: Args) -> types.MapOf:
-    want_type(isinstance(args[0], types.MapOf), "a map", args[0], 0)
+    require_type(isinstance(args[0], types.MapOf), "a map", args[0], 0)
     assert isinstance(args[0], types.MapOf)
     return args[0]
 
@@ -74,29 +74,29 @@ def _map(args: Args) -> types.MapOf:
 def _values(args: Args, _: Any) -> types.Type:
     t = _map(args)
     try:
-        return loose(t.val, types.card(t.key))
+        return result_set_type(t.val, types.card(t.key))
     except types.Infinite:
         return types.Set(t.val)
 
 
 def _values_expand(n: Apply) -> Expr:
     t = _map((n.args[0].type,))
-    k = fresh("k")
+    k = fresh_name("k")
     return SetOf(n.type, k, apply("all", attr=t.key), TRUE, apply("index", n.args[0], Local(t.key, k)))
 
 
 def _seq(t: types.Type, position: int = 0) -> Any:
-    want_type(isinstance(t, types.Seq), "a sequence", t, position)
+    require_type(isinstance(t, types.Seq), "a sequence", t, position)
     return t
 
 
 def _elems(args: Args, _: Any) -> types.Type:
     t = _seq(args[0])
-    return loose(t.elem, t.cap) if isinstance(t.cap, int) else types.Set(t.elem)
+    return result_set_type(t.elem, t.cap) if isinstance(t.cap, int) else types.Set(t.elem)
 
 
 def _elems_expand(n: Apply) -> Expr:
-    i, s = fresh("i"), n.args[0]
+    i, s = fresh_name("i"), n.args[0]
     domain = apply("indices", s)
     return SetOf(n.type, i, domain, TRUE, apply("index", s, Local(domain.type.elem, i)))  # type: ignore[attr-defined]
 
@@ -132,15 +132,17 @@ def _starts_with(args: Args, _: Any) -> types.Type:
 
 def _starts_with_expand(n: Apply) -> Expr:
     s, t = n.args
-    i, domain = fresh("i"), apply("indices", t)
+    i, domain = fresh_name("i"), apply("indices", t)
     at = Local(domain.type.elem, i)  # type: ignore[attr-defined]
     same = Quant(types.BOOL, "forall", i, domain, apply("eq", apply("index", s, at), apply("index", t, at)))
     return both(apply("le", apply("len", t), apply("len", s)), same)
 
 
-def each(t: types.Type, domain: Expr, body: Callable[[Local], Expr], where: Callable[[Local], Expr] | None = None) -> Expr:
+def build_sequence(
+    t: types.Type, domain: Expr, body: Callable[[Local], Expr], where: Callable[[Local], Expr] | None = None
+) -> Expr:
     """[body(i) for i in domain if where(i)], of numbers in ascending order."""
-    i = Local(domain.type.elem, fresh("i"))  # type: ignore[attr-defined]
+    i = Local(domain.type.elem, fresh_name("i"))  # type: ignore[attr-defined]
     one = body(i)
     return Fold(t, "concat", i.name, domain, where(i) if where else TRUE, Apply(types.Seq(one.type, 1), "seq", (one,)))
 
@@ -148,7 +150,7 @@ def each(t: types.Type, domain: Expr, body: Callable[[Local], Expr], where: Call
 def _reversed_expand(n: Apply) -> Expr:
     s = n.args[0]
     last = apply("sub", apply("len", s), number(1))
-    return each(n.type, apply("indices", s), lambda i: apply("index", s, apply("sub", last, i)))
+    return build_sequence(n.type, apply("indices", s), lambda i: apply("index", s, apply("sub", last, i)))
 
 
 def _numbered(args: Args, _: Any) -> types.Type:
@@ -158,7 +160,7 @@ def _numbered(args: Args, _: Any) -> types.Type:
 
 def _numbered_expand(n: Apply) -> Expr:
     s = n.args[0]
-    return each(n.type, apply("indices", s), lambda i: apply("tuple", i, apply("index", s, i)))
+    return build_sequence(n.type, apply("indices", s), lambda i: apply("tuple", i, apply("index", s, i)))
 
 
 def _zip(args: Args, _: Any) -> types.Type:
@@ -170,14 +172,14 @@ def _zip(args: Args, _: Any) -> types.Type:
 def _zip_expand(n: Apply) -> Expr:
     a, b = n.args
     both_have = apply("range", number(0), apply("min2", apply("len", a), apply("len", b)))
-    return each(n.type, both_have, lambda i: apply("tuple", apply("index", a, i), apply("index", b, i)))
+    return build_sequence(n.type, both_have, lambda i: apply("tuple", apply("index", a, i), apply("index", b, i)))
 
 
 def _sorted(args: Args, _: Any) -> types.Type:
     t = args[0]
-    want_type(isinstance(t, types.Set | types.Seq), "a set or sequence", t, 0)
+    require_type(isinstance(t, types.Set | types.Seq), "a set or sequence", t, 0)
     of = t.elem  # type: ignore[attr-defined]
-    want_type(ordered(of), "ordered values", of, 0)
+    require_type(is_ordered(of), "ordered values", of, 0)
     return types.Seq(of, max_elements(t) if isinstance(t, types.Set) else t.cap)  # type: ignore[attr-defined]
 
 
@@ -190,15 +192,15 @@ def _sorted_expand(n: Apply) -> Expr:
     assert isinstance(c.type, types.Set)
     of = c.type.elem
     if isinstance(of, types.Int) and c.type.cap is None:
-        return each(n.type, c, lambda x: x)
+        return build_sequence(n.type, c, lambda x: x)
 
     def ranked(r: Local) -> Expr:
         """The element of rank r: exactly r elements are smaller."""
-        x, y = Local(of, fresh("x")), Local(of, fresh("y"))
+        x, y = Local(of, fresh_name("x")), Local(of, fresh_name("y"))
         lesser = SetOf(c.type, y.name, c, apply("lt", y, x), y)
         return Fold(of, "only", x.name, c, apply("eq", apply("len", lesser), r), x)
 
-    return each(n.type, apply("range", number(0), apply("len", c)), ranked)
+    return build_sequence(n.type, apply("range", number(0), apply("len", c)), ranked)
 
 
 def _sorted_items(n: Apply, s: Expr) -> Expr:
@@ -207,19 +209,19 @@ def _sorted_items(n: Apply, s: Expr) -> Expr:
 
     def rank(i: Local) -> Expr:
         """How many items come before item i."""
-        j = Local(i.type, fresh("j"))
+        j = Local(i.type, fresh_name("j"))
         a, b = apply("index", s, j), apply("index", s, i)
         before = either(apply("lt", a, b), both(apply("eq", a, b), apply("lt", j, i)))
         return apply("len", SetOf(domain.type, j.name, domain, before, j))
 
     number_of = apply("len", domain).type
-    ranks = Local(types.Seq(number_of, n.type.cap), fresh("ranks"))  # type: ignore[attr-defined]
+    ranks = Local(types.Seq(number_of, n.type.cap), fresh_name("ranks"))  # type: ignore[attr-defined]
 
     def ranked(r: Local) -> Expr:
-        i = Local(r.type, fresh("i"))
+        i = Local(r.type, fresh_name("i"))
         return Fold(n.type.elem, "only", i.name, domain, apply("eq", apply("index", ranks, i), r), apply("index", s, i))  # type: ignore[attr-defined]
 
-    return Let(n.type, ranks.name, each(ranks.type, domain, rank), each(n.type, domain, ranked))
+    return Let(n.type, ranks.name, build_sequence(ranks.type, domain, rank), build_sequence(n.type, domain, ranked))
 
 
 def _literal(args: Args, _: Any) -> types.Type:
@@ -234,7 +236,7 @@ def _literal(args: Args, _: Any) -> types.Type:
 
 def _concat(args: Args, _: Any) -> types.Type:
     for i, a in enumerate(args):
-        want_type(isinstance(a, types.Seq | types.Unknown), "a sequence", a, i)
+        require_type(isinstance(a, types.Seq | types.Unknown), "a sequence", a, i)
     t = join(*args)
     caps = [getattr(a, "cap", 0) for a in args]
     return types.Seq(t.elem, sum(caps) if all(isinstance(c, int) for c in caps) else None)  # type: ignore[attr-defined]
@@ -248,7 +250,7 @@ def _common_item_type(args: Args) -> Args:
 def _slice(args: Args, _: Any) -> types.Type:
     t = _seq(args[0])
     for i in (1, 2):
-        want_type(is_int(args[i]), "a number", args[i], i)
+        require_type(is_int(args[i]), "a number", args[i], i)
     return types.Seq(t.elem, t.cap)
 
 
@@ -264,10 +266,10 @@ def _sliceable(n: Apply) -> Expr:
 
 
 def _bag(args: Args) -> types.BagOf:
-    want_type(isinstance(args[0], types.BagOf), "a bag", args[0], 0)
+    require_type(isinstance(args[0], types.BagOf), "a bag", args[0], 0)
     assert isinstance(args[0], types.BagOf)
     if len(args) > 1:
-        want(fits(args[1], args[0].elem), f"an element of type {types.show(args[0].elem)}, not {types.show(args[1])}", 1)
+        require(fits(args[1], args[0].elem), f"an element of type {types.show(args[0].elem)}, not {types.show(args[1])}", 1)
     return args[0]
 
 
@@ -300,7 +302,7 @@ def _keys(args: Args, _: Any) -> types.Type:
 
 
 ROWS = [
-    Row(
+    OperatorRow(
         "index",
         "`m[k]` of a map; `s[i]` of a sequence, from 0; outside a fault",
         _index,
@@ -310,7 +312,7 @@ ROWS = [
         defined=_has_index,
         fault="index outside the sequence",
     ),
-    Row(
+    OperatorRow(
         "with_index",
         "`c with [i] = v`: a map or sequence with another value at i; outside a sequence a fault",
         _with_index,
@@ -320,7 +322,7 @@ ROWS = [
         defined=_has_index,
         fault="index outside the sequence",
     ),
-    Row(
+    OperatorRow(
         "keys",
         "all keys",
         _keys,
@@ -328,8 +330,8 @@ ROWS = [
         expand=lambda n: apply("all", attr=_map((n.args[0].type,)).key),
         call="keys(m)",
     ),
-    Row("values", "the set of values", _values, lambda _, m: m.image(), expand=_values_expand, call="values(m)"),
-    Row(
+    OperatorRow("values", "the set of values", _values, lambda _, m: m.image(), expand=_values_expand, call="values(m)"),
+    OperatorRow(
         "elems",
         "the set of elements of a sequence",
         _elems,
@@ -337,7 +339,7 @@ ROWS = [
         expand=_elems_expand,
         call="elems(s)",
     ),
-    Row(
+    OperatorRow(
         "indices",
         "{0, …, len(s) - 1}",
         _indices,
@@ -345,7 +347,7 @@ ROWS = [
         expand=_indices_expand,
         call="indices(s)",
     ),
-    Row(
+    OperatorRow(
         "last",
         "the last element; of an empty sequence a fault",
         lambda a, _: _seq(a[0]).elem,
@@ -355,7 +357,7 @@ ROWS = [
         fault="last of an empty sequence",
         call="last(s)",
     ),
-    Row(
+    OperatorRow(
         "reversed",
         "the last element first",
         lambda a, _: types.Seq(_seq(a[0]).elem, a[0].cap),  # type: ignore[attr-defined]
@@ -363,15 +365,15 @@ ROWS = [
         expand=_reversed_expand,
         call="reversed(s)",
     ),
-    Row(
+    OperatorRow(
         "sorted",
         "the elements of a set or sequence in ascending order",
         _sorted,
-        lambda n, c: tuple(sorted(c, key=least_first(n.type.elem))),
+        lambda n, c: tuple(sorted(c, key=sort_key(n.type.elem))),
         expand=_sorted_expand,
         call="sorted(c)",
     ),
-    Row(
+    OperatorRow(
         "enumerate",
         "[(0, s[0]), (1, s[1]), …]",
         _numbered,
@@ -379,7 +381,7 @@ ROWS = [
         expand=_numbered_expand,
         call="enumerate(s)",
     ),
-    Row(
+    OperatorRow(
         "zip",
         "[(s[0], t[0]), …], as long as the shorter one",
         _zip,
@@ -387,7 +389,7 @@ ROWS = [
         expand=_zip_expand,
         call="zip(s, t)",
     ),
-    Row(
+    OperatorRow(
         "starts_with",
         "are the first elements of s those of t?",
         _starts_with,
@@ -396,7 +398,7 @@ ROWS = [
         call="starts_with(s, t)",
         share=_common_item_type,
     ),
-    Row(
+    OperatorRow(
         "seq",
         "`[a, b, …]`: the sequence of these",
         _literal,
@@ -405,7 +407,7 @@ ROWS = [
         smt=lambda s, n, *xs: s.seq_literal(n.type, xs),
         share=one_type,
     ),
-    Row(
+    OperatorRow(
         "concat",
         "`s + t`: one sequence after the other",
         _concat,
@@ -414,7 +416,7 @@ ROWS = [
         smt=lambda s, n, a, b: s.seq_concat(n.type, a, b),
         share=_common_item_type,
     ),
-    Row(
+    OperatorRow(
         "slice",
         "`s[a:b]`: from a up to b; unless 0 <= a <= b <= len(s) a fault",
         _slice,
@@ -424,7 +426,7 @@ ROWS = [
         defined=_sliceable,
         fault="slice outside the sequence",
     ),
-    Row(
+    OperatorRow(
         "count",
         "how often x is in a bag",
         _count,
@@ -433,7 +435,7 @@ ROWS = [
         smt=lambda s, n, b, x: s.bag_count(b, x),
         call="count(b, x)",
     ),
-    Row(
+    OperatorRow(
         "bag_add",
         "b with x once more",
         _bag_add,
@@ -443,7 +445,7 @@ ROWS = [
         call="add(b, x)",
         share=with_element,
     ),
-    Row(
+    OperatorRow(
         "bag_remove",
         "b with x once less; if it is not there a fault",
         _bag_remove,

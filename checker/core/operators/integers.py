@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from spectrace.checker.core.ir import Apply, Expr, Fit, If
-from spectrace.checker.core.operators.table import Args, Row, Undefined, apply, is_int, number, want_type
+from spectrace.checker.core.operators.table import Args, OperatorRow, Undefined, apply, is_int, number, require_type
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import Int, Type
 
@@ -23,7 +23,7 @@ def _arith(corners: Callable[[int, int, int, int], tuple[int, int]]) -> Callable
 
     def rule(args: Args, _: Any) -> Type:
         for i, t in enumerate(args):
-            want_type(is_int(t), "a number", t, i)
+            require_type(is_int(t), "a number", t, i)
         a, b = _bounds(args[0]), _bounds(args[1])
         if not a or not b:
             return Int()
@@ -86,7 +86,7 @@ def _abs_expand(node: Apply) -> Expr:
     return Fit(node.type, apply("max2", a, apply("neg", a)))  # this Fit cannot fail
 
 
-SUB = Row(
+SUB = OperatorRow(
     "sub",
     "`a - b`",
     _arith(lambda a, b, c, d: (a - d, b - c)),
@@ -96,7 +96,7 @@ SUB = Row(
 )
 
 ROWS = [
-    Row(
+    OperatorRow(
         "add",
         "`a + b`",
         _arith(lambda a, b, c, d: (a + c, b + d)),
@@ -105,7 +105,7 @@ ROWS = [
         smt=lambda s, _, a, b: s.arith("add", a, b),
     ),
     SUB,
-    Row(
+    OperatorRow(
         "mul",
         "`a * b`",
         _arith(_products),
@@ -113,7 +113,7 @@ ROWS = [
         native=lambda g, n, a, b: g.arith("mul", n.type, a, b),
         smt=lambda s, _, a, b: s.arith("mul", a, b),
     ),
-    Row(
+    OperatorRow(
         "div",
         "`a // b`: rounded down; b = 0 is a fault",
         _arith(_quotients),
@@ -123,7 +123,7 @@ ROWS = [
         defined=_divisor_is_nonzero,
         fault="division by zero",
     ),
-    Row(
+    OperatorRow(
         "mod",
         "`a % b`: what `//` leaves, with the sign of b; b = 0 is a fault",
         _arith(_remainders),
@@ -133,9 +133,9 @@ ROWS = [
         defined=_divisor_is_nonzero,
         fault="remainder of a division by zero",
     ),
-    Row("neg", "`-a`", _neg, lambda _, a: -a, expand=lambda n: apply("sub", number(0), *n.args)),
-    Row("abs", "the distance from 0", _abs, lambda _, a: abs(a), expand=_abs_expand, call="abs(a)"),
-    Row(
+    OperatorRow("neg", "`-a`", _neg, lambda _, a: -a, expand=lambda n: apply("sub", number(0), *n.args)),
+    OperatorRow("abs", "the distance from 0", _abs, lambda _, a: abs(a), expand=_abs_expand, call="abs(a)"),
+    OperatorRow(
         "min2",
         "the lesser",
         _arith(lambda a, b, c, d: (min(a, c), min(b, d))),
@@ -143,7 +143,7 @@ ROWS = [
         expand=_pick("lt"),
         call="min(a, b)",
     ),
-    Row(
+    OperatorRow(
         "max2",
         "the greater",
         _arith(lambda a, b, c, d: (max(a, c), max(b, d))),

@@ -7,12 +7,12 @@ from typing import Any
 
 from spectrace.checker.core import types
 from spectrace.checker.core.ir import Apply, Expr
-from spectrace.checker.core.operators.table import Args, Row, apply, want_type
-from spectrace.checker.core.subtyping import join, ordered
+from spectrace.checker.core.operators.table import Args, OperatorRow, apply, require_type
+from spectrace.checker.core.subtyping import is_ordered, join
 
 
 def _not(args: Args, _: Any) -> types.Type:
-    want_type(isinstance(args[0], types.Bool | types.Unknown), "a bool", args[0], 0)
+    require_type(isinstance(args[0], types.Bool | types.Unknown), "a bool", args[0], 0)
     return types.BOOL
 
 
@@ -23,7 +23,7 @@ def _same(args: Args, _: Any) -> types.Type:
 
 def _order(args: Args, _: Any) -> types.Type:
     t = join(*args)
-    want_type(ordered(t), "ordered values (numbers, enums, tuples, records and options of them)", t)
+    require_type(is_ordered(t), "ordered values (numbers, enums, tuples, records and options of them)", t)
     return types.BOOL
 
 
@@ -50,7 +50,7 @@ def compare(t: types.Type, a: Any, b: Any) -> int:
     return int(a > b) - int(a < b)
 
 
-def least_first(t: types.Type) -> Any:
+def sort_key(t: types.Type) -> Any:
     """A sort key for values of an ordered type."""
     return cmp_to_key(lambda a, b: compare(t, a, b))
 
@@ -74,8 +74,8 @@ def _negate(op: str) -> Any:
 
 
 ROWS = [
-    Row("not", "`not a`", _not, lambda _, a: not a, native=lambda g, _, a: g.not1(a), smt=lambda s, _, a: s.not_(a)),
-    Row(
+    OperatorRow("not", "`not a`", _not, lambda _, a: not a, native=lambda g, _, a: g.not1(a), smt=lambda s, _, a: s.not_(a)),
+    OperatorRow(
         "eq",
         "`a == b`: the same value",
         _same,
@@ -84,8 +84,8 @@ ROWS = [
         smt=lambda s, _, a, b: s.equal(a, b),
         share=_common_type,
     ),
-    Row("ne", "`a != b`: not the same value", _same, lambda _, a, b: a != b, expand=_negate("eq"), share=_common_type),
-    Row(
+    OperatorRow("ne", "`a != b`: not the same value", _same, lambda _, a, b: a != b, expand=_negate("eq"), share=_common_type),
+    OperatorRow(
         "lt",
         "`a < b`: numbers, enums in declared order, tuples and records lexicographically, none below all",
         _order,
@@ -94,8 +94,8 @@ ROWS = [
         smt=lambda s, n, a, b: s.less(n.args[0].type, a, b),
         share=_common_type,
     ),
-    Row("gt", "`a > b`", _order, lambda n, a, b: _lt(n, b, a), expand=_swap("lt"), share=_common_type),
-    Row(
+    OperatorRow("gt", "`a > b`", _order, lambda n, a, b: _lt(n, b, a), expand=_swap("lt"), share=_common_type),
+    OperatorRow(
         "le",
         "`a <= b`",
         _order,
@@ -103,5 +103,5 @@ ROWS = [
         expand=lambda n: apply("not", apply("lt", n.args[1], n.args[0])),
         share=_common_type,
     ),
-    Row("ge", "`a >= b`", _order, lambda n, a, b: not _lt(n, a, b), expand=_negate("lt"), share=_common_type),
+    OperatorRow("ge", "`a >= b`", _order, lambda n, a, b: not _lt(n, a, b), expand=_negate("lt"), share=_common_type),
 ]

@@ -6,13 +6,13 @@ from typing import Any
 
 from spectrace.checker.core import types
 from spectrace.checker.core.ir import Apply, Const, Expr, Fit, If
-from spectrace.checker.core.operators.table import FALSE, TRUE, Args, Row, Undefined, apply, either, want, want_type
+from spectrace.checker.core.operators.table import FALSE, TRUE, Args, OperatorRow, Undefined, apply, either, require, require_type
 from spectrace.checker.core.subtyping import TypeMismatch, fits, join
 from spectrace.checker.core.values import Rec
 
 
 def _record(args: Args, attr: types.Record) -> types.Type:
-    want(len(args) == len(attr.fields), f"{len(attr.fields)} fields, not {len(args)}")
+    require(len(args) == len(attr.fields), f"{len(attr.fields)} fields, not {len(args)}")
     for i, (a, (name, t)) in enumerate(zip(args, attr.fields, strict=True)):
         if not fits(a, t):
             raise TypeMismatch(f"{types.show(t)} for `{name}`, not {types.show(a)}", i)
@@ -21,7 +21,7 @@ def _record(args: Args, attr: types.Record) -> types.Type:
 
 def _field(args: Args, attr: str) -> types.Type:
     t = args[0]
-    want_type(isinstance(t, types.Record), "a record", t, 0)
+    require_type(isinstance(t, types.Record), "a record", t, 0)
     assert isinstance(t, types.Record)
     if attr not in types.positions(t):
         raise TypeMismatch(f"a field of {t.name} ({', '.join(types.positions(t))}), not `{attr}`")
@@ -30,21 +30,21 @@ def _field(args: Args, attr: str) -> types.Type:
 
 def _with_field(args: Args, attr: str) -> types.Type:
     of = _field(args[:1], attr)
-    want(fits(args[1], of), f"{types.show(of)} for `{attr}`, not {types.show(args[1])}", 1)
+    require(fits(args[1], of), f"{types.show(of)} for `{attr}`, not {types.show(args[1])}", 1)
     return args[0]
 
 
 def _item(args: Args, attr: int) -> types.Type:
     t = args[0]
-    want_type(isinstance(t, types.Tuple), "a tuple", t, 0)
+    require_type(isinstance(t, types.Tuple), "a tuple", t, 0)
     assert isinstance(t, types.Tuple)
-    want(0 <= attr < len(t.elems), f"a position from 0 to {len(t.elems) - 1}, not {attr}")
+    require(0 <= attr < len(t.elems), f"a position from 0 to {len(t.elems) - 1}, not {attr}")
     return t.elems[attr]
 
 
 def _with_item(args: Args, attr: int) -> types.Type:
     of = _item(args[:1], attr)
-    want(fits(args[1], of), f"{types.show(of)} at position {attr}, not {types.show(args[1])}", 1)
+    require(fits(args[1], of), f"{types.show(of)} at position {attr}, not {types.show(args[1])}", 1)
     return args[0]
 
 
@@ -59,7 +59,7 @@ def _position(n: Apply) -> int:
 
 def _the(args: Args, _: Any) -> types.Type:
     t = args[0]
-    want_type(isinstance(t, types.Option | types.Unknown), "an optional value", t, 0)
+    require_type(isinstance(t, types.Option | types.Unknown), "an optional value", t, 0)
     return t.elem if isinstance(t, types.Option) else t
 
 
@@ -83,9 +83,9 @@ def _any_value(n: Apply) -> Expr:
 
 def _variants_with(t: types.Type, field: str) -> list[types.Record]:
     """The variants of a union that have this field."""
-    want_type(isinstance(t, types.Union), "one of several records", t, 0)
+    require_type(isinstance(t, types.Union), "one of several records", t, 0)
     found = [r for r in t.variants if field in dict(r.fields)]  # type: ignore[attr-defined]
-    want(bool(found), f"a field of {types.show(t)}, not `{field}`")
+    require(bool(found), f"a field of {types.show(t)}, not `{field}`")
     return found
 
 
@@ -137,7 +137,7 @@ def _variant(args: Args, attr: str) -> types.Record:
 
 
 ROWS = [
-    Row(
+    OperatorRow(
         "record",
         "`R(a, b)`, `R(f = a)`: the record of these fields",
         _record,
@@ -145,7 +145,7 @@ ROWS = [
         native=lambda g, n, *xs: g.product(n.type, xs),
         smt=lambda s, n, *xs: s.product(n.type, xs),
     ),
-    Row(
+    OperatorRow(
         "field",
         "`r.f`: a field of a record",
         _field,
@@ -153,7 +153,7 @@ ROWS = [
         native=lambda g, n, r: g.part(r, _position(n)),
         smt=lambda s, n, r: s.part(r, _position(n)),
     ),
-    Row(
+    OperatorRow(
         "shape_field",
         "`x.f` of one of several records; a fault if it is one without the field",
         _shape_field,
@@ -162,7 +162,7 @@ ROWS = [
         defined=_has_field,
         fault="this record has no such field",
     ),
-    Row(
+    OperatorRow(
         "with_field",
         "`r with f = v`: r, with another value of a field",
         _with_field,
@@ -170,7 +170,7 @@ ROWS = [
         native=lambda g, n, r, v: g.with_part(r, _position(n), v),
         smt=lambda s, n, r, v: s.with_part(r, _position(n), v),
     ),
-    Row(
+    OperatorRow(
         "tuple",
         "`(a, b)`: the tuple of these",
         lambda args, _: types.Tuple(args),
@@ -178,7 +178,7 @@ ROWS = [
         native=lambda g, n, *xs: g.product(n.type, xs),
         smt=lambda s, n, *xs: s.product(n.type, xs),
     ),
-    Row(
+    OperatorRow(
         "item",
         "`t[0]`: a component of a tuple",
         _item,
@@ -186,7 +186,7 @@ ROWS = [
         native=lambda g, n, t: g.part(t, n.attr),
         smt=lambda s, n, t: s.part(t, n.attr),
     ),
-    Row(
+    OperatorRow(
         "with_item",
         "`t with [0] = v`: t, with another component",
         _with_item,
@@ -194,7 +194,7 @@ ROWS = [
         native=lambda g, n, t, v: g.with_part(t, n.attr, v),
         smt=lambda s, n, t, v: s.with_part(t, n.attr, v),
     ),
-    Row(
+    OperatorRow(
         "the",
         "the value of an option; of none a fault",
         _the,
@@ -205,7 +205,7 @@ ROWS = [
         fault="the value of none",
         call="the(x)",
     ),
-    Row(
+    OperatorRow(
         "endless",
         "a definition that calls itself with the same arguments again (made by the lowering)",
         lambda args, attr: attr,
@@ -214,15 +214,15 @@ ROWS = [
         defined=lambda _: FALSE,
         fault="this definition calls itself without end",
     ),
-    Row(
+    OperatorRow(
         "fits",
         "is it a value of this type? (made by the lowering)",
         lambda args, attr: types.BOOL,
-        lambda n, x: types.member(x, n.attr),
+        lambda n, x: types.is_member(x, n.attr),
         native=lambda g, n, x: g.fits(x, n.attr),
         smt=lambda s, n, x: s.fits(x, n.attr),
     ),
-    Row(
+    OperatorRow(
         "inject",
         "a message as one of its network's (made by the lowering)",
         lambda args, attr: attr,
@@ -230,7 +230,7 @@ ROWS = [
         native=lambda g, n, r: g.inject(n.type, r),
         smt=lambda s, n, r: s.inject(n.type, r),
     ),
-    Row(
+    OperatorRow(
         "is",
         "is it a message of this name? (made by the lowering)",
         lambda args, attr: types.BOOL,
@@ -238,7 +238,7 @@ ROWS = [
         native=lambda g, n, u: g.is_variant(u, n.attr),
         smt=lambda s, n, u: s.is_variant(u, n.attr),
     ),
-    Row(
+    OperatorRow(
         "project",
         "the message of this name that it is (made by the lowering, behind `is`)",
         _variant,

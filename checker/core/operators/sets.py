@@ -8,9 +8,21 @@ from typing import Any
 
 from spectrace.checker.core import types
 from spectrace.checker.core.ir import Apply, Const, Expr, Fold, Local, Quant, SetOf
-from spectrace.checker.core.operators.logic import least_first
-from spectrace.checker.core.operators.table import TRUE, Args, Row, Undefined, apply, both, fresh, is_int, number, want, want_type
-from spectrace.checker.core.subtyping import TypeMismatch, join, loose, max_elements, ordered, trim
+from spectrace.checker.core.operators.logic import sort_key
+from spectrace.checker.core.operators.table import (
+    TRUE,
+    Args,
+    OperatorRow,
+    Undefined,
+    apply,
+    both,
+    fresh_name,
+    is_int,
+    number,
+    require,
+    require_type,
+)
+from spectrace.checker.core.subtyping import TypeMismatch, is_ordered, join, max_elements, result_set_type, trim_capacity
 from spectrace.checker.core.tree import memoized_in_tree
 
 
@@ -30,7 +42,7 @@ def _all(t: types.Type) -> frozenset[Any]:
 
 
 def collection(t: types.Type, position: int = 0) -> types.Type:
-    want_type(isinstance(t, types.Set | types.Seq | types.BagOf), "a set, sequence or bag", t, position)
+    require_type(isinstance(t, types.Set | types.Seq | types.BagOf), "a set, sequence or bag", t, position)
     return t
 
 
@@ -57,7 +69,7 @@ def _in_seq(node: Apply) -> Expr:
     x, s = node.args
     if isinstance(s.type, types.BagOf):
         return apply("lt", number(0), apply("count", s, x))
-    i = fresh("i")
+    i = fresh_name("i")
     domain = apply("indices", s)
     at = Local(domain.type.elem, i)  # type: ignore[attr-defined]
     return Quant(types.BOOL, "exists", i, domain, apply("eq", apply("index", s, at), x))
@@ -68,7 +80,7 @@ def _merge(args: Args, cap: Any) -> types.Type:
     t = join(*args)
     if isinstance(t, types.Unknown):
         return types.Set(t)
-    return trim(t.elem, cap([max_elements(a) for a in args]))  # type: ignore[attr-defined]
+    return trim_capacity(t.elem, cap([max_elements(a) for a in args]))  # type: ignore[attr-defined]
 
 
 def _compare(args: Args, _: Any) -> types.Type:
@@ -79,14 +91,14 @@ def _compare(args: Args, _: Any) -> types.Type:
 def same_elements(args: Args) -> Args:
     """The argument types converted to a common element type; each keeps its capacity."""
     t = element(join(*args))
-    return tuple(trim(t, max_elements(a)) for a in args)
+    return tuple(trim_capacity(t, max_elements(a)) for a in args)
 
 
 def with_element(args: Args) -> Args:
     """A set, sequence or bag and a value, converted so that the value has the type of the elements."""
     c: Any = collection(args[0])
     t = join(c.elem, args[1])
-    return trim(t, max_elements(c)) if isinstance(c, types.Set) else type(c)(t, c.cap), t, *args[2:]
+    return trim_capacity(t, max_elements(c)) if isinstance(c, types.Set) else type(c)(t, c.cap), t, *args[2:]
 
 
 def _sum(caps: list[Any]) -> Any:
@@ -108,7 +120,7 @@ def _literal(args: Args, _: Any) -> types.Type:
             t = join(t, a)
         except TypeMismatch as e:
             raise TypeMismatch(f"elements of one type: {e}", i) from None
-    return loose(t, len(args))
+    return result_set_type(t, len(args))
 
 
 def one_type(args: Args) -> Args:
@@ -137,7 +149,7 @@ def _size(args: Args, _: Any) -> types.Type:
 
 def _extreme(args: Args, _: Any) -> types.Type:
     t = element(args[0])
-    want(ordered(t), f"a set of ordered values, not of {types.show(t)}", 0)
+    require(is_ordered(t), f"a set of ordered values, not of {types.show(t)}", 0)
     return t
 
 
@@ -145,7 +157,7 @@ def _extreme_meaning(last: bool) -> Any:
     def meaning(node: Apply, s: frozenset[Any]) -> Any:
         if not s:
             raise Undefined("least or greatest of an empty set")
-        found = sorted(s, key=least_first(node.type))
+        found = sorted(s, key=sort_key(node.type))
         return found[-1] if last else found[0]
 
     return meaning
@@ -155,7 +167,7 @@ def _extreme_expand(kind: str) -> Any:
     """The expansion of `min`, `max` or `only` of a set into a Fold."""
 
     def expand(node: Apply) -> Expr:
-        x = fresh("x")
+        x = fresh_name("x")
         return Fold(node.type, kind, x, node.args[0], TRUE, Local(node.type, x))
 
     return expand
@@ -166,7 +178,7 @@ def _nonempty(node: Apply) -> Expr:
 
 
 def _subset_expand(node: Apply) -> Expr:
-    x = fresh("x")
+    x = fresh_name("x")
     a, b = node.args
     return Quant(types.BOOL, "forall", x, a, apply("member", Local(element(a.type), x), b))
 
@@ -174,7 +186,7 @@ def _subset_expand(node: Apply) -> Expr:
 def _subsets(args: Args, _: Any) -> types.Type:
     of = element(args[0])
     finite = max_elements(types.Set(of)) is not None and isinstance(max_elements(args[0]), int)
-    return types.Set(loose(of, max_elements(args[0])) if finite else types.Set(of))
+    return types.Set(result_set_type(of, max_elements(args[0])) if finite else types.Set(of))
 
 
 def _subsets_meaning(_: Apply, s: frozenset[Any]) -> frozenset[Any]:
@@ -182,7 +194,7 @@ def _subsets_meaning(_: Apply, s: frozenset[Any]) -> frozenset[Any]:
 
 
 def _subsets_expand(node: Apply) -> Expr:
-    q = fresh("q")
+    q = fresh_name("q")
     of = element(node.type)
     local = Local(of, q)
     return SetOf(node.type, q, apply("all", attr=of), apply("subset", local, node.args[0]), local)
@@ -191,17 +203,17 @@ def _subsets_expand(node: Apply) -> Expr:
 def _members(args: Args) -> types.Type:
     """The element type of the sets in a set of sets."""
     inner = element(args[0])
-    want_type(isinstance(inner, types.Set | types.Unknown), "a set of sets", args[0], 0)
+    require_type(isinstance(inner, types.Set | types.Unknown), "a set of sets", args[0], 0)
     return element(inner)
 
 
 def _union_of(args: Args, _: Any) -> types.Type:
     of, outer, inner = _members(args), max_elements(args[0]), max_elements(element(args[0]))
-    return loose(of, outer * inner if isinstance(outer, int) and isinstance(inner, int) else None)
+    return result_set_type(of, outer * inner if isinstance(outer, int) and isinstance(inner, int) else None)
 
 
 def _intersection_of(args: Args, _: Any) -> types.Type:
-    return loose(_members(args), max_elements(element(args[0])))
+    return result_set_type(_members(args), max_elements(element(args[0])))
 
 
 def _intersection_meaning(_: Apply, sets: frozenset[frozenset[Any]]) -> frozenset[Any]:
@@ -216,7 +228,7 @@ def _in_sets(kind: str) -> Any:
     def expand(node: Apply) -> Expr:
         if isinstance(element(node.type), types.Unknown):  # of `{}` or `{{}}`
             return empty(node.type)
-        x, s, sets = fresh("x"), fresh("s"), node.args[0]
+        x, s, sets = fresh_name("x"), fresh_name("s"), node.args[0]
         local, inner = Local(element(node.type), x), element(sets.type)
         inside = Quant(types.BOOL, kind, s, sets, apply("member", local, Local(inner, s)))
         return SetOf(node.type, x, apply("all", attr=local.type), inside, local)
@@ -225,7 +237,7 @@ def _in_sets(kind: str) -> Any:
 
 
 def _some_set(node: Apply) -> Expr:
-    return Quant(types.BOOL, "exists", fresh("s"), node.args[0], TRUE)
+    return Quant(types.BOOL, "exists", fresh_name("s"), node.args[0], TRUE)
 
 
 def _range_meaning(_: Apply, a: int, b: int) -> frozenset[int]:
@@ -250,13 +262,13 @@ def _span(args: Args, _: Any) -> types.Type:
 
 def _range(args: Args, _: Any) -> types.Type:
     for i, t in enumerate(args):
-        want_type(is_int(t), "a number", t, i)
+        require_type(is_int(t), "a number", t, i)
     lo, hi = getattr(args[0], "lo", None), getattr(args[1], "hi", None)
     return types.Set(types.Int(lo, max(lo, hi - 1)) if isinstance(lo, int) and isinstance(hi, int) else types.Int())
 
 
 def _range_expand(node: Apply) -> Expr:
-    x, (a, b) = fresh("x"), node.args
+    x, (a, b) = fresh_name("x"), node.args
     of = element(node.type)
     local = Local(of, x)
     inside = both(apply("ge", local, a), apply("lt", local, b))
@@ -282,8 +294,8 @@ def _to_in_set(node: Apply) -> Expr:
 
 
 ROWS = [
-    Row("member", "`x in c`: of a set, sequence or bag", _member, _contains, expand=_to_in_set),
-    Row(
+    OperatorRow("member", "`x in c`: of a set, sequence or bag", _member, _contains, expand=_to_in_set),
+    OperatorRow(
         "in_set",
         "`x in S` of a set (what `in` becomes)",
         _member,
@@ -291,7 +303,7 @@ ROWS = [
         native=lambda g, _, x, s: g.set_member(x, s),
         smt=lambda s, _, x, c: s.set_member(x, c),
     ),
-    Row(
+    OperatorRow(
         "union",
         "`A | B`, `A + B`: in either",
         lambda a, _: _merge(a, _sum),
@@ -300,7 +312,7 @@ ROWS = [
         smt=lambda s, n, a, b: s.set_merge("or", n.type, a, b),
         share=same_elements,
     ),
-    Row(
+    OperatorRow(
         "inter",
         "`A & B`: in both",
         lambda a, _: _merge(a, _least),
@@ -309,7 +321,7 @@ ROWS = [
         smt=lambda s, n, a, b: s.set_merge("and", n.type, a, b),
         share=same_elements,
     ),
-    Row(
+    OperatorRow(
         "diff",
         "`A - B`: in A, not in B",
         lambda a, _: _merge(a, _first),
@@ -318,8 +330,10 @@ ROWS = [
         smt=lambda s, n, a, b: s.set_merge("andnot", n.type, a, b),
         share=same_elements,
     ),
-    Row("subset", "`A subset B`: all of A is in B", _compare, lambda _, a, b: a <= b, expand=_subset_expand, share=same_elements),
-    Row(
+    OperatorRow(
+        "subset", "`A subset B`: all of A is in B", _compare, lambda _, a, b: a <= b, expand=_subset_expand, share=same_elements
+    ),
+    OperatorRow(
         "len",
         "how many elements (a bag's with multiplicity)",
         _size,
@@ -328,7 +342,7 @@ ROWS = [
         smt=lambda s, n, c: s.length(c),
         call="len(c)",
     ),
-    Row(
+    OperatorRow(
         "set",
         "`{a, b, …}`: the set of these",
         _literal,
@@ -337,7 +351,7 @@ ROWS = [
         smt=lambda s, n, *xs: s.set_literal(n.type, xs),
         share=one_type,
     ),
-    Row(
+    OperatorRow(
         "all",
         "`T`, a type name as a set: all its values",
         _all_of,
@@ -345,7 +359,7 @@ ROWS = [
         native=lambda g, n: g.constant(n.type, _all(n.attr)),
         smt=lambda s, n: s.constant(n.type, _all(n.attr)),
     ),
-    Row(
+    OperatorRow(
         "minset",
         "the least element; of an empty set a fault",
         _extreme,
@@ -355,7 +369,7 @@ ROWS = [
         fault="min of an empty set",
         call="min(S)",
     ),
-    Row(
+    OperatorRow(
         "maxset",
         "the greatest element; of an empty set a fault",
         _extreme,
@@ -365,8 +379,8 @@ ROWS = [
         fault="max of an empty set",
         call="max(S)",
     ),
-    Row("subsets", "the set of all subsets", _subsets, _subsets_meaning, expand=_subsets_expand, call="subsets(S)"),
-    Row(
+    OperatorRow("subsets", "the set of all subsets", _subsets, _subsets_meaning, expand=_subsets_expand, call="subsets(S)"),
+    OperatorRow(
         "union_of",
         "what is in any of these sets",
         _union_of,
@@ -374,7 +388,7 @@ ROWS = [
         expand=_in_sets("exists"),
         call="union(sets)",
     ),
-    Row(
+    OperatorRow(
         "intersection_of",
         "what is in all of these sets; of no sets a fault",
         _intersection_of,
@@ -384,7 +398,7 @@ ROWS = [
         fault="the intersection of no sets",
         call="intersection(sets)",
     ),
-    Row(
+    OperatorRow(
         "only",
         "the only element of a set; of none or several a fault",
         lambda a, _: element(a[0]),
@@ -394,8 +408,8 @@ ROWS = [
         fault="the only element of a set of none or several",
         call="only(S)",
     ),
-    Row("range", "{a, …, b - 1}", _range, _range_meaning, expand=_range_expand, call="range(a, b)"),
-    Row(
+    OperatorRow("range", "{a, …, b - 1}", _range, _range_meaning, expand=_range_expand, call="range(a, b)"),
+    OperatorRow(
         "span",
         "`a..b`: {a, …, b}",
         _span,

@@ -28,7 +28,7 @@ class Undefined(Exception):
 
 
 @dataclass(frozen=True)
-class Row:
+class OperatorRow:
     """One operator.  `type(argument types, attr)` gives the type of the result, or raises TypeMismatch.  `meaning(node, *values)`
     gives the result: `node` is the Apply, `values` are the arguments.  `defined(node)` builds the condition under which there is
     one, and `fault` is the message where that is false."""
@@ -63,7 +63,7 @@ class Row:
         return self.call.partition("(")[2].rstrip(")").split(", ")
 
 
-TABLE: dict[str, Row] = {}  # all rows by name; `operators/__init__.py` fills it
+TABLE: dict[str, OperatorRow] = {}  # all rows by name; `operators/__init__.py` fills it
 
 
 # ── helpers for rows ─────────────────────────────────────────────────────────────────────────────────────────────────
@@ -92,7 +92,7 @@ def number(n: int) -> Const:
     return Const(types.Int(n, n), n)
 
 
-def simple(e: Expr) -> bool:
+def is_simple(e: Expr) -> bool:
     """Is it cheap enough to be evaluated twice?"""
     return isinstance(e, (Const, Local, Read))
 
@@ -101,7 +101,7 @@ _fresh = 0
 _fresh_lock = threading.Lock()
 
 
-def fresh(base: str) -> str:
+def fresh_name(base: str) -> str:
     """A binder name that occurs nowhere else."""
     global _fresh
     with _fresh_lock:
@@ -109,7 +109,7 @@ def fresh(base: str) -> str:
         return f"{base}#_{_fresh}"
 
 
-def names_made(at_least: int = 0) -> int:
+def advance_name_counter(at_least: int = 0) -> int:
     """The counter of fresh names, first raised to `at_least`.  Pass the counter of another process before using its expressions
     here, so that new names differ from those in them."""
     global _fresh
@@ -118,9 +118,9 @@ def names_made(at_least: int = 0) -> int:
         return _fresh
 
 
-def naming(args: tuple[Expr, ...], body: Callable[..., Expr]) -> Expr:
+def with_named_arguments(args: tuple[Expr, ...], body: Callable[..., Expr]) -> Expr:
     """`body` applied to the arguments; a Let names each that is not simple, so that it is evaluated once."""
-    names = [a if simple(a) else Local(a.type, fresh("t")) for a in args]
+    names = [a if is_simple(a) else Local(a.type, fresh_name("t")) for a in args]
     out = body(*names)
     for a, n in reversed(list(zip(args, names, strict=True))):
         if isinstance(n, Local) and n is not a:
@@ -128,13 +128,13 @@ def naming(args: tuple[Expr, ...], body: Callable[..., Expr]) -> Expr:
     return out
 
 
-def want(ok: bool, text: str, position: int | None = None) -> None:
+def require(ok: bool, text: str, position: int | None = None) -> None:
     if not ok:
         raise TypeMismatch(text, position)
 
 
-def want_type(ok: bool, wanted: str, given: types.Type, position: int | None = None) -> None:
-    """Like `want`, but the type is shown only if it is wrong: rules run for every node of every instance."""
+def require_type(ok: bool, wanted: str, given: types.Type, position: int | None = None) -> None:
+    """Like `require`, but the type is shown only if it is wrong: rules run for every node of every instance."""
     if not ok:
         raise TypeMismatch(f"{wanted}, not {types.show(given)}", position)
 

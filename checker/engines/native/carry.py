@@ -11,14 +11,14 @@ from dataclasses import dataclass, replace
 from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.core.program import Program
 from spectrace.checker.engines.native.codegen.conversions import Conversions
-from spectrace.checker.engines.native.codegen.emit import Bit, Fn
-from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.engines.native.codegen.emit import Bit, FunctionBuilder
+from spectrace.checker.engines.native.codegen.module import ModuleBuilder
 from spectrace.checker.engines.native.codegen.operands import Mem, Val
 from spectrace.checker.engines.native.codegen.property_bits import merge_properties
-from spectrace.checker.engines.native.codegen.standalone import text_of
-from spectrace.checker.engines.native.jit.machine import extracts
-from spectrace.checker.engines.native.jit.objects import load
-from spectrace.checker.engines.native.searching.finished import Carried, Finished
+from spectrace.checker.engines.native.codegen.standalone import render_module
+from spectrace.checker.engines.native.jit.machine import has_fast_bmi2
+from spectrace.checker.engines.native.jit.objects import load_module
+from spectrace.checker.engines.native.searching.finished import CarriedLevels, FinishedLevels
 
 MIN_TRANSITIONS = 1 << 18  # a search with fewer is repeated faster than the conversion is compiled
 OPTIMISE_FROM_STATES = 1 << 21  # from this many states on, it pays to optimise the conversion
@@ -26,14 +26,14 @@ CONVERT = [("ptr", "rows"), ("i64", "n"), ("ptr", "out"), ("ptr", "canonical"), 
 
 
 @dataclass
-class Earlier:
+class PreviousSearch:
     """The finished levels of a search, and what their rows and counters mean."""
 
-    levels: Finished
+    levels: FinishedLevels
     program: Program
     layout: StateLayout
 
-    def carried(self, program: Program, layout: StateLayout) -> Carried | None:
+    def carried(self, program: Program, layout: StateLayout) -> CarriedLevels | None:
         """These levels for the program of an instance with more room; None if it is better to start over."""
         saved = self.levels.saved
         if saved.transitions < MIN_TRANSITIONS or [a.name for a in program.actions] != [a.name for a in self.program.actions]:
@@ -42,13 +42,13 @@ class Earlier:
         bits = {(p.kind, p.name): bit for bit, p in enumerate(merge_properties(program).predicates)}
         old = merge_properties(self.program).predicates
         witnesses = {bits[old[bit].kind, old[bit].name]: found for bit, found in saved.witnesses.items()}
-        engine, _ = load(_conversion(self.layout, layout), draft=saved.ends[-1] < OPTIMISE_FROM_STATES)
-        return Carried(self.levels, replace(saved, witnesses=witnesses), engine.get_function_address("convert"), engine)
+        engine, _ = load_module(_conversion(self.layout, layout), unoptimised=saved.ends[-1] < OPTIMISE_FROM_STATES)
+        return CarriedLevels(self.levels, replace(saved, witnesses=witnesses), engine.get_function_address("convert"), engine)
 
 
 def _conversion(old: StateLayout, new: StateLayout) -> str:
-    """The LLVM IR of the function `convert`, which is described at `Carried`."""
-    fn, module = Fn("convert", CONVERT, "i64", "nounwind"), Module(extracts=extracts())
+    """The LLVM IR of the function `convert`, which is described at `CarriedLevels`."""
+    fn, module = FunctionBuilder("convert", CONVERT, "i64", "nounwind"), ModuleBuilder(extracts=has_fast_bmi2())
     gen = Conversions(fn, module)
     with fn.loop("%n") as (i, more, _):
         row, out = fn.word("%rows", fn.bin("mul", i, old.words)), fn.word("%out", fn.bin("mul", i, new.words))
@@ -71,7 +71,7 @@ def _conversion(old: StateLayout, new: StateLayout) -> str:
         fn.label(merged)
         fn.new(f"call i64 %canonical(ptr {out}, ptr {out}, i64 %plan)")
     fn.ret("i64 %n")
-    return text_of(module, fn)
+    return render_module(module, fn)
 
 
-__all__ = ["Earlier"]
+__all__ = ["PreviousSearch"]

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.checker.core.forgetting import Forgetting, ProcessReduction
+from spectrace.checker.core.forgetting import ProcessReduction, Reduction
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.layout import WORD, Slot, is_mask, layout
 from spectrace.checker.core.packing import StateLayout, pack, rank, write
@@ -20,10 +20,10 @@ from spectrace.checker.engines.native.searching.plan import LIST_MASK_WORDS
 _ALL = (1 << WORD) - 1
 
 
-class Tables:
+class ReductionTables:
     """The arrays for one instance.  `address` is valid as long as this object lives."""
 
-    def __init__(self, instance: Instance, places: StateLayout, forgetting: Forgetting) -> None:
+    def __init__(self, instance: Instance, places: StateLayout, forgetting: Reduction) -> None:
         self.instance, self.places = instance, places
         self._arrays: list[NDArray[np.generic]] = []
         self._masks: dict[frozenset[Rec], int] = {}
@@ -70,7 +70,7 @@ class Tables:
             words[word + at // WORD] |= 1 << at % WORD
         return words
 
-    def _list_record(self, name: str, forgetting: Forgetting) -> tuple[int, ...] | None:
+    def _list_record(self, name: str, forgetting: Reduction) -> tuple[int, ...] | None:
         """The record (kernels/forget_fields.py) of a network that is stored as a list.  None if it is not a list, if some kind of
         its messages may not be removed, or if the masks have no room for a bit per message."""
         t, place = self.places.types[name], self.places.slots[name]
@@ -149,4 +149,4 @@ def _hash(key: list[int]) -> int:
     return mixed
 
 
-__all__ = ["Tables"]
+__all__ = ["ReductionTables"]

@@ -16,16 +16,16 @@ def check_graph(exploration: Exploration, result: Result, limits: Limits | None 
     def check_refinement(result: Result) -> Result:
         from spectrace.checker.engines.native import refinement
 
-        return refinement.judge(exploration, result, limits) if exploration.in_memory else result
+        return refinement.check_refinements(exploration, result, limits) if exploration.in_memory else result
 
     def check_liveness(result: Result) -> Result:
         from spectrace.checker.engines.native.liveness import endless
 
-        return endless.judge(exploration, result)
+        return endless.check_liveness(exploration, result)
 
     def check_fairness(result: Result) -> Result:
         from spectrace.checker.engines.native.liveness import abstract_fairness
 
-        return abstract_fairness.judge(exploration, result, limits)
+        return abstract_fairness.check_abstract_fairness(exploration, result, limits)
 
     return check_state_graph(exploration.instance, result, check_refinement, check_liveness, check_fairness)

@@ -18,7 +18,7 @@ FIRST_ROOM = 64  # initial capacity of the successor buffer
 
 
 @dataclass(frozen=True)
-class Judged:
+class NativeEvaluation:
     """`hits`: is each predicate true?  `enabled`: has each action a step?  `faulty`: does some action run into a spec fault?"""
 
     hits: list[bool]
@@ -26,7 +26,7 @@ class Judged:
     faulty: bool
 
 
-class Judge:
+class NativeEvaluator:
     """Calls the machine code of an exploration, without the bound and the step properties."""
 
     def __init__(self, exploration: Exploration) -> None:
@@ -41,7 +41,7 @@ class Judge:
         self._room = FIRST_ROOM
         self._shared_bits = exploration.shared_bits if has_shared_bits(program) else None
 
-    def __call__(self, state: State) -> Judged:
+    def __call__(self, state: State) -> NativeEvaluation:
         row = np.array(self.compiled.layout.pack(state), dtype=np.uint64)
         if self._shared_bits:
             hits = sum(1 << k for k in self._shared_bits.true_predicates(range(self.predicates), row))
@@ -55,10 +55,12 @@ class Judge:
                 break
             self._room = n
             event[:] = 0
-        return Judged([bool(hits >> k & 1) for k in range(self.predicates)], (counts[: self.actions] > 0).tolist(), event[1] != 0)
+        return NativeEvaluation(
+            [bool(hits >> k & 1) for k in range(self.predicates)], (counts[: self.actions] > 0).tolist(), event[1] != 0
+        )
 
 
-def sample(exploration: Exploration, found: int, most: int) -> Iterator[State]:
+def sample_states(exploration: Exploration, found: int, most: int) -> Iterator[State]:
     """Up to `most` states, evenly spread over the search; none if a limit was hit before the search began.  found: the number of
     states that the search has found."""
     if exploration.search is None:
@@ -71,4 +73,4 @@ def sample(exploration: Exploration, found: int, most: int) -> Iterator[State]:
         at += len(block)
 
 
-__all__ = ["Judge", "Judged", "sample"]
+__all__ = ["NativeEvaluation", "NativeEvaluator", "sample_states"]

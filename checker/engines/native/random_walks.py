@@ -18,23 +18,23 @@ from numpy.typing import NDArray
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import State
-from spectrace.checker.deadline import Late, held, limited, until
+from spectrace.checker.deadline import TimeLimitExceeded, enforce_deadline, enforce_limits, memory_in_use
 from spectrace.checker.engines.native.codegen.property_bits import (
     has_shared_bits,
-    in_words,
     predicate_bits,
     predicates_without_bit,
+    split_into_words,
 )
-from spectrace.checker.engines.native.jit.compiled import Compiled
+from spectrace.checker.engines.native.jit.compiled import MachineCode
 from spectrace.checker.engines.native.kernels import random_fields as k
-from spectrace.checker.engines.native.kernels.kernel_code import kernels
+from spectrace.checker.engines.native.kernels.kernel_code import get_kernels
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.native.searching.halt import Halt
+from spectrace.checker.engines.native.searching.halt import HaltFlag
 from spectrace.checker.engines.native.searching.memory import address_of
-from spectrace.checker.engines.native.searching.search import Event, Search
+from spectrace.checker.engines.native.searching.search import MemorySearch, SearchEvent
 from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
-KERNELS = kernels("random_steps")
+KERNELS = get_kernels("random_steps")
 EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.DEADLOCKED: "deadlock"}
 RESULT_FIELDS = (k.TAKEN, k.STATS_UNION, k.LEAST_STEPS)  # the buffers with results
 FIRST_CAP = 1 << 8  # initial capacity for the successors of one state
@@ -50,7 +50,7 @@ NEVER = 1 << 62  # steps to a predicate that was not reached
 Rows = NDArray[np.uint64]
 
 
-class Walker(Exploration):
+class NativeWalker(Exploration):
     """Random walks through one instance, without symmetry.
 
     depth: the most steps of a walk.  drawn: returns a sample of the initial states; called if they cannot all be listed.
@@ -73,7 +73,7 @@ class Walker(Exploration):
     @cached_property
     def initial(self) -> Rows:
         """The initial states within the bound, or some of them if they are very many."""
-        search = Search(self._kernel(), Limits(max_memory=LISTED_BYTES))
+        search = MemorySearch(self._kernel(), Limits(max_memory=LISTED_BYTES))
         try:
             rows = search.initial_states()
         finally:
@@ -82,16 +82,16 @@ class Walker(Exploration):
 
     def explore(self, number: int, limits: Limits) -> tuple[Result, int]:
         """Runs `number` walks, stopping early at a finding or a limit.  Returns the result and the number of walks run.
-        Raises TooWide, Late, Full."""
+        Raises TooWide, TimeLimitExceeded, Full."""
         end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
-        with limited(end, None if limits.max_memory is None else limits.max_memory + held()):
+        with enforce_limits(end, None if limits.max_memory is None else limits.max_memory + memory_in_use()):
             result = Result(Verdict.UNKNOWN, exhaustive=False, fired={a.name: 0 for a in self.program.actions})
             if not len(self.initial):
                 return result, 0
-            loop = Loop(self, 0)
-            watchers = [Watcher(self, word) for word in in_words(predicates_without_bit(self.program))]
+            loop = WalkKernel(self, 0)
+            watchers = [WitnessWatcher(self, word) for word in split_into_words(predicates_without_bit(self.program))]
         KERNELS.load()  # now, not within the time limit
-        halt, status = Halt(), k.DONE
+        halt, status = HaltFlag(), k.DONE
         halt.others |= set(self.compiled.halts)
         loop.q[k.HALT] = address_of(halt.cell)
         for watcher in watchers:
@@ -102,9 +102,12 @@ class Walker(Exploration):
             while status == k.DONE and loop.q[k.WALK] < number:
                 walked, now = int(loop.q[k.WALK]), time.perf_counter()
                 left = min((now - began) * (number - walked) / max(1, walked), math.inf if end is None else end - now)
-                if left > self.compiled.worthwhile and now - began > self.compiled.worthwhile * HEAD_START:
-                    with suppress(Late, KeyboardInterrupt), until(end):  # the halt flag reports these in the next walk
-                        self.compiled.improve()
+                if left > self.compiled.break_even_seconds and now - began > self.compiled.break_even_seconds * HEAD_START:
+                    with (
+                        suppress(TimeLimitExceeded, KeyboardInterrupt),
+                        enforce_deadline(end),
+                    ):  # the halt flag reports these in the next walk
+                        self.compiled.optimise()
                         loop.use(self.compiled)
                         halt.others |= set(self.compiled.halts)
                 kept = loop.results()
@@ -128,7 +131,7 @@ class Walker(Exploration):
         result.transitions, result.depth = int(loop.q[k.STEPS]), int(loop.q[k.LONGEST])
         walk, at = int(loop.q[k.WALK]), int(loop.q[k.AT])
         if status in EVENTS:
-            event = Event(EVENTS[status], int(loop.q[k.WHICH]), walk, at)
+            event = SearchEvent(EVENTS[status], int(loop.q[k.WHICH]), walk, at)
             if has_shared_bits(self.program):
                 event = self.shared_bits.identify(event, self.last_row(walk))
             result = self._shorter(self._report(result, self._finding(event)))
@@ -160,17 +163,17 @@ class Walker(Exploration):
     def _rows(self, number: int) -> Rows:
         steps = self.depth
         if steps > MAX_RESERVED_STEPS:  # the walk may be far shorter, so it is measured first
-            loop = Loop(self, number)
+            loop = WalkKernel(self, number)
             loop.run(number + 1)
             steps = int(loop.q[k.LONGEST]) + 1
-        loop = Loop(self, number)
+        loop = WalkKernel(self, number)
         rows = np.zeros((steps + 1, self.compiled.layout.words), np.uint64)
         loop.q[k.RECORD] = address_of(rows)
         loop.run(number + 1)
         return rows[: loop.q[k.LONGEST] + 1]
 
     def _successors(self, row: bytes) -> set[bytes]:
-        loop = Loop(self, 0)
+        loop = WalkKernel(self, 0)
         return {r.tobytes() for r in loop.successors(np.frombuffer(row, np.uint64).copy())}
 
     def _shorter(self, result: Result) -> Result:
@@ -187,10 +190,10 @@ class Walker(Exploration):
         return result.with_(**{name: getattr(found, name) for name in ("verdict", "property", "message", "place", "trace")})
 
 
-class Loop:
+class WalkKernel:
     """The fields and buffers of the kernel.  `number`: the first walk."""
 
-    def __init__(self, walker: Walker, number: int) -> None:
+    def __init__(self, walker: NativeWalker, number: int) -> None:
         compiled, program = walker.compiled, walker.program
         self.words = compiled.layout.words
         actions = len(program.actions)
@@ -225,7 +228,7 @@ class Loop:
             self.q[field] = value
         self.use(compiled)
 
-    def use(self, compiled: Compiled) -> None:
+    def use(self, compiled: MachineCode) -> None:
         """Sets the functions of the spec."""
         self.q[k.EXPAND], self.q[k.CHECK], self.q[k.TOUCHED] = (compiled.addresses[n] for n in ("expand", "check", "touched"))
 
@@ -266,10 +269,10 @@ class Loop:
             array[:] = before
 
 
-class Watcher(Loop):
+class WitnessWatcher(WalkKernel):
     """Takes the same walks again, to look for `reachable` properties that have no bit in the kernel."""
 
-    def __init__(self, walker: Walker, predicates: Sequence[int]) -> None:
+    def __init__(self, walker: NativeWalker, predicates: Sequence[int]) -> None:
         super().__init__(walker, 0)
         self.predicates = predicates
         self.code = walker.shared_bits.compile_predicates(predicates)
@@ -277,7 +280,7 @@ class Watcher(Loop):
         self.q[k.STOP] = 0
         self.q[k.WATCH] = (1 << len(predicates)) - 1
 
-    def catch_up(self, leader: Loop) -> None:
+    def catch_up(self, leader: WalkKernel) -> None:
         """Runs the walks that the other loop has finished."""
         self.q[k.EXPAND] = leader.q[k.EXPAND]
         kept = self.results()
@@ -286,4 +289,4 @@ class Watcher(Loop):
             self.restore(kept)
 
 
-__all__ = ["Walker"]
+__all__ = ["NativeWalker"]

@@ -15,70 +15,76 @@ from typing import Any
 import numpy as np
 
 from spectrace.checker.core import ir
-from spectrace.checker.core.instance import Refinement
+from spectrace.checker.core.instance import BoundRefinement
 from spectrace.checker.core.layout import Slot
 from spectrace.checker.core.lower import lower
-from spectrace.checker.core.meaning import Fault
+from spectrace.checker.core.meaning import EvaluationError
 from spectrace.checker.core.packing import StateLayout, state_layout
 from spectrace.checker.core.program import Program, ProgramAction
-from spectrace.checker.core.refinement import allowed
+from spectrace.checker.core.refinement import is_abstract_step
 from spectrace.checker.core.total import TotalExpressions
 from spectrace.checker.core.traversal import reads
-from spectrace.checker.deadline import until
+from spectrace.checker.deadline import enforce_deadline
 from spectrace.checker.engines.endless import remaining_limits
 from spectrace.checker.engines.native.codegen.compile import compile_program
 from spectrace.checker.engines.native.kernels import refinement_fields as k
 from spectrace.checker.engines.native.kernels.fields import NO_PARENT
-from spectrace.checker.engines.native.kernels.kernel_code import kernels
+from spectrace.checker.engines.native.kernels.kernel_code import get_kernels
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.engines.native.searching.partition import Partition
-from spectrace.checker.engines.refinement import checked, comes_first, due, violated, wrong_step
+from spectrace.checker.engines.refinement import (
+    append_wrong_step,
+    comes_first,
+    refinements_to_check,
+    report_refinement_violation,
+    run_refinement_check,
+)
 from spectrace.checker.engines.replay import Disagreement
 from spectrace.checker.verdict import Limits, Result, Trace, Verdict
 
-KERNELS = kernels("refinement")
+KERNELS = get_kernels("refinement")
 FIRST_CAP, FIRST_STEPS = 1 << 8, 1 << 10
 
 
-def judge(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
+def check_refinements(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
     """Checks the refinements after a search, and updates its result."""
     started, seconds = time.perf_counter(), remaining_limits(result, limits).time_limit
 
     def within() -> Result:
-        with until(None if seconds is None else started + seconds):
+        with enforce_deadline(None if seconds is None else started + seconds):
             return _judged(exploration, result)
 
-    found = checked(exploration.instance.refinements, result, within)
+    found = run_refinement_check(exploration.instance.refinements, result, within)
     found.seconds["refinement"] = time.perf_counter() - started
     return found
 
 
 def _judged(exploration: Exploration, result: Result) -> Result:
-    for r in due(exploration.instance, result):
-        check = Check(exploration, r)
+    for r in refinements_to_check(exploration.instance, result):
+        check = RefinementChecker(exploration, r)
         try:
             trace = check.counterexample()
-        except (Fault, Disagreement):
+        except (EvaluationError, Disagreement):
             if result.verdict is Verdict.HOLDS:
                 raise
             continue  # after a limit, the mapping may be undefined in a state that was not stored
         if trace is not None and comes_first(trace, result):
-            return violated(result, r, trace)
+            return report_refinement_violation(result, r, trace)
         if not check.steps and result.exhaustive:
             result.warnings.append(f"refinement {r.name} holds vacuously: no step changes the abstract state")
     return result
 
 
-class Check:
+class RefinementChecker:
     """Checks one refinement."""
 
-    def __init__(self, exploration: Exploration, r: Refinement) -> None:
+    def __init__(self, exploration: Exploration, r: BoundRefinement) -> None:
         assert exploration.search
         self.exploration, self.search, self.refinement = exploration, exploration.search, r
         self.steps = 0  # distinct abstract steps seen
         self.abstract = compile_program(lower(r.abstract), False, seconds=exploration.seconds)
-        program, self.places = mapping(exploration.program, r)
+        program, self.places = build_mapping_program(exploration.program, r)
         self.mapping = compile_program(program, False, places=self.places, seconds=exploration.seconds)
         for code in (self.abstract, self.mapping):
             self.search.halt_with(code.halts)
@@ -93,12 +99,12 @@ class Check:
         if not found:
             return None
         way, first = min(((self.exploration.trace(n), first) for n, first in found), key=lambda x: len(x[0]) + (not x[1]))
-        return way if first else wrong_step(self.exploration.instance, self.refinement, way)
+        return way if first else append_wrong_step(self.exploration.instance, self.refinement, way)
 
     def _first_violation(self, part: Partition) -> tuple[int, bool] | None:
         """The id of the first state of a partition that violates the refinement, with True if it is an initial state that the
         abstract spec does not allow, and False if it is the source of a forbidden step.  None if there is none."""
-        f, n = Functions(self), part.parts
+        f, n = RefinementFunctions(self), part.parts
         initial = np.flatnonzero(part.parent_ids() == NO_PARENT).astype(np.int64)
         for state in initial[self._not_initial(self.images(part, f, initial))][:1]:
             return int(state) * n + part.me, True
@@ -112,7 +118,7 @@ class Check:
         self.search.check_halt(True)
         return None
 
-    def images(self, part: Partition, f: Functions, states: Any) -> Any:
+    def images(self, part: Partition, f: RefinementFunctions, states: Any) -> Any:
         """The abstract rows of these states."""
         rows = np.zeros((len(states), self.abstract.layout.words), np.uint64)
         self.search.check_halt(KERNELS.images(part.p, f.q, states, address_of(rows)) == len(states))
@@ -121,14 +127,16 @@ class Check:
     def _not_initial(self, rows: Any) -> Any:
         """For each of these abstract states, whether it is not an initial state."""
         different, of = np.unique(rows, axis=0, return_inverse=True)
-        wrong = [not allowed(self.refinement, None, self.abstract.layout.unpack([int(w) for w in row])) for row in different]
+        wrong = [
+            not is_abstract_step(self.refinement, None, self.abstract.layout.unpack([int(w) for w in row])) for row in different
+        ]
         return np.array(wrong, bool)[of.reshape(-1)]
 
 
-class Functions:
+class RefinementFunctions:
     """The functions of both specs and their buffers, as the kernels use them."""
 
-    def __init__(self, check: Check) -> None:
+    def __init__(self, check: RefinementChecker) -> None:
         exploration, abstract, mapping = check.exploration, check.abstract, check.mapping
         self.words, self.width = exploration.compiled.layout.words, abstract.layout.words
         actions = len(exploration.program.actions) + len(check.refinement.abstract.actions)
@@ -169,7 +177,7 @@ class Functions:
             KERNELS.rehash(part.p, self.q, self.slots, at)
 
 
-def mapping(program: Program, r: Refinement) -> tuple[Program, StateLayout]:
+def build_mapping_program(program: Program, r: BoundRefinement) -> tuple[Program, StateLayout]:
     """A program whose only action writes the abstract state into the words after the concrete one, and the layout of both."""
     total, base = TotalExpressions(program.instance).total, state_layout(program.vars)
     behind = state_layout({f"{name} of {r.name}": v.type for name, v in r.abstract.vars.items()})

@@ -21,10 +21,10 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.checker.core.binder import work
+from spectrace.checker.core.binder import estimate_work
 from spectrace.checker.core.bounds import describes_overflow, undo_restore
-from spectrace.checker.core.forgetting import Forgetting
-from spectrace.checker.core.initial import NoRoom, initial_states, no_value
+from spectrace.checker.core.forgetting import Reduction
+from spectrace.checker.core.initial import InitialOverflowError, initial_states, initial_value_error
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import ErrorKind, Expr, If, Read
 from spectrace.checker.core.layout import TooWide
@@ -32,41 +32,47 @@ from spectrace.checker.core.lower import lower
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.operators.table import TRUE, apply
 from spectrace.checker.core.packing import StateLayout, state_layout
-from spectrace.checker.core.program import Program, Site, StepCheck
+from spectrace.checker.core.program import ErrorSite, Program, StepCheck
 from spectrace.checker.core.ranks import BOUND_RANK, STEP_RANK
-from spectrace.checker.core.renaming import renamed
-from spectrace.checker.core.switches import switched_off
+from spectrace.checker.core.renaming import rename_identities
+from spectrace.checker.core.switches import find_disabled_actions
 from spectrace.checker.core.symmetry import display_names
 from spectrace.checker.core.traversal import rewrite
-from spectrace.checker.core.types import BOOL, MapOf, Type, children, is_vast, sorts_in
-from spectrace.checker.deadline import Full, Late, held, left, limited, until
+from spectrace.checker.core.types import BOOL, MapOf, Type, children, is_sparse, sorts_in
+from spectrace.checker.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_deadline,
+    enforce_limits,
+    memory_in_use,
+    seconds_left,
+)
 from spectrace.checker.engines.native.codegen.property_bits import (
     has_shared_bits,
-    in_words,
     merge_properties,
     predicate_bits,
+    split_into_words,
     step_bits,
 )
 from spectrace.checker.engines.native.codegen.shortcuts import ALL, Shortcuts
-from spectrace.checker.engines.native.forget_tables import Tables
+from spectrace.checker.engines.native.forget_tables import ReductionTables
 from spectrace.checker.engines.native.jit import program_cache
-from spectrace.checker.engines.native.jit.compiled import CANONICAL_VERSION, Compiled, Recipe
-from spectrace.checker.engines.native.jit.objects import load
-from spectrace.checker.engines.native.searching.checkpoint import SORTED, Checkpoint, Folder, Saved
-from spectrace.checker.engines.native.searching.findings import Known
-from spectrace.checker.engines.native.searching.finished import Carried, NotCarried
-from spectrace.checker.engines.native.searching.search import Kernel, Search, memory_of
-from spectrace.checker.engines.native.searching.search import Outcome as SearchOutcome
-from spectrace.checker.engines.native.searching.states import States
-from spectrace.checker.engines.native.vacuous import Guard, antecedents, false_guards, true_somewhere
-from spectrace.checker.engines.replay import as_step, faults, judged, outcomes
+from spectrace.checker.engines.native.jit.compiled import CANONICAL_VERSION, MachineCode, Recipe
+from spectrace.checker.engines.native.jit.objects import load_module
+from spectrace.checker.engines.native.searching.checkpoint import SORTED, Checkpoint, SavedLevels, SearchFolder
+from spectrace.checker.engines.native.searching.findings import SearchCounters
+from spectrace.checker.engines.native.searching.finished import CarriedLevels, CarryFailed
+from spectrace.checker.engines.native.searching.search import Kernel, MemorySearch, SearchOutcome, memory_budget
+from spectrace.checker.engines.native.searching.states import StateStore
+from spectrace.checker.engines.native.vacuous import ActionGuard, antecedents, false_guards, true_somewhere
+from spectrace.checker.engines.replay import as_step, evaluate_property, find_errors, outcomes
 from spectrace.checker.errors import BindError
 from spectrace.checker.source import line_name
 from spectrace.checker.verdict import Finding, Limits, LocatedError, Progress, Result, Step, Trace, Verdict
 
 if TYPE_CHECKING:
-    from spectrace.checker.engines.native.carry import Earlier
-    from spectrace.checker.engines.native.searching.external import External
+    from spectrace.checker.engines.native.carry import PreviousSearch
+    from spectrace.checker.engines.native.searching.external import DiskSearch
     from spectrace.checker.engines.native.shared_bits import SharedBits
 
 MAX_INITIAL = 10_000  # initial states that are searched for the first state of a trace
@@ -76,7 +82,7 @@ MIN_REPETITION_BYTES = 1 << 24  # the least memory for a search that is repeated
 class Exploration:
     """One native exploration of an instance.  It keeps the states until closed."""
 
-    walking = False  # see `prepare` in codegen/compile.py
+    walking = False  # see `generate_ir` in codegen/compile.py
     in_memory = True  # are the states available for liveness and refinement checks?
 
     def __init__(
@@ -85,18 +91,18 @@ class Exploration:
         symmetry: bool = True,
         deadlock: bool = True,
         shortcuts: Shortcuts = ALL,
-        forgetting: Forgetting | None = None,
+        forgetting: Reduction | None = None,
     ) -> None:
         self.instance, self.deadlock, self.shortcuts = instance, deadlock, shortcuts
         self.forgetting = forgetting
         self.inexact_deadlocks = deadlock and forgetting is not None and not forgetting.exact
         self.symmetry = symmetry and any(n > 1 for n in instance.sorts.values())
         self.compile_seconds = 0.0
-        self.search: States | None = None
+        self.search: StateStore | None = None
         self._held = ExitStack()  # the folders that are in use
         self._saved: Path | None = None  # the folder from which a later search can resume
         self.outcome: SearchOutcome | None = None
-        self.earlier: Earlier | None = None  # the levels of a search with less room, from which `run` continues
+        self.earlier: PreviousSearch | None = None  # the levels of a search with less room, from which `run` continues
 
     @property
     def seconds(self) -> float:
@@ -104,7 +110,7 @@ class Exploration:
         return self.outcome.seconds if self.outcome else 0.0
 
     @cached_property
-    def _cached(self) -> program_cache.Kept | None:
+    def _cached(self) -> program_cache.CachedProgram | None:
         """The cached program and recipe for this instance and these settings."""
         return None if self.forgetting else program_cache.read(self.instance, self._settings)
 
@@ -122,7 +128,7 @@ class Exploration:
         return self._cached.antecedents if self._cached else list(antecedents(self.instance, self.program))
 
     @cached_property
-    def compiled(self) -> Compiled:
+    def compiled(self) -> MachineCode:
         """The machine code.  Raises TooWide."""
         started, symmetry = time.perf_counter(), self.symmetry
 
@@ -131,40 +137,42 @@ class Exploration:
 
         found = self._cached.recipe.kept(write) if self._cached else None
         if found is None:
-            recipe, modules = self._prepared(draft=True)
-            found = recipe.compiled([load(ir, draft=True) for ir in modules], write)
+            recipe, modules = self._prepared(unoptimised=True)
+            found = recipe.compiled([load_module(ir, unoptimised=True) for ir in modules], write)
             if not self.forgetting:
-                program_cache.write(self.instance, self._settings, program_cache.Kept(self.program, self.antecedents, recipe))
+                program_cache.write(
+                    self.instance, self._settings, program_cache.CachedProgram(self.program, self.antecedents, recipe)
+                )
         self.compile_seconds = time.perf_counter() - started
         return found
 
-    def _prepared(self, draft: bool = False, symmetry: bool | None = None) -> tuple[Recipe, list[str]]:
-        from spectrace.checker.engines.native.codegen.compile import prepare
+    def _prepared(self, unoptimised: bool = False, symmetry: bool | None = None) -> tuple[Recipe, list[str]]:
+        from spectrace.checker.engines.native.codegen.compile import generate_ir
 
         symmetry = self.symmetry if symmetry is None else symmetry
-        extra = {f"antecedents{i}": [e for _, e in word] for i, word in enumerate(in_words(self.antecedents))}
+        extra = {f"antecedents{i}": [e for _, e in word] for i, word in enumerate(split_into_words(self.antecedents))}
         if self.inexact_deadlocks:
             extra["terminal"] = [self.program.terminal]
         if self.forgetting and not self.forgetting.exact and self.program.steps:
             extra["idle"] = [_false_of_no_change(p) for p in merge_properties(self.program).steps]
         try:
-            return prepare(self.program, symmetry, extra, self.shortcuts, self._state_layout(), self.walking, draft)
+            return generate_ir(self.program, symmetry, extra, self.shortcuts, self._state_layout(), self.walking, unoptimised)
         except TooWide as why:
             raise TooWide(f"{why} ({self._file_and_line(why.span)})" if why.span else str(why)) from None
 
     def _state_layout(self) -> StateLayout:
         return state_layout(self.program.vars)
 
-    def _search(self, *settings: Any) -> Search:
-        return Search(*settings)
+    def _search(self, *settings: Any) -> MemorySearch:
+        return MemorySearch(*settings)
 
     def run(
         self,
         limits: Limits | None = None,
         threads: int = 1,
         progress: Callable[[Progress], None] | None = None,
-        folder: Folder | None = None,
-        disk: Callable[[], Folder] | None = None,
+        folder: SearchFolder | None = None,
+        disk: Callable[[], SearchFolder] | None = None,
     ) -> Result:
         """Explores; the result has traces and warnings.  folder: where finished levels are saved.  disk: gives the folder in
         which the search continues when memory is full.  Raises TooWide, Unusable."""
@@ -172,13 +180,13 @@ class Exploration:
         started = time.perf_counter()
         self.end = None if limits.time_limit is None else started + limits.time_limit
         try:
-            with limited(self.end, None if limits.max_memory is None else limits.max_memory + held()):
+            with enforce_limits(self.end, None if limits.max_memory is None else limits.max_memory + memory_in_use()):
                 self.compiled  # noqa: B018
                 carried = self._carried()
-            rest = None if self.end is None else left(self.end)
-        except (Late, Full) as over:
+            rest = None if self.end is None else seconds_left(self.end)
+        except (TimeLimitExceeded, MemoryLimitExceeded) as over:
             seconds = {"compile": time.perf_counter() - started, "explore": 0.0, "total": time.perf_counter() - started}
-            why = "time" if isinstance(over, Late) else "memory"
+            why = "time" if isinstance(over, TimeLimitExceeded) else "memory"
             return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=why, symmetry=self.symmetry, seconds=seconds)
         bounds = replace(limits, time_limit=rest)
         try:
@@ -200,33 +208,33 @@ class Exploration:
         bits.  limits: those that the search had."""
         if not has_shared_bits(self.program):
             return outcome
-        from spectrace.checker.engines.native.shared_bits import Repetitions
+        from spectrace.checker.engines.native.shared_bits import RepeatedSearch
 
         assert self.search
         if limits.max_memory is not None:
             limits = replace(limits, max_memory=max(limits.max_memory - self.search.used_bytes, MIN_REPETITION_BYTES))
         end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit - outcome.seconds
 
-        def repeat(kernel: Kernel, max_depth: int | None) -> Search:
+        def repeat(kernel: Kernel, max_depth: int | None) -> MemorySearch:
             seconds = None if end is None else max(0.0, end - time.perf_counter())
             return self._search(kernel, replace(limits, max_depth=max_depth, time_limit=seconds), threads)
 
-        return Repetitions(self.shared_bits, self.search, repeat).resolve(outcome)
+        return RepeatedSearch(self.shared_bits, self.search, repeat).resolve(outcome)
 
-    def _carried(self) -> Carried | None:
+    def _carried(self) -> CarriedLevels | None:
         earlier, self.earlier = self.earlier, None
         found = earlier.carried(self.program, self.compiled.layout) if earlier else None
         if earlier and not found:
             earlier.levels.close()
         return found
 
-    def finished_levels(self) -> Earlier | None:
+    def finished_levels(self) -> PreviousSearch | None:
         """The finished levels that this search leaves for one with more room; None if the states are not in memory.  They stay
         valid after `close`."""
-        from spectrace.checker.engines.native.carry import Earlier
+        from spectrace.checker.engines.native.carry import PreviousSearch
 
-        levels = self.search.finished() if isinstance(self.search, Search) else None
-        return Earlier(levels, self.program, self.compiled.layout) if levels else None
+        levels = self.search.finished() if isinstance(self.search, MemorySearch) else None
+        return PreviousSearch(levels, self.program, self.compiled.layout) if levels else None
 
     @property
     def _graph_property(self) -> str | None:
@@ -239,26 +247,26 @@ class Exploration:
         limits: Limits,
         threads: int,
         progress: Callable[[Progress], None] | None,
-        folder: Folder | None,
-        disk: Callable[[], Folder] | None,
-        carried: Carried | None,
+        folder: SearchFolder | None,
+        disk: Callable[[], SearchFolder] | None,
+        carried: CarriedLevels | None,
     ) -> SearchOutcome:
         """Searches in memory, and then from disk if that is necessary and allowed."""
-        places, better = self._layout_hash(), (self.compiled.worthwhile, self._improved)
+        places, better = self._layout_hash(), (self.compiled.break_even_seconds, self._improved)
         if folder:
             self._held.callback(folder.hold())
         saved = folder.read(places) if folder else None
         self._began = time.perf_counter(), time.process_time()
         if folder and saved and saved[0] == SORTED:
-            known = Known(**{name: saved[1][name] for name in Known.__dataclass_fields__})
-            settings = self._kernel(), limits, threads, memory_of(limits)
+            known = SearchCounters(**{name: saved[1][name] for name in SearchCounters.__dataclass_fields__})
+            settings = self._kernel(), limits, threads, memory_budget(limits)
             return self._from_disk(self._external(folder, saved[1], known, settings, (progress, better)))
         words = self.compiled.layout.words
-        checkpoint = Checkpoint(folder, words, places, Saved.of(saved[1]) if saved else None) if folder else None
+        checkpoint = Checkpoint(folder, words, places, SavedLevels.of(saved[1]) if saved else None) if folder else None
         self.search = search = self._search(self._kernel(), limits, threads, progress, better, checkpoint, carried)
         try:
             outcome = search.run()
-        except NotCarried:
+        except CarryFailed:
             outcome = None
         finally:
             if checkpoint:
@@ -294,21 +302,21 @@ class Exploration:
 
     def _external(
         self,
-        folder: Folder,
+        folder: SearchFolder,
         saved: dict[str, Any] | None,
-        known: Known,
+        known: SearchCounters,
         settings: tuple[Kernel, Limits, int, int],
         callbacks: tuple[Callable[[Progress], None] | None, tuple[float, Callable[[], Kernel]] | None],
-    ) -> External:
+    ) -> DiskSearch:
         """A search from disk.  saved: the data of the checkpoint to resume from, if any.  settings: the kernel, the limits, the
-        number of threads, and the bytes of memory.  callbacks: `progress` and `better`, as for `Search`."""
-        from spectrace.checker.engines.native.searching.external import Clock, External
-        from spectrace.checker.engines.native.searching.levels import Levels
+        number of threads, and the bytes of memory.  callbacks: `progress` and `better`, as for `MemorySearch`."""
+        from spectrace.checker.engines.native.searching.external import DiskSearch, SearchClock
+        from spectrace.checker.engines.native.searching.levels import DiskLevels
 
-        levels = Levels(folder, self.compiled.layout.words, self._layout_hash(), saved)
-        return External(*settings, levels, known, Clock(*self._began, self.end), *callbacks)
+        levels = DiskLevels(folder, self.compiled.layout.words, self._layout_hash(), saved)
+        return DiskSearch(*settings, levels, known, SearchClock(*self._began, self.end), *callbacks)
 
-    def _from_disk(self, search: External) -> SearchOutcome:
+    def _from_disk(self, search: DiskSearch) -> SearchOutcome:
         self.search, folder = search, search.levels.folder
         outcome = search.run()
         if search.levels.committed and folder.resumable:
@@ -318,7 +326,7 @@ class Exploration:
         return outcome
 
     def _improved(self) -> Kernel:
-        self.compiled.improve()
+        self.compiled.optimise()
         return self._kernel()
 
     def _layout_hash(self) -> str:
@@ -332,8 +340,8 @@ class Exploration:
         return hashlib.sha256(repr((layout.words, slots, types, *forms)).encode()).hexdigest()
 
     @cached_property
-    def _tables(self) -> Tables | None:
-        return Tables(self.instance, self.compiled.layout, self.forgetting) if self.forgetting else None
+    def _tables(self) -> ReductionTables | None:
+        return ReductionTables(self.instance, self.compiled.layout, self.forgetting) if self.forgetting else None
 
     def _kernel(self) -> Kernel:
         at = self.compiled.addresses
@@ -391,7 +399,7 @@ class Exploration:
         if found:  # an overflow comes first
             return self._report(result, min(found, key=lambda f: (f.error_kind is not ErrorKind.OVERFLOW, f.key)))
         if o.exhausted and o.distinct and not self.forgetting:  # reduction might falsify the warnings
-            with suppress(Late), until(self.end):
+            with suppress(TimeLimitExceeded), enforce_deadline(self.end):
                 result.warnings = self.warnings(result)
         return result.concluded(p.name for p in predicates if p.kind == "reachable")
 
@@ -413,7 +421,7 @@ class Exploration:
             return Finding(e.depth + 1, Finding.RANKS["step"], e.which, e.state_id)
         if e.kind == "fault":
             site = self.compiled.sites[e.which]
-            asked = (i for i, p in enumerate(self.program.steps) if site in [Site.of(c) for c in p.checks])
+            asked = (i for i, p in enumerate(self.program.steps) if site in [ErrorSite.of(c) for c in p.checks])
             index = next((STEP_RANK + i for i in asked), 0)
             return Finding(
                 e.depth, Finding.RANKS["fault"], index, e.state_id, site.text, self._file_and_line(site.span), site.kind
@@ -440,19 +448,19 @@ class Exploration:
             )
         return self._faulty(result, trace, last, f)
 
-    def _initial_fault(self, site: Site) -> BindError:
+    def _initial_fault(self, site: ErrorSite) -> BindError:
         """The error for a spec fault in an initial value.  It names the last variable that is declared on or before the line of
         the fault."""
         line = site.span.line if site.span else 0
         declared = [v for v in self.instance.vars.values() if v.span]
         v = max(declared, key=lambda v: (v.span.line <= line, v.span.line))  # type: ignore[union-attr]
-        return no_value(self.instance, v, site.text)
+        return initial_value_error(self.instance, v, site.text)
 
     def _initial_rooms(self) -> dict[str, int]:
         """The rooms that are too small for an initial value; empty if the first MAX_INITIAL states fit."""
         try:
             deque(islice(initial_states(self.instance), MAX_INITIAL), 0)
-        except NoRoom as why:
+        except InitialOverflowError as why:
             return why.needs
         return {}
 
@@ -462,7 +470,7 @@ class Exploration:
     def _bad_step(self, trace: Trace, last: State, index: int) -> Trace:
         prop = [p for p in self.instance.properties if p.kind == "step"][index]
         for action, outcome in outcomes(self.instance, last):
-            if outcome.state is not None and judged(self.instance, prop, last, outcome.state) is False:
+            if outcome.state is not None and evaluate_property(self.instance, prop, last, outcome.state) is False:
                 return Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
         raise AssertionError("the native engine and the definition disagree about a step property")
 
@@ -478,11 +486,11 @@ class Exploration:
         """The spec faults in a state.  index: that of a `Finding`; 0 for actions, STEP_RANK + i for step
         property i, otherwise a state property."""
         if index == 0:
-            return faults(self.instance, state)
+            return find_errors(self.instance, state)
         if STEP_RANK <= index < BOUND_RANK:
             steps = [p for p in self.instance.properties if p.kind == "step"]
-            return faults(self.instance, state, steps[index - STEP_RANK])
-        return faults(self.instance, state, next(p for p, at in self.instance.asked() if at == index))
+            return find_errors(self.instance, state, steps[index - STEP_RANK])
+        return find_errors(self.instance, state, next(p for p, at in self.instance.asked() if at == index))
 
     # behaviours
 
@@ -522,16 +530,16 @@ class Exploration:
     def _initial_state(self, row: bytes) -> State:
         """The first initial state with this row; if there are very many, or they take long to find, the unpacked row."""
         initial, vast = initial_states(self.instance), any(map(_has_vast, self.program.vars.values()))
-        quick = sum(work(v.init) for v in self.instance.vars.values()) < MAX_INITIAL
+        quick = sum(estimate_work(v.init) for v in self.instance.vars.values()) < MAX_INITIAL
         some = initial if vast else islice(initial, MAX_INITIAL if quick else 0)
         found = next((s for s in some if self.row(s) == row), None)
         if found is not None:
             return found
         state = self.compiled.layout.unpack([int(w) for w in np.frombuffer(row, np.uint64)])
         names = display_names(self.instance, state)  # the canonical form may have renamed the identity parameters
-        return {name: renamed(value, names) for name, value in state.items()}
+        return {name: rename_identities(value, names) for name, value in state.items()}
 
-    def way_through(self, states: list[State]) -> Trace | None:
+    def trace_through(self, states: list[State]) -> Trace | None:
         """A shortest behaviour to the first of these states, continued through the others; None if the search has not found the
         first.  With symmetry, identities may be renamed."""
         assert self.search
@@ -543,20 +551,20 @@ class Exploration:
 
     def count_canonical(self, rows: NDArray[np.uint64]) -> int:
         """The number of distinct canonical forms of these rows."""
-        search = Search(self._kernel(), Limits())
+        search = MemorySearch(self._kernel(), Limits())
         try:
             return len({search.canonical(row).tobytes() for row in rows})
         finally:
             search.close()
 
-    def needs_idle_steps(self, depth: int | None) -> bool:
+    def needs_stuttering_steps(self, depth: int | None) -> bool:
         """Could stuttering steps, which an inexact reduction drops, change the verdict?  A step property may be false of such a
         step, and a state whose only steps are such is no deadlock.  depth: the last level in which to look for such states."""
         assert self.search
         at = self.compiled.addresses
         if "idle" in at and self.search.sweep(at["idle"], (1 << len(step_bits(self.program))) - 1):
             return True
-        return self.inexact_deadlocks and self.search.has_stuck(at["terminal"], depth)
+        return self.inexact_deadlocks and self.search.has_deadlock(at["terminal"], depth)
 
     def states(self) -> Iterator[State]:
         """Every state found (one of each orbit, under symmetry); none if a limit came before the search."""
@@ -570,7 +578,7 @@ class Exploration:
         """Actions that never happened, although the instance does not switch them off, and invariants that hold vacuously."""
         within = "" if result.exhaustive else "under the view" if result.viewed else "within the bound"
         never = [name for name, count in result.fired.items() if count == 0]
-        result.switched_off = switched_off(self.instance, never) if never else {}
+        result.switched_off = find_disabled_actions(self.instance, never) if never else {}
         dead = [name for name in never if name not in result.switched_off]
         assert self.search
         guards = false_guards(self.program, dead, self.true_somewhere) if dead else {}
@@ -592,7 +600,7 @@ class Exploration:
         """A mask with bit k set if antecedents[k] is true in some state found."""
         assert self.search
         mask = first = 0
-        for i, word in enumerate(in_words(self.antecedents)):
+        for i, word in enumerate(split_into_words(self.antecedents)):
             mask |= self.search.sweep(self.compiled.addresses[f"antecedents{i}"], (1 << len(word)) - 1) << first
             first += len(word)
         return mask
@@ -613,10 +621,10 @@ def _false_of_no_change(p: StepCheck) -> Expr:
 
 
 def _has_vast(t: Type) -> bool:
-    return (isinstance(t, MapOf) and is_vast(t)) or any(map(_has_vast, children(t)))
+    return (isinstance(t, MapOf) and is_sparse(t)) or any(map(_has_vast, children(t)))
 
 
-def _dead_action_warning(action: str, guard: Guard | None, within: str) -> str:
+def _dead_action_warning(action: str, guard: ActionGuard | None, within: str) -> str:
     """The warning about an action that never happened.  within: what kept the search from some states, if anything did."""
     line = f" (line {line_name(guard.line)})" if guard and guard.line else ""
     if not within:

@@ -16,13 +16,18 @@ import numpy as np
 from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.core.program import Program
 from spectrace.checker.engines.native.codegen.compile import compile_program
-from spectrace.checker.engines.native.codegen.property_bits import in_words, predicate_bits, predicates_without_bit, step_bits
-from spectrace.checker.engines.native.jit.compiled import Compiled
-from spectrace.checker.engines.native.searching.findings import Event
+from spectrace.checker.engines.native.codegen.property_bits import (
+    predicate_bits,
+    predicates_without_bit,
+    split_into_words,
+    step_bits,
+)
+from spectrace.checker.engines.native.jit.compiled import MachineCode
+from spectrace.checker.engines.native.searching.findings import SearchEvent
 from spectrace.checker.engines.native.searching.partition import Kernel, Rows
-from spectrace.checker.engines.native.searching.search import Outcome, Search
-from spectrace.checker.engines.native.searching.states import States
-from spectrace.checker.engines.replay import Disagreement, judged, outcomes
+from spectrace.checker.engines.native.searching.search import MemorySearch, SearchOutcome
+from spectrace.checker.engines.native.searching.states import StateStore
+from spectrace.checker.engines.replay import Disagreement, evaluate_property, outcomes
 
 CHECK = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p, ctypes.c_void_p, ctypes.c_int64)
 
@@ -34,13 +39,13 @@ class SharedBits:
         self.program = program
         self.layout = layout
         self._bits = {"predicate": predicate_bits(program), "step": step_bits(program)}
-        self._compiled: dict[tuple[int, ...], Compiled] = {}
+        self._compiled: dict[tuple[int, ...], MachineCode] = {}
 
     def members(self, kind: str, bit: int) -> Sequence[int]:
         """The indices that a bit stands for in an event of this kind."""
         return self._bits[kind][bit] if kind in self._bits else [bit]
 
-    def compile_predicates(self, indices: Sequence[int]) -> Compiled:
+    def compile_predicates(self, indices: Sequence[int]) -> MachineCode:
         """Machine code whose `check` has one bit for each of these predicates."""
         key = tuple(indices)
         if key not in self._compiled:
@@ -51,12 +56,12 @@ class SharedBits:
 
     def true_predicates(self, indices: Sequence[int], row: Rows) -> Iterator[int]:
         """Those of the predicates that are true in a state."""
-        for word in in_words(indices):
+        for word in split_into_words(indices):
             check = CHECK(self.compile_predicates(word).addresses["check"])
             hits = check(row.ctypes.data, None, (1 << len(word)) - 1)
             yield from (index for bit, index in enumerate(word) if hits >> bit & 1)
 
-    def identify(self, event: Event, row: Rows) -> Event:
+    def identify(self, event: SearchEvent, row: Rows) -> SearchEvent:
         """The event with the index of the first property that fails in its state, in place of a bit."""
         members = self.members(event.kind, event.which)
         if len(members) == 1:
@@ -73,20 +78,20 @@ class SharedBits:
         state = self.layout.unpack([int(word) for word in row])
         successors = [o.state for _, o in outcomes(instance, state) if o.state is not None]
         for index in indices:
-            if any(judged(instance, properties[index], state, after) is False for after in successors):
+            if any(evaluate_property(instance, properties[index], state, after) is False for after in successors):
                 yield index
 
 
-class Repetitions:
+class RepeatedSearch:
     """Repeats a search with other properties.  `make_search(kernel, max_depth)` prepares one."""
 
-    def __init__(self, bits: SharedBits, first: States, make_search: Callable[[Kernel, int | None], Search]) -> None:
+    def __init__(self, bits: SharedBits, first: StateStore, make_search: Callable[[Kernel, int | None], MemorySearch]) -> None:
         self.bits = bits
         self.first = first
         self.make_search = make_search
         self._stopped_by: str | None = None  # a limit that left a predicate undecided
 
-    def resolve(self, outcome: Outcome) -> Outcome:
+    def resolve(self, outcome: SearchOutcome) -> SearchOutcome:
         """The outcome of the first search, with indices of properties in place of bits."""
         events = [event for shared in outcome.events for event in self._events(shared)]
         witnesses = {}
@@ -105,7 +110,7 @@ class Repetitions:
             return replace(outcome, stopped_by=self._stopped_by, exhausted=False)
         return outcome
 
-    def _events(self, shared: Event) -> list[Event]:
+    def _events(self, shared: SearchEvent) -> list[SearchEvent]:
         """An event for each property of the bit that fails in its level."""
         members = self.bits.members(shared.kind, shared.which)
         if len(members) == 1:
@@ -127,7 +132,7 @@ class Repetitions:
     def _witnesses(self, indices: Sequence[int], depth: int | None) -> dict[int, tuple[int, int]]:
         """For each predicate that is true within this depth, the first such state and its depth."""
         witnesses = {}
-        for word in in_words(indices):
+        for word in split_into_words(indices):
             code = self.bits.compile_predicates(word)
             kernel = replace(
                 self._kernel,
@@ -152,7 +157,7 @@ class Repetitions:
         """For each step property that a step from this level violates, the source of that step."""
         program = self.bits.program
         sources = {}
-        for word in in_words(indices):
+        for word in split_into_words(indices):
             steps = tuple(program.steps[i] for i in word)
             code = compile_program(replace(program, predicates=(), steps=steps), False, places=self.bits.layout)
             kernel = replace(self._kernel, expand=code.addresses["expand"], successors=0, halts=self._kernel.halts + code.halts)

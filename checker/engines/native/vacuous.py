@@ -6,22 +6,22 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
-from spectrace.checker.core.binder import closed_term
+from spectrace.checker.core.binder import is_closed_term
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr, If, Let, Quant, Require
 from spectrace.checker.core.lower import Lowering
 from spectrace.checker.core.operators.table import TRUE, apply
 from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.core.program import Program
-from spectrace.checker.core.traversal import free
+from spectrace.checker.core.traversal import free_names
 from spectrace.checker.core.types import BOOL
 from spectrace.checker.engines.native.jit.compiled import MAX_PREDICATES
-from spectrace.checker.engines.native.searching.states import States
+from spectrace.checker.engines.native.searching.states import StateStore
 from spectrace.checker.fast_dataclass import dataclass
 
 
 @dataclass(frozen=True)
-class Guard:
+class ActionGuard:
     """A `require` of an action: its line, and the condition that it holds for some parameter values."""
 
     line: int | None
@@ -35,7 +35,7 @@ def antecedents(instance: Instance, program: Program) -> Iterator[tuple[str, Exp
         if p.kind not in ("invariant", "lemma"):
             continue
         a = _antecedent(p.expr)
-        if a is not None and not low.checks(a) and not closed_term(a):
+        if a is not None and not low.checks(a) and not is_closed_term(a):
             yield p.name, low.total(a)
 
 
@@ -52,7 +52,9 @@ def _antecedent(e: Expr) -> Expr | None:
     return None
 
 
-def false_guards(program: Program, actions: Sequence[str], some_true: Callable[[list[Expr]], set[Expr]]) -> dict[str, Guard]:
+def false_guards(
+    program: Program, actions: Sequence[str], some_true: Callable[[list[Expr]], set[Expr]]
+) -> dict[str, ActionGuard]:
     """For each of these actions the first guard that is true in no state found, if there is one.  some_true: returns which of up
     to MAX_PREDICATES conditions are true in some state."""
     guards = {name: list(_guards(program.instance, name)) for name in actions}
@@ -64,7 +66,7 @@ def false_guards(program: Program, actions: Sequence[str], some_true: Callable[[
     return {name: guard for name, guard in first.items() if guard}
 
 
-def _guards(instance: Instance, name: str) -> Iterator[Guard]:
+def _guards(instance: Instance, name: str) -> Iterator[ActionGuard]:
     """The guards at the beginning of an action, as far as they depend on the state and its parameters alone."""
     action = next(a for a in instance.actions if a.name == name)
     low = Lowering(instance)
@@ -74,11 +76,11 @@ def _guards(instance: Instance, name: str) -> Iterator[Guard]:
         possible = low.total(s.cond)
         for n, t in reversed(action.params):
             possible = Quant(BOOL, "exists", n, apply("all", attr=t), possible)
-        if free(possible) <= {""}:
-            yield Guard(s.span.line if s.span else None, possible)
+        if free_names(possible) <= {""}:
+            yield ActionGuard(s.span.line if s.span else None, possible)
 
 
-def true_somewhere(search: States, program: Program, places: StateLayout, conditions: list[Expr]) -> set[Expr]:
+def true_somewhere(search: StateStore, program: Program, places: StateLayout, conditions: list[Expr]) -> set[Expr]:
     """The conditions that are true in some state found.  places: the layout of the rows, which a view shifts."""
     from spectrace.checker.engines.native.codegen.compile import compile_program
 
@@ -88,4 +90,4 @@ def true_somewhere(search: States, program: Program, places: StateLayout, condit
     return {cond for i, cond in enumerate(conditions) if hit >> i & 1}
 
 
-__all__ = ["Guard", "antecedents", "false_guards", "true_somewhere"]
+__all__ = ["ActionGuard", "antecedents", "false_guards", "true_somewhere"]

@@ -19,19 +19,19 @@ import numpy as np
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import ErrorKind
 from spectrace.checker.core.lower import Lowering, lower
-from spectrace.checker.core.meaning import Fault, World, evaluate
+from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, evaluate
 from spectrace.checker.core.packing import StateLayout
-from spectrace.checker.core.program import Program, Site
-from spectrace.checker.deadline import Late
-from spectrace.checker.engines.native.codegen.compile import Compiler
-from spectrace.checker.engines.native.codegen.costs import STEP_BUDGET, step_costs
-from spectrace.checker.engines.native.jit.compiled import Compiled
-from spectrace.checker.engines.native.jit.machine import compile_ir, engine_of
-from spectrace.checker.engines.native.jit.objects import load
+from spectrace.checker.core.program import ErrorSite, Program
+from spectrace.checker.deadline import TimeLimitExceeded
+from spectrace.checker.engines.native.codegen.compile import ProgramCompiler
+from spectrace.checker.engines.native.codegen.costs import STEP_BUDGET, estimate_step_property_cost
+from spectrace.checker.engines.native.jit.compiled import MachineCode
+from spectrace.checker.engines.native.jit.machine import compile_ir, create_engine
+from spectrace.checker.engines.native.jit.objects import load_module
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.native.searching.partition import first_cap
-from spectrace.checker.engines.native.searching.search import Event, Search
-from spectrace.checker.engines.replay import faults
+from spectrace.checker.engines.native.searching.search import MemorySearch, SearchEvent
+from spectrace.checker.engines.replay import find_errors
 from spectrace.checker.verdict import Limits
 
 ACTION = re.compile(r"call i64 @act(\d+)\(")
@@ -39,7 +39,7 @@ SHARED = ("initial", "check", "touched", "refine", "permute", "key")  # function
 
 
 @dataclass
-class Observed:
+class VariantFindings:
     """The findings of a whole exploration.
 
     false: what failed: violated properties, `reachable` ones that were not reached, "deadlock" or "spec fault".  stopped: the
@@ -54,52 +54,52 @@ class Variant(Exploration):
     """One variant, or the original.  Unlike other explorations it continues after a violation, to find all false properties."""
 
     def __init__(
-        self, instance: Instance, deadlock: bool, program: Program, compiled: Compiled, changed: frozenset[int] = frozenset()
+        self, instance: Instance, deadlock: bool, program: Program, compiled: MachineCode, changed: frozenset[int] = frozenset()
     ) -> None:
         super().__init__(instance, deadlock=deadlock)
         self.changed = changed
         vars(self).update(program=program, compiled=compiled)
 
-    def look(self, limits: Limits) -> Observed:
+    def look(self, limits: Limits) -> VariantFindings:
         """Explores all states, unless a deadlock, a fault or a violated step property ends the search."""
         kernel = self._kernel()
-        self.search = Search(replace(kernel, stop=0, watch=kernel.stop | kernel.watch), limits)
+        self.search = MemorySearch(replace(kernel, stop=0, watch=kernel.stop | kernel.watch), limits)
         found = self.identify_properties(self.search.run(), limits)
         if found.stopped_by == "interrupt":
             raise KeyboardInterrupt
         if found.stopped_by == "time":
-            raise Late
+            raise TimeLimitExceeded
         narrow = [e for e in found.events if self._lacks_room(e)]
         false = [self._event_name(e) for e in found.events if e not in narrow]
         for k, p in enumerate(self.program.predicates):
             if p.kind == "fault" and k in found.witnesses and self._property_lacks_room(found.witnesses[k][0]):
-                return Observed(found.distinct, [], "size")
+                return VariantFindings(found.distinct, [], "size")
             missing = k not in found.witnesses and found.stopped_by is None
             if missing if p.kind == "reachable" else k in found.witnesses:
                 false.append("spec fault" if p.kind == "fault" else p.name)
         stopped = found.stopped_by if found.stopped_by != "event" else "size" if narrow else None
-        return Observed(found.distinct, list(dict.fromkeys(false)), stopped)
+        return VariantFindings(found.distinct, list(dict.fromkeys(false)), stopped)
 
-    def _lacks_room(self, event: Event) -> bool:
+    def _lacks_room(self, event: SearchEvent) -> bool:
         """Has a value merely outgrown its room?  That is not a fault of the spec."""
         if event.kind != "fault":
             return False
         if event.state_id < 0:  # in an initial value
             return self.compiled.sites[event.which].kind is ErrorKind.OVERFLOW
-        found = faults(self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(event.state_id)]))
+        found = find_errors(self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(event.state_id)]))
         return bool(found) and all(error.kind is ErrorKind.OVERFLOW for error in found)
 
     def _property_lacks_room(self, state_id: int) -> bool:
         """Does a property fault in this state only for lack of room?"""
-        world = World(self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(state_id)]))
+        world = EvaluationScope(self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(state_id)]))
         try:
             for p, _ in self.instance.asked():
                 evaluate(p.expr, {}, world)
-        except Fault as fault:
+        except EvaluationError as fault:
             return bool(fault.needs)
         return False
 
-    def _event_name(self, event: Event) -> str:
+    def _event_name(self, event: SearchEvent) -> str:
         """The name of the step property, fault or deadlock that ended a search."""
         return (
             self.program.steps[event.which].name if event.kind == "step" else {"fault": "spec fault"}.get(event.kind, event.kind)
@@ -113,11 +113,11 @@ class Variant(Exploration):
         return {row.tobytes(): i for i, row in enumerate(found)}
 
 
-class _Functions(Compiler):
+class _Functions(ProgramCompiler):
     """The functions of the original, or those of the changed actions of a variant."""
 
     def __init__(self, program: Program, symmetry: bool, places: StateLayout | None = None) -> None:
-        super().__init__(program, symmetry, places=places, draft=True)
+        super().__init__(program, symmetry, places=places, unoptimised=True)
         self.settled = frozenset()  # the analysis of the original's actions need not hold for the changed ones
 
     def original(self) -> list[str]:
@@ -128,7 +128,7 @@ class _Functions(Compiler):
     def changed(self, numbers: Collection[int], addresses: dict[str, int]) -> str:
         """A module with the actions of these numbers, and `expand` for all actions.  addresses: those of the original's
         functions, which it calls for the other actions."""
-        if step_costs(self.program.steps, self.costs) > STEP_BUDGET:
+        if estimate_step_property_cost(self.program.steps, self.costs) > STEP_BUDGET:
             self._judge()
         for i in numbers:
             self._action(f"act{i}", self.program.actions[i].body, True)
@@ -155,17 +155,17 @@ class Variants:
         self.symmetry = any(n > 1 for n in instance.sorts.values())
         functions = _Functions(self.program, self.symmetry)
         main, *rest = functions.original()
-        engines = [load(ir, draft=True)[0] for ir in (main, *rest)]
-        self.sites: dict[Site, int] = functions.sites
+        engines = [load_module(ir, unoptimised=True)[0] for ir in (main, *rest)]
+        self.sites: dict[ErrorSite, int] = functions.sites
         names = ["expand", *SHARED, *(f"act{i}" for i in range(len(self.program.actions)))]
         addresses = {n: max(e.get_function_address(n) for e in engines) for n in names}
         self.compiled = self._compiled(functions, addresses, engines)
         self.original = Variant(instance, deadlock, self.program, self.compiled)
 
-    def _compiled(self, functions: Compiler, addresses: dict[str, int], engines: list[Any]) -> Compiled:
+    def _compiled(self, functions: ProgramCompiler, addresses: dict[str, int], engines: list[Any]) -> MachineCode:
         sites = sorted(self.sites, key=lambda s: self.sites[s])
         halts = tuple(filter(None, (e.get_global_value_address("halt") for e in engines)))
-        return Compiled(functions.layout, addresses, sites, tuple(functions.sorts.values()), engines, halts)
+        return MachineCode(functions.layout, addresses, sites, tuple(functions.sorts.values()), engines, halts)
 
     def fits(self, instance: Instance) -> bool:
         """Does the instance have the same variables, types and action names?"""
@@ -221,7 +221,7 @@ class Variants:
 class _Successors:
     """Calls `expand`, or the function of an action, for single states."""
 
-    def __init__(self, compiled: Compiled, name: str, actions: int) -> None:
+    def __init__(self, compiled: MachineCode, name: str, actions: int) -> None:
         self.function = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(compiled.addresses[name])
         self.words, self.event, self.stats = compiled.layout.words, np.zeros(4, np.int64), np.zeros(max(1, actions), np.int64)
         # The fourth argument: `stats` for `expand`; for an action, the number of successors that are already written.
@@ -244,9 +244,9 @@ class _Successors:
 
 def _load(ir: str) -> Any:
     """An engine with the unoptimised machine code of a module.  It is not cached."""
-    engine = engine_of(compile_ir(ir, thorough=False))
+    engine = create_engine(compile_ir(ir, thorough=False))
     assert engine is not None
     return engine
 
 
-__all__ = ["Observed", "Variant", "Variants"]
+__all__ = ["Variant", "VariantFindings", "Variants"]

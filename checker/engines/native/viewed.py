@@ -16,7 +16,7 @@ from typing import Any
 
 import numpy as np
 
-from spectrace.checker.caching.origin import give_name, name_of
+from spectrace.checker.caching.origin import get_cache_key, set_cache_key
 from spectrace.checker.core import view
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.layout import Slot
@@ -24,30 +24,30 @@ from spectrace.checker.core.lower import Lowering
 from spectrace.checker.core.packing import StateLayout, state_layout
 from spectrace.checker.core.types import BOOL
 from spectrace.checker.engines.native.codegen.compile import compile_program
-from spectrace.checker.engines.native.codegen.costs import Costs
-from spectrace.checker.engines.native.codegen.emit import Fn
-from spectrace.checker.engines.native.codegen.expressions import Expressions
-from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.engines.native.codegen.costs import CostModel
+from spectrace.checker.engines.native.codegen.emit import FunctionBuilder
+from spectrace.checker.engines.native.codegen.expressions import ExpressionEmitter
+from spectrace.checker.engines.native.codegen.module import ModuleBuilder
 from spectrace.checker.engines.native.codegen.operands import Mem, Val
-from spectrace.checker.engines.native.codegen.standalone import text_of
-from spectrace.checker.engines.native.jit.compiled import Compiled, Recipe
-from spectrace.checker.engines.native.jit.machine import extracts
-from spectrace.checker.engines.native.jit.objects import load
+from spectrace.checker.engines.native.codegen.standalone import render_module
+from spectrace.checker.engines.native.jit.compiled import MachineCode, Recipe
+from spectrace.checker.engines.native.jit.machine import has_fast_bmi2
+from spectrace.checker.engines.native.jit.objects import load_module
 from spectrace.checker.engines.native.kernels import fields as k
-from spectrace.checker.engines.native.kernels.kernel_code import kernels
-from spectrace.checker.engines.native.liveness.edges import bare
+from spectrace.checker.engines.native.kernels.kernel_code import get_kernels
+from spectrace.checker.engines.native.liveness.edges import bare_program
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.engines.native.searching.partition import Kernel, Rows
-from spectrace.checker.engines.native.searching.plan import Plan
-from spectrace.checker.engines.native.searching.search import Search
+from spectrace.checker.engines.native.searching.plan import CanonicalPlan
+from spectrace.checker.engines.native.searching.search import MemorySearch
 
 DEFINED = "defined"  # an extra part of the view: false if evaluating the view faults
 IMPROVED_AFTER = 2.0  # seconds of a search, at most, after which the code for the view is optimised
 CANON = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 3)
 
 
-class ViewedSearch(Search):
+class ViewSearch(MemorySearch):
     """A search that calls `look(row, out, how)` in place of `canonical`, to write the view into each row.  `how` points to the
     addresses of `canonical` and of its plan."""
 
@@ -73,14 +73,14 @@ class ViewedSearch(Search):
         return np.array(self.partition.rows()[ids[::-1]])
 
 
-class Viewed(Exploration):
+class ViewExploration(Exploration):
     """An exploration with the view of its instance.  It needs one thread, and keeps its states in memory."""
 
     def __init__(self, instance: Instance, symmetry: bool = True, deadlock: bool = True) -> None:
-        super().__init__(view.watched(instance), symmetry, deadlock)
-        if name := name_of(instance):
-            give_name(self.instance, f"{name} with its view")
-        self._view_parts = {str(i): e for i, e in enumerate(view.seen(instance))}
+        super().__init__(view.with_view_check(instance), symmetry, deadlock)
+        if name := get_cache_key(instance):
+            set_cache_key(self.instance, f"{name} with its view")
+        self._view_parts = {str(i): e for i, e in enumerate(view.view_expressions(instance))}
         self._engines: list[Any] = []
         self._how = np.zeros(2, np.int64)  # the address of `canonical` and that of its plan; 0 without symmetry
 
@@ -93,46 +93,46 @@ class Viewed(Exploration):
         own, first = state_layout(self.program.vars), self._view.words
         return StateLayout(first + own.words, {n: Slot(first + at.word, at.shift) for n, at in own.slots.items()}, own.types)
 
-    def _prepared(self, draft: bool = False, symmetry: bool | None = None) -> tuple[Recipe, list[str]]:
+    def _prepared(self, unoptimised: bool = False, symmetry: bool | None = None) -> tuple[Recipe, list[str]]:
         return super()._prepared(False, False)
 
     def _kernel(self) -> Kernel:
         return replace(super()._kernel(), sorts=(), compared=self._view.words)
 
     @cached_property
-    def compiled(self) -> Compiled:
+    def compiled(self) -> MachineCode:
         found = super().compiled
-        self._look = self._loaded(found.layout, draft=True)
+        self._look = self._loaded(found.layout, unoptimised=True)
         if self.symmetry:
-            self._renaming = compile_program(bare(self.program, self._view), True)
+            self._renaming = compile_program(bare_program(self.program, self._view), True)
             at = self._renaming.addresses
-            self._plan = Plan(self._view.words, self._renaming.sorts, at["refine"], at["permute"], at["key"])
-            self._how[:] = kernels("canon").address("canonical"), self._plan.address
-        if self._drafts or (self.symmetry and self._renaming.worthwhile < math.inf):  # the rest may be optimised already
-            found.worthwhile = min(found.worthwhile, IMPROVED_AFTER)
+            self._plan = CanonicalPlan(self._view.words, self._renaming.sorts, at["refine"], at["permute"], at["key"])
+            self._how[:] = get_kernels("canon").address("canonical"), self._plan.address
+        if self._drafts or (self.symmetry and self._renaming.break_even_seconds < math.inf):  # the rest may be optimised already
+            found.break_even_seconds = min(found.break_even_seconds, IMPROVED_AFTER)
         return found
 
-    def _search(self, *settings: Any) -> Search:
-        search = ViewedSearch(*settings)
+    def _search(self, *settings: Any) -> MemorySearch:
+        search = ViewSearch(*settings)
         self._use(search)
         return search
 
-    def _use(self, search: ViewedSearch) -> None:
+    def _use(self, search: ViewSearch) -> None:
         halts = filter(None, (e.get_global_value_address("halt") for e in self._engines))
         search.use_view(self._look, address_of(self._how), (*halts, *(self._renaming.halts if self.symmetry else ())))
 
     def _improved(self) -> Kernel:
-        assert isinstance(self.search, ViewedSearch)
-        self._look = self._loaded(self.compiled.layout, draft=False)
+        assert isinstance(self.search, ViewSearch)
+        self._look = self._loaded(self.compiled.layout, unoptimised=False)
         if self.symmetry:
-            self._renaming.improve()
+            self._renaming.optimise()
             self._plan.use(*(self._renaming.addresses[name] for name in ("refine", "permute", "key")))
         self._use(self.search)
         return super()._improved()
 
-    def _loaded(self, layout: StateLayout, draft: bool) -> int:
+    def _loaded(self, layout: StateLayout, unoptimised: bool) -> int:
         """Compiles `look`, and returns its address."""
-        engine, optimised = load(self._look_text(layout), draft)
+        engine, optimised = load_module(self._look_text(layout), unoptimised)
         self._engines.append(engine)
         self._drafts = not optimised
         return int(engine.get_function_address("look"))
@@ -140,8 +140,11 @@ class Viewed(Exploration):
     def _look_text(self, layout: StateLayout) -> str:
         """The IR of `look(src, out, how)`, which writes the view and then the state of `src` to `out`.  `src` and `out` may be
         the same address."""
-        fn, module = Fn("look", [("ptr", "src"), ("ptr", "out"), ("ptr", "how")], "i64", "nounwind"), Module(extracts=extracts())
-        gen, low, first = Expressions(fn, module, layout, Costs()), Lowering(self.instance), self._view.words
+        fn, module = (
+            FunctionBuilder("look", [("ptr", "src"), ("ptr", "out"), ("ptr", "how")], "i64", "nounwind"),
+            ModuleBuilder(extracts=has_fast_bmi2()),
+        )
+        gen, low, first = ExpressionEmitter(fn, module, layout, CostModel()), Lowering(self.instance), self._view.words
         row, ready, rename, done = fn.alloca(layout.words), fn.fresh("ready"), fn.fresh("rename"), fn.fresh("done")
         fn.zero(row, first)
         fn.copy(fn.word(row, first), fn.word("%src", first), layout.words - first)
@@ -149,7 +152,9 @@ class Viewed(Exploration):
         def put(name: str, v: Val) -> None:
             gen.store(Mem(row, self._view.slots[name].word, self._view.slots[name].shift), v)
 
-        for check in low.uncertain(view.defined(self.instance)):  # states without a view are merged; one reports the fault
+        for check in low.uncertain(
+            view.view_is_defined(self.instance)
+        ):  # states without a view are merged; one reports the fault
             gen.branch(check.cond, fine := fn.fresh("fine"), ready, {})
             fn.label(fine)
         put(DEFINED, gen.constant(BOOL, True))
@@ -163,7 +168,7 @@ class Viewed(Exploration):
         fn.new(f"call i64 {canonical}(ptr %out, ptr %out, i64 {fn.load('%how', 1)})")
         fn.label(done)
         fn.ret("i64 0")
-        return text_of(module, fn)
+        return render_module(module, fn)
 
 
-__all__ = ["Viewed"]
+__all__ = ["ViewExploration"]

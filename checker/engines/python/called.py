@@ -6,8 +6,8 @@ import threading
 from collections.abc import Callable
 from typing import Any
 
-from spectrace.checker.core.functions import MAX_NESTED, Arguments, Function, Pending
-from spectrace.checker.core.meaning import Fault, State
+from spectrace.checker.core.functions import MAX_NESTED, Arguments, LazyFunction, PendingCall
+from spectrace.checker.core.meaning import EvaluationError, State
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.values import Map, Value
 
@@ -30,23 +30,23 @@ class _Results(dict[Arguments, Value]):
     def __missing__(self, args: Arguments) -> Value:
         calls = self.calls
         if calls.depth == MAX_DIRECT_DEPTH:
-            raise Pending(self.name, args)
+            raise PendingCall(self.name, args)
         calls.depth += 1
         self[args] = found = self.body(calls.state, calls.known, *args)
         calls.depth -= 1
         return found
 
 
-class Called(threading.local):
+class CompiledFunction(threading.local):
     """The compiled form of a Function.  names: the name in `space` of each compiled body, which takes the state, the results of
     all definitions, and its arguments.  Threads may share compiled code, and each has its own cache."""
 
-    def __init__(self, function: Function, names: dict[str, str], space: dict[str, Any]) -> None:
+    def __init__(self, function: LazyFunction, names: dict[str, str], space: dict[str, Any]) -> None:
         self.function, self.names, self.space = function, names, space
         self._latest: dict[Arguments, dict[Arguments, Value]] = {}  # [values of the variables that are read][args]: result
 
     def __getitem__(self, key: Arguments) -> Value:
-        """The result of a call.  key: the arguments, followed by the values of the variables that are read.  Raises Fault."""
+        """The result of a call.  key: the arguments, followed by the values of the variables that are read.  Raises EvaluationError."""
         f = self.function
         params = f.bodies[f.name][0]
         args, cells = key[: len(params)], key[len(params) :]
@@ -69,9 +69,9 @@ class Called(threading.local):
             try:
                 found = calls.known[name][args]
                 waiting.popitem()
-            except Pending as call:
+            except PendingCall as call:
                 if call.args in waiting or len(waiting) * MAX_DIRECT_DEPTH > MAX_NESTED:
-                    raise Fault(self.function.bodies[name][1], TABLE["endless"].fault) from None
+                    raise EvaluationError(self.function.bodies[name][1], TABLE["endless"].fault) from None
                 waiting[call.args] = None
         return found
 
@@ -84,4 +84,4 @@ def _remember(kept: dict[Arguments, Any], key: Arguments, value: Any) -> Any:
     return value
 
 
-__all__ = ["Called"]
+__all__ = ["CompiledFunction"]

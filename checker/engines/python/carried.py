@@ -12,7 +12,7 @@ Known = tuple[tuple[int, str], ...]  # fields, by position, and the names that t
 Field = tuple[str, int, Known]  # a message, the position of the field, and the constraints on its other fields
 
 
-def fields_of(name: str, e: ir.Expr, wanted: bool) -> frozenset[Field] | None:
+def find_source_fields(name: str, e: ir.Expr, wanted: bool) -> frozenset[Field] | None:
     """Message fields such that `e` can equal `wanted` only if a sent message has the value of `name` in one of them.  The empty
     set means that `e` never equals `wanted`.  None means that no such fields were found, so any value can matter."""
     alias: dict[str, str] = {}  # names that stand for other names

@@ -5,7 +5,7 @@
     compiled.violated(state)
 
 States, values and outcomes are those of `meaning`, in the same order.  An action becomes a function of a state, its parameters
-and `pick`, which it calls at every `choose`; `Paths` runs it once for each sequence of choices.
+and `pick`, which it calls at every `choose`; `ChoiceEnumerator` runs it once for each sequence of choices.
 """
 
 from __future__ import annotations
@@ -17,14 +17,22 @@ from math import prod
 from typing import Any
 
 from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance, Message, Transition
+from spectrace.checker.core.instance import Instance, MessageType, Transition
 from spectrace.checker.core.ir import Choose, Expr, Node, Stmt, base_name
-from spectrace.checker.core.meaning import Fault, Outcome, State, World, deliverable, render, take
+from spectrace.checker.core.meaning import (
+    ActionOutcome,
+    EvaluationError,
+    EvaluationScope,
+    State,
+    consume_message,
+    deliverable_messages,
+    render,
+)
 from spectrace.checker.core.model import Property
-from spectrace.checker.core.types import Type, member, values
+from spectrace.checker.core.types import Type, is_member, values
 from spectrace.checker.core.values import Rec, Value
-from spectrace.checker.engines.python.module import INDENT, Module, TooLarge
-from spectrace.checker.engines.python.source import Writer
+from spectrace.checker.engines.python.module import INDENT, DomainTooLarge, GeneratedModule
+from spectrace.checker.engines.python.source import StatementWriter
 from spectrace.checker.fast_dataclass import dataclass
 
 
@@ -43,14 +51,14 @@ Assignment = tuple[tuple[Value, ...], tuple[tuple[str, Value], ...], Value]  # p
 MAX_COMBINATIONS = 4096  # the most combinations of parameters that are cached for an action; also the most rendered messages
 
 
-def chosen(x: Any) -> Value:
+def unwrap_choice(x: Any) -> Value:
     """The chosen value.  An option whose condition faults is a pair (value, Fault); choosing it raises the Fault."""
-    if type(x) is tuple and len(x) == 2 and isinstance(x[1], Fault):
+    if type(x) is tuple and len(x) == 2 and isinstance(x[1], EvaluationError):
         raise x[1]
     return x
 
 
-class Paths:
+class ChoiceEnumerator:
     """Runs a function of `pick` once for each sequence of choices, depth first.  `known`: the given choices, by site."""
 
     def __init__(self, run: Run, known: Mapping[int, Value] | None = None) -> None:
@@ -64,7 +72,7 @@ class Paths:
             self.at = 0
             try:
                 result = self.run(self.pick)
-            except Fault as fault:
+            except EvaluationError as fault:
                 result = fault
             except Disabled as stop:
                 result = stop.site
@@ -84,7 +92,7 @@ class Paths:
             else:
                 raise Disabled(site)
         self.at += 1
-        return chosen(self.trail[self.at - 1][1])
+        return unwrap_choice(self.trail[self.at - 1][1])
 
     def _advance(self) -> bool:
         """Backtracks: advances the last choice that has another option.  False if there is none."""
@@ -98,11 +106,11 @@ class Paths:
 
 def plain_choice(x: Any) -> Value:
     """The value of an option, without its Fault."""
-    return x[0] if type(x) is tuple and len(x) == 2 and isinstance(x[1], Fault) else x
+    return x[0] if type(x) is tuple and len(x) == 2 and isinstance(x[1], EvaluationError) else x
 
 
 @dataclass(frozen=True)
-class Step:
+class CompiledAction:
     """A compiled action.  `run(state, params, fields, sender, pick)` returns (state, messages sent), or the number of the
     statement that disables the action; it raises Fault.  `writes`: the variables it may change."""
 
@@ -113,7 +121,7 @@ class Step:
 
 
 @dataclass(frozen=True)
-class Predicate:
+class CompiledProperty:
     """A compiled property: `holds(state, after, log)`.  `reads`, `asks`: the variables and messages that it depends on."""
 
     property: Property
@@ -132,9 +140,9 @@ def has_choices(body: tuple[Stmt, ...]) -> bool:
     )
 
 
-def write_action(module: Module, name: str, action: Transition, cells: bool, log: bool) -> tuple[frozenset[str], bool]:
+def write_action(module: GeneratedModule, name: str, action: Transition, cells: bool, log: bool) -> tuple[frozenset[str], bool]:
     """Adds the function of an action.  Returns the variables that it writes, and whether it has choices."""
-    w = Writer(module, cells, log)
+    w = StatementWriter(module, cells, log)
     params = [w.env.setdefault(n, w.name(n)) for n, _ in action.params]
     fields: list[str] = []
     if action.receive:
@@ -152,9 +160,9 @@ def write_action(module: Module, name: str, action: Transition, cells: bool, log
     return frozenset(w.written), has_choices(action.body)
 
 
-def write_expression(module: Module, name: str, e: Expr, log: bool) -> Writer:
+def write_expression(module: GeneratedModule, name: str, e: Expr, log: bool) -> StatementWriter:
     """Adds the function of an expression over a state, the next state (for step properties) and a log."""
-    w = Writer(module, log=log)
+    w = StatementWriter(module, log=log)
     text = w.expr(e)
     lines = [f"def {name}(S, AFTER, LOG):"]
     for key, local in w.vars.items():
@@ -164,27 +172,27 @@ def write_expression(module: Module, name: str, e: Expr, log: bool) -> Writer:
     return w
 
 
-class Compiled:
+class CompiledInstance:
     """The functions of an instance.  `log`: the network is not part of the state but an object with `seen` and `having`.
     Properties over huge types then try only values that messages carry; properties that need all values are listed in `skipped`.
-    Raises TooLarge if an action lists all values of a huge type."""
+    Raises DomainTooLarge if an action lists all values of a huge type."""
 
     def __init__(self, instance: Instance, log: bool = False) -> None:
         self.instance, self.log = instance, log
-        self.module = Module(instance)
+        self.module = GeneratedModule(instance)
         made = [write_action(self.module, f"action_{i}", a, False, log) for i, a in enumerate(instance.actions)]
         tests = [(f"property_{i}", p) for i, p in enumerate(instance.properties)]
         tests += [("terminal", Property("terminal", "terminal", instance.terminal))] if not log else []
         tests += [("bound", Property("bound", "bound", instance.bound))] if instance.bound is not None else []
-        self.skipped: list[tuple[Property, TooLarge]] = []
+        self.skipped: list[tuple[Property, DomainTooLarge]] = []
         written = {n: w for n, p in tests if (w := self._write_property(n, p)) is not None}
         space = self.module.execute()
-        self.steps = [Step(a, space[f"action_{i}"], *made[i]) for i, a in enumerate(instance.actions)]
-        self.by_name: dict[str, list[Step]] = {}
+        self.steps = [CompiledAction(a, space[f"action_{i}"], *made[i]) for i, a in enumerate(instance.actions)]
+        self.by_name: dict[str, list[CompiledAction]] = {}
         for step in self.steps:
             self.by_name.setdefault(step.action.name, []).append(step)
         found = {
-            n: Predicate(p, space[n], frozenset(k.rstrip("'") for k in written[n].vars), frozenset(written[n].asked))
+            n: CompiledProperty(p, space[n], frozenset(k.rstrip("'") for k in written[n].vars), frozenset(written[n].asked))
             for n, p in tests
             if n in written
         }
@@ -195,11 +203,11 @@ class Compiled:
         # Not shared between instances: True == 1, so equal messages of two specs may be written differently.
         self._rendered = lru_cache(maxsize=MAX_COMBINATIONS)(render)
 
-    def _write_property(self, name: str, p: Property) -> Writer | None:
+    def _write_property(self, name: str, p: Property) -> StatementWriter | None:
         """Adds the function of a property.  With a log: None if the property lists all values of a huge type."""
         try:
             return write_expression(self.module, name, p.expr, self.log)
-        except TooLarge as why:
+        except DomainTooLarge as why:
             if not self.log:
                 raise
             self.skipped.append((p, why))
@@ -217,16 +225,16 @@ class Compiled:
 
     def successors(
         self, action: Transition | str, state: State, known: Mapping[str, Value] | None = None, received: Rec | None = None
-    ) -> Iterator[Outcome]:
+    ) -> Iterator[ActionOutcome]:
         """All outcomes of an action (or of all handlers with that name) in a state, as in `meaning.successors`.  `known`: given
         parameters, message fields and choices, by their names in the spec.  `received`: the given message."""
         steps = self.by_name[action] if isinstance(action, str) else [s for s in self.steps if s.action is action]
         for step in steps:
             for choices, message, result in self._ways(step, state, known or {}, received):
-                if isinstance(result, Fault):
-                    yield Outcome(None, choices, message, (), result)
+                if isinstance(result, EvaluationError):
+                    yield ActionOutcome(None, choices, message, (), result)
                 elif not isinstance(result, int):
-                    yield Outcome(result[0], choices, message, tuple(result[1]))
+                    yield ActionOutcome(result[0], choices, message, tuple(result[1]))
 
     def blocked(
         self, action: Transition | str, state: State, known: Mapping[str, Value] | None = None, received: Rec | None = None
@@ -238,7 +246,7 @@ class Compiled:
                 if isinstance(result, int):
                     yield choices, self.place(result)
 
-    def _ways(self, step: Step, state: State, known: Mapping[str, Value], received: Rec | None) -> Iterator[Any]:
+    def _ways(self, step: CompiledAction, state: State, known: Mapping[str, Value], received: Rec | None) -> Iterator[Any]:
         """Runs an action in every possible way.  Yields the named parameters and choices, the received message, and what
         `Step.run` returns or raises."""
         a = step.action
@@ -250,7 +258,7 @@ class Compiled:
                     continue
                 try:
                     result = step.run(before, params, fields, sender, None)
-                except Fault as fault:
+                except EvaluationError as fault:
                     result = fault
                 yield env, message, result
 
@@ -266,19 +274,21 @@ class Compiled:
             return every
         return self._cached_assignments.setdefault(id(a), list(every))
 
-    def _paths(self, step: Step, known: Mapping[str, Value], env: Any, message: Rec | None, given: Any) -> Iterator[Any]:
+    def _paths(
+        self, step: CompiledAction, known: Mapping[str, Value], env: Any, message: Rec | None, given: Any
+    ) -> Iterator[Any]:
         sites = {i: known[n] for i, n in self._sites(step) if n in known} if known else None
-        for choices, result in Paths(lambda pick: step.run(*given, pick), sites):
+        for choices, result in ChoiceEnumerator(lambda pick: step.run(*given, pick), sites):
             named = tuple((self.place(site).name, x) for site, x in choices)  # type: ignore[attr-defined]
             yield (*env, *named), message, result
 
-    def _sites(self, step: Step) -> Iterator[tuple[int, str]]:
+    def _sites(self, step: CompiledAction) -> Iterator[tuple[int, str]]:
         return ((i, base_name(s.name)) for i, s in enumerate(self.module.sites) if isinstance(s, Choose))
 
     def _candidates(self, name: str, t: Type, known: Mapping[str, Value]) -> Sequence[Value]:
         """The possible values of a parameter."""
         if (name := base_name(name)) in known:
-            return (known[name],) if member(known[name], t) else ()
+            return (known[name],) if is_member(known[name], t) else ()
         if t not in self._values_by_type:
             self._values_by_type[t] = list(values(t))
         return self._values_by_type[t]
@@ -293,25 +303,25 @@ class Compiled:
         m = self.instance.messages[a.receive.message]
         if received is not None:
             return (received,) if self._is_deliverable(m, state, me, received) else ()
-        found = self._deliverable(m, state, me)
+        found = self.deliverable_messages(m, state, me)
         if found and known:
             wanted = [(i, known[n]) for i, (n, _) in enumerate(m.full.fields) if n in known]
             found = [x for x in found if all(x.values[i] == v for i, v in wanted)]
         return sorted(found, key=self._rendered) if len(found) > 1 else found
 
-    def _deliverable(self, m: Message, state: State, me: Value) -> list[Rec]:
+    def deliverable_messages(self, m: MessageType, state: State, me: Value) -> list[Rec]:
         """The same as `meaning.deliverable`, in any order."""
         if self.instance.network == "fifo":
-            return deliverable(World(self.instance, state), m, me)
+            return deliverable_messages(EvaluationScope(self.instance, state), m, me)
         at, name, anyone = len(m.payload.fields), m.name, not m.to or me is None
         return [x for x in state[m.var] if x.name == name and (anyone or x.values[at] == me)]
 
-    def _is_deliverable(self, m: Message, state: State, me: Value, message: Rec) -> bool:
+    def _is_deliverable(self, m: MessageType, state: State, me: Value, message: Rec) -> bool:
         """Can this message be received in the state?"""
         if message.name != m.name:
             return False
         if self.instance.network == "fifo":
-            return message in self._deliverable(m, state, me)
+            return message in self.deliverable_messages(m, state, me)
         mine = not m.to or me is None or message.values[len(m.payload.fields)] == me
         return mine and message in state[m.var]
 
@@ -320,14 +330,14 @@ class Compiled:
         if a.receive is None or message is None:
             return state, (), None
         m = self.instance.messages[a.receive.message]
-        before = state if self.log else take(World(self.instance, state), m, message)
+        before = state if self.log else consume_message(EvaluationScope(self.instance, state), m, message)
         return before, message.values[: len(a.receive.fields)], message.values[-1] if a.receive.sender else None
 
     # properties
 
     def violated(self, state: State, changed: Iterable[str] | None = None, log: Any = None) -> Iterator[Property]:
         """The invariants and lemmas that are false.  `changed`: test only those that depend on these variables (or with a log,
-        messages).  Raises Fault."""
+        messages).  Raises EvaluationError."""
         for p in self.predicates:
             if p.property.kind not in ("invariant", "lemma"):
                 continue
@@ -335,8 +345,8 @@ class Compiled:
                 yield p.property
 
     def broken(self, state: State, after: State, log: Any = None) -> Iterator[Property]:
-        """The step properties that a step violates.  Raises Fault."""
+        """The step properties that a step violates.  Raises EvaluationError."""
         return (p.property for p in self.predicates if p.property.kind == "step" and not p.holds(state, after, log))
 
 
-__all__ = ["Compiled", "Disabled", "Paths", "Predicate", "Step"]
+__all__ = ["ChoiceEnumerator", "CompiledAction", "CompiledInstance", "CompiledProperty", "Disabled"]

@@ -1,6 +1,6 @@
 """Behaviours of an instance that together take every class of step, to drive an implementation through them.
 
-A class is an action, the branches taken in its body, the variables it changed and the kinds of messages it sent.  `covering`
+A class is an action, the branches taken in its body, the variables it changed and the kinds of messages it sent.  `find_cover`
 explores breadth first and finds a shortest behaviour for each class.  It drops a behaviour that is a prefix of another.
 """
 
@@ -14,14 +14,14 @@ from typing import Any
 from spectrace.checker.core.instance import Instance, Transition
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.values import Rec, Value
-from spectrace.checker.engines.python.compiled import Compiled
+from spectrace.checker.engines.python.compiled import CompiledInstance
 from spectrace.checker.fast_dataclass import dataclass
 
 StepClass = tuple[str | None, str, frozenset[int | str]]  # process, action, and what happened in the step
 
 
 @dataclass(frozen=True)
-class Move:
+class CoverStep:
     """One step: the action, its parameters and choices by name, the received message, the sent ones, and the state after it."""
 
     action: Transition
@@ -36,18 +36,18 @@ class Move:
 
 
 @dataclass(frozen=True)
-class Behaviour:
+class CoverTrace:
     """A path through the state graph from an initial state."""
 
     initial: State
-    moves: tuple[Move, ...]
+    moves: tuple[CoverStep, ...]
 
 
 @dataclass(frozen=True)
 class Cover:
     """Behaviours, and the classes of steps that they take.  `whole`: the whole graph was explored, so no class is missing."""
 
-    behaviours: list[Behaviour]
+    behaviours: list[CoverTrace]
     classes: set[StepClass]
     states: int
     transitions: int
@@ -78,7 +78,7 @@ class _Branches(ast.NodeTransformer):
         return node
 
 
-def instrumented(compiled: Compiled) -> set[int]:
+def instrument(compiled: CompiledInstance) -> set[int]:
     """Makes the actions report their branches.  The returned set holds the branches of the last action that ran."""
     hits: set[int] = set()
     tree = _Branches().visit(ast.parse(compiled.module.source))
@@ -100,10 +100,10 @@ class _Explorer:
     """Explores the state graph up to `most` states."""
 
     def __init__(self, instance: Instance, most: int) -> None:
-        self.compiled, self.most = Compiled(replace(instance, properties=())), most
-        self.hits = instrumented(self.compiled)
-        self.parents: dict[Any, tuple[Any, Move | None, State]] = {}
-        self.found: dict[StepClass, tuple[Any, Move]] = {}
+        self.compiled, self.most = CompiledInstance(replace(instance, properties=())), most
+        self.hits = instrument(self.compiled)
+        self.parents: dict[Any, tuple[Any, CoverStep | None, State]] = {}
+        self.found: dict[StepClass, tuple[Any, CoverStep]] = {}
         self.transitions = 0
 
     def run(self) -> bool:
@@ -122,30 +122,30 @@ class _Explorer:
                 return False
         return True
 
-    def _moves(self, state: State) -> Iterator[Move]:
+    def _moves(self, state: State) -> Iterator[CoverStep]:
         for step in self.compiled.steps:
             for choices, message, result in self.compiled._ways(step, state, {}, None):
                 if isinstance(result, tuple):
-                    yield Move(step.action, choices, message, tuple(result[1]), result[0])
+                    yield CoverStep(step.action, choices, message, tuple(result[1]), result[0])
 
     def _inside(self, state: State) -> bool:
         bound = self.compiled.bound
         return bound is None or bound.holds(state, state, None)
 
-    def _new(self, state: State, parent: Any, move: Move | None) -> bool:
+    def _new(self, state: State, parent: Any, move: CoverStep | None) -> bool:
         k = _key(state)
         if k in self.parents:
             return False
         self.parents[k] = parent, move, state
         return True
 
-    def behaviour(self, at: Any, move: Move) -> Behaviour:
+    def behaviour(self, at: Any, move: CoverStep) -> CoverTrace:
         """The shortest path to a state, followed by one more step."""
         moves = [move]
         while True:
             at, last, state = self.parents[at]
             if last is None:
-                return Behaviour(state, tuple(reversed(moves)))
+                return CoverTrace(state, tuple(reversed(moves)))
             moves.append(last)
 
 
@@ -153,7 +153,7 @@ def _key(state: State) -> Any:
     return tuple(state.values())
 
 
-def covering(instance: Instance, most: int = 100_000) -> Cover:
+def find_cover(instance: Instance, most: int = 100_000) -> Cover:
     """Behaviours that take every class of step of an instance, as found in its first `most` states.  Raises TooLarge."""
     explorer = _Explorer(instance, most)
     whole = explorer.run()
@@ -170,4 +170,4 @@ def covering(instance: Instance, most: int = 100_000) -> Cover:
     return Cover(kept, set(explorer.found), len(explorer.parents), explorer.transitions, whole)
 
 
-__all__ = ["Behaviour", "Cover", "Move", "covering"]
+__all__ = ["Cover", "CoverStep", "CoverTrace", "find_cover"]

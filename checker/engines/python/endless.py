@@ -6,50 +6,56 @@ import time
 
 from spectrace.checker.core import liveness
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.lasso import Cycle, Lasso, least, shortest_paths, stems
+from spectrace.checker.core.lasso import CycleSearch, Lasso, find_shortest_lasso, find_stems, shortest_paths
 from spectrace.checker.core.model import Temporal
-from spectrace.checker.deadline import Full, Late, limited, memory_limit
-from spectrace.checker.engines.endless import behaviour, remaining_limits, settled, unfinished, violated
-from spectrace.checker.engines.replay import behaviour as replayed
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
+from spectrace.checker.engines.endless import (
+    conclude_liveness,
+    mark_unfinished,
+    remaining_limits,
+    replay_lasso,
+    report_liveness_violation,
+)
+from spectrace.checker.engines.replay import replay_trace as replayed
 from spectrace.checker.verdict import Limits, Result
 
 
-def judge(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
+def check_liveness(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
     """The result of an exploration, updated by the check of the temporal properties."""
     left = remaining_limits(result, limits)
     end = None if left.time_limit is None else time.perf_counter() + left.time_limit
     try:
-        with limited(end, memory_limit(left.max_memory)):
+        with enforce_limits(end, memory_limit(left.max_memory)):
             return _judge(instance, result)
-    except Late:
-        return unfinished(result, "time")
-    except Full:
-        return unfinished(result, "memory")
+    except TimeLimitExceeded:
+        return mark_unfinished(result, "time")
+    except MemoryLimitExceeded:
+        return mark_unfinished(result, "memory")
     except KeyboardInterrupt:
-        return unfinished(result, "interrupt")
+        return mark_unfinished(result, "interrupt")
 
 
 def _judge(instance: Instance, result: Result) -> Result:
-    graph = liveness.graph(instance)
+    graph = liveness.build_graph(instance)
     for t in instance.temporal:
         if t.kind == "recoverable":
-            lost = set(liveness.lost(instance, graph, t))
+            lost = set(liveness.find_unrecoverable_states(instance, graph, t))
             if lost:
                 way = next(
                     shortest_paths(graph.initial, lambda n: [x for x, _, _ in graph.steps[n] if x is not None], lost.__contains__)
                 )
-                return violated(result, t, replayed(instance, [graph.states[n] for n in way]))
+                return report_liveness_violation(result, t, replayed(instance, [graph.states[n] for n in way]))
             continue
-        found = [x for env in liveness.cases(t) if (x := lasso(instance, graph, t, env))]
+        found = [x for env in liveness.quantifier_cases(t) if (x := find_counterexample(instance, graph, t, env))]
         if found:
             shortest = min(found, key=lambda x: len(x.stem) + len(x.cycle))
-            return violated(result, t, behaviour(instance, shortest, graph.states.__getitem__))
-    return settled(result)
+            return report_liveness_violation(result, t, replay_lasso(instance, shortest, graph.states.__getitem__))
+    return conclude_liveness(result)
 
 
-def lasso(instance: Instance, graph: liveness.Graph, t: Temporal, env: liveness.Env) -> Lasso | None:
+def find_counterexample(instance: Instance, graph: liveness.ReferenceGraph, t: Temporal, env: liveness.Env) -> Lasso | None:
     """A counterexample for one combination of values of the outer `forall`."""
-    found = liveness.violation(instance, graph, t, env)
+    found = liveness.find_violation(instance, graph, t, env)
     if found is None:
         return None
     begins, stays, visits, parts = found
@@ -57,9 +63,9 @@ def lasso(instance: Instance, graph: liveness.Graph, t: Temporal, env: liveness.
     def steps(n: int) -> list[tuple[int | None, frozenset[liveness.FairnessCondition]]]:
         return [(target, conditions) for target, conditions, _ in graph.steps[n]]
 
-    def cycle(start: int) -> Cycle:
+    def cycle(start: int) -> CycleSearch:
         part = next(p for p in parts if start in p)
-        return Cycle(start, part.__contains__, visits.__contains__, steps)
+        return CycleSearch(start, part.__contains__, visits.__contains__, steps)
 
     def targets(n: int) -> list[int]:
         return [target for target, _ in steps(n) if target is not None]
@@ -67,4 +73,4 @@ def lasso(instance: Instance, graph: liveness.Graph, t: Temporal, env: liveness.
     ends = set[int]().union(*parts)
     early_ends = ends if liveness.SHAPES[t.kind].may_begin_in_cycle else set()
     early_stems = shortest_paths(graph.initial, targets, early_ends.__contains__)
-    return least(stems(graph.initial, begins, stays, ends, steps), cycle, early_stems, begins.__contains__)
+    return find_shortest_lasso(find_stems(graph.initial, begins, stays, ends, steps), cycle, early_stems, begins.__contains__)

@@ -14,27 +14,27 @@ from spectrace.checker.core import view
 from spectrace.checker.core.bounds import is_within_bound
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition
-from spectrace.checker.core.meaning import Fault, Outcome, State, World, evaluate, successors
+from spectrace.checker.core.meaning import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
 from spectrace.checker.core.ranks import STEP_RANK
-from spectrace.checker.deadline import Full, Late, limited, memory_limit
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
 from spectrace.checker.engines.replay import as_step
 from spectrace.checker.verdict import Finding, Limits, LocatedError, Result, Step, Trace, Verdict
 
 Key = frozenset[tuple[str, Any]]
 
 
-def key(state: State) -> Key:
+def state_key(state: State) -> Key:
     """A state as a hashable value."""
     return frozenset(state.items())
 
 
-class Explorer:
+class ReferenceSearch:
     """One exploration.  `states` has every state found, with its parent and the first step that led to it."""
 
     def __init__(self, instance: Instance, limits: Limits | None = None, deadlock: bool = True, viewed: bool = False) -> None:
         """`viewed`: identify states by the view of the instance, if it has one."""
-        self.view_parts = view.seen(instance) if viewed and instance.view else []
-        instance = view.watched(instance) if self.view_parts else instance
+        self.view_parts = view.view_expressions(instance) if viewed and instance.view else []
+        instance = view.with_view_check(instance) if self.view_parts else instance
         self.instance, self.limits, self.deadlock = instance, limits or Limits(), deadlock
         self.states: dict[Key, tuple[Key | None, Step | None, State]] = {}
         self.findings: list[Finding] = []
@@ -50,10 +50,12 @@ class Explorer:
         """The key that identifies a state.  All states with an undefined view share one key; the first of them reports the
         fault."""
         if not self.view_parts:
-            return key(state)
+            return state_key(state)
         try:
-            return frozenset((str(i), evaluate(e, {}, World(self.instance, state))) for i, e in enumerate(self.view_parts))
-        except Fault:
+            return frozenset(
+                (str(i), evaluate(e, {}, EvaluationScope(self.instance, state))) for i, e in enumerate(self.view_parts)
+            )
+        except EvaluationError:
             return frozenset()
 
     def run(self) -> Result:
@@ -62,11 +64,11 @@ class Explorer:
         seconds = self.limits.time_limit
         stopped: str | None = None
         try:
-            with limited(None if seconds is None else started + seconds, memory_limit(self.limits.max_memory)):
+            with enforce_limits(None if seconds is None else started + seconds, memory_limit(self.limits.max_memory)):
                 stopped = self._levels()
-        except Late:
+        except TimeLimitExceeded:
             stopped = "time"
-        except Full:
+        except MemoryLimitExceeded:
             stopped = "memory"
         except KeyboardInterrupt:
             stopped = "interrupt"
@@ -102,8 +104,8 @@ class Explorer:
     def _is_terminal(self, state: State) -> bool:
         """The value of `terminal`, true if it faults: `_visit` reports the fault."""
         try:
-            return bool(evaluate(self.instance.terminal, {}, World(self.instance, state)))
-        except Fault:
+            return bool(evaluate(self.instance.terminal, {}, EvaluationScope(self.instance, state)))
+        except EvaluationError:
             return True
 
     def _expand(self, state: State) -> list[State]:
@@ -130,17 +132,17 @@ class Explorer:
             self._add_finding("deadlock", 0, self.depth, state)
         return new
 
-    def _visit(self, state: State, parent: Key | None, step: tuple[Transition, Outcome] | None, depth: int) -> bool:
+    def _visit(self, state: State, parent: Key | None, step: tuple[Transition, ActionOutcome] | None, depth: int) -> bool:
         """Adds a state and checks its properties, if it is new.  Returns whether it is."""
         k = self.key(state)
         if k in self.states:
             return False
         self.states[k] = (parent, step and as_step(*step), state)
-        world = World(self.instance, state)
+        world = EvaluationScope(self.instance, state)
         for index, p in self.asked.items():
             try:
                 holds = evaluate(p.expr, {}, world)
-            except Fault as fault:
+            except EvaluationError as fault:
                 self._add_finding("fault", index, depth, state, f"{p.name}: {fault.text}", fault)
                 continue
             if p.kind in ("invariant", "lemma") and not holds:
@@ -149,16 +151,18 @@ class Explorer:
                 self.witnesses.setdefault(p.name, (depth, k))
         return True
 
-    def _check_step(self, state: State, action: Transition, outcome: Outcome) -> None:
-        world = World(self.instance, state, outcome.state)
+    def _check_step(self, state: State, action: Transition, outcome: ActionOutcome) -> None:
+        world = EvaluationScope(self.instance, state, outcome.state)
         for i, p in enumerate(self.step_properties):
             try:
                 if not evaluate(p.expr, {}, world):
                     self._add_finding("step", i, self.depth + 1, (state, action, outcome))
-            except Fault as fault:
+            except EvaluationError as fault:
                 self._add_finding("fault", STEP_RANK + i, self.depth, (state, action, outcome), f"{p.name}: {fault.text}", fault)
 
-    def _add_finding(self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: Fault | None = None) -> None:
+    def _add_finding(
+        self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: EvaluationError | None = None
+    ) -> None:
         place = self.instance.model.place(fault.node) if fault else None
         self.findings.append(Finding(steps, Finding.RANKS[kind], index, state, text, place, fault.kind if fault else None))
 
@@ -203,7 +207,7 @@ class Explorer:
 
 def explore(instance: Instance, limits: Limits | None = None, deadlock: bool = True) -> Result:
     """Explores an instance with the reference engine."""
-    return Explorer(instance, limits, deadlock).run()
+    return ReferenceSearch(instance, limits, deadlock).run()
 
 
-__all__ = ["Explorer", "as_step", "explore"]
+__all__ = ["ReferenceSearch", "as_step", "explore"]

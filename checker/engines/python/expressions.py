@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.functions import Function
+from spectrace.checker.core.functions import LazyFunction
 from spectrace.checker.core.operators.table import FALSE, TRUE
-from spectrace.checker.core.subtyping import within
-from spectrace.checker.core.traversal import LEAVES, free
-from spectrace.checker.engines.python.called import Called
-from spectrace.checker.engines.python.carried import fields_of
+from spectrace.checker.core.subtyping import is_subtype
+from spectrace.checker.core.traversal import LEAVES, free_names
+from spectrace.checker.engines.python.called import CompiledFunction
+from spectrace.checker.engines.python.carried import find_source_fields
 from spectrace.checker.engines.python.loops import Loops, as_range, costly
-from spectrace.checker.engines.python.module import INDENT, Module, NotLocal, TooLarge
+from spectrace.checker.engines.python.module import INDENT, DomainTooLarge, GeneratedModule, NotLocal
 from spectrace.checker.engines.python.operators import condition
 
 
@@ -22,7 +22,7 @@ class Expressions(Loops):
     """Writes expressions.  `cells`: write the code of one process, in which a variable holds the value of this process
     alone, not a map over all processes.  `log`: the network is not a variable but a separate log, which only properties read."""
 
-    def __init__(self, module: Module, cells: bool = False, log: bool = False) -> None:
+    def __init__(self, module: GeneratedModule, cells: bool = False, log: bool = False) -> None:
         super().__init__(module)
         self.cells, self.log = cells, log
         self.asked: set[str] = set()  # messages that `sent` asks for
@@ -33,7 +33,7 @@ class Expressions(Loops):
         at = self._hoisting_level(e) if self.loops and type(e) not in LEAVES and costly(e) else None
         if at is None:
             return self._expr(e)
-        names = tuple(sorted(self.env[n] for n in free(e) if n))  # the same local may have another Python name elsewhere
+        names = tuple(sorted(self.env[n] for n in free_names(e) if n))  # the same local may have another Python name elsewhere
         return self._hoisted((e, names), self._loops_of(e), at, lambda: self._expr(e))
 
     def _expr(self, e: ir.Expr) -> str:
@@ -43,7 +43,7 @@ class Expressions(Loops):
             case ir.Local():
                 return self.env[e.name]
             case ir.Const():
-                return self._called(e.value) if isinstance(e.value, Function) else self.constant(e.value, e.type)
+                return self._called(e.value) if isinstance(e.value, LazyFunction) else self.constant(e.value, e.type)
             case ir.Read():
                 return self._read(e)
             case ir.If():
@@ -63,22 +63,22 @@ class Expressions(Loops):
                 return self._sent(e)
         raise AssertionError(f"not an instance-level expression: {e}")
 
-    def _called(self, f: Function) -> str:
+    def _called(self, f: LazyFunction) -> str:
         """The Python name of a recursive definition.  If its bodies cannot be compiled, they are interpreted."""
         names: dict[str, str] = {}
-        called = self.module.keep(Called(f, names, self.module.space), "K", ("called", f))
+        called = self.module.keep(CompiledFunction(f, names, self.module.space), "K", ("called", f))
         if getattr(self.module.space[called], "names", None) is not names:  # already compiled
             return called
         try:
             for i, (name, (params, body)) in enumerate(f.bodies.items()):
                 names[name] = f"{called}_body{i}"
                 Expressions(self.module).define(names[name], list(f.bodies), params, body)
-        except TooLarge:
+        except DomainTooLarge:
             self.module.space[called] = f
         return called
 
     def define(self, name: str, called: list[str], params: tuple[str, ...], body: ir.Expr) -> None:
-        """Adds a function for a body, with the signature that `Called` expects.  called: the definitions that it may call."""
+        """Adds a function for a body, with the signature that `CompiledFunction` expects.  called: the definitions that it may call."""
         self.called, self.env = called, {n: self.name(n) for n in (*called, *params)}
         text = self.expr(body)
         lines = [f"{self.env[n]} = KNOWN[{n!r}]" for n in called] + [f"{local} = S[{v!r}]" for v, local in self.vars.items()]
@@ -108,7 +108,7 @@ class Expressions(Loops):
     def _quant(self, e: ir.Quant) -> str:
         where = e.body.cond if isinstance(e.body, ir.If) and e.kind == "forall" and e.body.orelse == TRUE else e.body
         where = where if e.kind == "exists" or where is not e.body else TRUE
-        fields = fields_of(e.name, e.body, e.kind == "exists") if self.log else None
+        fields = find_source_fields(e.name, e.body, e.kind == "exists") if self.log else None
         x, over, lines, body, faulty = self._loop(e.name, e.domain, where, lambda: self.expr(e.body), fields=fields)
         r = self.temp(str(e.kind == "forall"))
         self.out.append(f"for {x} in {over}:")
@@ -120,7 +120,7 @@ class Expressions(Loops):
     def _collect(self, e: ir.SetOf | ir.Mapping) -> str:
         if isinstance(e, ir.Mapping):
             assert isinstance(e.type, types.MapOf)
-            if types.is_vast(e.type) and e.name not in free(e.body):
+            if types.is_sparse(e.type) and e.name not in free_names(e.body):
                 return f"Sparse({self.expr(e.body)})"
             domain: ir.Expr = ir.Apply(types.Set(e.type.key), "all", (), e.type.key)
             where: ir.Expr = TRUE
@@ -191,7 +191,7 @@ class Expressions(Loops):
         if isinstance(t, types.BagOf):  # the empty set is also the empty bag
             self.faults += 1
             return self.temp(f"fit({self.node(e)}, {value}, {self.module.keep(t, 'T', ('type', t))})")
-        if within(a, t):
+        if is_subtype(a, t):
             return value
         x = self.atom(value)
         self.fail(condition(x, a, t, self.module), f"misfit({self.node(e)}, {x}, {e.what!r})")
@@ -222,7 +222,7 @@ class Expressions(Loops):
         return self.operator(e, args)
 
     def _is_called(self, e: ir.Expr) -> bool:
-        return e.name in self.called if isinstance(e, ir.Local) else isinstance(e, ir.Const) and isinstance(e.value, Function)
+        return e.name in self.called if isinstance(e, ir.Local) else isinstance(e, ir.Const) and isinstance(e.value, LazyFunction)
 
     def _own(self, args: tuple[ir.Expr, ...]) -> bool:
         """Are the arguments a process variable and `self`?"""

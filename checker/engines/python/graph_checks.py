@@ -15,7 +15,7 @@ def check_graph(instance: Instance, result: Result, limits: Limits | None = None
     return check_state_graph(
         instance,
         result,
-        refinement=partial(refinement.judge, instance, limits=limits),
-        liveness=partial(endless.judge, instance, limits=limits),
-        fairness=partial(refinement.judge_fairness, instance, limits=limits),
+        refinement=partial(refinement.check_refinement, instance, limits=limits),
+        liveness=partial(endless.check_liveness, instance, limits=limits),
+        fairness=partial(refinement.check_abstract_fairness, instance, limits=limits),
     )

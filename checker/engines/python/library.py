@@ -6,39 +6,39 @@ import threading
 from typing import Any
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.meaning import Fault, fit, in_order, render
+from spectrace.checker.core.meaning import EvaluationError, fit, render, sort_elements
 from spectrace.checker.core.operators import TABLE, Undefined
-from spectrace.checker.core.operators.logic import compare, least_first
+from spectrace.checker.core.operators.logic import compare, sort_key
 from spectrace.checker.core.sequences import record_prefix
 from spectrace.checker.core.values import Bag, Map, Rec, Sparse
 
 
 def undefined(node: ir.Apply, *args: Any) -> Any:
-    """The operator's `meaning` on these arguments.  Raises Fault."""
+    """The operator's `meaning` on these arguments.  Raises EvaluationError."""
     try:
         return TABLE[node.op].meaning(node, *args)
     except Undefined as why:
-        raise Fault(node, str(why)) from None
+        raise EvaluationError(node, str(why)) from None
 
 
 def misfit(node: ir.Node, value: Any, what: str) -> None:
-    raise Fault(node, f"{render(value)} does not fit{' ' + what if what else ''}")
+    raise EvaluationError(node, f"{render(value)} does not fit{' ' + what if what else ''}")
 
 
 def extreme(node: ir.Fold, found: list[Any]) -> Any:
     """The least or greatest value of a fold."""
     if not found:
-        raise Fault(node, f"{node.kind} of nothing")
-    found.sort(key=least_first(node.type))
+        raise EvaluationError(node, f"{node.kind} of nothing")
+    found.sort(key=sort_key(node.type))
     return found[0] if node.kind == "min" else found[-1]
 
 
 def outside(node: ir.Node, key: Any, length: int) -> None:
-    raise Fault(node, f"index {key} of a sequence of length {length}")
+    raise EvaluationError(node, f"index {key} of a sequence of length {length}")
 
 
 def fault(node: ir.Node, text: str) -> None:
-    raise Fault(node, text)
+    raise EvaluationError(node, text)
 
 
 def places(s: tuple[Any, ...]) -> dict[Any, list[int]]:
@@ -72,8 +72,8 @@ def elements(s: tuple[Any, ...]) -> frozenset[Any]:
 
 
 LIBRARY: dict[str, Any] = {
-    "Bag": Bag, "Map": Map, "Rec": Rec, "Sparse": Sparse, "member": types.member, "values": types.values,
-    "Fault": Fault, "NEW": object(), "compare": compare, "elements": elements, "extreme": extreme, "fit": fit,
-    "in_order": in_order, "record_prefix": record_prefix, "misfit": misfit, "outside": outside, "places": places, "fault": fault,
+    "Bag": Bag, "Map": Map, "Rec": Rec, "Sparse": Sparse, "member": types.is_member, "values": types.values,
+    "Fault": EvaluationError, "NEW": object(), "compare": compare, "elements": elements, "extreme": extreme, "fit": fit,
+    "in_order": sort_elements, "record_prefix": record_prefix, "misfit": misfit, "outside": outside, "places": places, "fault": fault,
     "undefined": undefined,
 }  # fmt: skip

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from spectrace.checker.core import ir
-from spectrace.checker.engines.python.module import INDENT, Module
+from spectrace.checker.engines.python.module import INDENT, GeneratedModule
 
 NAME = re.compile(r"[A-Za-z_]\w*")
 
@@ -15,7 +15,7 @@ NAME = re.compile(r"[A-Za-z_]\w*")
 class Lines:
     """The lines of one function.  `env`: the Python names of the binders in scope."""
 
-    def __init__(self, module: Module) -> None:
+    def __init__(self, module: GeneratedModule) -> None:
         self.module, self.instance = module, module.instance
         self.out: list[str] = []
         self.env: dict[str, str] = {}

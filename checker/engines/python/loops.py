@@ -14,12 +14,12 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.meaning import in_order
+from spectrace.checker.core.meaning import sort_elements
 from spectrace.checker.core.operators.table import FALSE, apply, number
-from spectrace.checker.core.traversal import free, parts
+from spectrace.checker.core.traversal import free_names, parts
 from spectrace.checker.core.tree import memoized_in_tree
 from spectrace.checker.engines.python.carried import Field, Known
-from spectrace.checker.engines.python.module import Module, TooLarge
+from spectrace.checker.engines.python.module import DomainTooLarge, GeneratedModule
 from spectrace.checker.engines.python.operators import Operators, condition
 
 MAX_TRIED = 8  # for types with more values, properties over a log try only values that messages carry
@@ -75,7 +75,7 @@ class Loop:
 class Loops(Operators):
     """Writes loops."""
 
-    def __init__(self, module: Module) -> None:
+    def __init__(self, module: GeneratedModule) -> None:
         super().__init__(module)
         self.loops: list[Loop] = []  # the enclosing loops, the outermost first
         self.depends: dict[str, frozenset[int]] = {}  # the loops that the value of a name in `env` depends on
@@ -85,7 +85,7 @@ class Loops(Operators):
 
     def _loops_of(self, e: ir.Expr) -> frozenset[int]:
         """The enclosing loops that the value of an expression depends on."""
-        return frozenset[int]().union(*(self.depends[n] for n in free(e) if n in self.depends))
+        return frozenset[int]().union(*(self.depends[n] for n in free_names(e) if n in self.depends))
 
     def _hoisting_level(self, e: ir.Expr) -> int | None:
         """The outermost loop that an expression does not depend on; None if there is none.  If it depends on a loop nested in
@@ -151,7 +151,7 @@ class Loops(Operators):
             case ir.Apply(op="indices", args=(s,)), ir.Apply(op="eq", args=(a, b)):
                 for x, item in ((a, b), (b, a)):
                     at = isinstance(x, ir.Apply) and x.op == "index" and x.args[0] == s and x.args[1]
-                    if isinstance(at, ir.Local) and at.name == name and name not in free(item):
+                    if isinstance(at, ir.Local) and at.name == name and name not in free_names(item):
                         where_ = self._hoisting_level(s)
                         return "" if where_ is None else self._positions_of(s, item, where_)
         return ""
@@ -214,7 +214,7 @@ class Loops(Operators):
         """For a comparison `m[key] != value` of a sparse map: the start of a call that lists the keys.  "" for others."""
         match c:
             case ir.Apply(op="ne", args=(ir.Apply(op="index", args=(m, ir.Local(name=key))), e)) if key == name:
-                if isinstance(m.type, types.MapOf) and types.is_vast(m.type) and name not in free(m) | free(e):
+                if isinstance(m.type, types.MapOf) and types.is_sparse(m.type) and name not in free_names(m) | free_names(e):
                     before = self.faults
                     lines, (table, value) = self.inside(lambda: (self.expr(m), self.expr(e)))
                     if self.faults == before:
@@ -230,7 +230,7 @@ class Loops(Operators):
         (x, e), op = c.args, c.op
         if isinstance(e, ir.Local) and e.name == name:
             x, e, op = e, x, FLIPPED[op]
-        if not (isinstance(x, ir.Local) and x.name == name and isinstance(e.type, types.Int)) or name in free(e):
+        if not (isinstance(x, ir.Local) and x.name == name and isinstance(e.type, types.Int)) or name in free_names(e):
             return None
         before = self.faults
         lines, text = self.inside(lambda: self.expr(e))
@@ -250,7 +250,7 @@ class Loops(Operators):
         `lazily`: the caller takes only the elements that it needs, so a huge type does not raise TooLarge."""
         match e:
             case ir.Const(value=v):
-                return (self.module.keep(tuple(in_order(v)), "K", ("order", e.type, v)), True) if v else ("()", True)
+                return (self.module.keep(tuple(sort_elements(v)), "K", ("order", e.type, v)), True) if v else ("()", True)
             case ir.Apply(op="all", attr=t) if isinstance(t, types.Int):
                 self._check_size(e, t, lazily)
                 return f"range({t.lo}, {t.hi} + 1)", True
@@ -269,4 +269,4 @@ class Loops(Operators):
 
     def _check_size(self, e: ir.Expr, t: types.Type, lazily: bool) -> None:
         if not lazily and types.card(t) > MAX_LISTED:
-            raise TooLarge(e, types.card(t))
+            raise DomainTooLarge(e, types.card(t))

@@ -14,7 +14,7 @@ from spectrace.checker.python_code import without_syntax_warnings
 INDENT = "    "
 
 
-class TooLarge(Exception):
+class DomainTooLarge(Exception):
     """The expression at `node` lists all values of a huge type."""
 
     def __init__(self, node: ir.Node, size: int) -> None:
@@ -32,7 +32,7 @@ class NotLocal(Exception):
         self.node = node
 
 
-class Module:
+class GeneratedModule:
     """The source of the functions of an instance, and the values that it refers to by name."""
 
     def __init__(self, instance: Instance) -> None:

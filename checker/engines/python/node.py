@@ -18,17 +18,17 @@ from functools import cached_property
 from itertools import islice, product
 from typing import Any
 
-from spectrace.checker.core.bind import expression
+from spectrace.checker.core.bind import bind_expression
 from spectrace.checker.core.binder import Binder
-from spectrace.checker.core.instance import Instance, Message, Transition
+from spectrace.checker.core.instance import Instance, MessageType, Transition
 from spectrace.checker.core.ir import Choose, Node, base_name
-from spectrace.checker.core.meaning import Fault
+from spectrace.checker.core.meaning import EvaluationError
 from spectrace.checker.core.model import Def
-from spectrace.checker.core.types import Int, Sort, Type, card, member, values
+from spectrace.checker.core.types import Int, Sort, Type, card, is_member, values
 from spectrace.checker.core.values import Value
-from spectrace.checker.engines.python.compiled import Paths, write_action
-from spectrace.checker.engines.python.module import Module, NotLocal
-from spectrace.checker.engines.python.source import Writer
+from spectrace.checker.engines.python.compiled import ChoiceEnumerator, write_action
+from spectrace.checker.engines.python.module import GeneratedModule, NotLocal
+from spectrace.checker.engines.python.source import StatementWriter
 from spectrace.checker.fast_dataclass import dataclass
 
 State = dict[str, Value]
@@ -43,7 +43,7 @@ class UnstartedState(dict[str, Value]):
 
 
 @dataclass(frozen=True)
-class Sending:
+class SentMessage:
     """A message that was sent.  `to`: an identity, or None for all processes that handle it."""
 
     message: str
@@ -52,17 +52,17 @@ class Sending:
 
 
 @dataclass(frozen=True)
-class Taken:
+class LocalStep:
     """A step of a process: its variables after it, the messages sent, and the choices by their names in the spec."""
 
     action: Transition
     state: State
-    sent: tuple[Sending, ...]
+    sent: tuple[SentMessage, ...]
     choices: tuple[tuple[str, Value], ...] = ()
 
 
 @dataclass(frozen=True)
-class Blocked:
+class BlockedStep:
     """The step is not enabled.  `node`: the `require` or `choose` that stops it."""
 
     node: Node
@@ -103,9 +103,9 @@ class LocalAction:
         sender: Value = None,
         known: Mapping[str, Value] | None = None,
         pick: Callable[[int, Iterable[Value], Any], Value] | None = None,
-    ) -> Iterator[Taken | Blocked]:
+    ) -> Iterator[LocalStep | BlockedStep]:
         """Generates the outcome for each combination of choices, Blocked if the step is not enabled.  `known`: given choices, by
-        name.  `pick`: a function that makes the choices instead, for a single outcome.  Raises Fault."""
+        name.  `pick`: a function that makes the choices instead, for a single outcome.  Raises EvaluationError."""
         mine = (me, *params) if self.action.params and self.action.params[0][0] == "self" else params
         given = (state if state is not None else UnstartedState(), mine, fields, sender)
         if not self.chooses or pick is not None:
@@ -116,37 +116,37 @@ class LocalAction:
             if known
             else None
         )
-        for choices, result in Paths(lambda pick: self.run(*given, pick), sites):
-            if isinstance(result, Fault):
+        for choices, result in ChoiceEnumerator(lambda pick: self.run(*given, pick), sites):
+            if isinstance(result, EvaluationError):
                 raise result
             yield self._outcome(result, tuple((base_name(self.sites[i].name), x) for i, x in choices))  # type: ignore[attr-defined]
 
     def only(
         self, state: State | None, me: Value, params: tuple[Value, ...], fields: tuple[Value, ...], sender: Value
-    ) -> Taken | None:
-        """The outcome of an action without choices; None if it is not enabled.  Raises Fault."""
+    ) -> LocalStep | None:
+        """The outcome of an action without choices; None if it is not enabled.  Raises EvaluationError."""
         mine = (me, *params) if self.action.params and self.action.params[0][0] == "self" else params
         result = self.run(state if state is not None else UnstartedState(), mine, fields, sender, None)
-        return None if type(result) is int else Taken(self.action, result[0], tuple(Sending(*s) for s in result[1]))
+        return None if type(result) is int else LocalStep(self.action, result[0], tuple(SentMessage(*s) for s in result[1]))
 
     def is_blocked_at_once(self, state: State, me: Value, params: tuple[Value, ...]) -> bool:
         """Does a `require` stop this spontaneous action before its first choice?  Cheaper than `ways`."""
         mine = (me, *params) if len(self.action.params) > len(params) else params
         try:
             return type(self.run(state, mine, (), None, _refuse_to_choose)) is int
-        except (_ReachedChoice, Fault):
+        except (_ReachedChoice, EvaluationError):
             return False
 
-    def _outcome(self, result: Any, choices: tuple[tuple[str, Value], ...]) -> Taken | Blocked:
+    def _outcome(self, result: Any, choices: tuple[tuple[str, Value], ...]) -> LocalStep | BlockedStep:
         if isinstance(result, int):
-            return Blocked(self.sites[result])
-        return Taken(self.action, result[0], tuple(Sending(*s) for s in result[1]), choices)
+            return BlockedStep(self.sites[result])
+        return LocalStep(self.action, result[0], tuple(SentMessage(*s) for s in result[1]), choices)
 
-    def first(self, state: State | None, me: Value, *args: Any, **more: Any) -> Taken | Blocked:
+    def first(self, state: State | None, me: Value, *args: Any, **more: Any) -> LocalStep | BlockedStep:
         """The first outcome that is a step, else the first Blocked."""
-        blocked: Taken | Blocked | None = None
+        blocked: LocalStep | BlockedStep | None = None
         for way in self.ways(state, me, *args, **more):
-            if isinstance(way, Taken):
+            if isinstance(way, LocalStep):
                 return way
             blocked = blocked or way
         assert blocked is not None
@@ -161,7 +161,7 @@ class LocalAction:
 
     def _candidates(self, name: str, t: Type, rng: random.Random, known: Mapping[str, Value], ideas: Any) -> list[Value]:
         if name in known:
-            return [known[name]] if member(known[name], t) else []
+            return [known[name]] if is_member(known[name], t) else []
         if card(t) <= MAX_TRIED:
             found = list(values(t))
         else:
@@ -175,7 +175,7 @@ class LocalAction:
 
 
 @dataclass(frozen=True)
-class Process:
+class CompiledProcess:
     """A process type: its identities, variables and actions."""
 
     name: str
@@ -188,11 +188,11 @@ class Process:
     restart: LocalAction
 
 
-class Nodes:
+class CompiledProcesses:
     """The process types of a local instance (see `bind_local`).  Raises NotLocal, TooLarge."""
 
     def __init__(self, instance: Instance) -> None:
-        self.instance, self.module = instance, Module(instance)
+        self.instance, self.module = instance, GeneratedModule(instance)
         made = [write_action(self.module, f"local_{i}", a, True, False) for i, a in enumerate(instance.actions)]
         space = self.module.execute()
         kept = frozenset(v.name for v in instance.vars.values() if v.durable)
@@ -205,11 +205,11 @@ class Nodes:
     def definition(self, found: Def, anybody: bool = False) -> Callable[[State, Value], Value]:
         """A parameterless definition of a process, as a function of a node's variables and identity.  anybody: refuse a
         definition that depends on the identity.  Raises NotLocal."""
-        module = Module(self.instance)
-        w = Writer(module, cells=True)
+        module = GeneratedModule(self.instance)
+        w = StatementWriter(module, cells=True)
         w.env["self"] = "SELF"
         me = {n: Binder(self.instance.model, self.instance.sizes).type(t) for n, t in found.params}
-        value = w.expr(expression(self.instance, found.body, me))
+        value = w.expr(bind_expression(self.instance, found.body, me))
         if ghost := next((v for v in w.vars if self.instance.vars[v].ghost), None):
             raise NotLocal(found, f"`{found.name}` reads `{ghost}`, a ghost, which no node has")
         if anybody and any("SELF" in line for line in (*w.out, value)):
@@ -219,7 +219,7 @@ class Nodes:
         made: Callable[[State, Value], Value] = module.execute()["definition"]
         return made
 
-    def _process(self, name: str) -> Process:
+    def _process(self, name: str) -> CompiledProcess:
         mine = [a for a in self.actions if a.action.process == name]
         ident = dict(mine[0].action.params).get("self") if mine else None
         found = [v for v in self.instance.vars.values() if v.process == name and not v.ghost]
@@ -230,7 +230,7 @@ class Nodes:
                 m = a.action.receive.message
                 handlers[m] = (*handlers.get(m, ()), a)
         kinds = {k: [a for a in mine if a.action.kind == k] for k in ("start", "restart", "action")}
-        return Process(
+        return CompiledProcess(
             name,
             tuple(values(ident)) if ident else (None,),
             types,
@@ -241,7 +241,7 @@ class Nodes:
             kinds["restart"][0],
         )
 
-    def receivers(self, message: Message, to: Value) -> list[tuple[str, Value]]:
+    def receivers(self, message: MessageType, to: Value) -> list[tuple[str, Value]]:
         """The possible receivers of a message as (process, identity), in order."""
         kinds = [p for p in self.processes.values() if message.name in p.handlers]
         everyone = [(p.name, i) for p in kinds for i in p.identities]
@@ -254,4 +254,4 @@ def _discards(a: Transition) -> Node | None:
     return a.body[0] if a.receive and a.receive.discard is not None else None
 
 
-__all__ = ["Blocked", "LocalAction", "Nodes", "Process", "Sending", "State", "Taken"]
+__all__ = ["BlockedStep", "CompiledProcess", "CompiledProcesses", "LocalAction", "LocalStep", "SentMessage", "State"]

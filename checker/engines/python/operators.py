@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.subtyping import join, within
+from spectrace.checker.core.subtyping import is_subtype, join
 from spectrace.checker.engines.python.lines import Lines
-from spectrace.checker.engines.python.module import Module, TooLarge
+from spectrace.checker.engines.python.module import DomainTooLarge, GeneratedModule
 
 SIMPLE = {
     "not": "(not {})", "eq": "({} == {})", "ne": "({} != {})", "add": "({} + {})", "sub": "({} - {})", "mul": "({} * {})",
@@ -33,9 +33,9 @@ def has_python_order(t: types.Type) -> bool:
     return False
 
 
-def condition(x: str, a: types.Type, t: types.Type, module: Module) -> str:
+def condition(x: str, a: types.Type, t: types.Type, module: GeneratedModule) -> str:
     """A Python condition: is `x`, a name or number of type a, a value of t?"""
-    if within(a, t):
+    if is_subtype(a, t):
         return "True"
     match a, t:
         case types.Option(e), types.Option(f):
@@ -46,7 +46,7 @@ def condition(x: str, a: types.Type, t: types.Type, module: Module) -> str:
             return condition(x, a, f, module)
         case types.Int(), types.Int(int(lo), int(hi)):
             return f"{lo} <= {x} <= {hi}"
-        case types.Seq(e, _), types.Seq(f, int(cap)) if within(e, f):
+        case types.Seq(e, _), types.Seq(f, int(cap)) if is_subtype(e, f):
             return f"len({x}) <= {cap}"
     return f"member({x}, {module.keep(t, 'T', ('type', t))})"
 
@@ -62,8 +62,8 @@ class Operators(Lines):
     def operator(self, e: ir.Apply, args: list[str]) -> str:
         """The text of an operator applied to the texts of its arguments."""
         simple = SIMPLE.get(e.op)
-        if e.op == "keys" and isinstance(t := e.args[0].type, types.MapOf) and types.is_vast(t):
-            raise TooLarge(e, types.card(t.key))
+        if e.op == "keys" and isinstance(t := e.args[0].type, types.MapOf) and types.is_sparse(t):
+            raise DomainTooLarge(e, types.card(t.key))
         if e.op in ("eq", "ne") and "None" in args:
             return f"({args[args[0] == 'None']} is {'not ' if e.op == 'ne' else ''}None)"
         if simple:

@@ -6,37 +6,44 @@ import time
 from collections.abc import Callable
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.lasso import Cycle, Lasso, least, shortest_paths
+from spectrace.checker.core.lasso import CycleSearch, Lasso, find_shortest_lasso, shortest_paths
 from spectrace.checker.core.liveness import FairnessCondition
-from spectrace.checker.core.refinement import FairnessViolation, neglected, violation
-from spectrace.checker.deadline import limited, memory_limit
+from spectrace.checker.core.refinement import FairnessViolation, find_fairness_violation, find_violation
+from spectrace.checker.deadline import enforce_limits, memory_limit
 from spectrace.checker.engines import endless, replay
-from spectrace.checker.engines.endless import remaining_limits, settled
-from spectrace.checker.engines.refinement import checked, comes_first, due, violated
+from spectrace.checker.engines.endless import conclude_liveness, remaining_limits
+from spectrace.checker.engines.refinement import (
+    comes_first,
+    refinements_to_check,
+    report_refinement_violation,
+    run_refinement_check,
+)
 from spectrace.checker.verdict import Limits, Result
 
 
-def judge(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
+def check_refinement(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
     """The result of an exploration, updated by the check that the abstract specs allow every step."""
 
     def check() -> Result:
-        for r in due(instance, result):
-            states = violation(instance, r)
-            if states and comes_first(trace := replay.behaviour(instance, states), result):
-                return violated(result, r, trace)
+        for r in refinements_to_check(instance, result):
+            states = find_violation(instance, r)
+            if states and comes_first(trace := replay.replay_trace(instance, states), result):
+                return report_refinement_violation(result, r, trace)
         return result
 
     return _within_limits(instance, result, limits, check)
 
 
-def judge_fairness(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
+def check_abstract_fairness(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
     """The result of an exploration, updated by the check of the abstract specs' fairness conditions."""
 
     def check() -> Result:
         for r in instance.refinements:
-            if found := neglected(instance, r):
-                return violated(result, r, endless.behaviour(instance, lasso(found), found.whole.states.__getitem__))
-        return settled(result)
+            if found := find_fairness_violation(instance, r):
+                return report_refinement_violation(
+                    result, r, endless.replay_lasso(instance, find_unfair_lasso(found), found.whole.states.__getitem__)
+                )
+        return conclude_liveness(result)
 
     return _within_limits(instance, result, limits, check)
 
@@ -46,26 +53,26 @@ def _within_limits(instance: Instance, result: Result, limits: Limits | None, ch
     end = None if left.time_limit is None else time.perf_counter() + left.time_limit
 
     def within() -> Result:
-        with limited(end, memory_limit(left.max_memory)):
+        with enforce_limits(end, memory_limit(left.max_memory)):
             return check()
 
-    return checked(instance.refinements, result, within)
+    return run_refinement_check(instance.refinements, result, within)
 
 
-def lasso(found: FairnessViolation) -> Lasso:
+def find_unfair_lasso(found: FairnessViolation) -> Lasso:
     """A short fair behaviour that breaks the condition."""
 
     def steps(n: int) -> list[tuple[int | None, frozenset[FairnessCondition]]]:
         return [(target, conditions) for target, conditions, _ in found.graph.steps[n]]
 
-    def cycle(start: int) -> Cycle:
+    def cycle(start: int) -> CycleSearch:
         part = next(p for p in found.parts if start in p)
-        return Cycle(start, part.__contains__, found.visits.__contains__, steps)
+        return CycleSearch(start, part.__contains__, found.visits.__contains__, steps)
 
     ends = set[int]().union(*found.parts)
     stems = shortest_paths(
         found.whole.initial, lambda n: [t for t, _, _ in found.whole.steps[n] if t is not None], ends.__contains__
     )
-    shortest = least(stems, cycle)
+    shortest = find_shortest_lasso(stems, cycle)
     assert shortest
     return shortest

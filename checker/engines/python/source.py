@@ -7,7 +7,7 @@ States and values are those of `meaning` (core/values.py); nothing is packed or 
 from __future__ import annotations
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.instance import Message
+from spectrace.checker.core.instance import MessageType
 from spectrace.checker.core.meaning import capacity_node, render
 from spectrace.checker.core.operators.table import TRUE
 from spectrace.checker.engines.python.expressions import Expressions
@@ -16,7 +16,7 @@ from spectrace.checker.engines.python.loops import costly
 from spectrace.checker.engines.python.module import INDENT, NotLocal
 
 
-class Writer(Expressions):
+class StatementWriter(Expressions):
     """Writes the statements of one function.  With `cells` it leaves out assignments to ghosts and to the network."""
 
     def block(self, body: tuple[ir.Stmt, ...]) -> None:
@@ -154,7 +154,7 @@ class Writer(Expressions):
         else:
             self._put_one(s, m, [*fields, *([self.expr(s.to)] if m.to and s.to else []), *sender])
 
-    def _put_one(self, s: ir.Send, m: Message, fields: list[str]) -> None:
+    def _put_one(self, s: ir.Send, m: MessageType, fields: list[str]) -> None:
         x = self.temp(f"Rec({m.name!r}, {self._op_seq(s, *fields)})")  # type: ignore[arg-type]
         self.out.append(f"SENT.append({x})")
         if self.log:

@@ -13,16 +13,16 @@ from itertools import islice
 from spectrace.checker.core.bounds import is_within_bound
 from spectrace.checker.core.initial import initial_states
 from spectrace.checker.core.instance import Instance, Transition, Var
-from spectrace.checker.core.meaning import Fault, Outcome, State, World, evaluate, successors
+from spectrace.checker.core.meaning import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
 from spectrace.checker.core.values import Value
 from spectrace.checker.engines.python.explore import as_step
 from spectrace.checker.verdict import Result, Step, Trace, Verdict
 
-Move = tuple[Transition, Outcome]
+Move = tuple[Transition, ActionOutcome]
 MAX_LISTED = 10_000  # the most initial states that are listed; if there are more, each walk builds one from random choices
 
 
-class Walker:
+class ReferenceWalker:
     """Random walks through one instance."""
 
     def __init__(self, instance: Instance, seed: int, deadlock: bool, weights: Mapping[str, float] | None = None) -> None:
@@ -62,7 +62,7 @@ class Walker:
             found = self._check_step(state, outcome.state) or self._check_state(outcome.state, len(steps))
             state = outcome.state
         trace = Trace(start, tuple(steps))
-        return trace, found.with_(trace=without_loops(trace)) if found else None
+        return trace, found.with_(trace=remove_cycles(trace)) if found else None
 
     def _choose_move(self, moves: list[Move]) -> Move:
         weights = {a.name: self.weights.get(a.name, 1.0) for a, _ in moves}
@@ -90,7 +90,7 @@ class Walker:
         fault = next((o.fault for _, o in moves if o.fault), None)
         if fault:
             return self._fault_result(fault)
-        if not moves and self.deadlock and not evaluate(self.instance.terminal, {}, World(self.instance, state)):
+        if not moves and self.deadlock and not evaluate(self.instance.terminal, {}, EvaluationScope(self.instance, state)):
             return Result(Verdict.DEADLOCK)
         return moves
 
@@ -116,11 +116,11 @@ class Walker:
 
     def _check_state(self, state: State, steps: int) -> Result | None:
         """The violation in a state, if any.  Also records witnesses of reachable properties."""
-        world = World(self.instance, state)
+        world = EvaluationScope(self.instance, state)
         for p in self.asked:
             try:
                 true = bool(evaluate(p.expr, {}, world))
-            except Fault as fault:
+            except EvaluationError as fault:
                 return self._fault_result(fault, f"{p.name}: ")
             if p.kind == "reachable" and true:
                 self.witnesses[p.name] = min(steps, self.witnesses.get(p.name, steps))
@@ -129,22 +129,22 @@ class Walker:
         return None
 
     def _check_step(self, before: State, after: State) -> Result | None:
-        world = World(self.instance, before, after)
+        world = EvaluationScope(self.instance, before, after)
         for p in self.instance.properties:
             try:
                 if p.kind == "step" and not evaluate(p.expr, {}, world):
                     return Result(Verdict.VIOLATED, p.name)
-            except Fault as fault:
+            except EvaluationError as fault:
                 return self._fault_result(fault, f"{p.name}: ")
         return None
 
-    def _fault_result(self, fault: Fault, where: str = "") -> Result:
+    def _fault_result(self, fault: EvaluationError, where: str = "") -> Result:
         return Result(
             Verdict.SPEC_FAULT, message=where + fault.text, place=self.instance.model.place(fault.node), error_kind=fault.kind
         )
 
 
-def without_loops(trace: Trace) -> Trace:
+def remove_cycles(trace: Trace) -> Trace:
     """The trace without the cycles before its last step."""
     steps: list[Step] = []
     for step in trace.steps[:-1]:
@@ -154,7 +154,7 @@ def without_loops(trace: Trace) -> Trace:
     return Trace(trace.initial, (*steps, *trace.steps[-1:]))
 
 
-def walks(walker: Walker, number: int, depth: int, result: Result) -> list[Trace]:
+def run_walks(walker: ReferenceWalker, number: int, depth: int, result: Result) -> list[Trace]:
     """Runs `number` walks, stopping at the first violation.  `result` is updated after each walk, so it is valid if
     interrupted."""
     found: list[Trace] = []
@@ -169,4 +169,4 @@ def walks(walker: Walker, number: int, depth: int, result: Result) -> list[Trace
     return found
 
 
-__all__ = ["Walker", "walks"]
+__all__ = ["ReferenceWalker", "run_walks"]

@@ -9,14 +9,24 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.checker.core.binder import Binder
-from spectrace.checker.core.instance import Instance, dependent
+from spectrace.checker.core.instance import Instance, sort_by_dependency
 from spectrace.checker.core.ir import Assign, Check, Choose, Require, Send
 from spectrace.checker.core.program import Program
-from spectrace.checker.core.traversal import free, reads, statements
+from spectrace.checker.core.traversal import free_names, reads, statements
 from spectrace.checker.core.types import MapOf
 from spectrace.checker.engines.smt.bits import Bit, both, either, negation
 from spectrace.checker.engines.smt.rules import initial
-from spectrace.checker.engines.smt.terms import Mask, OneOf, Product, Sequence, Sym, Table, at_most, equal, is_value
+from spectrace.checker.engines.smt.terms import (
+    FiniteMap,
+    FiniteSequence,
+    FiniteUnion,
+    Mask,
+    Product,
+    Sym,
+    at_most,
+    equal,
+    is_value,
+)
 
 
 def always(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
@@ -32,7 +42,7 @@ def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
     written = {s.var for s in done if isinstance(s, Assign)}
     written |= {program.instance.messages[s.message].var for s in done if isinstance(s, Send)}
     constant: list[str] = []
-    for x in dependent(program.instance.vars.values()):
+    for x in sort_by_dependency(program.instance.vars.values()):
         if x.name not in written and reads(x.init) <= set(constant):
             constant.append(x.name)
     if not constant:
@@ -45,7 +55,7 @@ def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
 def _variable_of(s: object) -> str:
     """The variable that an initial statement is about."""
     if isinstance(s, Require | Check):  # a condition on its chosen initial value
-        return next((name.partition("#")[0] for name in sorted(free(s.cond)) if "#init" in name), "")
+        return next((name.partition("#")[0] for name in sorted(free_names(s.cond)) if "#init" in name), "")
     return s.var if isinstance(s, Assign) else s.name.partition("#")[0] if isinstance(s, Choose) else ""
 
 
@@ -54,13 +64,13 @@ def _channels(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
     for name, v in instance.vars.items():
         if v.hidden == "network" and isinstance(v.type, MapOf):
             rows = state[name]
-            assert isinstance(rows, Table)
+            assert isinstance(rows, FiniteMap)
             for s, row in rows.cells.items():
                 for r, queue in row.cells.items():
                     yield from (_is_addressed(x, s, r) for x in _items(queue))
 
 
-def _items(queue: Sequence) -> Iterator[tuple[Bit, Sym]]:
+def _items(queue: FiniteSequence) -> Iterator[tuple[Bit, Sym]]:
     """The messages in a channel, each with the condition that it exists."""
     there: Bit = True
     for i, x in enumerate(queue.items):
@@ -70,7 +80,7 @@ def _items(queue: Sequence) -> Iterator[tuple[Bit, Sym]]:
 
 def _is_addressed(item: tuple[Bit, Sym], sender: object, receiver: object) -> Bit:
     there, x = item
-    variants = x.variants.values() if isinstance(x, OneOf) else [(True, x)]
+    variants = x.variants.values() if isinstance(x, FiniteUnion) else [(True, x)]
     out: Bit = True
     for tag, m in variants:
         assert isinstance(m, Product)

@@ -14,8 +14,8 @@ import z3
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lower import lower
-from spectrace.checker.deadline import Full, Late, left, until, within
-from spectrace.checker.engines.replay import Disagreement, behaviour, faults, is_stuck, judged
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, cap_timeout, enforce_deadline, seconds_left
+from spectrace.checker.engines.replay import Disagreement, evaluate_property, find_errors, is_deadlock, replay_trace
 from spectrace.checker.engines.smt.bits import all_of, both, negation
 from spectrace.checker.engines.smt.cti import named
 from spectrace.checker.engines.smt.initial import check_initial_values
@@ -34,7 +34,7 @@ class Stopped(Exception):
 
 
 @dataclass(frozen=True)
-class Found:
+class BmcFinding:
     """A violation, with the states and actions of the path to it."""
 
     bad: Bad
@@ -64,8 +64,8 @@ class Bmc:
         """Checks behaviours of up to `depth` steps.  Verdict.HOLDS only if no behaviour has more steps."""
         done, stopped, found, complete = -1, None, None, False
         try:
-            with until(self.end):
-                if not check_initial_values(self.template.program, within(self.end, None)):
+            with enforce_deadline(self.end):
+                if not check_initial_values(self.template.program, cap_timeout(self.end, None)):
                     raise Stopped
                 for n in range(depth + 1):
                     found = self._level(n)
@@ -76,9 +76,9 @@ class Bmc:
                     done = n
                     if progress:
                         progress(Progress(0, 0, 0, n, time.perf_counter() - self.started, 0))
-        except (Stopped, Late):
+        except (Stopped, TimeLimitExceeded):
             stopped = "time"
-        except Full:
+        except MemoryLimitExceeded:
             stopped = "memory"
         except KeyboardInterrupt:
             stopped = "interrupt"
@@ -87,7 +87,7 @@ class Bmc:
 
     # one level
 
-    def _level(self, n: int) -> Found | None:
+    def _level(self, n: int) -> BmcFinding | None:
         """The first violation after n steps.  If there is none, asserts that state n is within the bound and differs from the one
         before."""
         t = self.template
@@ -112,7 +112,7 @@ class Bmc:
         t, solver = self.template, z3.SolverFor("QF_FD")
         solver.set("max_conflicts", MAX_CONFLICTS)
         if self.end is not None:
-            solver.set("timeout", max(1, int(left(self.end) * 1000)))
+            solver.set("timeout", max(1, int(seconds_left(self.end) * 1000)))
         fine = all_of([t.is_state, t.inside, *(negation(b.when) for b in self.bad_states)])
         solver.add(t.at(fine, 0), t.at(self.relation, 0))
         goes = z3.And(t.at(t.changes, 0), t.at(t.inside, 1))
@@ -137,7 +137,7 @@ class Bmc:
             self.length = n + 1
         return n >= 0
 
-    def _first(self, asked: list[tuple[Bad, z3.BoolRef]], n: int) -> Found | None:
+    def _first(self, asked: list[tuple[Bad, z3.BoolRef]], n: int) -> BmcFinding | None:
         """The violation to report.  If there is none, their negations are asserted, which helps with the next level."""
         if not asked:
             return None
@@ -147,19 +147,19 @@ class Bmc:
             return None
         for b, x in sorted(asked, key=lambda a: (Finding.RANKS[a[0].rank], a[0].index)):
             if self._sat(self._literal_for(x)):
-                return Found(b, *self._path(n))
+                return BmcFinding(b, *self._path(n))
         raise AssertionError("a disjunction is satisfiable, but none of its parts")
 
     def _look_for_witnesses(self, n: int) -> None:
         for name, bit in self.template.reachable.items():
             if name not in self.witnesses and bit is not False and self._sat(self._literal_for(self.template.at(bit, n))):
-                self.witnesses[name] = behaviour(self.instance, *self._path(n))
+                self.witnesses[name] = replay_trace(self.instance, *self._path(n))
 
     # the solver
 
     def _sat(self, *asked: z3.BoolRef) -> bool:
         if self.end is not None:
-            self.solver.set("timeout", max(1, int(left(self.end) * 1000)))
+            self.solver.set("timeout", max(1, int(seconds_left(self.end) * 1000)))
         answer = self.solver.check(*asked)
         if answer == z3.unknown:
             if self.solver.reason_unknown() in ("interrupted", "interrupted from keyboard"):
@@ -185,7 +185,7 @@ class Bmc:
 
     # the result
 
-    def _result(self, depth: int, stopped: str | None, found: Found | None) -> Result:
+    def _result(self, depth: int, stopped: str | None, found: BmcFinding | None) -> Result:
         total = time.perf_counter() - self.started
         result = Result(Verdict.UNKNOWN, engine="smt", depth=depth, stopped_by=stopped)
         result.exhaustive = stopped is None and not self.cut
@@ -205,16 +205,16 @@ class Bmc:
             return result.with_(verdict=Verdict.VIOLATED, property=missing[0], message="no reachable state is a witness")
         return result.with_(verdict=Verdict.HOLDS)
 
-    def _report(self, result: Result, f: Found) -> Result:
+    def _report(self, result: Result, f: BmcFinding) -> Result:
         """The result for a violation, confirmed by replay in `meaning`.  Raises Disagreement."""
-        trace = behaviour(self.instance, f.states, f.actions)
+        trace = replay_trace(self.instance, f.states, f.actions)
         last = f.states[-1]
         prop = named(self.instance, f.bad.property)
         if f.bad.rank == "deadlock":
-            agreed = is_stuck(self.instance, last)
+            agreed = is_deadlock(self.instance, last)
             result = result.with_(verdict=Verdict.DEADLOCK, trace=trace)
         elif f.bad.rank == "fault":
-            found = faults(self.instance, last, prop)
+            found = find_errors(self.instance, last, prop)
             agreed = bool(found)
             place = self.instance.model.place(f.bad.site) if f.bad.site and f.bad.site.span else None  # type: ignore[arg-type]
             same_place = [error for error in found if error.place == place]
@@ -223,7 +223,7 @@ class Bmc:
         else:
             assert prop
             states = [last] if prop.kind != "step" else f.states[-2:]
-            agreed = judged(self.instance, prop, *states) is False
+            agreed = evaluate_property(self.instance, prop, *states) is False
             result = result.with_(verdict=Verdict.VIOLATED, property=prop.name, trace=trace)
         if not agreed:
             raise Disagreement(f"the solver says that {f.bad.rank} {f.bad.property or ''} is so, but it is not")
@@ -242,11 +242,11 @@ def check(
     Raises BindError if an initial value has an error, and Disagreement (a bug)."""
     started = time.perf_counter()
     try:
-        with until(None if time_limit is None else started + time_limit):
+        with enforce_deadline(None if time_limit is None else started + time_limit):
             search = Bmc(instance, deadlock, time_limit)
-    except (Late, Full) as over:
+    except (TimeLimitExceeded, MemoryLimitExceeded) as over:
         spent = time.perf_counter() - started
         seconds = {"compile": spent, "explore": 0.0, "total": spent}
-        why = "memory" if isinstance(over, Full) else "time"
+        why = "memory" if isinstance(over, MemoryLimitExceeded) else "time"
         return Result(Verdict.UNKNOWN, engine="smt", depth=-1, stopped_by=why, exhaustive=False, seconds=seconds)
     return search.run(depth, progress)

@@ -19,15 +19,15 @@ from spectrace.checker.core.values import Value
 from spectrace.checker.engines.smt.bits import Bit, any_of, both, either, exactly_one, negation
 from spectrace.checker.engines.smt.direct import variable
 from spectrace.checker.engines.smt.terms import (
+    FiniteMap,
+    FiniteSequence,
+    FiniteUnion,
     Mask,
     Maybe,
     OneHot,
-    OneOf,
     Product,
-    Sequence,
-    Slots,
+    SlotList,
     Sym,
-    Table,
     TooLarge,
     at_most,
     equal,
@@ -40,7 +40,7 @@ FACT, CASE = "fact", "case"  # kinds of bits: independent, or one case of a one-
 
 
 @dataclass
-class Reader:
+class CellReader:
     """Decodes symbolic values from the next bits, and collects the rules that valid bits satisfy."""
 
     bits: Iterator[Bit]
@@ -74,7 +74,7 @@ class Reader:
                 return Product(None, tuple(self.read(e, on) for e in es))
             case types.Union(vs):
                 tags = self._cases([v.name for v in vs], on)
-                return OneOf({v.name: (tag := tags.cases[v.name], self.read(v, both(on, tag))) for v in vs})
+                return FiniteUnion({v.name: (tag := tags.cases[v.name], self.read(v, both(on, tag))) for v in vs})
             case types.Set(e, cap) if is_flat(t):
                 mask = Mask({v: self._next(on) for v in types.values(e)})
                 self.rules.append(at_most(cap, mask.bits.values()) if isinstance(cap, int) else True)
@@ -82,7 +82,7 @@ class Reader:
             case types.Set(e, int(cap)) | types.BagOf(e, int(cap)) | types.Seq(e, int(cap)):
                 return self._items(t, e, cap, on)
             case types.MapOf(k, e):
-                return Table({x: self.read(e, on) for x in types.values(k)})
+                return FiniteMap({x: self.read(e, on) for x in types.values(k)})
         return self._next(on) if t == types.BOOL else self._cases(list(types.values(t)), on)
 
     def _cases(self, keys: list[Any], on: Bit) -> OneHot:
@@ -96,7 +96,7 @@ class Reader:
         self.rules.append(either(negation(on), exactly_one(list(cases.values()))))
         return OneHot(cases)
 
-    def _items(self, t: types.Type, e: types.Type, cap: int, on: Bit) -> Sequence | Slots:
+    def _items(self, t: types.Type, e: types.Type, cap: int, on: Bit) -> FiniteSequence | SlotList:
         """`cap` slots of which a prefix is in use; the items of a set are distinct."""
         items: list[tuple[Bit, Sym]] = []
         rows: list[list[Bit]] = []
@@ -108,11 +108,11 @@ class Reader:
         if not isinstance(t, types.Seq):
             self.order += [_at_least(a, b) for a, b in pairwise(rows)]
         if isinstance(t, types.Seq):
-            return Sequence(_length([g for g, _ in items]), tuple(x for _, x in items), e)
+            return FiniteSequence(_length([g for g, _ in items]), tuple(x for _, x in items), e)
         if isinstance(t, types.Set):
             pairs = [(a, b) for j, b in enumerate(items) for a in items[:j]]
             self.rules += [negation(both(g, equal(x, y))) for (_, x), (g, y) in pairs]
-        return Slots(tuple(items), isinstance(t, types.BagOf))
+        return SlotList(tuple(items), isinstance(t, types.BagOf))
 
 
 def _at_least(xs: list[Bit], ys: list[Bit]) -> Bit:
@@ -131,7 +131,7 @@ def _length(there: list[Bit]) -> OneHot:
 @dataclass
 class Row:
     """Bits for some variables, their kinds, and the state that they encode.  spans: the positions of each variable's bits.
-    rules, order, origin: as collected by `Reader`."""
+    rules, order, origin: as collected by `CellReader`."""
 
     bits: list[Any]
     kinds: list[str]
@@ -182,7 +182,7 @@ def unknown(vars: dict[str, types.Type], prefix: str = "") -> Row:
         raise TooLarge(f"a state has more than {MAX_BITS:,} bits")
     seen: set[str] = set()
     bits = [variable(_unique_name(name, seen)) for *_, name in named]
-    reader = Reader(iter(bits))
+    reader = CellReader(iter(bits))
     state: dict[str, Sym] = {}
     spans: dict[str, range] = {}
     for v, t in vars.items():

@@ -14,7 +14,7 @@ import z3
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Let
 from spectrace.checker.core.model import Property
-from spectrace.checker.engines.replay import Disagreement, faults, is_stuck, judged, steps
+from spectrace.checker.engines.replay import Disagreement, evaluate_property, find_errors, is_deadlock, replay_steps
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.cells import FACT
 from spectrace.checker.engines.smt.induction import Induction
@@ -104,7 +104,7 @@ def find(induction: Induction, query: Query, seconds: float = 10.0) -> Cti | Non
     last = {p.INITIALLY: 0, p.IMPLIED: 0, p.PRESERVED: k, p.STEP: k}.get(query.kind, k - 1)
     states = [t.state(model, i) for i in range(last + 1)]
     chosen = [[r.action for r, s in zip(t.rules, t.selected(i), strict=True) if z3.is_true(model.eval(s))] for i in range(last)]
-    trace = steps(induction.instance, states, [c[0] for c in chosen])
+    trace = replay_steps(induction.instance, states, [c[0] for c in chosen])
     return _replayed(induction, Cti(query, trace, minimal))
 
 
@@ -116,20 +116,20 @@ def _replayed(induction: Induction, cti: Cti) -> Cti:
     good = states[:-1] if q.kind in (p.PRESERVED, p.STEP) else [] if q.kind in (p.INITIALLY, p.IMPLIED) else states
     for s in good:
         for held in _hypothesis(instance):
-            if judged(instance, held, s) is not True:
+            if evaluate_property(instance, held, s) is not True:
                 raise Disagreement(f"{held.name} should hold before the step, but does not")
-    found = faults(instance, states[-1], None) if q.kind == p.FAULT else []
+    found = find_errors(instance, states[-1], None) if q.kind == p.FAULT else []
     match q.kind:
         case p.FAULT:
             agreed = bool(found)
         case p.DEADLOCK:
-            agreed = is_stuck(instance, states[-1])
+            agreed = is_deadlock(instance, states[-1])
         case p.STEP:
-            agreed = prop is not None and judged(instance, prop, states[-2], states[-1]) is not True
+            agreed = prop is not None and evaluate_property(instance, prop, states[-2], states[-1]) is not True
         case p.DEFINED:
-            agreed = prop is not None and not isinstance(judged(instance, prop, states[-1]), bool)
+            agreed = prop is not None and not isinstance(evaluate_property(instance, prop, states[-1]), bool)
         case _:
-            agreed = prop is not None and judged(instance, prop, states[-1]) is not True
+            agreed = prop is not None and evaluate_property(instance, prop, states[-1]) is not True
     if not agreed:
         raise Disagreement(f"the solver refutes {q.kind} {q.target or ''}, the definition does not")
     return Cti(q, cti.trace, cti.minimal, found[0] if found else None)

@@ -13,13 +13,13 @@ from spectrace.checker.core import ir
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.types import MapOf, Seq, Type, values
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, either, negation
-from spectrace.checker.engines.smt.terms import OneHot, Sym, Table, junk, known
-from spectrace.checker.engines.smt.values import Values
+from spectrace.checker.engines.smt.terms import FiniteMap, OneHot, Sym, junk, known
+from spectrace.checker.engines.smt.values import SymbolicOperations
 
 Env = dict[str, Sym]
 
 
-class Expressions(Values):
+class FiniteExpressions(SymbolicOperations):
     """Expressions over the variables of a state, and for step properties of the state after."""
 
     def __init__(self, state: dict[str, Sym], after: dict[str, Sym] | None = None) -> None:
@@ -49,7 +49,7 @@ class Expressions(Values):
             case ir.Mapping():
                 assert isinstance(e.type, MapOf)
                 key = e.type.key
-                return Table({k: self.value(e.body, {**env, e.name: self.constant(key, k)}) for k in values(key)})
+                return FiniteMap({k: self.value(e.body, {**env, e.name: self.constant(key, k)}) for k in values(key)})
             case ir.Let():
                 return self.value(e.body, {**env, e.name: self.value(e.value, env)})
             case ir.Fit():

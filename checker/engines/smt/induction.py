@@ -21,7 +21,7 @@ from spectrace.checker.engines.smt import direct
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, negation, same
 from spectrace.checker.engines.smt.initial import check_initial_values
-from spectrace.checker.engines.smt.plan import Answered, Plan, Query
+from spectrace.checker.engines.smt.plan import Answered, ProofPlan, Query
 from spectrace.checker.engines.smt.rules import initial_faults
 from spectrace.checker.engines.smt.template import FaultRule, Template, term
 from spectrace.checker.engines.smt.timeouts import check
@@ -37,7 +37,7 @@ class Induction:
     def __init__(self, instance: Instance, k: int = 1, deadlock: bool = True, full: bool = True, roomy: bool = True) -> None:
         self.instance, self.k, self.full, self.roomy = instance, k, full, roomy
         self.template = Template(lower(instance))
-        self.plan: Plan = p.plan(self.template.program, deadlock)
+        self.plan: ProofPlan = p.plan(self.template.program, deadlock)
         t = self.template
         self._bad: dict[str, Bit] = {}
         for b in (*t.bad_states, *t.bad_steps):

@@ -13,7 +13,7 @@ from spectrace.checker.core.program import Program
 from spectrace.checker.core.values import Value
 from spectrace.checker.engines.replay import Disagreement
 from spectrace.checker.engines.smt.bits import Bit, any_of
-from spectrace.checker.engines.smt.rules import Path, initial_faults
+from spectrace.checker.engines.smt.rules import ExecutionPath, initial_faults
 from spectrace.checker.engines.smt.template import term
 from spectrace.checker.engines.smt.terms import plain
 from spectrace.checker.engines.smt.timeouts import check
@@ -35,7 +35,7 @@ def check_initial_values(program: Program, timeout: float | None) -> bool:
     raise Disagreement("the solver says that an initial value has a spec fault, but it has none")
 
 
-def _replay(program: Program, faults: list[Path], model: z3.ModelRef) -> None:
+def _replay(program: Program, faults: list[ExecutionPath], model: z3.ModelRef) -> None:
     """Lets the reference interpreter make the choices of a model, which lead to an error."""
 
     def is_true(bit: Bit) -> bool:

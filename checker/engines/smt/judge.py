@@ -7,10 +7,10 @@ import z3
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Const
 from spectrace.checker.core.lower import lower
-from spectrace.checker.deadline import Late, left, until
+from spectrace.checker.deadline import TimeLimitExceeded, enforce_deadline, seconds_left
 from spectrace.checker.engines.smt.bits import Bit, any_of
 from spectrace.checker.engines.smt.direct import variable
-from spectrace.checker.engines.smt.expr import Expressions
+from spectrace.checker.engines.smt.expr import FiniteExpressions
 from spectrace.checker.engines.smt.template import Template, term
 from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.verdict import State
@@ -29,7 +29,7 @@ class NotAState(Exception):
     """The solver's encoding rejects a state as invalid."""
 
 
-class Judge:
+class SymbolicEvaluator:
     """Evaluates the terms of one instance.  Encoding stops at the deadline `end`, leaving out some properties or all actions.
     Raises TooLarge if the terms are too large."""
 
@@ -38,13 +38,13 @@ class Judge:
         asked: list[Bit] = []
         self.predicates = 0  # how many are encoded
         try:
-            with until(end):
+            with enforce_deadline(end):
                 for p in t.program.predicates:
                     asked.append(t.predicate(p))
                     self.predicates = len(asked)
                 guards = [any_of(r.guard for r in t.rules if r.action == i) for i in range(len(t.program.actions))]
                 asked += [*guards, any_of(f.guard for f in t.faults)]
-        except Late:
+        except TimeLimitExceeded:
             del asked[self.predicates :]
         self.actions = max(0, len(asked) - self.predicates - 1)
         self.names = [variable(f"asked {i}") for i in range(len(asked))]
@@ -56,12 +56,12 @@ class Judge:
         """Raises NotAState, and Late if there is no answer by `end`."""
         bits = zip(self.template.pre.bits, self.negated, self.bits(state), strict=True)
         if end is not None:
-            self.solver.set("timeout", max(1, int(1000 * left(end))))
+            self.solver.set("timeout", max(1, int(1000 * seconds_left(end))))
         answer = self.solver.check([b if on else off for b, off, on in bits])
         if answer == z3.unknown:
             if "keyboard" in self.solver.reason_unknown():
                 raise KeyboardInterrupt
-            raise Late
+            raise TimeLimitExceeded
         if answer == z3.unsat:
             raise NotAState
         model = self.solver.model()
@@ -70,5 +70,5 @@ class Judge:
 
     def bits(self, state: State) -> list[Bit]:
         """The bits of a state in the template."""
-        here, t = Expressions({}), self.template
+        here, t = FiniteExpressions({}), self.template
         return [b for v, kind in t.program.vars.items() for b in t.pre.write(v, kind, here.value(Const(kind, state[v]), {}))]

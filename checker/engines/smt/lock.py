@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import cache
 
-from spectrace.checker.deadline import within
+from spectrace.checker.deadline import cap_timeout
 
 POLL_SECONDS = 0.1  # between two looks at the time limit while waiting
 
@@ -24,7 +24,7 @@ def using_z3(end: float | None = None) -> Iterator[None]:
     acquired = _LOCK.acquire(blocking=False)
     try:
         while not acquired:
-            acquired = _LOCK.acquire(timeout=within(end, POLL_SECONDS) or POLL_SECONDS)
+            acquired = _LOCK.acquire(timeout=cap_timeout(end, POLL_SECONDS) or POLL_SECONDS)
         _allow_release_by_any_thread()
         yield
     finally:

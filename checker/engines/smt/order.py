@@ -14,7 +14,7 @@ import z3
 from spectrace.checker.core.symmetry import fixed_identities
 from spectrace.checker.core.values import Id
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, either, negation
-from spectrace.checker.engines.smt.template import Renaming, Template, term
+from spectrace.checker.engines.smt.template import SymbolRenaming, Template, term
 
 
 def demand(xs: list[Id]) -> tuple[int, int]:
@@ -48,7 +48,7 @@ class Order:
     def at(self, step: int) -> z3.BoolRef:
         """The constraint on step `step` of a path: each identity that it chooses is in use already, or the least unused one."""
         old = [*self.template.selectors, *self.before.values(), *self.after.values()]
-        return Renaming(old, [*self.template.selected(step), *self._row(step), *self._row(step + 1)])(self.relation)
+        return SymbolRenaming(old, [*self.template.selected(step), *self._row(step), *self._row(step + 1)])(self.relation)
 
     @cached_property
     def relation(self) -> z3.BoolRef:

@@ -49,7 +49,7 @@ class Answered:
 
 
 @dataclass(frozen=True)
-class Plan:
+class ProofPlan:
     """The queries of one program.  lemmas, invariants, steps: the names of the properties of each kind.  partial: the names of
     other predicates that can fault.  actions: indices in the program.  deadlock: whether to ask for deadlocks."""
 
@@ -104,7 +104,7 @@ def distinct(actions: Sequence[Named]) -> list[str]:
     return names
 
 
-def plan(program: Program, deadlock: bool) -> Plan:
+def plan(program: Program, deadlock: bool) -> ProofPlan:
     """The plan for a program."""
 
     def names(kind: str) -> tuple[str, ...]:
@@ -115,4 +115,4 @@ def plan(program: Program, deadlock: bool) -> Plan:
     partial = tuple(dict.fromkeys(faulting))  # a refinement has a predicate for each variable
     actions = tuple(range(len(program.actions)))
     start = any(isinstance(s, Check) for s in program.initial)
-    return Plan(names("lemma"), names("invariant"), names("step"), partial, actions, deadlock, start)
+    return ProofPlan(names("lemma"), names("invariant"), names("step"), partial, actions, deadlock, start)

@@ -10,11 +10,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import field, replace
 
 from spectrace.checker.core.ir import Assign, Check, Choose, Expr, ForAll, IfStmt, LetStmt, Require, Stmt
-from spectrace.checker.core.program import Program, Site
+from spectrace.checker.core.program import ErrorSite, Program
 from spectrace.checker.core.types import MapOf, Record, Seq, Type
 from spectrace.checker.core.values import Id, Rec, Value
 from spectrace.checker.engines.smt.bits import Bit, all_of, both, either, negation
-from spectrace.checker.engines.smt.expr import Env, Expressions
+from spectrace.checker.engines.smt.expr import Env, FiniteExpressions
 from spectrace.checker.engines.smt.terms import Mask, Sym, TooLarge, chosen_of, is_flat, junk, known
 from spectrace.checker.fast_dataclass import dataclass
 
@@ -37,11 +37,11 @@ class FaultRule:
 
     action: int
     guard: Bit
-    site: Site
+    site: ErrorSite
 
 
 @dataclass(frozen=True)
-class Path:
+class ExecutionPath:
     """A partial run: its condition, the current state, and the values of names."""
 
     guard: Bit
@@ -52,13 +52,13 @@ class Path:
 
 
 @dataclass
-class Runner:
+class RuleBuilder:
     """Runs statements over a symbolic state.  `faults`: collects the faults of all runs, with their conditions."""
 
     vars: dict[str, Type]
-    faults: list[tuple[Bit, Site]] = field(default_factory=list)
+    faults: list[tuple[Bit, ErrorSite]] = field(default_factory=list)
 
-    def run(self, body: tuple[Stmt, ...], path: Path) -> Iterator[Path]:
+    def run(self, body: tuple[Stmt, ...], path: ExecutionPath) -> Iterator[ExecutionPath]:
         """Every path through a block."""
         if path.guard is False:
             return
@@ -68,8 +68,8 @@ class Runner:
         for following in self._step(body[0], path):
             yield from self.run(body[1:], following)
 
-    def _step(self, s: Stmt, path: Path) -> Iterator[Path]:
-        here = Expressions(path.state)
+    def _step(self, s: Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
+        here = FiniteExpressions(path.state)
         match s:
             case Require():
                 yield replace(path, guard=both(path.guard, here.value(s.cond, path.env)))
@@ -90,7 +90,7 @@ class Runner:
             case _:
                 raise AssertionError(s)
 
-    def _choose(self, s: Choose, path: Path, here: Expressions) -> Iterator[Path]:
+    def _choose(self, s: Choose, path: ExecutionPath, here: FiniteExpressions) -> Iterator[ExecutionPath]:
         domain = here.value(s.domain, path.env)
         flat = isinstance(domain, Mask) and is_flat(s.domain.type)  # then each choice is a constant
         for g, x in here.each(s.domain.type, domain):
@@ -99,9 +99,9 @@ class Runner:
 
     def _fault(self, guard: Bit, s: Check) -> None:
         if guard is not False:
-            self.faults.append((guard, Site.of(s)))
+            self.faults.append((guard, ErrorSite.of(s)))
 
-    def _assign(self, s: Assign, path: Path, here: Expressions) -> Path:
+    def _assign(self, s: Assign, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
         value = here.value(s.value, path.env)
 
         def put(old: Sym, t: Type, rest: tuple[Expr | str, ...]) -> Sym:
@@ -119,7 +119,7 @@ class Runner:
         new = put(path.state[s.var], self.vars[s.var], s.path)
         return replace(path, state={**path.state, s.var: new}, written=path.written | {s.var})
 
-    def _if(self, s: IfStmt, path: Path, here: Expressions) -> Iterator[Path]:
+    def _if(self, s: IfStmt, path: ExecutionPath, here: FiniteExpressions) -> Iterator[ExecutionPath]:
         """Branches without `choose` or `require` are merged into one path; otherwise each becomes a path of its own."""
         c: Bit = here.value(s.cond, path.env)
         if isinstance(c, bool):
@@ -137,9 +137,9 @@ class Runner:
         a, b = ends
         written = a.written | b.written
         state = {**path.state, **{v: _merged(c, a.state[v], b.state[v]) for v in written}}
-        yield Path(either(a.guard, b.guard), state, path.env, written, path.chosen)
+        yield ExecutionPath(either(a.guard, b.guard), state, path.env, written, path.chosen)
 
-    def _for_all(self, s: ForAll, path: Path, here: Expressions) -> Path:
+    def _for_all(self, s: ForAll, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
         """Unrolls the loop.  The front end has checked that the body has a single path."""
         for g, x in here.each(s.domain.type, here.value(s.domain, path.env)):
             if g is False or path.guard is False:
@@ -152,7 +152,7 @@ class Runner:
                 continue
             (end,) = ends
             state = {v: _merged(g, end.state[v], x) if v in end.written else x for v, x in path.state.items()}
-            path = Path(either(end.guard, out), state, path.env, end.written, path.chosen)
+            path = ExecutionPath(either(end.guard, out), state, path.env, end.written, path.chosen)
         return path
 
 
@@ -183,8 +183,8 @@ def rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[Fau
     found: list[Rule] = []
     faults: list[FaultRule] = []
     for i, action in enumerate(program.actions):
-        runner = Runner(program.vars)
-        for end in runner.run(action.body, Path(True, state, {})):
+        runner = RuleBuilder(program.vars)
+        for end in runner.run(action.body, ExecutionPath(True, state, {})):
             if len(found) == MAX_RULES:
                 raise TooLarge(f"there are more than {MAX_RULES:,} ways to take a step")
             after = {v: end.state[v] for v in program.vars if v in end.written}
@@ -193,7 +193,7 @@ def rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[Fau
     return found, faults
 
 
-class _InitialRunner(Runner):
+class _InitialRunner(RuleBuilder):
     """Runs the initial statements.  A choice becomes a solver variable instead of a fork, since processes choose
     independently."""
 
@@ -201,16 +201,16 @@ class _InitialRunner(Runner):
         super().__init__(vars)
         self.prefix = prefix  # of the solver's variables
         self.rules: list[Bit] = []
-        self.failed: list[Path] = []  # the paths up to a Check that fails
+        self.failed: list[ExecutionPath] = []  # the paths up to a Check that fails
 
-    def _step(self, s: Stmt, path: Path) -> Iterator[Path]:
+    def _step(self, s: Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
         if isinstance(s, Check):
-            fails = negation(Expressions(path.state).value(s.cond, path.env))
+            fails = negation(FiniteExpressions(path.state).value(s.cond, path.env))
             self.failed.append(replace(path, guard=all_of([path.guard, *self.rules, fails])))
         if not isinstance(s, Choose):
             yield from super()._step(s, path)
             return
-        here = Expressions(path.state)
+        here = FiniteExpressions(path.state)
         unknown, rule = here.declare(s.type, f"{self.prefix}.{s.name}")
         self.rules += [rule, here.set_member(unknown, here.value(s.domain, path.env))]
         yield replace(path, env={**path.env, s.name: unknown})
@@ -220,18 +220,18 @@ def initial(program: Program, body: Sequence[Stmt] | None = None) -> tuple[dict[
     """The initial state (or the state after `body`, a part of the initial statements), and the constraints on its variables."""
     starter = _InitialRunner(program.vars)
     nothing = {v: junk(t) for v, t in program.vars.items()}
-    ends = list(starter.run(program.initial if body is None else tuple(body), Path(True, nothing, {})))
+    ends = list(starter.run(program.initial if body is None else tuple(body), ExecutionPath(True, nothing, {})))
     if not ends:
         return nothing, [False]
     (end,) = ends
     return end.state, [end.guard, *starter.rules]
 
 
-def initial_faults(program: Program) -> list[Path]:
+def initial_faults(program: Program) -> list[ExecutionPath]:
     """The ways in which an initial value has an error, each with the values chosen before it."""
     if not any(isinstance(s, Check) for s in program.initial):
         return []
     runner = _InitialRunner(program.vars, "before a fault")
     nothing = {v: junk(t) for v, t in program.vars.items()}
-    list(runner.run(program.initial, Path(True, nothing, {})))
+    list(runner.run(program.initial, ExecutionPath(True, nothing, {})))
     return [path for path in runner.failed if path.guard is not False]

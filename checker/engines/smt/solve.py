@@ -18,7 +18,7 @@ from typing import Any
 
 import z3
 
-from spectrace.checker.deadline import held, memory_limit, paused
+from spectrace.checker.deadline import memory_in_use, memory_limit, suspend_limits
 from spectrace.checker.engines.smt.plan import Answered, Query
 
 Ask = Callable[[Query, float | None], Answered]
@@ -59,7 +59,7 @@ def answers(
         return
     left = list(reversed(queries))
     memory = None if memory is None else memory // jobs
-    with paused():
+    with suspend_limits():
         children = [_start(ask, timeout, memory) for _ in range(jobs)]
         try:
             while left or any(c.query for c in children):
@@ -118,7 +118,7 @@ def interrupted_beyond(memory: int | None) -> Iterator[None]:
 
     def watch() -> None:
         while not over.wait(POLL_SECONDS):
-            if held() > (most or 0):
+            if memory_in_use() > (most or 0):
                 z3.main_ctx().interrupt()
 
     if most is None:
@@ -139,7 +139,7 @@ def ends_with(parent: int, memory: int | None = None) -> None:
     most = memory_limit(memory)
 
     def watch() -> None:
-        while os.getppid() == parent and (most is None or held() <= most):
+        while os.getppid() == parent and (most is None or memory_in_use() <= most):
             time.sleep(POLL_SECONDS)
         os._exit(1)
 

@@ -13,13 +13,13 @@ from itertools import pairwise
 import z3
 from z3.z3core import Z3_substitute
 
-from spectrace.checker.core.program import Predicate, Program, Site, StepCheck
+from spectrace.checker.core.program import ErrorSite, Program, StateCheck, StepCheck
 from spectrace.checker.core.ranks import STEP_RANK
 from spectrace.checker.engines.smt.always import always
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, either, negation, same
 from spectrace.checker.engines.smt.cells import Row, unknown
 from spectrace.checker.engines.smt.direct import CONTEXT, variable
-from spectrace.checker.engines.smt.expr import Expressions
+from spectrace.checker.engines.smt.expr import FiniteExpressions
 from spectrace.checker.engines.smt.rules import FaultRule, Rule, initial, rules
 from spectrace.checker.fast_dataclass import dataclass
 from spectrace.checker.verdict import State
@@ -30,7 +30,7 @@ def term(b: Bit) -> z3.BoolRef:
     return z3.BoolVal(b) if isinstance(b, bool) else b
 
 
-class Renaming:
+class SymbolRenaming:
     """Substitutes terms.  Uses the C interface, as the checks of z3py take most of the time."""
 
     def __init__(self, old: list[z3.BoolRef], new: list[z3.BoolRef]) -> None:
@@ -49,7 +49,7 @@ class Bad:
     index: int
     when: Bit
     property: str | None = None
-    site: Site | None = None
+    site: ErrorSite | None = None
     action: int | None = None
 
 
@@ -63,7 +63,7 @@ class Template:
 
     def __post_init__(self) -> None:
         self.pre, self.post = unknown(self.program.vars), unknown(self.program.vars, "next ")
-        self._here, self._step = Expressions(self.pre.state), Expressions(self.pre.state, self.post.state)
+        self._here, self._step = FiniteExpressions(self.pre.state), FiniteExpressions(self.pre.state, self.post.state)
 
     # rules, built on demand
 
@@ -125,7 +125,7 @@ class Template:
 
     # properties
 
-    def predicate(self, p: Predicate) -> Bit:
+    def predicate(self, p: StateCheck) -> Bit:
         """The truth of a predicate in the state `pre`."""
         bit: Bit = self._here.value(p.expr, {})
         return bit
@@ -157,13 +157,13 @@ class Template:
             found += [Bad("fault", STEP_RANK + i, bit, s.name, site) for bit, site in faults]
         return found
 
-    def _checked(self, s: StepCheck) -> tuple[Bit, list[tuple[Bit, Site]]]:
+    def _checked(self, s: StepCheck) -> tuple[Bit, list[tuple[Bit, ErrorSite]]]:
         """The condition under which a step property is defined, and its faults with their conditions."""
         defined: Bit = True
         faults = []
         for c in s.checks:
             cond: Bit = self._step.value(c.cond, {})
-            faults.append((both(defined, negation(cond)), Site.of(c)))
+            faults.append((both(defined, negation(cond)), ErrorSite.of(c)))
             defined = both(defined, cond)
         return defined, faults
 
@@ -206,15 +206,15 @@ class Template:
         """A term of the template, renamed for step `step` of a path (0: from the first state to the second)."""
         return term(b) if isinstance(b, bool) else self._renaming(step)(b)
 
-    def _renaming(self, step: int) -> Renaming:
+    def _renaming(self, step: int) -> SymbolRenaming:
         if step not in self._steps:
             chosen = [variable(f"{step} {s.decl().name()}") for s in (*self.selectors, *self.ladder)]
             new = [*self.row(step), *self.row(step + 1), *chosen]
-            self._steps[step] = Renaming(self._names, new)
+            self._steps[step] = SymbolRenaming(self._names, new)
         return self._steps[step]
 
     @cached_property
-    def _steps(self) -> dict[int, Renaming]:
+    def _steps(self) -> dict[int, SymbolRenaming]:
         return {}
 
     def row(self, n: int) -> list[z3.BoolRef]:

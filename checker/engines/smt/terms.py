@@ -1,7 +1,7 @@
 """Symbolic values, and operations on them that do not depend on their type.
 
 A Sym is a Bit or one of the classes here.  Missing cases and elements are false bits: a constant one-hot has one case, and a set
-only its possible elements.  At most one bit of a one-hot is true, and at most one tag of a `OneOf`.
+only its possible elements.  At most one bit of a one-hot is true, and at most one tag of a `FiniteUnion`.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ class Product:
 
 
 @dataclass(frozen=True)
-class OneOf:
+class FiniteUnion:
     """A union: for each possible record a tag and the value."""
 
     variants: dict[str, tuple[Bit, Any]]
@@ -66,7 +66,7 @@ class Mask:
 
 
 @dataclass(frozen=True)
-class Slots:
+class SlotList:
     """A set over a large domain, or a bag: possible elements with guards.  In a set, no two present elements are equal."""
 
     items: tuple[tuple[Bit, Any], ...]
@@ -74,14 +74,14 @@ class Slots:
 
 
 @dataclass(frozen=True)
-class Table:
+class FiniteMap:
     """A map: the value for each key."""
 
     cells: dict[Value, Any]
 
 
 @dataclass(frozen=True)
-class Sequence:
+class FiniteSequence:
     """The first `length` of these items; `elem` is their type."""
 
     length: OneHot
@@ -116,12 +116,12 @@ def junk(t: types.Type) -> Sym:
         case types.Tuple(es):
             return Product(None, tuple(map(junk, es)))
         case types.Set() | types.BagOf():
-            return Mask({}) if is_flat(t) else Slots((), isinstance(t, types.BagOf))
+            return Mask({}) if is_flat(t) else SlotList((), isinstance(t, types.BagOf))
         case types.MapOf(k, e):
-            return Table({x: junk(e) for x in types.values(k)})
+            return FiniteMap({x: junk(e) for x in types.values(k)})
         case types.Seq(e):
-            return Sequence(OneHot({0: True}), (), e)
-    return OneOf({}) if hasattr(t, "variants") else OneHot({})
+            return FiniteSequence(OneHot({0: True}), (), e)
+    return FiniteUnion({}) if hasattr(t, "variants") else OneHot({})
 
 
 def one_hot(found: Iterable[tuple[Any, Bit]]) -> OneHot:
@@ -167,7 +167,7 @@ def chosen_of(c: Bit, a: Sym, b: Sym) -> Sym:
     return _mux([(c, a), (negation(c), b)])
 
 
-def pick(found: list[tuple[Bit, Sym]], among: Table | Sequence) -> Sym:
+def pick(found: list[tuple[Bit, Sym]], among: FiniteMap | FiniteSequence) -> Sym:
     """The value whose guard is true; if there is none, an arbitrary value of the element type of `among`."""
     found = [(g, x) for g, x in found if g is not False]
     sure = [x for g, x in found if g is True]
@@ -175,7 +175,7 @@ def pick(found: list[tuple[Bit, Sym]], among: Table | Sequence) -> Sym:
         return sure[0]
     if found:
         return _mux(found)
-    return next(iter(among.cells.values())) if isinstance(among, Table) else junk(among.elem)
+    return next(iter(among.cells.values())) if isinstance(among, FiniteMap) else junk(among.elem)
 
 
 def _mux(found: list[tuple[Bit, Any]]) -> Any:
@@ -189,20 +189,20 @@ def _mux(found: list[tuple[Bit, Any]]) -> Any:
             return Maybe(_mux([(g, x.present) for g, x in found]), _mux([(g, x.payload) for g, x in found]))
         case Product():
             return Product(first.name, tuple(_mux([(g, x.parts[i]) for g, x in found]) for i in range(len(first.parts))))
-        case OneOf():
-            return OneOf({n: _mux_variant(n, found) for n in dict.fromkeys(n for _, x in found for n in x.variants)})
+        case FiniteUnion():
+            return FiniteUnion({n: _mux_variant(n, found) for n in dict.fromkeys(n for _, x in found for n in x.variants)})
         case Mask():
             keys = dict.fromkeys(k for _, x in found for k in x.bits)
             return Mask({k: any_of(both(g, x.bits.get(k, False)) for g, x in found) for k in keys})
-        case Slots():
-            return Slots(tuple(_mux_slot(i, found) for i in range(max(len(x.items) for _, x in found))), first.bag)
-        case Table():
-            return Table({k: _mux([(g, x.cells[k]) for g, x in found]) for k in first.cells})
-        case Sequence():
+        case SlotList():
+            return SlotList(tuple(_mux_slot(i, found) for i in range(max(len(x.items) for _, x in found))), first.bag)
+        case FiniteMap():
+            return FiniteMap({k: _mux([(g, x.cells[k]) for g, x in found]) for k in first.cells})
+        case FiniteSequence():
             length = _mux([(g, x.length) for g, x in found])
             longest = max(len(x.items) for _, x in found)
             items = tuple(_mux([(g, x.items[i]) for g, x in found if i < len(x.items)]) for i in range(longest))
-            return Sequence(length, items, first.elem)
+            return FiniteSequence(length, items, first.elem)
     return any_of(both(g, x) for g, x in found)
 
 
@@ -220,7 +220,7 @@ def _mux_slot(i: int, found: list[tuple[Bit, Any]]) -> tuple[Bit, Any]:
 
 
 def _is_bit(v: Sym) -> bool:
-    return not isinstance(v, OneHot | Maybe | Product | OneOf | Mask | Slots | Table | Sequence)
+    return not isinstance(v, OneHot | Maybe | Product | FiniteUnion | Mask | SlotList | FiniteMap | FiniteSequence)
 
 
 def equal(a: Any, b: Any) -> Bit:
@@ -232,16 +232,16 @@ def equal(a: Any, b: Any) -> Bit:
             return both(same(a.present, b.present), either(negation(a.present), equal(a.payload, b.payload)))
         case Product():
             return all_of(equal(x, y) for x, y in zip(a.parts, b.parts, strict=True))
-        case OneOf():
+        case FiniteUnion():
             pairs = [(*a.variants[n], *b.variants[n]) for n in a.variants if n in b.variants]
             return any_of(all_of((p, q, equal(x, y))) if p is not False and q is not False else False for p, x, q, y in pairs)
         case Mask():
             return _all_same(a.bits, b.bits)
-        case Slots():
+        case SlotList():
             return _equal_slots(a, b)
-        case Table():
+        case FiniteMap():
             return all_of(equal(x, b.cells[k]) for k, x in a.cells.items())
-        case Sequence():
+        case FiniteSequence():
             items = (either(negation(a.longer(i)), equal(x, y)) for i, (x, y) in enumerate(zip(a.items, b.items, strict=False)))
             return both(equal(a.length, b.length), all_of(items))
     return same(a, b)
@@ -264,7 +264,7 @@ def occurs(x: Sym, items: Iterable[tuple[Bit, Sym]]) -> Bit:
     return any_of(both(g, equal(e, x)) for g, e in items)
 
 
-def _equal_slots(a: Slots, b: Slots) -> Bit:
+def _equal_slots(a: SlotList, b: SlotList) -> Bit:
     if not a.bag:
         return both(*(all_of(either(negation(g), occurs(x, q.items)) for g, x in p.items) for p, q in ((a, b), (b, a))))
     numbers = ([count(both(g, equal(e, x)) for g, e in v.items).cases for v in (a, b)] for _, x in (*a.items, *b.items))
@@ -280,16 +280,16 @@ def is_value(v: Any, x: Value) -> Bit:
             return negation(v.present) if x is None else both(v.present, is_value(v.payload, x))
         case Product():
             return all_of(is_value(p, y) for p, y in zip(v.parts, x.values if v.name else x, strict=True))
-        case OneOf():
+        case FiniteUnion():
             tag, record = v.variants.get(x.name, (False, None))
             return False if tag is False else both(tag, is_value(record, x))
         case Mask():
             return all_of(same(v.bits.get(k, False), k in x) for k in {**v.bits, **dict.fromkeys(x)})
-        case Slots():
+        case SlotList():
             return any_of(bit for y, bit in cases(v) if y == x)
-        case Table():
+        case FiniteMap():
             return all_of(is_value(cell, x[k]) for k, cell in v.cells.items())
-        case Sequence():
+        case FiniteSequence():
             return both(v.length.cases.get(len(x), False), all_of(is_value(e, y) for e, y in zip(v.items, x, strict=False)))
     return same(v, bool(x))
 
@@ -315,15 +315,15 @@ def cases(v: Any) -> list[tuple[Value, Bit]]:
             return [(x, bit) for x, bit in [(None, negation(v.present)), *some] if bit is not False]
         case Product():
             return [(Rec(v.name, xs) if v.name else xs, bit) for xs, bit in _cross(v.parts)]
-        case OneOf():
+        case FiniteUnion():
             return [(x, both(tag, bit)) for tag, record in v.variants.values() if tag is not False for x, bit in cases(record)]
         case Mask():
             return [(frozenset(k for k, x in zip(v.bits, xs, strict=True) if x), bit) for xs, bit in _cross(v.bits.values())]
-        case Slots():
+        case SlotList():
             return _slot_cases(v)
-        case Table():
+        case FiniteMap():
             return [(Map(zip(v.cells, xs, strict=True)), bit) for xs, bit in _cross(v.cells.values())]
-        case Sequence():
+        case FiniteSequence():
             return [(xs, both(here, bit)) for n, here in v.length.cases.items() for xs, bit in _cross(v.items[:n])]
     return [(x, bit) for x in (False, True) if (bit := same(v, x)) is not False]
 
@@ -337,7 +337,7 @@ def _cross(parts: Iterable[Any]) -> list[tuple[tuple[Value, ...], Bit]]:
     return out
 
 
-def _slot_cases(v: Slots) -> list[tuple[Value, Bit]]:
+def _slot_cases(v: SlotList) -> list[tuple[Value, Bit]]:
     every: dict[Value, list[Bit]] = {}
     for slots, bit in _cross(Maybe(g, Product(None, (x,))) for g, x in v.items):
         every.setdefault(_gathered(v, [slot[0] for slot in slots if slot is not None]), []).append(bit)
@@ -353,7 +353,7 @@ def _not_constant(_: Bit) -> bool:
     raise ValueError("it depends on something")
 
 
-def _gathered(v: Slots, xs: list[Value]) -> Value:
+def _gathered(v: SlotList, xs: list[Value]) -> Value:
     return Bag({x: xs.count(x) for x in xs}) if v.bag else frozenset(xs)
 
 
@@ -367,15 +367,15 @@ def plain(holds: Callable[[Bit], bool], v: Any) -> Value:
         case Product():
             xs = tuple(plain(holds, p) for p in v.parts)
             return Rec(v.name, xs) if v.name else xs
-        case OneOf():
+        case FiniteUnion():
             return plain(holds, _only(record for tag, record in v.variants.values() if _true(holds, tag)))
         case Mask():
             return frozenset(k for k, bit in v.bits.items() if _true(holds, bit))
-        case Slots():
+        case SlotList():
             return _gathered(v, [plain(holds, x) for g, x in v.items if _true(holds, g)])
-        case Table():
+        case FiniteMap():
             return Map((k, plain(holds, x)) for k, x in v.cells.items())
-        case Sequence():
+        case FiniteSequence():
             return tuple(plain(holds, x) for x in v.items[: plain(holds, v.length)])
     return _true(holds, v)
 

@@ -1,4 +1,4 @@
-"""Operations on symbolic values.  The `smt` column of the operator table calls the methods of `Values`.
+"""Operations on symbolic values.  The `smt` column of the operator table calls the methods of `SymbolicOperations`.
 
 Numbers, enum members and identities are one-hot; other values consist of parts; constants are folded.  The operator table does
 not use this structure.  Operators are total: where one is undefined, its result is arbitrary, and is not used.
@@ -18,15 +18,15 @@ from spectrace.checker.core.values import Value
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, both, either, exactly_one, negation
 from spectrace.checker.engines.smt.direct import variable
 from spectrace.checker.engines.smt.terms import (
+    FiniteMap,
+    FiniteSequence,
+    FiniteUnion,
     Mask,
     Maybe,
     OneHot,
-    OneOf,
     Product,
-    Sequence,
-    Slots,
+    SlotList,
     Sym,
-    Table,
     at_most,
     cases,
     check_cases,
@@ -51,7 +51,7 @@ ARITH: dict[str, Callable[[int, int], int]] = {
 }
 
 
-class Values:
+class SymbolicOperations:
     """Operations on symbolic values.  Types are given where the result depends on them."""
 
     # truth, numbers, order
@@ -111,20 +111,20 @@ class Values:
         """The value of an option that is not none."""
         return v.payload
 
-    def inject(self, _: types.Type, v: Product) -> OneOf:
+    def inject(self, _: types.Type, v: Product) -> FiniteUnion:
         assert v.name
-        return OneOf({v.name: (True, v)})
+        return FiniteUnion({v.name: (True, v)})
 
-    def is_variant(self, v: OneOf, name: str) -> Bit:
+    def is_variant(self, v: FiniteUnion, name: str) -> Bit:
         return v.variants[name][0] if name in v.variants else False
 
-    def project(self, t: types.Type, v: OneOf, name: str) -> Sym:
+    def project(self, t: types.Type, v: FiniteUnion, name: str) -> Sym:
         """The record of type `t` in a union."""
         return v.variants[name][1] if name in v.variants else junk(t)
 
     # sets
 
-    def set_member(self, x: Sym, s: Mask | Slots) -> Bit:
+    def set_member(self, x: Sym, s: Mask | SlotList) -> Bit:
         return within_mask(x, s) if isinstance(s, Mask) else occurs(x, s.items)
 
     def set_merge(self, op: str, t: types.Type, a: Sym, b: Sym) -> Sym:
@@ -138,10 +138,12 @@ class Values:
             gone = {k for k, bit in changed.items() if bit is False}
             every = {**x.bits, **changed}
             return Mask({k: bit for k, bit in every.items() if k not in gone} if gone else every)
-        assert isinstance(x, Slots) and isinstance(y, Slots)
+        assert isinstance(x, SlotList) and isinstance(y, SlotList)
         if op == "or":
-            return Slots((*x.items, *((g, e) for h, e in y.items if (g := both(h, negation(occurs(e, x.items)))) is not False)))
-        return Slots(tuple((g, e) for h, e in x.items if (g := _merged(op, h, occurs(e, y.items))) is not False))
+            return SlotList(
+                (*x.items, *((g, e) for h, e in y.items if (g := both(h, negation(occurs(e, x.items)))) is not False))
+            )
+        return SlotList(tuple((g, e) for h, e in x.items if (g := _merged(op, h, occurs(e, y.items))) is not False))
 
     def set_literal(self, t: types.Type, xs: tuple[Sym, ...]) -> Sym:
         return self.set_of(t, ((True, x) for x in xs))
@@ -153,7 +155,7 @@ class Values:
             for g, x in found:
                 new = both(g, negation(occurs(x, out)))
                 out = out if new is False else (*out, (new, x))
-            return Slots(out)
+            return SlotList(out)
         bits: dict[Value, list[Bit]] = {}
         for g, x in found:
             for v, bit in cases(x):
@@ -163,7 +165,7 @@ class Values:
     def length(self, v: Any) -> OneHot:
         """How many elements a set, sequence or bag has."""
         match v:
-            case Sequence():
+            case FiniteSequence():
                 return v.length
             case Mask():
                 return count(v.bits.values())
@@ -181,65 +183,65 @@ class Values:
     # maps and sequences
 
     def index(self, c: Any, i: Sym) -> Sym:
-        if isinstance(c, Table):
+        if isinstance(c, FiniteMap):
             return pick([(bit, c.cells[k]) for k, bit in cases(i) if k in c.cells], c)
         assert isinstance(i, OneHot)
         return pick([(bit, c.items[k]) for k, bit in i.cases.items() if 0 <= k < len(c.items)], c)
 
     def with_index(self, c: Any, i: Sym, x: Sym) -> Sym:
-        if isinstance(c, Table):
+        if isinstance(c, FiniteMap):
             new = {k: chosen_of(bit, x, c.cells[k]) for k, bit in cases(i) if k in c.cells}
-            return Table({**c.cells, **new})
+            return FiniteMap({**c.cells, **new})
         assert isinstance(i, OneHot)
-        return Sequence(c.length, tuple(chosen_of(i.cases.get(k, False), x, v) for k, v in enumerate(c.items)), c.elem)
+        return FiniteSequence(c.length, tuple(chosen_of(i.cases.get(k, False), x, v) for k, v in enumerate(c.items)), c.elem)
 
-    def seq_literal(self, t: types.Seq, xs: tuple[Sym, ...]) -> Sequence:
-        return Sequence(OneHot({len(xs): True}), tuple(xs), t.elem)
+    def seq_literal(self, t: types.Seq, xs: tuple[Sym, ...]) -> FiniteSequence:
+        return FiniteSequence(OneHot({len(xs): True}), tuple(xs), t.elem)
 
-    def seq_of(self, t: types.Seq, found: list[tuple[Bit, Sym]]) -> Sequence:
+    def seq_of(self, t: types.Seq, found: list[tuple[Bit, Sym]]) -> FiniteSequence:
         """The items whose guard is true, in this order."""
         before, places = OneHot({0: True}), dict[int, list[tuple[Bit, Sym]]]()
         for g, x in found:
             for n, bit in before.cases.items():
                 places.setdefault(n, []).append((both(g, bit), x))
             before = chosen_of(g, OneHot({n + 1: bit for n, bit in before.cases.items()}), before)
-        items = Sequence(before, (), t.elem)
-        return Sequence(before, tuple(pick(places[n], items) for n in sorted(places)), t.elem)
+        items = FiniteSequence(before, (), t.elem)
+        return FiniteSequence(before, tuple(pick(places[n], items) for n in sorted(places)), t.elem)
 
-    def seq_concat(self, t: types.Seq, a: Sequence, b: Sequence) -> Sequence:
+    def seq_concat(self, t: types.Seq, a: FiniteSequence, b: FiniteSequence) -> FiniteSequence:
         length = self.arith("add", a.length, b.length)
 
         def at(i: int) -> Sym:
             reach = [(n, bit) for n, bit in a.length.cases.items() if i < n + len(b.items)]
             return pick([(bit, a.items[i] if i < n else b.items[i - n]) for n, bit in reach], a)
 
-        return Sequence(length, tuple(map(at, range(max(length.cases, default=0)))), t.elem)
+        return FiniteSequence(length, tuple(map(at, range(max(length.cases, default=0)))), t.elem)
 
-    def seq_slice(self, t: types.Seq, s: Sequence, a: OneHot, b: OneHot) -> Sequence:
+    def seq_slice(self, t: types.Seq, s: FiniteSequence, a: OneHot, b: OneHot) -> FiniteSequence:
         n = self.arith("sub", b, a)
         length = OneHot({k: bit for k, bit in n.cases.items() if 0 <= k <= len(s.items)})
 
         def at(i: int) -> Sym:
             return pick([(bit, s.items[k + i]) for k, bit in a.cases.items() if k >= 0 and k + i < len(s.items)], s)
 
-        return Sequence(length, tuple(map(at, range(max(length.cases, default=0)))), t.elem)
+        return FiniteSequence(length, tuple(map(at, range(max(length.cases, default=0)))), t.elem)
 
     # bags
 
-    def bag_count(self, b: Slots, x: Sym) -> OneHot:
+    def bag_count(self, b: SlotList, x: Sym) -> OneHot:
         return count(both(g, equal(e, x)) for g, e in b.items)
 
-    def bag_add(self, _: types.Type, b: Slots, x: Sym) -> Slots:
-        return Slots((*b.items, (True, x)), True)
+    def bag_add(self, _: types.Type, b: SlotList, x: Sym) -> SlotList:
+        return SlotList((*b.items, (True, x)), True)
 
-    def bag_remove(self, _: types.Type, b: Slots, x: Sym) -> Slots:
+    def bag_remove(self, _: types.Type, b: SlotList, x: Sym) -> SlotList:
         """The bag without one occurrence of the element."""
         out, gone = [], False
         for g, e in b.items:
             here = both(g, equal(e, x))
             out.append((both(g, either(negation(here), gone)), e))
             gone = either(gone, here)
-        return Slots(tuple(item for item in out if item[0] is not False), True)
+        return SlotList(tuple(item for item in out if item[0] is not False), True)
 
     # conversions between types
 
@@ -258,14 +260,14 @@ class Values:
                 return False
             case Product(str(name)), types.Union(vs):
                 return self.fits(v, vs[t.index(name)])
-            case OneOf(), _:
+            case FiniteUnion(), _:
                 into = {r.name: r for r in variants(t)}
                 return any_of(both(tag, self.fits(x, into[n])) for n, (tag, x) in v.variants.items() if n in into)
             case Product(), _:
                 return all_of(self.fits(x, e) for x, e in zip(v.parts, _parts(t), strict=True))
-            case Table(), types.MapOf(_, e):
+            case FiniteMap(), types.MapOf(_, e):
                 return all_of(self.fits(x, e) for x in v.cells.values())
-            case ((Mask() | Slots() | Sequence()), (types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap))):
+            case ((Mask() | SlotList() | FiniteSequence()), (types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap))):
                 return both(self._within_capacity(v, cap), self._all_fit(v, e))
         return True
 
@@ -273,14 +275,14 @@ class Values:
         most = len(v.bits if isinstance(v, Mask) else v.items)
         if cap is None or most <= cap:
             return True
-        if isinstance(v, Sequence):
+        if isinstance(v, FiniteSequence):
             return negation(v.longer(cap))
         return at_most(cap, v.bits.values() if isinstance(v, Mask) else (g for g, _ in v.items))
 
     def _all_fit(self, v: Any, e: types.Type) -> Bit:
         if isinstance(v, Mask):
-            return negation(any_of(bit for k, bit in v.bits.items() if not types.member(k, e)))
-        if isinstance(v, Slots):
+            return negation(any_of(bit for k, bit in v.bits.items() if not types.is_member(k, e)))
+        if isinstance(v, SlotList):
             return all_of(either(negation(g), self.fits(x, e)) for g, x in v.items)
         return all_of(either(negation(v.longer(i)), self.fits(x, e)) for i, x in enumerate(v.items))
 
@@ -296,33 +298,33 @@ class Values:
             case _, types.Option(e):
                 return Maybe(True, self.convert(v, e))
             case Product(str(name)), types.Union(vs):
-                return OneOf({name: (True, self.convert(v, vs[t.index(name)]))})
-            case OneOf(), types.Union():
+                return FiniteUnion({name: (True, self.convert(v, vs[t.index(name)]))})
+            case FiniteUnion(), types.Union():
                 into = {r.name: r for r in variants(t)}
-                return OneOf({n: (tag, self.convert(x, into[n])) for n, (tag, x) in v.variants.items() if n in into})
-            case OneOf(), types.Record(name):
+                return FiniteUnion({n: (tag, self.convert(x, into[n])) for n, (tag, x) in v.variants.items() if n in into})
+            case FiniteUnion(), types.Record(name):
                 return self.convert(v.variants[name][1], t) if name in v.variants else junk(t)
             case Product(), _:
                 return Product(v.name, tuple(self.convert(x, e) for x, e in zip(v.parts, _parts(t), strict=True)))
-            case Table(), types.MapOf(_, e):
-                return Table({k: self.convert(x, e) for k, x in v.cells.items()})
-            case Sequence(), types.Seq(e, int(cap)):
+            case FiniteMap(), types.MapOf(_, e):
+                return FiniteMap({k: self.convert(x, e) for k, x in v.cells.items()})
+            case FiniteSequence(), types.Seq(e, int(cap)):
                 length = OneHot({n: bit for n, bit in v.length.cases.items() if n <= cap})
-                return Sequence(length, tuple(self.convert(x, e) for x in v.items[:cap]), e)
-            case ((Mask() | Slots()), (types.Set(e) | types.BagOf(e))):
+                return FiniteSequence(length, tuple(self.convert(x, e) for x in v.items[:cap]), e)
+            case ((Mask() | SlotList()), (types.Set(e) | types.BagOf(e))):
                 return self._convert_set(v, t, e)
         return v
 
-    def _convert_set(self, v: Mask | Slots, t: types.Type, e: types.Type) -> Mask | Slots:
+    def _convert_set(self, v: Mask | SlotList, t: types.Type, e: types.Type) -> Mask | SlotList:
         flat, bag = is_flat(t), isinstance(t, types.BagOf)
         if isinstance(v, Mask):
             if flat and isinstance(e, types.Bool | types.Enum | types.Sort):
                 return v
-            bits = {k: bit for k, bit in v.bits.items() if types.member(k, e)}
-            return Mask(bits) if flat else Slots(tuple((bit, self.constant(e, k)) for k, bit in bits.items()), bag)
+            bits = {k: bit for k, bit in v.bits.items() if types.is_member(k, e)}
+            return Mask(bits) if flat else SlotList(tuple((bit, self.constant(e, k)) for k, bit in bits.items()), bag)
         items = tuple((g, self.convert(x, e)) for g, x in v.items)
-        out = self.set_of(t, items) if flat else Slots(items, bag)
-        assert isinstance(out, Mask | Slots)
+        out = self.set_of(t, items) if flat else SlotList(items, bag)
+        assert isinstance(out, Mask | SlotList)
         return out
 
     # constants, unknowns, and back
@@ -335,17 +337,17 @@ class Values:
             case types.Record(name):
                 return Product(name, tuple(map(self.constant, _parts(t), v.values)))
             case types.Union(vs):
-                return OneOf({v.name: (True, self.constant(vs[t.index(v.name)], v))})
+                return FiniteUnion({v.name: (True, self.constant(vs[t.index(v.name)], v))})
             case types.Tuple(es):
                 return Product(None, tuple(map(self.constant, es, v)))
             case types.Set(e):
-                return Mask(dict.fromkeys(v, True)) if is_flat(t) else Slots(tuple((True, self.constant(e, x)) for x in v))
+                return Mask(dict.fromkeys(v, True)) if is_flat(t) else SlotList(tuple((True, self.constant(e, x)) for x in v))
             case types.BagOf(e):
-                return Slots(tuple((True, self.constant(e, x)) for x in v for _ in range(v[x])), True)
+                return SlotList(tuple((True, self.constant(e, x)) for x in v for _ in range(v[x])), True)
             case types.MapOf(k, e):
-                return Table({x: self.constant(e, v[x]) for x in types.values(k)})
+                return FiniteMap({x: self.constant(e, v[x]) for x in types.values(k)})
             case types.Seq(e):
-                return Sequence(OneHot({len(v): True}), tuple(self.constant(e, x) for x in v), e)
+                return FiniteSequence(OneHot({len(v): True}), tuple(self.constant(e, x) for x in v), e)
         return v if isinstance(v, bool) else OneHot({v: True})
 
     def declare(self, t: types.Type, name: str) -> tuple[Any, Bit]:
@@ -365,7 +367,7 @@ class Values:
                 return Product(n, tuple(inner(e, f) for f, e in fs))
             case types.Union(vs):
                 tag = self._one_of(f"{name}.is", [v.name for v in vs], rules)
-                return OneOf({v.name: (tag.cases[v.name], inner(v, v.name)) for v in vs})
+                return FiniteUnion({v.name: (tag.cases[v.name], inner(v, v.name)) for v in vs})
             case types.Tuple(es):
                 return Product(None, tuple(inner(e, i) for i, e in enumerate(es)))
             case types.Set(e, cap) if is_flat(t):
@@ -375,22 +377,22 @@ class Values:
             case types.Set(e, int(cap)) | types.BagOf(e, int(cap)):
                 return self._declare_slots(t, [inner(e, i) for i in range(cap)], name, rules)
             case types.MapOf(k, e):
-                return Table({x: inner(e, x) for x in types.values(k)})
+                return FiniteMap({x: inner(e, x) for x in types.values(k)})
             case types.Seq(e, int(cap)):
                 length = self._one_of(f"{name}.len", list(range(cap + 1)), rules)
-                return Sequence(length, tuple(inner(e, i) for i in range(cap)), e)
+                return FiniteSequence(length, tuple(inner(e, i) for i in range(cap)), e)
         if t == types.BOOL:
             return variable(name)
         return self._one_of(name, list(types.values(t)), rules)
 
-    def _declare_slots(self, t: types.Type, items: list[Any], name: str, rules: list[Bit]) -> Slots:
+    def _declare_slots(self, t: types.Type, items: list[Any], name: str, rules: list[Bit]) -> SlotList:
         """Slots of which a prefix is in use; the items of a set are distinct."""
         there = [variable(f"{name}.{i}!") for i in range(len(items))]
         rules += [either(a, negation(b)) for a, b in pairwise(there)]
         if isinstance(t, types.Set):
             pairs = [(i, j) for j in range(len(items)) for i in range(j)]
             rules += [negation(both(there[j], equal(items[i], items[j]))) for i, j in pairs]
-        return Slots(tuple(zip(there, items, strict=True)), isinstance(t, types.BagOf))
+        return SlotList(tuple(zip(there, items, strict=True)), isinstance(t, types.BagOf))
 
     def _one_of(self, name: str, keys: list[Any], rules: list[Bit]) -> OneHot:
         """A one-hot choice among `keys`.  Two keys need only one variable, and a single key none."""

@@ -5,8 +5,8 @@ are collected in `problems`.
 """
 
 from spectrace.checker.language.building.declarations import Declarations
-from spectrace.checker.language.building.expressions import Expressions
+from spectrace.checker.language.building.expressions import ExpressionRules
 
 
-class Builder(Declarations, Expressions):
+class Builder(Declarations, ExpressionRules):
     """The parser's callbacks.  The caller reads `problems` after the parse."""

@@ -23,7 +23,7 @@ def reserved_word_hint(word: str) -> str | None:
     return None
 
 
-class Expressions(Children):
+class ExpressionRules(Children):
     """Types and expressions."""
 
     # ── types ──
@@ -198,7 +198,7 @@ def precedence_warnings(items: list[Any]) -> list[tuple[str, Span, str]]:
 class _PrecedenceClimber:
     """Precedence climbing over a flat list of operands and operator tokens."""
 
-    def __init__(self, builder: Expressions, items: list[Any]) -> None:
+    def __init__(self, builder: ExpressionRules, items: list[Any]) -> None:
         self.builder, self.items, self.at = builder, items, 0
 
     def operator(self) -> tuple[str, int]:

@@ -16,14 +16,14 @@ import z3
 
 from spectrace.checker.core.types import Enum, Sort, Type
 from spectrace.checker.core.values import Value
-from spectrace.checker.deadline import Late
+from spectrace.checker.deadline import TimeLimitExceeded
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.plan import Query
 from spectrace.checker.engines.smt.timeouts import check
-from spectrace.checker.engines.smt.unbounded.expr import Env, Expressions
+from spectrace.checker.engines.smt.unbounded.expr import Env, UnboundedExpressions
 from spectrace.checker.engines.smt.unbounded.formula import F, any_of, constants, deepen, implies, negation, skolem, unknown
 from spectrace.checker.engines.smt.unbounded.induction import Unbounded
-from spectrace.checker.engines.smt.unbounded.shapes import NeedsNumbers, Refused
+from spectrace.checker.engines.smt.unbounded.shapes import NeedsNumbers, NotEncodable
 from spectrace.checker.proving.lemmas.atoms import Atom, Atoms, Clause
 from spectrace.checker.proving.lemmas.backward import INITIALLY, Asked, Needed, Target, Undecided, named
 from spectrace.checker.proving.lemmas.samples import Bits, Tables
@@ -85,7 +85,7 @@ class AnySize:
         e = self.encoded
         good, here = list(e.good.values()), self.formula(t.clause, e.here)
         ways = e.ways[self.actions[part]][0]
-        after = ((w, negation(self.formula(t.clause, Expressions(e.w, w.state, w.net)))) for w in ways)
+        after = ((w, negation(self.formula(t.clause, UnboundedExpressions(e.w, w.state, w.net)))) for w in ways)
         return [[*good, here, *w.guards, broken] for w, broken in after]
 
     # the solver
@@ -123,7 +123,7 @@ class AnySize:
         """The answer, with the model or the core."""
         left = self.end - time.perf_counter()
         if left <= 0:
-            raise Late
+            raise TimeLimitExceeded
         solver = z3.Solver()
         solver.add(formulas)
         answer = check(solver, min(left, timeout), *names, end=self.end)
@@ -155,7 +155,7 @@ class AnySize:
             self._clause_formulas[c] = self.formula(c, self.encoded.here)
         return self._clause_formulas[c]
 
-    def formula(self, c: Clause, where: Expressions) -> F:
+    def formula(self, c: Clause, where: UnboundedExpressions) -> F:
         """The clause as a formula over a state."""
         kinds: dict[int, Type] = {}
         for a, vs, _ in c.literals:
@@ -163,14 +163,14 @@ class AnySize:
                 kinds[v] = t
         return self._over(c, where, sorted(kinds.items()), {})
 
-    def _over(self, c: Clause, where: Expressions, left: list[tuple[int, Type]], known: dict[int, Value]) -> F:
+    def _over(self, c: Clause, where: UnboundedExpressions, left: list[tuple[int, Type]], known: dict[int, Value]) -> F:
         if not left:
             return any_of(self._literal(a, [known[v] for v in vs], sign, where) for a, vs, sign in c.literals)
         (v, t), rest = left[0], left[1:]
         w = self.encoded.w
         return w.for_all(t, lambda x: implies(w.fits(t, x), self._over(c, where, rest, {**known, v: x})))
 
-    def _literal(self, a: int, xs: list[Value], sign: bool, where: Expressions) -> F:
+    def _literal(self, a: int, xs: list[Value], sign: bool, where: UnboundedExpressions) -> F:
         atom = self.words.atoms[a]
         env: Env = {n: x for (n, _), x in zip(atom.slots, xs, strict=True)}
         f = where.formula(atom.expr, env)
@@ -192,7 +192,7 @@ def within_epr(encoded: Unbounded, a: Atom) -> Atom:
     the solver may not terminate (and the lemma may hold only because instances are finite)."""
     try:
         f, slots = generic(encoded, a)
-    except (Refused, NeedsNumbers):
+    except (NotEncodable, NeedsNumbers):
         return replace(a, signs=(False, False))
     mine = {x.sort().name() for x in slots} - _alternating_sorts(encoded)
     return replace(a, signs=(not mine & existential_sorts(f.neg, False), not mine & existential_sorts(f.pos, True)))

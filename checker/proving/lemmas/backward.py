@@ -14,10 +14,10 @@ import time
 from dataclasses import dataclass, field
 from typing import Protocol
 
-from spectrace.checker.deadline import Late
+from spectrace.checker.deadline import TimeLimitExceeded
 from spectrace.checker.engines.smt.plan import PRESERVED, Query
 from spectrace.checker.proving.lemmas.atoms import Clause
-from spectrace.checker.proving.lemmas.pool import Pool
+from spectrace.checker.proving.lemmas.pool import ClausePool
 from spectrace.checker.proving.lemmas.samples import Bits, Tables
 
 MAX_LEMMAS_PER_QUERY = 40  # lemmas that are tried for one query
@@ -75,7 +75,7 @@ class Oracle(Protocol):
         """The name-based key of a query (see `named`)."""
 
     def ask(self, t: Target, part: str, given: list[Clause]) -> frozenset[Clause] | None:
-        """The clauses that the proof used; None: there is a counterexample.  Raises Late, Undecided."""
+        """The clauses that the proof used; None: there is a counterexample.  Raises TimeLimitExceeded, Undecided."""
 
     def bad(self) -> tuple[Tables, list[Bits]]:
         """The truth tables of the atoms in the first state of the last counterexample, and maybe in those of earlier
@@ -88,14 +88,14 @@ class Backward:
     cores of an earlier search."""
 
     oracle: Oracle
-    pool: Pool
+    pool: ClausePool
     tried: Statistics
     start: list[Clause] = field(default_factory=list)
     hints: Needed = field(default_factory=dict)
     proved: dict[tuple[Target, str], frozenset[Clause]] = field(default_factory=dict)
 
     def run(self) -> list[Clause] | None:
-        """Lemmas that complete the proof; None if no clauses do.  Raises Late."""
+        """Lemmas that complete the proof; None if no clauses do.  Raises TimeLimitExceeded."""
         while True:
             needed, failed = self._closure(None)
             if failed is None:
@@ -183,4 +183,4 @@ class Backward:
 
     def _check_time(self) -> None:
         if time.perf_counter() > self.oracle.end:
-            raise Late
+            raise TimeLimitExceeded

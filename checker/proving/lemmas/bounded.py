@@ -11,27 +11,29 @@ import z3
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.values import Value
-from spectrace.checker.deadline import Late
+from spectrace.checker.deadline import TimeLimitExceeded
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.bits import Bit, all_of, any_of, negation
-from spectrace.checker.engines.smt.expr import Expressions
+from spectrace.checker.engines.smt.expr import FiniteExpressions
 from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.plan import Query
 from spectrace.checker.proving.lemmas.atoms import Atoms, Clause
 from spectrace.checker.proving.lemmas.backward import Asked, Needed, Target, named
-from spectrace.checker.proving.lemmas.samples import Bits, Judge, Tables
+from spectrace.checker.proving.lemmas.samples import AtomEvaluator, Bits, Tables
 
 MAX_STATES = 6  # counterexamples to one query that are considered together
 
 
-class Bounded:
+class InstanceQueries:
     """An oracle (backward.py) for one instance."""
 
-    def __init__(self, instance: Instance, words: Atoms, judge: Judge, deadlock: bool, end: float, full: bool = True) -> None:
+    def __init__(
+        self, instance: Instance, words: Atoms, judge: AtomEvaluator, deadlock: bool, end: float, full: bool = True
+    ) -> None:
         self.words, self.judge, self.end = words, judge, end
         self.induction = Induction(instance, 1, deadlock, full)
         self.actions = {n: i for i, n in enumerate(p.distinct(instance.actions))}
-        self._here = Expressions(self.induction.template.pre.state)
+        self._here = FiniteExpressions(self.induction.template.pre.state)
         self._atoms: dict[tuple[int, tuple[Value, ...]], Bit] = {}
         self._names: dict[Clause, z3.BoolRef] = {}
         self._asked: dict[tuple[Target, str], z3.BoolRef] = {}
@@ -51,14 +53,14 @@ class Bounded:
     def ask(self, t: Target, part: str, given: list[Clause]) -> frozenset[Clause] | None:
         left = self.end - time.perf_counter()
         if left <= 0:
-            raise Late
+            raise TimeLimitExceeded
         self._solver.set("timeout", max(1, int(1000 * left)))
         names = {self._named(c).get_id(): c for c in given}
         answer = self._solver.check(self._goal(t, part), *(self._named(c) for c in given))
         if answer == z3.unknown:
             if "keyboard" in self._solver.reason_unknown():
                 raise KeyboardInterrupt
-            raise Late
+            raise TimeLimitExceeded
         if answer == z3.sat:
             state = self.induction.template.state(self._solver.model(), 0)
             self._states = [state, *(self._states if self._last == (t, part) else [])][:MAX_STATES]

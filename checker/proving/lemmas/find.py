@@ -19,7 +19,7 @@ from spectrace.checker.core.meaning import State
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import Bool, Enum, Infinite, Int
-from spectrace.checker.deadline import Full, Late, left, until
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline, seconds_left
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.plan import Answered, Query
 from spectrace.checker.engines.smt.terms import TooLarge
@@ -30,9 +30,9 @@ from spectrace.checker.proving.induction import Proof, Settings, precompile, pro
 from spectrace.checker.proving.lemmas.anysize import AnySize, within_epr
 from spectrace.checker.proving.lemmas.atoms import Atom, Atoms, Clause
 from spectrace.checker.proving.lemmas.backward import Backward, Statistics
-from spectrace.checker.proving.lemmas.bounded import Bounded
-from spectrace.checker.proving.lemmas.pool import Pool
-from spectrace.checker.proving.lemmas.samples import Judge
+from spectrace.checker.proving.lemmas.bounded import InstanceQueries
+from spectrace.checker.proving.lemmas.pool import ClausePool
+from spectrace.checker.proving.lemmas.samples import AtomEvaluator
 from spectrace.checker.source import Source
 from spectrace.checker.verdict import Limits, Verdict
 
@@ -45,7 +45,7 @@ MAX_VARIABLES, MAX_LITERALS = 4, 4  # the most variables and literals of a lemma
 
 
 @dataclass
-class Found:
+class FoundLemmas:
     """The result of a search.  lemmas: lines for the spec.  proof: of the spec with them, if there is one."""
 
     lemmas: list[str] = field(default_factory=list)
@@ -64,7 +64,7 @@ class Finder:
     settings: Settings
     unbounded: bool
     seconds: float = SECONDS
-    found: Found = field(default_factory=Found)
+    found: FoundLemmas = field(default_factory=FoundLemmas)
 
     def __post_init__(self) -> None:
         self.started = time.perf_counter()
@@ -77,14 +77,14 @@ class Finder:
         self.encoded: Unbounded | None = None
         self.wrong: set[Clause] = set()  # lemmas that fail at other sizes
 
-    def run(self) -> Found:
+    def run(self) -> FoundLemmas:
         """Looks for lemmas until there is a proof.  Raises Refused."""
         try:
-            with until(self.end):
+            with enforce_deadline(self.end):
                 self.found.why = self._search() or ""
-        except Late:
+        except TimeLimitExceeded:
             self.found.why = "the time was over"
-        except Full:
+        except MemoryLimitExceeded:
             self.found.why = "the memory was over"
         except TooLarge as why:
             self.found.why = f"the solver cannot represent the instance: {why}"
@@ -121,10 +121,10 @@ class Finder:
         self.found.sizes = ", ".join(f"{n} = {v}" for n, v in where.sizes.items() if n in self._open_sizes())
         judge = next(j for j, _ in judges if j.instance is where)
         deadlock = self.settings.deadlock and not self.unbounded
-        left(self.end)
-        oracle = Bounded(where, self.words, judge, deadlock, self.end, not self.unbounded)
+        seconds_left(self.end)
+        oracle = InstanceQueries(where, self.words, judge, deadlock, self.end, not self.unbounded)
         for wide in (False, True):  # with more variables only if necessary, as there are many more clauses
-            pool = Pool(self.words, judges, MAX_VARIABLES + wide, MAX_LITERALS, wide)
+            pool = ClausePool(self.words, judges, MAX_VARIABLES + wide, MAX_LITERALS, wide)
             pool.banned |= self.wrong
             search: Backward = Backward(oracle, pool, tried)
             clauses = search.run()
@@ -146,9 +146,9 @@ class Finder:
         self.found.proof = proof if proof.verdict is Verdict.HOLDS else None
         return None if self.found.proof else "with what was found the proof does not go through"
 
-    def _judge(self, instance: Instance) -> Judge:
-        left(self.end)
-        return Judge(instance, self.words.atoms)
+    def _judge(self, instance: Instance) -> AtomEvaluator:
+        seconds_left(self.end)
+        return AtomEvaluator(instance, self.words.atoms)
 
     def _name_lemmas(self, clauses: list[Clause]) -> None:
         self.names = dict(zip(self._lemma_names(), clauses, strict=False))
@@ -185,8 +185,8 @@ class Finder:
     def _sample(self, instance: Instance, most: int) -> bool:
         """Explores up to `most` states of an instance.  True if these are all its states and none violates a property; then they
         are added to the samples.  With the limit MAX_OTHER_STATES, an incomplete set without violations is added too."""
-        left(self.end)
-        states, no_violation, whole = explored(instance, self.settings, most, min(EXPLORE_SECONDS, left(self.end)))
+        seconds_left(self.end)
+        states, no_violation, whole = explored(instance, self.settings, most, min(EXPLORE_SECONDS, seconds_left(self.end)))
         self.no_violation = self.no_violation and no_violation
         if no_violation and states and (whole or most == MAX_OTHER_STATES):
             self.samples.append((instance, states))
@@ -280,7 +280,7 @@ class Finder:
         }
 
         def ask(q: Query) -> Answered:
-            left(self.end)
+            seconds_left(self.end)
             where = proof.actions[q.action] if q.action is not None else ""
             few = _with_fewer_lemmas(q, proof, self.names, hints.get((q.kind, q.target, where)))
             first = encoded.ask(few, proof.settings.timeout) if few else None
@@ -312,7 +312,7 @@ def _with_fewer_lemmas(q: Query, proof: Proof, found: dict[str, Clause], wanted:
 
 def explored(instance: Instance, settings: Settings, most: int, seconds: float) -> tuple[list[State], bool, bool]:
     """(states of an instance, are they free of violations?, was the search complete?)"""
-    from spectrace.checker.errors import Unable
+    from spectrace.checker.errors import UnsupportedError
     from spectrace.checker.sizing.exploring import explore_with
 
     try:
@@ -321,8 +321,8 @@ def explored(instance: Instance, settings: Settings, most: int, seconds: float) 
         with explore_with(instance, limits, settings.deadlock) as (search, result):
             no_violation = result.verdict in (Verdict.HOLDS, Verdict.UNKNOWN) or result.trace is None
             return list(search.states()), no_violation, result.stopped_by is None
-    except Unable:
+    except UnsupportedError:
         return [], True, False
 
 
-__all__ = ["Finder", "Found"]
+__all__ = ["Finder", "FoundLemmas"]

@@ -15,20 +15,20 @@ import numpy as np
 from spectrace.checker.core.meaning import State
 from spectrace.checker.proving.lemmas.atoms import Atoms, Clause, literals, prefixes
 from spectrace.checker.proving.lemmas.covers import Covers, Rows
-from spectrace.checker.proving.lemmas.samples import MAX_CHOICES, Bits, Grid, Judge, Tables, distinct
+from spectrace.checker.proving.lemmas.samples import MAX_CHOICES, AtomEvaluator, Bits, Grid, Tables, distinct
 
 FIRST_STATES = 100  # states of each instance whose rows are stored from the start
 MAX_FOUND = 60  # clauses of one size that are compared
 
 
-class Pool:
+class ClausePool:
     """The clauses that hold in all reachable states.
 
     Only some rows of reachable states are stored.  A clause that they satisfy is then checked in all states, and rows that
     violate it are added.  `variables`, `size`: the most variables and literals that a clause may have."""
 
     def __init__(
-        self, words: Atoms, samples: list[tuple[Judge, list[State]]], variables: int, size: int, wide: bool = False
+        self, words: Atoms, samples: list[tuple[AtomEvaluator, list[State]]], variables: int, size: int, wide: bool = False
     ) -> None:
         self.words, self.size = words, size
         self.samples = [(j, j.tables(states)) for j, states in samples]
@@ -86,7 +86,7 @@ class Pool:
 class ClauseSearch:
     """Searches a grid for clauses that exclude a bad state, the first state of the tables."""
 
-    def __init__(self, pool: Pool, judge: Tables, tables: list[Bits], grid: Grid) -> None:
+    def __init__(self, pool: ClausePool, judge: Tables, tables: list[Bits], grid: Grid) -> None:
         self.pool, self.judge, self.tables, self.grid = pool, judge, tables, grid
         self.covers: dict[int, Covers] = {}
 

@@ -11,35 +11,35 @@ from spectrace.checker.report import text as report
 from spectrace.checker.source import Source
 
 if TYPE_CHECKING:  # importing it makes Z3 terms, and a report is written without the lock on Z3
-    from spectrace.checker.proving.lemmas.find import Found
+    from spectrace.checker.proving.lemmas.find import FoundLemmas
 
 
-def lines(found: Found) -> report.Lines:
+def lines(found: FoundLemmas) -> report.Lines:
     """The lemmas, or why there are none."""
     if found.proof is None:
         return [Text(""), Text.assemble(("no proof found", report.BOLD), f": {found.why}"), Text("  tried: " + tried(found))]
     n = len(found.lemmas)
     if not n:
         return [Text(""), Text("no further lemma is needed")]
-    head = f"{report.count(n, 'lemma')} found in {report.seconds(found.seconds)} ({tried(found)}); in the spec"
+    head = f"{report.format_count(n, 'lemma')} found in {report.format_seconds(found.seconds)} ({tried(found)}); in the spec"
     return [Text(""), Text.assemble((head, report.BOLD), ":"), Text(""), *map(Text, formatted(found))]
 
 
-def tried(found: Found) -> str:
+def tried(found: FoundLemmas) -> str:
     """Statistics of the search."""
     t = found.tried
     where = f" of instances about {found.sizes}" if found.sizes else ""
-    parts = [f"{report.count(t.states, 'reachable state')}{where}", report.count(t.atoms, "atom")]
-    parts.append(report.count(t.bad, "counterexample"))
-    return ", ".join(parts) + (f", {report.count(t.banned, 'lemma')} given up" if t.banned else "")
+    parts = [f"{report.format_count(t.states, 'reachable state')}{where}", report.format_count(t.atoms, "atom")]
+    parts.append(report.format_count(t.bad, "counterexample"))
+    return ", ".join(parts) + (f", {report.format_count(t.banned, 'lemma')} given up" if t.banned else "")
 
 
-def formatted(found: Found) -> list[str]:
+def formatted(found: FoundLemmas) -> list[str]:
     """The lemmas, formatted as in a spec."""
     return format_text(Source("lemmas", "\n".join([*found.lemmas, ""]))).rstrip("\n").split("\n")
 
 
-def data(found: Found) -> dict[str, Any]:
+def data(found: FoundLemmas) -> dict[str, Any]:
     """The report as JSON."""
     t = found.tried
     return {

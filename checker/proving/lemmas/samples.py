@@ -16,15 +16,15 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.checker.core.bind import expression
+from spectrace.checker.core.bind import bind_expression
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.lower import Lowering
 from spectrace.checker.core.meaning import State
 from spectrace.checker.core.types import Type, card, values
 from spectrace.checker.core.values import Value
-from spectrace.checker.engines.python.module import INDENT, Module, TooLarge
-from spectrace.checker.engines.python.source import Writer
+from spectrace.checker.engines.python.module import INDENT, DomainTooLarge, GeneratedModule
+from spectrace.checker.engines.python.source import StatementWriter
 from spectrace.checker.proving.lemmas.atoms import Atom
 
 Bits = NDArray[np.bool_]
@@ -104,7 +104,7 @@ class Tables:
         return prod(map(len, self.domains_of(types)))
 
 
-class Judge(Tables):
+class AtomEvaluator(Tables):
     """The atoms as functions over the states of one instance.  `exprs[i]`: atom i in this instance; None if it may have
     no value, or is too large."""
 
@@ -113,14 +113,14 @@ class Judge(Tables):
         self.instance, self.low = instance, Lowering(instance)
         self.exprs: list[Expr | None] = []
         self.types: list[dict[str, Type]] = []
-        module = Module(instance)
+        module = GeneratedModule(instance)
         self.reads: list[list[str]] = []
         for i, a in enumerate(atoms):
             types = {n: instance_type(instance, t) for n, t in a.slots}
             e = self._total(a, types)
             try:
                 self.reads.append(_write(module, f"atom_{i}", e, list(types)) if e else [])
-            except TooLarge:
+            except DomainTooLarge:
                 e = None
                 self.reads.append([])
             self.exprs.append(e)
@@ -131,7 +131,7 @@ class Judge(Tables):
 
     def _total(self, a: Atom, types: dict[str, Type]) -> Expr | None:
         """The atom in this instance; None if it may have no value, or its slots have more than MAX_CHOICES assignments."""
-        e = expression(self.instance, a.expr, types)
+        e = bind_expression(self.instance, a.expr, types)
         few = prod(card(t) for t in types.values()) <= MAX_CHOICES
         return e if few and not self.low.checks(e) else None
 
@@ -175,9 +175,9 @@ def _numbered(found: Iterable[Value]) -> NDArray[np.int64]:
     return np.array([known.setdefault(v, len(known)) for v in found], dtype=np.int64)
 
 
-def _write(module: Module, name: str, e: Expr, slots: list[str]) -> list[str]:
+def _write(module: GeneratedModule, name: str, e: Expr, slots: list[str]) -> list[str]:
     """Adds the function of an atom.  Returns the variables that it reads."""
-    w = Writer(module)
+    w = StatementWriter(module)
     params = [w.env.setdefault(n, w.name(n)) for n in slots]
     text = w.expr(e)
     lines = [f"def {name}({', '.join(['S', *params])}):", *(f"{INDENT}{local} = S[{v!r}]" for v, local in w.vars.items())]
@@ -189,4 +189,4 @@ def _never(*_: Any) -> bool:
     return False
 
 
-__all__ = ["Bits", "Grid", "Judge", "Tables", "distinct"]
+__all__ = ["AtomEvaluator", "Bits", "Grid", "Tables", "distinct"]

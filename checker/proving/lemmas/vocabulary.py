@@ -41,7 +41,7 @@ class Pattern:
 
 
 @dataclass(frozen=True)
-class Term(Pattern):
+class TermTemplate(Pattern):
     """A pattern with a value of some type."""
 
     type: types.Type = types.Bool()
@@ -100,15 +100,15 @@ class Vocabulary:
 
     # terms
 
-    def _terms(self) -> Iterator[Term]:
+    def _terms(self) -> Iterator[TermTemplate]:
         for v in self.model.vars.values():
-            yield from self._parts(Term(v.name, (), 0, v.type))
+            yield from self._parts(TermTemplate(v.name, (), 0, v.type))
         for p in self.byzantine:
             ident = self.model.processes[p].ident
             if ident is not None:
-                yield Term(f"byzantine({p})", (), 0, types.Set(ident))
+                yield TermTemplate(f"byzantine({p})", (), 0, types.Set(ident))
 
-    def _parts(self, t: Term) -> Iterator[Term]:
+    def _parts(self, t: TermTemplate) -> Iterator[TermTemplate]:
         """The components of a term: map cells, record fields and tuple items, recursively."""
         match t.type:
             case types.MapOf(types.Enum(_, ms), e) if len(ms) <= MAX_ENUM_KEYS:
@@ -116,7 +116,7 @@ class Vocabulary:
                     yield from self._parts(replace(t, text=f"{t.text}[{m}]", type=e))
             case types.MapOf(k, e):
                 if key := written(k):
-                    yield from self._parts(Term(f"{t.text}[${len(t.slots)}]", (*t.slots, key), t.cost, e))
+                    yield from self._parts(TermTemplate(f"{t.text}[${len(t.slots)}]", (*t.slots, key), t.cost, e))
             case types.Record(_, fs):
                 for f, e in fs:
                     yield from self._parts(replace(t, text=f"{t.text}.{f}", type=e))
@@ -148,7 +148,7 @@ class Vocabulary:
         for q in self.model.quorums.values():
             yield types.Sort(q.sort)
 
-    def _of_term(self, t: Term) -> Iterator[Pattern]:
+    def _of_term(self, t: TermTemplate) -> Iterator[Pattern]:
         """The atoms about one term."""
         match t.type:
             case types.Bool():
@@ -164,7 +164,7 @@ class Vocabulary:
             case _:
                 yield from self._equal(t, t.type)
 
-    def _whole(self, t: Term, e: types.Type) -> Iterator[Pattern]:
+    def _whole(self, t: TermTemplate, e: types.Type) -> Iterator[Pattern]:
         """The atoms that a set is its whole type, or is a quorum."""
         if isinstance(t.type, types.Set) and (name := written(e)):
             yield self._followed_by(t, f"== {name}")
@@ -172,7 +172,7 @@ class Vocabulary:
                 if isinstance(e, types.Sort) and q.sort == e.name:
                     yield self._followed_by(t, f"in {q.name}")
 
-    def _equal(self, t: Term, e: types.Type) -> Iterator[Pattern]:
+    def _equal(self, t: TermTemplate, e: types.Type) -> Iterator[Pattern]:
         """Comparisons of a term of type e (or an option of e) with each candidate value."""
         values = list(self._values(e))
         for x in values[:1] if isinstance(t.type, types.Enum) and len(values) == 2 else values:
@@ -200,10 +200,10 @@ class Vocabulary:
                 if kind := written(t):
                     yield Pattern("$0", (kind,), 0)
 
-    def _followed_by(self, t: Term, what: str) -> Pattern:
+    def _followed_by(self, t: TermTemplate, what: str) -> Pattern:
         return Pattern(f"{t.text} {what}", t.slots, t.cost + 1)
 
-    def _pairs(self, terms: list[Term]) -> Iterator[Pattern]:
+    def _pairs(self, terms: list[TermTemplate]) -> Iterator[Pattern]:
         """Comparisons of two terms of the same kind of type."""
         for i, a in enumerate(terms):
             for b in terms[i:]:
@@ -216,7 +216,7 @@ class Vocabulary:
                     if a != b:
                         yield _joined(b, " < ", a, 2)
 
-    def _messages(self, terms: list[Term]) -> Iterator[Pattern]:
+    def _messages(self, terms: list[TermTemplate]) -> Iterator[Pattern]:
         for m in self.model.messages.values():
             fields = [[*self._arguments(t, terms), Pattern("_", (), 0)] for _, t in m.payload.fields]
             ends = [list(self._values(t)) for t in (m.to,) if t is not None], [list(self._values(t)) for t in (m.sender,) if t]
@@ -230,7 +230,7 @@ class Vocabulary:
                 ]
             yield from sorted((replace(x, cost=x.cost + 1) for x in found), key=lambda x: x.cost)[:MAX_PATTERNS]
 
-    def _arguments(self, t: types.Type, terms: list[Term]) -> Iterator[Pattern]:
+    def _arguments(self, t: types.Type, terms: list[TermTemplate]) -> Iterator[Pattern]:
         """The candidate arguments for a field in `sent`."""
         if isinstance(t, types.MapOf | types.Set | types.Seq | types.BagOf):
             return

@@ -10,10 +10,10 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.report.display import Change, Display, natural
-from spectrace.checker.report.named_values import unnamed
-from spectrace.checker.report.trace.events import Event, TakenMessage, events
-from spectrace.checker.report.trace.frames import Frame, frames
+from spectrace.checker.report.display import Display, StateChange, natural_sort_key
+from spectrace.checker.report.named_values import strip_names
+from spectrace.checker.report.trace.events import TakenMessage, TraceEvent, trace_events
+from spectrace.checker.report.trace.frames import Frame, read_frames
 from spectrace.checker.report.trace.states import loop_of
 from spectrace.checker.verdict import Trace
 
@@ -27,8 +27,8 @@ class DrawnStep:
     """One step.  changes: the new values.  wrong: this step, or the state after it, is the violation."""
 
     label: str
-    event: Event
-    changes: tuple[Change, ...] = ()
+    event: TraceEvent
+    changes: tuple[StateChange, ...] = ()
     sends: tuple[str, ...] = ()
     wrong: bool = False
 
@@ -47,7 +47,7 @@ class Arrow:
 
 
 @dataclass
-class Behaviour:
+class Diagram:
     """The content of a picture.
 
     title: the spec or file.  claim: the verdict in one line; facts: further lines about it.  owners: the process, or kind of
@@ -76,7 +76,7 @@ class Behaviour:
         known |= dict.fromkeys(a.receiver for a in self.arrows)
         self.lanes = [p for p in known if p is not None and (len(known) <= ALL_LANES or p in taking)]
         if not self.processes:  # a trace file that does not list its processes
-            self.lanes.sort(key=natural)
+            self.lanes.sort(key=natural_sort_key)
 
     @property
     def idle(self) -> int:
@@ -102,7 +102,7 @@ class Behaviour:
         return "then nothing more happens" if self.loop == len(self.steps) else f"and again from step {self.loop + 1}, for ever"
 
 
-def _arrows(steps: list[Event]) -> Iterable[Arrow]:
+def _arrows(steps: list[TraceEvent]) -> Iterable[Arrow]:
     taken = set()
     for n, e in enumerate(steps, 1):
         if (m := e.message) and e.kind != "duplication":
@@ -114,9 +114,9 @@ def _arrows(steps: list[Event]) -> Iterable[Arrow]:
                 yield Arrow(text, e.process, receiver, n, None, "open")
 
 
-def of_trace(instance: Instance, t: Trace, **fields: Any) -> Behaviour:
+def diagram_from_trace(instance: Instance, t: Trace, **fields: Any) -> Diagram:
     """The picture of a behaviour.  fields: other fields of the Behaviour."""
-    t = unnamed(t)
+    t = strip_names(t)
     display, states = Display(instance), t.states
     steps = [
         DrawnStep(
@@ -125,19 +125,19 @@ def of_trace(instance: Instance, t: Trace, **fields: Any) -> Behaviour:
             tuple(display.changes(before, s.state)) if e.kind not in ("loss", "duplication") else (),
             tuple(display.sent(m) for m in s.sent) if e.sent else (),
         )
-        for s, before, e in zip(t.steps, states, events(instance, t), strict=False)
+        for s, before, e in zip(t.steps, states, trace_events(instance, t), strict=False)
     ]
-    return Behaviour(
+    return Diagram(
         processes=display.processes(),
         owners=display.owners(),
         first=display.cells(t.initial),
-        steps=marked(steps, fields),
+        steps=mark_failure(steps, fields),
         loop=t.loop,
         **fields,
     )
 
 
-def marked(steps: list[DrawnStep], fields: dict[str, Any]) -> list[DrawnStep]:
+def mark_failure(steps: list[DrawnStep], fields: dict[str, Any]) -> list[DrawnStep]:
     """The steps, with the last one marked if the picture shows a violation."""
     return [*steps[:-1], replace(steps[-1], wrong=True)] if steps and fields.get("wrong") else steps
 
@@ -145,7 +145,7 @@ def marked(steps: list[DrawnStep], fields: dict[str, Any]) -> list[DrawnStep]:
 # ── files ──
 
 
-def of_itf(data: dict[str, Any], name: str) -> Behaviour:
+def diagram_from_itf(data: dict[str, Any], name: str) -> Diagram:
     """The picture of an ITF object, also of those that other tools write.  Raises Mistake."""
     loop, meta = loop_of(data), _dict(data.get("#meta"))
     hidden = {*_texts(meta.get("hidden"))}
@@ -153,7 +153,7 @@ def of_itf(data: dict[str, Any], name: str) -> Behaviour:
     if loop is not None and loop < len(states) - 1:  # the step that closes the cycle
         closing = _dict(meta.get("closing")) or {"label": "back to where the cycle begins"}
         states.append({**states[loop], "#meta": closing})
-    found = frames({**data, "states": states})
+    found = read_frames({**data, "states": states})
     steps, before = [], found[0].values if found else {}
     for n, f in enumerate(found[1:], 1):
         changes = tuple(_changes(before, f.values))
@@ -163,33 +163,33 @@ def of_itf(data: dict[str, Any], name: str) -> Behaviour:
     fields: dict[str, Any] = {"title": str(meta.get("description") or name), "wrong": bool(why), "why": why}
     fields |= {"processes": _texts(meta.get("processes")), "loop": loop, "first": list(found[0].values.items()) if found else ()}
     owners = {k: v for k, v in _dict(meta.get("owners")).items() if isinstance(v, str)}
-    return Behaviour(owners=owners, steps=marked(steps, fields), **fields)
+    return Diagram(owners=owners, steps=mark_failure(steps, fields), **fields)
 
 
-def _changes(old: dict[str, str], new: dict[str, str]) -> Iterable[Change]:
+def _changes(old: dict[str, str], new: dict[str, str]) -> Iterable[StateChange]:
     for path in dict.fromkeys([*old, *new]):
         if old.get(path) != new.get(path):
-            yield Change(path, old.get(path, ""), new.get(path, REMOVED))
+            yield StateChange(path, old.get(path, ""), new.get(path, REMOVED))
 
 
-def _event(n: int, f: Frame, changes: Sequence[Change], state: dict[str, Any]) -> Event:
+def _event(n: int, f: Frame, changes: Sequence[StateChange], state: dict[str, Any]) -> TraceEvent:
     """The event of step n from the file's metadata.  Without that, it is guessed from the label or the changed variables."""
     try:
-        event = msgspec.convert(_dict(state.get("#meta")).get("event"), Event)
+        event = msgspec.convert(_dict(state.get("#meta")).get("event"), TraceEvent)
     except msgspec.ValidationError:
         return _labelled(f.label, {c.path.partition("[")[2].partition("]")[0] for c in changes} - {""})
     m = event.message
     return event if m is None or m.at is None or 0 < m.at < n else replace(event, message=replace(m, at=None))
 
 
-def _labelled(label: str, keys: set[str]) -> Event:
+def _labelled(label: str, keys: set[str]) -> TraceEvent:
     """Guesses an event from its label.  keys: the map keys of the locations that it changes."""
     if found := RECEIVES.fullmatch(label):
         who, text, sender = found.groups()
-        return Event(who, "handler", text.partition("(")[0], TakenMessage(text, sender, who))
+        return TraceEvent(who, "handler", text.partition("(")[0], TakenMessage(text, sender, who))
     if found := ACTS.fullmatch(label):
-        return Event(found[1], "action", found[2])
-    return Event(next(iter(keys)) if len(keys) == 1 else None, "action", label)
+        return TraceEvent(found[1], "action", found[2])
+    return TraceEvent(next(iter(keys)) if len(keys) == 1 else None, "action", label)
 
 
 def _dict(x: Any) -> dict[str, Any]:
@@ -200,4 +200,4 @@ def _texts(x: Any) -> list[str]:
     return [t for t in x if isinstance(t, str)] if isinstance(x, list) else []
 
 
-__all__ = ["Arrow", "Behaviour", "DrawnStep", "Event", "TakenMessage", "of_itf", "of_trace"]
+__all__ = ["Arrow", "Diagram", "DrawnStep", "TakenMessage", "TraceEvent", "diagram_from_itf", "diagram_from_trace"]

@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from spectrace.checker.report.pictures.behaviour import Behaviour
-from spectrace.checker.report.pictures.mermaid import mermaid
-from spectrace.checker.report.pictures.page import html
-from spectrace.checker.report.pictures.plantuml import plantuml
-from spectrace.checker.report.pictures.svg import svg
-from spectrace.checker.settings import Mistake, nearest
+from spectrace.checker.report.pictures.behaviour import Diagram
+from spectrace.checker.report.pictures.mermaid import render_mermaid
+from spectrace.checker.report.pictures.page import render_html
+from spectrace.checker.report.pictures.plantuml import render_plantuml
+from spectrace.checker.report.pictures.svg import render_svg
+from spectrace.checker.settings import UsageError, suggest_name
 
-FORMATS = {"html": html, "svg": svg, "mermaid": mermaid, "plantuml": plantuml}
+FORMATS = {"html": render_html, "svg": render_svg, "mermaid": render_mermaid, "plantuml": render_plantuml}
 
 
-def drawn(b: Behaviour, form: str) -> str:
-    """The text of a picture.  Raises Mistake if there is no such format."""
+def render_diagram(b: Diagram, form: str) -> str:
+    """The text of a picture.  Raises UsageError if there is no such format."""
     if not isinstance(form, str) or form not in FORMATS:
-        raise Mistake(f"no picture is called `{form}`", nearest(str(form), FORMATS) or f"there are {', '.join(FORMATS)}")
+        raise UsageError(f"no picture is called `{form}`", suggest_name(str(form), FORMATS) or f"there are {', '.join(FORMATS)}")
     return FORMATS[form](b)

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from spectrace.checker.report.pictures.layout import CELL, LANE_CELL, LINE
-from spectrace.checker.report.pictures.page import document, header, part, printed
-from spectrace.checker.report.pictures.svg import image, text
-from spectrace.checker.report.pictures.text import cut, markup, visible, width
+from spectrace.checker.report.pictures.page import html_document, print_css, read_asset, render_header
+from spectrace.checker.report.pictures.svg import svg_document, svg_text
+from spectrace.checker.report.pictures.text import display_width, escape_invisible, escape_markup, truncate_middle
 
 BAR, ROW, STEP = 20, 34, 12  # the height of a bar and of a row, and the width between two events
 MAX_CHARACTERS = 34  # characters in a bar
@@ -16,7 +16,7 @@ LEFT = 16
 
 
 @dataclass(frozen=True)
-class Operation:
+class OperationBar:
     """A bar.  start, end: positions in the sequence of events; end is None without a response.  order: its position in the
     partial linearization, or None.  state: the state after it.  lines: where the history has it, as text."""
 
@@ -37,7 +37,7 @@ class Timeline:
     title: str
     claim: str
     facts: Sequence[str]
-    operations: Sequence[Operation]
+    operations: Sequence[OperationBar]
     why: Sequence[str]
     before: str = ""
 
@@ -48,7 +48,7 @@ class Chart:
     def __init__(self, t: Timeline) -> None:
         self.timeline = t
         self.rows = {p: i for i, p in enumerate(dict.fromkeys(o.process for o in t.operations))}
-        self.left = LEFT + max([40, *(width(cut(p, 24)) * LANE_CELL for p in self.rows)]) + 14
+        self.left = LEFT + max([40, *(display_width(truncate_middle(p, 24)) * LANE_CELL for p in self.rows)]) + 14
         ends = {o.end: o for o in t.operations if o.end is not None}
         self.x: dict[int, float] = {}
         last = float(self.left)
@@ -61,10 +61,10 @@ class Chart:
         self.top = 30
         self.height = self.top + ROW * len(self.rows) + 12
 
-    def _min_width(self, o: Operation) -> float:
-        return width(cut(o.text, MAX_CHARACTERS)) * LANE_CELL + 26
+    def _min_width(self, o: OperationBar) -> float:
+        return display_width(truncate_middle(o.text, MAX_CHARACTERS)) * LANE_CELL + 26
 
-    def effects(self) -> Iterator[tuple[Operation, float]]:
+    def effects(self) -> Iterator[tuple[OperationBar, float]]:
         """The x positions of the linearization points: inside the bars, in linearization order."""
         at = 0.0
         for o in sorted((o for o in self.timeline.operations if o.order is not None), key=lambda o: o.order or 0):
@@ -74,7 +74,7 @@ class Chart:
     def names(self) -> Iterator[str]:
         """The processes, left of their bars."""
         for process, i in self.rows.items():
-            name, y = markup(cut(process, 24)), self.top + ROW * i + 14
+            name, y = escape_markup(truncate_middle(process, 24)), self.top + ROW * i + 14
             yield f'<text class="who" x="{self.left - 14:g}" y="{y}" style="text-anchor: end">{name}</text>'
 
     def elements(self) -> Iterator[str]:
@@ -84,15 +84,15 @@ class Chart:
         yield from map(self._bar, self.timeline.operations)
         yield from self._order()
 
-    def _bar(self, o: Operation) -> str:
+    def _bar(self, o: OperationBar) -> str:
         x, y = self.x[o.start], self.top + ROW * self.rows[o.process]
         end = self.right if o.end is None else self.x[o.end]
         look = ("stuck" if o.stuck else "placed" if o.order is not None else "unplaced") + " unanswered" * (o.end is None)
         tooltip = [o.text, f"{o.process}, {o.lines}", *([f"then {o.state}"] if o.state else [])]
-        mark = "" if o.order is None else f' data-n="{o.order}" data-state="{markup(o.state)}"'
-        title = "\n".join(map(markup, tooltip))
+        mark = "" if o.order is None else f' data-n="{o.order}" data-state="{escape_markup(o.state)}"'
+        title = "\n".join(map(escape_markup, tooltip))
         box = f'<rect x="{x:g}" y="{y}" width="{end - x:g}" height="{BAR}" rx="4"/>'
-        shown = f'<text x="{x + 13:g}" y="{y + 14}">{markup(cut(o.text, MAX_CHARACTERS))}</text>'
+        shown = f'<text x="{x + 13:g}" y="{y + 14}">{escape_markup(truncate_middle(o.text, MAX_CHARACTERS))}</text>'
         return f'<g class="op {look}"{mark}><title>{title}</title>{box}{shown}</g>'
 
     def _order(self) -> Iterator[str]:
@@ -108,7 +108,7 @@ class Chart:
             before = o.state or before
         for (x, state), (after, _) in zip(states, [*states[1:], (self.right, "")], strict=True):
             if (cells := int((after - x - 8) / LANE_CELL)) >= 5:
-                yield f'<text class="d" x="{x:g}" y="14">{markup(cut(state, cells))}</text>'
+                yield f'<text class="d" x="{x:g}" y="14">{escape_markup(truncate_middle(state, cells))}</text>'
                 yield f'<path class="lane" d="M{x:g} 18V{self.top - 2}"/>'
 
 
@@ -131,29 +131,35 @@ STYLE = """
 """
 
 
-def html(t: Timeline) -> str:
+def render_timeline_html(t: Timeline) -> str:
     """The page."""
     chart = Chart(t)
     left, wide = chart.left, chart.right + LEFT - chart.left
     size = f'width="{wide:g}" height="{chart.height}" viewBox="{left:g} 0 {wide:g} {chart.height}"'
-    body = [*header(t.title, t.claim, True, t.facts), '<main tabindex="0">']
+    body = [*render_header(t.title, t.claim, True, t.facts), '<main tabindex="0">']
     body += [f'<div class="chart"><svg class="names" width="{left:g}" height="{chart.height}">', *chart.names(), "</svg>"]
     body += ['<div class="bars">', f'<svg id="chart" {size} role="img" aria-label="operations over time">']
     body += [*chart.elements(), "</svg></div></div>"]
-    body += [f'<div class="why">{chr(10).join(map(markup, t.why))}</div></main>']
+    body += [f'<div class="why">{chr(10).join(map(escape_markup, t.why))}</div></main>']
     body += ['<footer><nav><button id="back" title="back (←)">‹</button><button id="next" title="next (→)">›</button>']
     body += ['<span id="now" aria-live="polite"></span><span id="keys">← → in the order that was found</span></nav></footer>']
-    sizes = ":root{--foot:44px}" + printed(1020)  # of a longer chart, the end is printed
-    return document(t.title, part("colours.css") + part("page.css") + STYLE + sizes, body, {}, part("history.js"))
+    sizes = ":root{--foot:44px}" + print_css(1020)  # of a longer chart, the end is printed
+    return html_document(
+        t.title, read_asset("colours.css") + read_asset("page.css") + STYLE + sizes, body, {}, read_asset("history.js")
+    )
 
 
-def svg(t: Timeline) -> str:
+def render_timeline_svg(t: Timeline) -> str:
     """The image."""
     chart = Chart(t)
-    head = [[("b", visible(t.title))], [("x", visible(t.claim))], *([("d", visible(f))] for f in t.facts)]
+    head = [
+        [("b", escape_invisible(t.title))],
+        [("x", escape_invisible(t.claim))],
+        *([("d", escape_invisible(f))] for f in t.facts),
+    ]
     top = LINE * len(head) + 30
-    why = [[("", visible(w))] for w in t.why]
-    inside = [*text(LEFT, 28, head), f'<g transform="translate(0 {top})">', *chart.names(), *chart.elements(), "</g>"]
-    inside += text(LEFT, top + chart.height + 22, why)
-    wide = max(chart.right, *(width(line[0][1]) * CELL + LEFT for line in (*head, *why)))
-    return image(round(wide + LEFT), top + chart.height + 22 + LINE * len(why), t.title, "\n".join(inside), STYLE)
+    why = [[("", escape_invisible(w))] for w in t.why]
+    inside = [*svg_text(LEFT, 28, head), f'<g transform="translate(0 {top})">', *chart.names(), *chart.elements(), "</g>"]
+    inside += svg_text(LEFT, top + chart.height + 22, why)
+    wide = max(chart.right, *(display_width(line[0][1]) * CELL + LEFT for line in (*head, *why)))
+    return svg_document(round(wide + LEFT), top + chart.height + 22 + LINE * len(why), t.title, "\n".join(inside), STYLE)

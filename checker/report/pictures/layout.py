@@ -12,8 +12,8 @@ from itertools import accumulate
 
 from rich.cells import chop_cells
 
-from spectrace.checker.report.pictures.behaviour import Arrow, Behaviour, DrawnStep
-from spectrace.checker.report.pictures.text import Line, clipped, cut, flow, visible, width
+from spectrace.checker.report.pictures.behaviour import Arrow, Diagram, DrawnStep
+from spectrace.checker.report.pictures.text import Line, display_width, escape_invisible, truncate, truncate_middle, wrap_pieces
 
 CELL, LANE_CELL = 7.83, 6.63  # the width of a character in the text beside the lanes, and in the lanes
 LINE, PAD = 18, 8  # the height of a line, and the space above and below the lines of a row
@@ -26,7 +26,7 @@ MAX_ARROW_ROWS = 16  # rows; a message that takes longer is drawn as two ends
 
 
 @dataclass(frozen=True)
-class Row:
+class StepRow:
     """One step and the text beside it.  y: of its mark in the lanes."""
 
     top: float
@@ -42,15 +42,15 @@ class Row:
         return self.top + self.height
 
 
-class Layout:
+class DiagramLayout:
     """The positions of lanes and rows.  screen: the target width."""
 
-    def __init__(self, b: Behaviour, screen: int = SCREEN) -> None:
+    def __init__(self, b: Diagram, screen: int = SCREEN) -> None:
         self.behaviour = b
         self.stops = {s.event.process: n for n, s in enumerate(b.steps, 1) if s.event.kind == "stop"}
         self.place: dict[str | None, int] = {lane: i for i, lane in enumerate(b.lanes)}
         n = max(1, len(b.lanes))
-        longest = max([9, *(width(s.event.name) for s in b.steps), *(width(p) / 2 for p in b.lanes)])
+        longest = max([9, *(display_width(s.event.name) for s in b.steps), *(display_width(p) / 2 for p in b.lanes)])
         room = (screen - GUTTER - COLUMNS[0] * CELL - 30) / (n + 0.6)  # with the margins
         self.gap = round(min(longest * LANE_CELL + 34, max(room, 76), 168))
         self.cells = int((self.gap - 22) / LANE_CELL)  # characters that fit between two lanes
@@ -61,12 +61,12 @@ class Layout:
         self.head = max([1, *map(len, self.names)]) * 15 + 14
         room = int((screen - GUTTER - self.width - 30) / CELL)
         self.columns = min(max(room, COLUMNS[0]), COLUMNS[1])
-        texts = [_beginning(b, self.columns), *(beside(s, self.columns) for s in b.steps)] if b.steps or b.first else []
-        lines = (sum(width(part) for _, part in line) for text in texts for line in text)
+        texts = [_beginning(b, self.columns), *(step_text(s, self.columns) for s in b.steps)] if b.steps or b.first else []
+        lines = (sum(display_width(part) for _, part in line) for text in texts for line in text)
         self.columns = min(self.columns, max([MIN_COLUMNS, *lines]))
         heights = [max(1, len(t)) * LINE + 2 * PAD for t in texts]
         tops = [0, *accumulate(heights)]
-        self.rows = [Row(top, height, text) for top, height, text in zip(tops, heights, texts, strict=False)]
+        self.rows = [StepRow(top, height, text) for top, height, text in zip(tops, heights, texts, strict=False)]
         self.height = tops[-1]
 
     def _side(self, a: Arrow) -> tuple[int | None, int]:
@@ -79,8 +79,12 @@ class Layout:
         b = self.behaviour
         if not b.lanes:
             return 24
-        own = [width(s.event.name) for n, s in enumerate(b.steps, 1) if s.event.process == b.lanes[lane] and self.side(n) == side]
-        name = max(map(width, self.names[lane])) * LANE_CELL / 2
+        own = [
+            display_width(s.event.name)
+            for n, s in enumerate(b.steps, 1)
+            if s.event.process == b.lanes[lane] and self.side(n) == side
+        ]
+        name = max(map(display_width, self.names[lane])) * LANE_CELL / 2
         return max(name + 6, 18, min(max(own, default=0), 2 * self.cells if len(b.lanes) == 1 else self.cells) * LANE_CELL + 18)
 
     def side(self, n: int) -> int:
@@ -98,15 +102,15 @@ class Layout:
 def _name(name: str, cells: int) -> list[str]:
     """The name of a lane in up to three lines."""
     lines = [""]
-    for part in re.findall(r"[^\s_./:-]*[\s_./:-]*", visible(name)):
-        for word in [part] if width(part) <= cells else chop_cells(part, cells):
-            if width(lines[-1] + word) > cells:
+    for part in re.findall(r"[^\s_./:-]*[\s_./:-]*", escape_invisible(name)):
+        for word in [part] if display_width(part) <= cells else chop_cells(part, cells):
+            if display_width(lines[-1] + word) > cells:
                 lines.append("")
             lines[-1] += word
-    return lines if len(lines) <= 3 else [*lines[:2], cut("".join(lines[2:]), cells)]
+    return lines if len(lines) <= 3 else [*lines[:2], truncate_middle("".join(lines[2:]), cells)]
 
 
-def _beginning(b: Behaviour, columns: int) -> list[Line]:
+def _beginning(b: Diagram, columns: int) -> list[Line]:
     """The initial state.  If all cells of a variable have the same value, they share a line: `phase[…]: idle`."""
     groups: dict[str, list[tuple[str, str]]] = {}
     for path, value in b.first:
@@ -117,21 +121,21 @@ def _beginning(b: Behaviour, columns: int) -> list[Line]:
         rows += [(f"{name}[…]", cells[0][1])] if same else cells
     return _limited(
         [
-            flow([("b", b.begin)], columns),
-            *(flow([("", p), ("d", ": "), ("", clipped(v, MAX_LINES * columns))], columns, 2) for p, v in rows),
+            wrap_pieces([("b", b.begin)], columns),
+            *(wrap_pieces([("", p), ("d", ": "), ("", truncate(v, MAX_LINES * columns))], columns, 2) for p, v in rows),
         ]
     )
 
 
-def beside(s: DrawnStep, columns: int) -> list[Line]:
+def step_text(s: DrawnStep, columns: int) -> list[Line]:
     """The text beside a step: what happens, what it sends, and what it changes."""
     most = MAX_LINES * columns  # more of a text is never shown
-    out = [flow([("b", clipped(s.label, most))], columns)]
-    out += [flow([("d", "sends "), ("m", clipped(", ".join(s.sends), most))], columns, 2)] if s.sends else []
+    out = [wrap_pieces([("b", truncate(s.label, most))], columns)]
+    out += [wrap_pieces([("d", "sends "), ("m", truncate(", ".join(s.sends), most))], columns, 2)] if s.sends else []
     for c in s.changes:
-        new = [("n", clipped(c.short or c.new, most))]
-        old = [("", clipped(c.old, most)), ("d", " → ")] if c.old and not c.short else []
-        out.append(flow([("", c.path), ("d", ": "), *old, *new], columns, 2))
+        new = [("n", truncate(c.short or c.new, most))]
+        old = [("", truncate(c.old, most)), ("d", " → ")] if c.old and not c.short else []
+        out.append(wrap_pieces([("", c.path), ("d", ": "), *old, *new], columns, 2))
     return _limited(out)
 
 

@@ -5,26 +5,26 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable
 
-from spectrace.checker.report.display import Change
-from spectrace.checker.report.pictures.behaviour import Behaviour, DrawnStep
-from spectrace.checker.report.pictures.text import cut, isolated, visible
+from spectrace.checker.report.display import StateChange
+from spectrace.checker.report.pictures.behaviour import Diagram, DrawnStep
+from spectrace.checker.report.pictures.text import escape_invisible, isolate_rtl, truncate_middle
 
 MAX_DIAGRAM = 50_000  # characters of a diagram that GitHub still draws
 MAX_LINE = 120  # characters of a line in a note
 UNSAFE = re.compile(r"[^\w\s.,:(){}\[\]=→…·—/×*+'|!?-]|(?<=wrap):|^:|\b[eE](?=nd\b)|_(?=_)|s(?=tyle)|c(?=lassDef)|^\s+|\*(?=\*)")
 
 
-def text(t: str) -> str:
+def escape_mermaid(t: str) -> str:
     """Escapes text for Mermaid: characters that could be syntax become numeric entities."""
-    return UNSAFE.sub(lambda found: "".join(f"#{ord(c)};" for c in found[0]), isolated(visible(t))) or "#160;"
+    return UNSAFE.sub(lambda found: "".join(f"#{ord(c)};" for c in found[0]), isolate_rtl(escape_invisible(t))) or "#160;"
 
 
-def mermaid(b: Behaviour) -> str:
+def render_mermaid(b: Diagram) -> str:
     """The diagram, without the Markdown fences around it.  Of a long behaviour the middle is left out."""
-    return shortened(b, lambda steps: _diagram(b, steps), MAX_DIAGRAM)
+    return render_within_limit(b, lambda steps: _diagram(b, steps), MAX_DIAGRAM)
 
 
-def shortened(b: Behaviour, draw: Callable[[list[int]], str], limit: int) -> str:
+def render_within_limit(b: Diagram, draw: Callable[[list[int]], str], limit: int) -> str:
     """Draws as many steps as fit: the first few, and the last ones."""
     every = list(range(1, len(b.steps) + 1))
     found = draw(every)
@@ -44,46 +44,49 @@ def _without(steps: list[int], n: int) -> list[int]:
     return steps[:first] + steps[first + n :]
 
 
-def _diagram(b: Behaviour, steps: list[int]) -> str:
+def _diagram(b: Diagram, steps: list[int]) -> str:
     names: dict[str | None, str] = {lane: f"p{i}" for i, lane in enumerate(b.lanes)} or {None: "p0"}
     ends = list(names.values())
     over = ends[0] if len(ends) == 1 else f"{ends[0]},{ends[-1]}"
-    lines = ["sequenceDiagram", *(f"    participant {p} as {text(cut(lane or b.title, 40))}" for lane, p in names.items())]
-    lines.append(f"    Note over {over}: {notes([b.title, *([b.claim] if b.claim else []), *beginning(b)])}")
+    lines = [
+        "sequenceDiagram",
+        *(f"    participant {p} as {escape_mermaid(truncate_middle(lane or b.title, 40))}" for lane, p in names.items()),
+    ]
+    lines.append(f"    Note over {over}: {note_lines([b.title, *([b.claim] if b.claim else []), *initial_lines(b)])}")
     before = 0
     for n in steps:
         if n != before + 1:
-            lines.append(f"    Note over {over}: {text(f'steps {before + 1} to {n - 1} are left out')}")
+            lines.append(f"    Note over {over}: {escape_mermaid(f'steps {before + 1} to {n - 1} are left out')}")
         if b.loop is not None and before <= b.loop < n:
             lines.append("    loop again and again")
         lines += [f"    {line}" for line in _step(n, b.steps[n - 1], names, over)]
         before = n
     if b.loop is not None:
-        lines.append("    end" if b.loop < len(b.steps) and steps else f"    Note over {over}: {text(b.ending or '')}")
+        lines.append("    end" if b.loop < len(b.steps) and steps else f"    Note over {over}: {escape_mermaid(b.ending or '')}")
     if b.why:
-        lines.append(f"    Note over {over}: {notes(b.why)}")
+        lines.append(f"    Note over {over}: {note_lines(b.why)}")
     return "\n".join(lines) + "\n"
 
 
 def _step(n: int, s: DrawnStep, names: dict[str | None, str], over: str) -> Iterable[str]:
     """A message that arrives is an arrow; everything else is a note."""
     who, m = names.get(s.event.process), s.event.message
-    lines = list(map(changed, s.changes))
+    lines = list(map(format_change, s.changes))
     if m and m.sender in names and m.receiver in names and s.event.kind != "duplication":
         arrow = "-x" if s.event.kind == "loss" else "->>"
-        yield f"{names[m.sender]}{arrow}{names[m.receiver]}: {text(cut(f'{n} {m.text}', MAX_LINE))}"
+        yield f"{names[m.sender]}{arrow}{names[m.receiver]}: {escape_mermaid(truncate_middle(f'{n} {m.text}', MAX_LINE))}"
     else:
         lines = [f"{n} {s.label}", *lines]
     if lines:
-        yield f"Note over {who or over}: {notes(lines)}"
+        yield f"Note over {who or over}: {note_lines(lines)}"
 
 
-def notes(lines: Iterable[str]) -> str:
+def note_lines(lines: Iterable[str]) -> str:
     """The lines of a note."""
-    return "<br/>".join(text(cut(line.strip(), MAX_LINE)) for line in lines)
+    return "<br/>".join(escape_mermaid(truncate_middle(line.strip(), MAX_LINE)) for line in lines)
 
 
-def beginning(b: Behaviour) -> Iterable[str]:
+def initial_lines(b: Diagram) -> Iterable[str]:
     """The initial values.  If all cells of a variable have the same value, they share a line."""
     groups: dict[str, dict[str, str]] = {}
     for path, value in b.first:
@@ -95,6 +98,6 @@ def beginning(b: Behaviour) -> Iterable[str]:
             yield from (f"{path}: {value}" for path, value in cells.items())
 
 
-def changed(c: Change) -> str:
+def format_change(c: StateChange) -> str:
     """A change in a line."""
     return f"{c.path}: {c.short or (f'{c.old} → {c.new}' if c.old else c.new)}"

@@ -11,14 +11,21 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from spectrace.checker.answer import framed
+from spectrace.checker.answer import embed_page
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.report.graph import Drawing, Edge, Graph, node_lines
+from spectrace.checker.report.graph import GraphDrawing, GraphEdge, InstanceGraph, node_lines
 from spectrace.checker.report.pictures.layout import CELL, LANE_CELL, LINE
-from spectrace.checker.report.pictures.page import document, header, part, printed
-from spectrace.checker.report.pictures.svg import image, text
-from spectrace.checker.report.pictures.text import clipped, cut, flow, markup, visible, width
-from spectrace.checker.settings import Mistake, nearest
+from spectrace.checker.report.pictures.page import html_document, print_css, read_asset, render_header
+from spectrace.checker.report.pictures.svg import svg_document, svg_text
+from spectrace.checker.report.pictures.text import (
+    display_width,
+    escape_invisible,
+    escape_markup,
+    truncate,
+    truncate_middle,
+    wrap_pieces,
+)
+from spectrace.checker.settings import UsageError, suggest_name
 
 MAX_NODES = 400  # a larger picture is unreadable
 MAX_LABELLED = 60  # with more forward edges, only those on the path to a violation are labelled
@@ -45,7 +52,7 @@ class Box:
 class Curve:
     """An edge as a cubic Bézier curve.  at: the position of its label."""
 
-    edge: Edge
+    edge: GraphEdge
     points: tuple[tuple[float, float], ...] = ()
     label: str = ""
     at: tuple[float, float] | None = None
@@ -57,13 +64,13 @@ class Curve:
         return sum(w * p[0] for w, p in zip(weights, self.points)), sum(w * p[1] for w, p in zip(weights, self.points))
 
 
-class Places:
-    """The layout of nodes and edges.  Raises Mistake if there are too many."""
+class GraphLayout:
+    """The layout of nodes and edges.  Raises UsageError if there are too many."""
 
-    def __init__(self, d: Drawing) -> None:
+    def __init__(self, d: GraphDrawing) -> None:
         if len(d.nodes) > MAX_NODES:
             hint = "take a smaller instance (-i) or smaller sizes (-D); --to dot writes it for Graphviz"
-            raise Mistake(f"{d.name} has {len(d.nodes):,} states to draw, and more than {MAX_NODES} cannot be read", hint)
+            raise UsageError(f"{d.name} has {len(d.nodes):,} states to draw, and more than {MAX_NODES} cannot be read", hint)
         self.drawing = d
         self.boxes = [self._box(node_lines(node)) for node in d.nodes]
         self.next: list[list[int]] = [[] for _ in d.nodes]
@@ -79,9 +86,9 @@ class Places:
     def _box(self, lines: Sequence[str]) -> Box:
         shown: list[str] = []
         for line in lines or ["(no variables)"]:
-            rows = flow([("", clipped(line, MAX_NODE_LINE * MAX_ROWS))], MAX_NODE_LINE)
+            rows = wrap_pieces([("", truncate(line, MAX_NODE_LINE * MAX_ROWS))], MAX_NODE_LINE)
             shown += ["".join(t for _, t in row) for row in rows[:MAX_ROWS]]
-        return Box(shown, max(map(width, shown)) * LANE_CELL + 16, len(shown) * ROW + 10)
+        return Box(shown, max(map(display_width, shown)) * LANE_CELL + 16, len(shown) * ROW + 10)
 
     def _layers(self) -> list[list[int]]:
         """The nodes by their distance from the initial ones."""
@@ -162,7 +169,7 @@ class Places:
             if (every and down) or c.edge.wrong or c.edge.marked:
                 names = [*c.edge.labels, *([c.edge.wrong] if c.edge.wrong else [])]
                 short = names[0].partition(" from ")[0]  # an arrow has no room for the sender
-                c.label = cut(short, MAX_EDGE_TEXT) + (f" +{len(names) - 1}" if len(names) > 1 else "")
+                c.label = truncate_middle(short, MAX_EDGE_TEXT) + (f" +{len(names) - 1}" if len(names) > 1 else "")
             a, b = self.boxes[c.edge.source], self.boxes[c.edge.target]
             gaps.setdefault(a.layer if b.layer >= a.layer else a.layer - 1, []).append(c)
         y = float(MARGIN)
@@ -180,11 +187,11 @@ class Places:
 
     def _label_lines(self, curves: list[Curve]) -> int:
         """How many lines of text a gap needs at least."""
-        room = sum(width(c.label) * LANE_CELL + 12 for c in curves if c.label)
+        room = sum(display_width(c.label) * LANE_CELL + 12 for c in curves if c.label)
         wide = max((b.x for b in self.boxes), default=1.0) + 100
         return min(10, round(2.2 * room / wide + 0.5)) if room else 0
 
-    def _curve(self, e: Edge) -> tuple[tuple[float, float], ...]:
+    def _curve(self, e: GraphEdge) -> tuple[tuple[float, float], ...]:
         a, b = self.boxes[e.source], self.boxes[e.target]
         bottom = a.y + a.height
         if b.layer > a.layer:
@@ -202,7 +209,7 @@ class Places:
         """Puts each text on its curve, where no other text and no node is."""
         taken: list[tuple[float, float, float]] = []  # left, right, y
         for c in sorted(curves, key=lambda c: (not c.edge.wrong, not c.edge.marked, c.points[0][0])):
-            half = width(c.label) * LANE_CELL / 2 + 5
+            half = display_width(c.label) * LANE_CELL / 2 + 5
             for t in (0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.15, 0.85, 0.1, 0.9):
                 x, y = c.point(t)
                 x = max(x, half + 4)
@@ -223,13 +230,13 @@ class Places:
             (x0, y0), *rest = c.points
             look = "edge" + " bad" * bool(c.edge.wrong or c.edge.marked) + " back" * (rest[-1][1] <= y0)
             way = " ".join(f"{x:.1f} {y:.1f}" for x, y in rest)
-            names = "\n".join(map(markup, [*c.edge.labels, *([c.edge.wrong] if c.edge.wrong else [])]))
+            names = "\n".join(map(escape_markup, [*c.edge.labels, *([c.edge.wrong] if c.edge.wrong else [])]))
             yield f'<g class="{look}" data-e="{i}"><title>{names}</title><path d="M{x0:.1f} {y0:.1f}C{way}"/>{_head(c)}</g>'
         for n, (node, b) in enumerate(zip(self.drawing.nodes, self.boxes, strict=True)):
             look = "node" + " first" * node.initial + " bad" * bool(node.wrong)
             box = f'<rect x="{b.x - b.width / 2:.1f}" y="{b.y:.1f}" width="{b.width:.1f}" height="{b.height}" rx="5"/>'
             rows = "".join(
-                f'<tspan x="{b.x - b.width / 2 + 8:.1f}" y="{b.y + 15 + ROW * i:.1f}">{markup(line)}</tspan>'
+                f'<tspan x="{b.x - b.width / 2 + 8:.1f}" y="{b.y + 15 + ROW * i:.1f}">{escape_markup(line)}</tspan>'
                 for i, line in enumerate(b.lines)
             )
             yield f'<g class="{look}" data-n="{n}" tabindex="-1">{box}<text>{rows}</text></g>'
@@ -237,7 +244,7 @@ class Places:
             if c.at:
                 look = "did" + " crash" * bool(c.edge.wrong or c.edge.marked)
                 place = f'x="{c.at[0]:.1f}" y="{c.at[1] + 4:.1f}" text-anchor="middle"'
-                yield f'<text class="{look}" data-l="{i}" {place}>{markup(c.label)}</text>'
+                yield f'<text class="{look}" data-l="{i}" {place}>{escape_markup(c.label)}</text>'
 
 
 def _head(c: Curve) -> str:
@@ -264,51 +271,55 @@ STYLE = """
 """
 
 
-def svg(d: Drawing) -> str:
+def render_graph_svg(d: GraphDrawing) -> str:
     """The image."""
-    places = Places(d)
-    head = [[("b", visible(d.name))], *([("d", visible(note))] for note in d.notes)]
+    places = GraphLayout(d)
+    head = [[("b", escape_invisible(d.name))], *([("d", escape_invisible(note))] for note in d.notes)]
     top = LINE * len(head) + 14
-    inside = [*text(MARGIN, 28, head), f'<g transform="translate(0 {top})">', *places.elements(), "</g>"]
-    wide = max(places.width, *(width(line[0][1]) * CELL + 2 * MARGIN for line in head))
-    return image(round(wide), round(places.height + top), d.name, "\n".join(inside), STYLE)
+    inside = [*svg_text(MARGIN, 28, head), f'<g transform="translate(0 {top})">', *places.elements(), "</g>"]
+    wide = max(places.width, *(display_width(line[0][1]) * CELL + 2 * MARGIN for line in head))
+    return svg_document(round(wide), round(places.height + top), d.name, "\n".join(inside), STYLE)
 
 
-def html(d: Drawing) -> str:
+def render_graph_html(d: GraphDrawing) -> str:
     """A page in which one can walk from state to state."""
-    places = Places(d)
+    places = GraphLayout(d)
     size = f'width="{places.width:.0f}" height="{places.height:.0f}"'
-    body = [*header(d.name, "", False, d.notes), '<main tabindex="0">']
+    body = [*render_header(d.name, "", False, d.notes), '<main tabindex="0">']
     body += [f'<svg id="graph" {size} role="img" aria-label="states">', *places.elements(), "</svg></main>"]
     body += ['<footer><nav><button id="back" title="back (←)">‹</button><span id="now" aria-live="polite"></span>']
     body += ['<span id="keys">click a state, or choose the next step below; ← back</span></nav><div id="state"></div></footer>']
-    edges = [(e.source, e.target, [*map(visible, e.labels)], visible(e.wrong)) for e in d.edges]
+    edges = [(e.source, e.target, [*map(escape_invisible, e.labels)], escape_invisible(e.wrong)) for e in d.edges]
     drawn = {id(c.edge): i for i, c in enumerate(places.curves)}
     data = {
-        "nodes": [[visible(line) for line in node_lines(node)] for node in d.nodes],
+        "nodes": [[escape_invisible(line) for line in node_lines(node)] for node in d.nodes],
         "edges": [(*e, drawn.get(id(edge))) for e, edge in zip(edges, d.edges, strict=True)],
     }
-    sizes = ":root{--foot:190px}" + printed(places.width, places.height)
-    return document(d.name, part("colours.css") + part("page.css") + STYLE + sizes, body, data, part("graph.js"))
+    sizes = ":root{--foot:190px}" + print_css(places.width, places.height)
+    return html_document(
+        d.name, read_asset("colours.css") + read_asset("page.css") + STYLE + sizes, body, data, read_asset("graph.js")
+    )
 
 
-FORMATS = {"dot": Drawing.dot, "html": html, "svg": svg}
+FORMATS = {"dot": GraphDrawing.dot, "html": render_graph_html, "svg": render_graph_svg}
 
 
 class StateGraph:
     """The state graph of a small instance.  states: how many it has.  every: draw each state, without merging any."""
 
     def __init__(self, instance: Instance, every: bool = False) -> None:
-        found = Graph(instance)
+        found = InstanceGraph(instance)
         self.states, self.drawing = len(found.states), found.drawing(every)
 
     def __repr__(self) -> str:
         return f"<StateGraph {self.drawing.name}: {self.states:,} states>"
 
     def draw(self, form: str = "html") -> str:
-        """The graph as text: "html" (a page), "svg", or "dot", the language of Graphviz.  Raises Mistake if it is too large."""
+        """The graph as text: "html" (a page), "svg", or "dot", the language of Graphviz.  Raises UsageError if it is too large."""
         if form not in FORMATS:
-            raise Mistake(f"no state graph is called `{form}`", nearest(str(form), FORMATS) or f"there are {', '.join(FORMATS)}")
+            raise UsageError(
+                f"no state graph is called `{form}`", suggest_name(str(form), FORMATS) or f"there are {', '.join(FORMATS)}"
+            )
         return FORMATS[form](self.drawing)
 
     def html(self) -> str:
@@ -317,4 +328,4 @@ class StateGraph:
 
     def _repr_html_(self) -> str:
         """For notebooks."""
-        return framed(self.html())
+        return embed_page(self.html())

@@ -9,7 +9,7 @@ counterexample to a fault is one step longer than ours.  `reachable` and scenari
 
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.report.tla.module import Exporter
-from spectrace.checker.report.tla.names import RESERVED, identifier, shown
+from spectrace.checker.report.tla.names import RESERVED, identifier, identity_name
 from spectrace.checker.report.tla.numbers import ExportError
 
 
@@ -18,4 +18,4 @@ def export(instance: Instance, symmetry: bool = False, deadlock: bool = True) ->
     return Exporter(instance, symmetry, deadlock).text()
 
 
-__all__ = ["RESERVED", "ExportError", "Exporter", "export", "identifier", "shown"]
+__all__ = ["RESERVED", "ExportError", "Exporter", "export", "identifier", "identity_name"]

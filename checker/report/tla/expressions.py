@@ -10,18 +10,18 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.lower import Lowering
 from spectrace.checker.core.operators import TABLE
-from spectrace.checker.core.operators.table import TRUE, fresh, naming
+from spectrace.checker.core.operators.table import TRUE, fresh_name, with_named_arguments
 from spectrace.checker.core.subtyping import join
 from spectrace.checker.core.traversal import parts, subst
 from spectrace.checker.core.values import Sparse, Value
 from spectrace.checker.report.tla.names import Naming, identifier
-from spectrace.checker.report.tla.numbers import MAX_INT, ExportError, Numbers
+from spectrace.checker.report.tla.numbers import MAX_INT, ExportError, NumberChecker
 
 SHAPE = "shape__"  # a field that tells apart the records of `A or B`
 MAX_LISTED = 10_000  # the most values of a type that are enumerated
 
 
-def shapes(instance: Instance) -> frozenset[str]:
+def union_record_names(instance: Instance) -> frozenset[str]:
     """The names of the records that occur in a union type, except messages."""
     found = set[str]()
     seen = set[types.Type]()
@@ -56,28 +56,28 @@ def shapes(instance: Instance) -> frozenset[str]:
 
 
 @dataclass
-class Scope:
+class VariableNames:
     """The TLA+ names of the variables at some point in an action."""
 
     vars: dict[str, str]
     primed: dict[str, str] = field(default_factory=dict)
 
 
-class Expressions:
+class ExpressionTranslator:
     """Translates values, types and expressions."""
 
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
         self.low = Lowering(instance, expand=False)
         self.names = Naming(instance)
-        self.numbers = Numbers(instance.model.source)
+        self.numbers = NumberChecker(instance.model.source)
         self.enums: dict[str, tuple[str, types.Enum]] = {}  # enums that are compared by order, with their rank operator
-        self.shapes = shapes(instance)
+        self.shapes = union_record_names(instance)
         self.constants: dict[str, str] = {}  # sets of sets, such as quorums, as definitions: TLC evaluates those only once
 
-    def now(self) -> Scope:
+    def now(self) -> VariableNames:
         """The scope with plain and primed variables."""
-        return Scope(dict(self.names.vars), {n: v + "'" for n, v in self.names.vars.items()})
+        return VariableNames(dict(self.names.vars), {n: v + "'" for n, v in self.names.vars.items()})
 
     def constant(self, value: str) -> str:
         """The name of a top-level definition with this value."""
@@ -165,7 +165,7 @@ class Expressions:
         """The set of all values of a type, as an operand."""
         return f"({self.type(t)})" if isinstance(t, types.Int) else self.type(t)
 
-    def expr(self, e: ir.Expr, scope: Scope) -> str:
+    def expr(self, e: ir.Expr, scope: VariableNames) -> str:
         """An expression; composite ones in parentheses."""
         outer = self.numbers.at
         self.numbers.at = e.span or outer
@@ -175,7 +175,7 @@ class Expressions:
         finally:
             self.numbers.at = outer
 
-    def _expr(self, e: ir.Expr, scope: Scope) -> str:
+    def _expr(self, e: ir.Expr, scope: VariableNames) -> str:
         def go(x: ir.Expr) -> str:
             return self.expr(x, scope)
 
@@ -271,10 +271,10 @@ class Expressions:
             out = f"({self._less(ft, x, y)} \\/ ({x} = {y} /\\ {out}))"
         return out
 
-    def _apply(self, e: ir.Apply, scope: Scope) -> str:
+    def _apply(self, e: ir.Apply, scope: VariableNames) -> str:
         expand = TABLE[e.op].expand
         if expand is not None and e.op not in WRITTEN:
-            return self.expr(naming(e.args, lambda *args: expand(replace(e, args=args))), scope)
+            return self.expr(with_named_arguments(e.args, lambda *args: expand(replace(e, args=args))), scope)
         xs = [self.expr(a, scope) for a in e.args]
         t = e.args[0].type if e.args else e.type
         simple = SIMPLE.get(e.op)
@@ -297,7 +297,7 @@ class Expressions:
             case "all":
                 return self.type(e.attr)
             case "minset" | "maxset":
-                x = ir.Local(e.type, fresh("x"))
+                x = ir.Local(e.type, fresh_name("x"))
                 return self._fold(
                     ir.Fold(e.type, e.op[:3], x.name, e.args[0], TRUE, x),
                     lambda y: xs[0] if y is e.args[0] else self.expr(y, self.now()),

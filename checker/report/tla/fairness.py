@@ -8,9 +8,9 @@ from spectrace.checker.core.model import Temporal
 from spectrace.checker.core.operators.table import apply
 from spectrace.checker.core.traversal import reads
 from spectrace.checker.core.types import card
-from spectrace.checker.report.tla.expressions import Scope
+from spectrace.checker.report.tla.expressions import VariableNames
 from spectrace.checker.report.tla.numbers import ExportError
-from spectrace.checker.report.tla.steps import Steps, indent
+from spectrace.checker.report.tla.steps import ActionTranslator, indent
 
 MAX_COMBINATIONS = 256  # argument combinations of a fair action: TLC makes a formula for each
 FORMULAS = {
@@ -22,7 +22,7 @@ FORMULAS = {
 }
 
 
-class Fairness(Steps):
+class FairnessTranslator(ActionTranslator):
     """Translates fairness conditions and temporal properties."""
 
     def fairness_of(self, a: Transition, plain: tuple[str, str], name: str, own: str) -> tuple[list[str], list[str]]:
@@ -69,7 +69,7 @@ class Fairness(Steps):
                 f"{self.numbers.place}{a.name} is fair in {ways:,} ways, too many for TLC (at most {MAX_COMBINATIONS})"
             )
         head = f"{name}({', '.join(n for n, _ in params)})" if params else name
-        return f"{head} ==\n{indent(self.block(tuple(body), Scope(dict(self.names.vars))), 4)}\n", params
+        return f"{head} ==\n{indent(self.block(tuple(body), VariableNames(dict(self.names.vars))), 4)}\n", params
 
     def temporal_formula(self, t: Temporal) -> str:
         """A property as a formula."""
@@ -83,4 +83,4 @@ class Fairness(Steps):
         return text if reads(e) else f"({text}) /\\ vars = vars"
 
 
-__all__ = ["Fairness"]
+__all__ = ["FairnessTranslator"]

@@ -11,23 +11,23 @@ from math import factorial
 from pathlib import PurePath
 
 from spectrace.checker.core import view
-from spectrace.checker.core.instance import Instance, Refinement
+from spectrace.checker.core.instance import BoundRefinement, Instance
 from spectrace.checker.core.ir import Const, Expr, Read, Sent
 from spectrace.checker.core.model import Property
 from spectrace.checker.core.traversal import parts
-from spectrace.checker.core.types import MapOf, Type, children, is_vast
-from spectrace.checker.report.tla.fairness import Fairness
+from spectrace.checker.core.types import MapOf, Type, children, is_sparse
+from spectrace.checker.report.tla.fairness import FairnessTranslator
 from spectrace.checker.report.tla.helpers import HELPERS
 from spectrace.checker.report.tla.names import module_name
 from spectrace.checker.report.tla.numbers import ExportError
-from spectrace.checker.report.tla.steps import called, indent
+from spectrace.checker.report.tla.steps import indent, qualified_action_name
 
 MAX_ORDERS = 5_040  # permutations of a sort: 7!
 
 
 def _too_large(t: Type) -> bool:
     """Does the type contain a map with too many keys for TLC?"""
-    return (isinstance(t, MapOf) and is_vast(t)) or any(map(_too_large, children(t)))
+    return (isinstance(t, MapOf) and is_sparse(t)) or any(map(_too_large, children(t)))
 
 
 def _reads_state(e: Expr) -> bool:
@@ -35,13 +35,13 @@ def _reads_state(e: Expr) -> bool:
     return isinstance(e, Read | Sent) or any(map(_reads_state, parts(e)))
 
 
-class Exporter(Fairness):
+class Exporter(FairnessTranslator):
     """Writes one instance."""
 
     def __init__(self, instance: Instance, symmetry: bool, deadlock: bool) -> None:
         super().__init__(instance)
         self.symmetry, self.deadlock = symmetry, deadlock
-        self.actions = [self.names.name(called(a)) for a in instance.actions]
+        self.actions = [self.names.name(qualified_action_name(a)) for a in instance.actions]
         self.asked = {p.name: self.names.name(p.name) for p in instance.properties if p.kind != "reachable"}
         self.temporal = {t.name: self.names.name(t.name) for t in instance.temporal if t.kind != "recoverable"}
         self.refined = {r.name: self.names.name(r.name) for r in instance.refinements}
@@ -101,14 +101,14 @@ class Exporter(Fairness):
         """The modules of the abstract specs, by their names.  Raises ExportError."""
         return {self._module(r): self._exporter(r).text()[0] for r in self.instance.refinements}
 
-    def _module(self, r: Refinement) -> str:
+    def _module(self, r: BoundRefinement) -> str:
         return module_name(f"{self.instance.model.name}_{r.name}")
 
-    def _exporter(self, r: Refinement) -> Exporter:
+    def _exporter(self, r: BoundRefinement) -> Exporter:
         model = replace(r.abstract.model, name=self._module(r))
         return Exporter(replace(r.abstract, model=model), self.symmetry, False)
 
-    def _refinement(self, r: Refinement) -> list[str]:
+    def _refinement(self, r: BoundRefinement) -> list[str]:
         """The abstract module instantiated with the mapping, and the property that its `Spec` holds."""
         theirs, own = self._exporter(r).names, self.names
         given = {"none": "none", "fault": "FALSE"} | {name: own.identities[x] for x, name in theirs.identities.items()}
@@ -120,7 +120,7 @@ class Exporter(Fairness):
     def _fairness(self, actions: list[tuple[str, str]]) -> tuple[list[str], list[str]]:
         """The extra definitions for fair actions, and the fairness formulas."""
         found = [
-            self.fairness_of(a, plain, name, self.names.name(f"{called(a)}_way"))
+            self.fairness_of(a, plain, name, self.names.name(f"{qualified_action_name(a)}_way"))
             for a, plain, name in zip(self.instance.actions, actions, self.actions, strict=True)
             if a.fair
         ]
@@ -158,8 +158,8 @@ class Exporter(Fairness):
         """The VIEW definition.  It always includes `fault` and `broken`."""
         if not self.view:
             return []
-        values = f"<<{', '.join(self.expr(e, self.now()) for e in view.seen(self.instance))}>>"
-        if defined := self._defined(view.defined(self.instance)):
+        values = f"<<{', '.join(self.expr(e, self.now()) for e in view.view_expressions(self.instance))}>>"
+        if defined := self._defined(view.view_is_defined(self.instance)):
             values = f"IF {defined} THEN {values} ELSE <<>>"
         return [f"{self.view} == <<fault, {'broken, ' * bool(self.has_step_properties)}{values}>>"]
 
@@ -195,7 +195,7 @@ class Exporter(Fairness):
 
     def _no_fault(self) -> str:
         """The invariant NoFault: no step had a spec fault, and all properties are defined."""
-        defined = [self._defined(p.expr) for p, _ in self.instance.asked()] + [self._defined(view.defined(self.instance))]
+        defined = [self._defined(p.expr) for p, _ in self.instance.asked()] + [self._defined(view.view_is_defined(self.instance))]
         own = ["fault = FALSE", *(['broken # "no value"'] if any(self._defined(p.expr) for p in self._step_properties()) else [])]
         parts = dict.fromkeys([*own, *filter(None, defined)])
         return "NoFault == fault = FALSE" if len(parts) == 1 else "NoFault ==\n" + "\n".join(f"    /\\ {x}" for x in parts)

@@ -30,7 +30,7 @@ def identifier(name: str) -> str:
     return text + "_" if text.rstrip("_") in KEYWORDS else text
 
 
-def shown(instance: Instance, x: Id) -> str:
+def identity_name(instance: Instance, x: Id) -> str:
     """The name of an identity: the one that the instance declares, or its sort and number."""
     given = instance.names.get(x.sort, ())
     return given[x.index] if x.index < len(given) else f"{x.sort}_{x.index + 1}"
@@ -44,7 +44,7 @@ class Naming:
         self.vars = {n: self.name(n) for n in instance.vars}
         self.sorts = {s: self.name(s) for s in instance.sorts}
         ids = [Id(s, k) for s, n in instance.sorts.items() for k in range(n)]
-        self.identities = {x: self.model_value(shown(instance, x)) for x in ids}
+        self.identities = {x: self.model_value(identity_name(instance, x)) for x in ids}
         self.locals: dict[str, str] = {}
 
     def name(self, name: str) -> str:

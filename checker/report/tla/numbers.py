@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from spectrace.checker.core.ir import Apply, Expr, Fold
 from spectrace.checker.core.types import Int
-from spectrace.checker.errors import Mistake
+from spectrace.checker.errors import UsageError
 from spectrace.checker.source import Source, Span
 
 MAX_INT = 2**31 - 1
 
 
-class ExportError(Mistake):
+class ExportError(UsageError):
     """The instance cannot be exported; the message says why."""
 
 
-class Numbers:
+class NumberChecker:
     """Checks the numbers of one export."""
 
     def __init__(self, source: Source) -> None:

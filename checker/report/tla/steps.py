@@ -15,18 +15,18 @@ from typing import Any
 
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance, Transition
-from spectrace.checker.core.operators.table import apply, fresh
+from spectrace.checker.core.operators.table import apply, fresh_name
 from spectrace.checker.core.program import ProgramAction
 from spectrace.checker.core.traversal import statements, subst
 from spectrace.checker.core.types import BagOf, Record, Seq, Type, card, values
-from spectrace.checker.report.tla.expressions import Expressions, Scope
+from spectrace.checker.report.tla.expressions import ExpressionTranslator, VariableNames
 from spectrace.checker.report.tla.names import identifier
 from spectrace.checker.report.tla.numbers import ExportError
 
 MAX_ITERATIONS = 256  # iterations of a `for`: they become nested formulas, and TLC's stack is finite
 
 
-class Steps(Expressions):
+class ActionTranslator(ExpressionTranslator):
     """Translates actions and the initial predicate."""
 
     def __init__(self, instance: Instance) -> None:
@@ -35,7 +35,9 @@ class Steps(Expressions):
         self.has_step_properties = any(p.kind == "step" for p in instance.properties)  # then there is the variable `broken`
 
     def initial(self) -> str:
-        return indent(self.block(self.low.block(self.instance.initial), Scope(dict.fromkeys(self.names.vars, "")), start=True), 4)
+        return indent(
+            self.block(self.low.block(self.instance.initial), VariableNames(dict.fromkeys(self.names.vars, "")), start=True), 4
+        )
 
     def action(self, a: Transition, name: str) -> tuple[str, str]:
         """The definition of an action, and how Next calls it."""
@@ -47,12 +49,12 @@ class Steps(Expressions):
             bound.append((self.names.local(body[0].name), body[0]))
             body = body[1:]
         head = f"{name}({', '.join(n for n, _ in bound)})" if bound else name
-        text = f"{head} ==\n{indent(self.block(body, Scope(dict(self.names.vars))), 4)}\n"
+        text = f"{head} ==\n{indent(self.block(body, VariableNames(dict(self.names.vars))), 4)}\n"
         self.numbers.at = a.span
         quantified = "".join(f"\\E {n} \\in {self.expr(c.domain, self.now())} : " for n, c in bound)
         return text, quantified + head
 
-    def block(self, body: tuple[ir.Stmt, ...], scope: Scope, start: bool = False) -> str:
+    def block(self, body: tuple[ir.Stmt, ...], scope: VariableNames, start: bool = False) -> str:
         """The remaining statements of an action as a formula over the state before and after.  `start`: they are those of
         Init, which has no state before."""
         if not body:
@@ -100,7 +102,7 @@ class Steps(Expressions):
             return f"/\\ {name} = {value}\n{body}"
         return f"/\\ \\E {name} \\in {{{value}}} :\n{indent(body, 6)}"
 
-    def _end(self, scope: Scope, start: bool) -> str:
+    def _end(self, scope: VariableNames, start: bool) -> str:
         if start:
             own = ["/\\ fault = FALSE", *(['/\\ broken = ""'] if self.has_step_properties else [])]
             return "\n".join([f"/\\ {v} = {scope.vars[n]}" for n, v in self.names.vars.items()] + own)
@@ -123,16 +125,16 @@ class Steps(Expressions):
             return f"{self.names.vars[var]}'"
         return self.names.unused(f"{self.names.vars[var]}_{k}" for k in count(1))
 
-    def _assign(self, s: ir.Assign, rest: tuple[ir.Stmt, ...], scope: Scope, start: bool) -> str:
+    def _assign(self, s: ir.Assign, rest: tuple[ir.Stmt, ...], scope: VariableNames, start: bool) -> str:
         if start and s.path:
             return self._start_cells(s, rest, scope)
         name = self._assigned_name(s.var, rest, start)
         value = self.expr(s.value, scope)
         if s.path:
             value = f"[{scope.vars[s.var]} EXCEPT {self._path(s, scope)} = {value}]"
-        return self._let(name, value, self.block(rest, Scope({**scope.vars, s.var: name}), start))
+        return self._let(name, value, self.block(rest, VariableNames({**scope.vars, s.var: name}), start))
 
-    def _start_cells(self, s: ir.Assign, rest: tuple[ir.Stmt, ...], scope: Scope) -> str:
+    def _start_cells(self, s: ir.Assign, rest: tuple[ir.Stmt, ...], scope: VariableNames) -> str:
         """Initial values of a process variable: cell by cell, each a function on one key."""
         (key,) = s.path
         assert isinstance(key, ir.Expr)
@@ -140,9 +142,9 @@ class Steps(Expressions):
         so_far = scope.vars[s.var]
         name = self._assigned_name(s.var, rest, start=True)
         value = f"{so_far} @@ {cell}" if so_far else cell
-        return self._let(name, value, self.block(rest, Scope({**scope.vars, s.var: name}), True))
+        return self._let(name, value, self.block(rest, VariableNames({**scope.vars, s.var: name}), True))
 
-    def _path(self, s: ir.Assign, scope: Scope) -> str:
+    def _path(self, s: ir.Assign, scope: VariableNames) -> str:
         t: Type = self.instance.vars[s.var].type
         out = "!"
         for p in s.path:
@@ -155,7 +157,7 @@ class Steps(Expressions):
                 t = t.elem if isinstance(t, Seq) else t.val  # type: ignore[attr-defined]
         return out
 
-    def _if(self, s: ir.IfStmt, rest: tuple[ir.Stmt, ...], scope: Scope, start: bool) -> str:
+    def _if(self, s: ir.IfStmt, rest: tuple[ir.Stmt, ...], scope: VariableNames, start: bool) -> str:
         inner = list(statements((s,)))
         cond = self.expr(s.cond, scope)
         if any(isinstance(x, ir.Choose | ir.Require | ir.Check | ir.LetStmt | ir.IfStmt | ir.ForAll) for x in inner[1:]):
@@ -168,14 +170,14 @@ class Steps(Expressions):
             then, orelse = (side.get(var, scope.vars[var]) for side in sides)
             lets.append((name, f"IF {cond} THEN {then} ELSE {orelse}"))
             merged[var] = name
-        out = self.block(rest, Scope(merged), start)
+        out = self.block(rest, VariableNames(merged), start)
         for name, value in reversed(lets):
             out = self._let(name, value, out)
         return out
 
-    def _effects(self, side: tuple[ir.Stmt, ...], scope: Scope) -> dict[str, str]:
+    def _effects(self, side: tuple[ir.Stmt, ...], scope: VariableNames) -> dict[str, str]:
         """The values of variables after straight-line assignments, as expressions."""
-        now = Scope(dict(scope.vars))
+        now = VariableNames(dict(scope.vars))
         out: dict[str, str] = {}
         for s in side:
             assert isinstance(s, ir.Assign)
@@ -191,7 +193,7 @@ class Steps(Expressions):
         if (n := card(t)) > MAX_ITERATIONS:
             why = f"a `for` over a type of {n:,} values is too long to be written out for TLA+ (at most {MAX_ITERATIONS})"
             raise ExportError(self.numbers.place + why)
-        domain = ir.Local(s.domain.type, fresh("domain"))
+        domain = ir.Local(s.domain.type, fresh_name("domain"))
         out: list[ir.Stmt] = [ir.LetStmt(domain.name, s.domain)]
         for v in values(t):
             here = tuple(_substituted(x, {s.name: ir.Const(t, v)}) for x in s.body)
@@ -200,7 +202,7 @@ class Steps(Expressions):
         return tuple(out)
 
 
-def called(a: Transition) -> str:
+def qualified_action_name(a: Transition) -> str:
     """An action's name, prefixed by its process, since two processes may have actions of the same name."""
     return re.sub(r"\W+|_+", "_", f"{a.process}_{a.name}" if a.process else a.name)
 

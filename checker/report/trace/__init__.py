@@ -6,26 +6,26 @@ Plain JSON is easy to read: identities by name, sets sorted, maps by their keys.
 `{"tag": …, "value": …}`.
 """
 
-from spectrace.checker.report.trace.frames import Frame, frames, itf_text
-from spectrace.checker.report.trace.plain import Plain
+from spectrace.checker.report.trace.frames import Frame, itf_text, read_frames
+from spectrace.checker.report.trace.plain import JsonEncoder
 from spectrace.checker.report.trace.reading import begins_log, is_trace, read_itf
 from spectrace.checker.report.trace.states import loop_of, names_in, states_from_itf
-from spectrace.checker.report.trace.values import ITF_NONE, Itf, integer
-from spectrace.checker.report.trace.writing import document, to_itf
+from spectrace.checker.report.trace.values import ITF_NONE, ItfCodec, decode_integer
+from spectrace.checker.report.trace.writing import itf_document, to_itf
 
 __all__ = [
     "ITF_NONE",
     "Frame",
-    "Itf",
-    "Plain",
+    "ItfCodec",
+    "JsonEncoder",
     "begins_log",
-    "document",
-    "frames",
-    "integer",
+    "decode_integer",
     "is_trace",
+    "itf_document",
     "itf_text",
     "loop_of",
     "names_in",
+    "read_frames",
     "read_itf",
     "states_from_itf",
     "to_itf",

@@ -23,7 +23,7 @@ class TakenMessage:
 
 
 @dataclass(frozen=True)
-class Event:
+class TraceEvent:
     """One step.  process: the one that takes it.  name: of the action, or of the message.  sent: pairs of a message and its
     receiver; the receiver is None if anyone can receive the message."""
 
@@ -34,7 +34,7 @@ class Event:
     sent: tuple[tuple[str, str | None], ...] = ()
 
 
-def events(instance: Instance, t: Trace) -> Iterator[Event]:
+def trace_events(instance: Instance, t: Trace) -> Iterator[TraceEvent]:
     """The steps of a behaviour."""
     display, before = Display(instance), t.initial
     in_transit: dict[Rec, list[int]] = {}
@@ -47,7 +47,7 @@ def events(instance: Instance, t: Trace) -> Iterator[Event]:
         for m in () if by_network else step.sent:
             in_transit.setdefault(m, []).append(n)
         shown = taken.text if taken else sent[0][0] if step.kind == "byzantine" and sent else base_name(step.action)
-        yield Event(who, step.kind, shown.partition("(")[0], taken, sent)
+        yield TraceEvent(who, step.kind, shown.partition("(")[0], taken, sent)
         actors.append(who)
         before = step.state
 
@@ -81,4 +81,4 @@ def _sent_at(network: str, kind: str, sent: list[int]) -> int | None:
     return sent.pop(0)
 
 
-__all__ = ["Event", "TakenMessage", "events"]
+__all__ = ["TakenMessage", "TraceEvent", "trace_events"]

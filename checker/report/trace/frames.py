@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.checker.report.display import natural
+from spectrace.checker.report.display import natural_sort_key
 from spectrace.checker.report.trace.values import is_unit
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 
 @dataclass(frozen=True)
@@ -20,12 +20,12 @@ class Frame:
     values: dict[str, str]
 
 
-def frames(data: dict[str, Any]) -> list[Frame]:
-    """The states of an ITF object, each flattened to paths (`log[N1].term`) with their values as text.  Raises Mistake."""
+def read_frames(data: dict[str, Any]) -> list[Frame]:
+    """The states of an ITF object, each flattened to paths (`log[N1].term`) with their values as text.  Raises UsageError."""
     try:
         return _frames(data)
     except RecursionError:
-        raise Mistake("a value is nested too deep") from None
+        raise UsageError("a value is nested too deep") from None
 
 
 def _frames(data: dict[str, Any]) -> list[Frame]:
@@ -58,7 +58,7 @@ def itf_text(j: Any) -> str:
         case {"#bigint": n}:
             return str(n)
         case {"#set": [*xs]}:
-            return "{" + ", ".join(sorted(map(itf_text, xs), key=natural)) + "}"
+            return "{" + ", ".join(sorted(map(itf_text, xs), key=natural_sort_key)) + "}"
         case {"#tup": [*xs]}:
             return "(" + ", ".join(map(itf_text, xs)) + ")"
         case {"#map": [*xs]} if all(isinstance(r, list) and len(r) == 2 for r in xs):

@@ -7,12 +7,12 @@ from typing import Any
 from spectrace.checker.core.bounds import describes_cut
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.values import REST, Bag, Id, Map, Rec, Sparse, Value
-from spectrace.checker.report.display import Display, natural
-from spectrace.checker.report.named_values import unnamed
+from spectrace.checker.report.display import Display, natural_sort_key
+from spectrace.checker.report.named_values import strip_names
 from spectrace.checker.verdict import State, Step, Trace
 
 
-class Plain:
+class JsonEncoder:
     """Converts values, steps and behaviours of one instance to plain JSON."""
 
     def __init__(self, instance: Instance) -> None:
@@ -31,10 +31,11 @@ class Plain:
                 return {**rest, **{self.display.value(k): self.value(x) for k, x in v.items()}}
             case Bag():
                 return [
-                    {"element": self.value(k), "count": v[k]} for k in sorted(v, key=lambda k: natural(self.display.value(k)))
+                    {"element": self.value(k), "count": v[k]}
+                    for k in sorted(v, key=lambda k: natural_sort_key(self.display.value(k)))
                 ]
             case frozenset():
-                return [self.value(x) for x in sorted(v, key=lambda x: natural(self.display.value(x)))]
+                return [self.value(x) for x in sorted(v, key=lambda x: natural_sort_key(self.display.value(x)))]
         return [self.value(x) for x in v]
 
     def record(self, r: Rec) -> dict[str, Any]:
@@ -63,7 +64,7 @@ class Plain:
         """The initial state as step 0, then each step with the state after it."""
         if t is None:
             return None
-        t = unnamed(t)
+        t = strip_names(t)
         before = [t.initial, *(s.state for s in t.steps)]
         first = {"step": 0, "action": None, "label": "initially", "state": self.state(t.initial)}
         return [first, *(self.step(n, s, before[n - 1]) for n, s in enumerate(t.steps, 1))]

@@ -7,23 +7,23 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.report.trace import tlc
-from spectrace.checker.settings import Mistake
-from spectrace.checker.source import decoded
+from spectrace.checker.settings import UsageError
+from spectrace.checker.source import decode_text
 
 
-def text_of(data: bytes, name: str) -> str:
-    """The text of a file.  Raises Mistake."""
+def decode_text(data: bytes, name: str) -> str:
+    """The text of a file.  Raises UsageError."""
     try:
-        return decoded(data)
+        return decode_text(data)
     except UnicodeDecodeError as why:
-        raise Mistake(f"{name} is not {why.encoding.upper()}: {why.reason} at byte {why.start}") from None
+        raise UsageError(f"{name} is not {why.encoding.upper()}: {why.reason} at byte {why.start}") from None
 
 
 def is_trace(data: bytes, named: bool = False) -> bool:
     """Does a file hold a trace of states rather than a log?  named: the file's name indicates a single JSON document."""
     try:
-        text = text_of(data, "").strip()
-    except Mistake:
+        text = decode_text(data, "").strip()
+    except UsageError:
         return named and b'"states"' in data
     if text[:1] != "{":
         return text[:1] != "[" and tlc.has_behaviour(text)
@@ -48,8 +48,8 @@ def _is_itf(found: Any) -> bool:
 
 
 def read_itf(data: bytes, name: str) -> dict[str, Any]:
-    """The ITF object in the content of a file.  Raises Mistake."""
-    text = text_of(data, name)
+    """The ITF object in the content of a file.  Raises UsageError."""
+    text = decode_text(data, name)
     if text.lstrip()[:1] not in ("{", "[") and tlc.has_behaviour(text):
         return tlc.from_text(text, name)
     try:
@@ -57,9 +57,9 @@ def read_itf(data: bytes, name: str) -> dict[str, Any]:
         if (from_tlc := tlc.from_json(found, name)) is not None:
             return from_tlc
     except (msgspec.DecodeError, ValueError) as why:
-        raise Mistake(f"{name} is not JSON: {why}") from None
+        raise UsageError(f"{name} is not JSON: {why}") from None
     except RecursionError:
-        raise Mistake(f"{name} is nested too deep") from None
+        raise UsageError(f"{name} is nested too deep") from None
     if not _is_itf(found):
-        raise Mistake(f"{name} is not an ITF trace: it has no list of states")
+        raise UsageError(f"{name} is not an ITF trace: it has no list of states")
     return dict(found)

@@ -8,8 +8,8 @@ from spectrace.checker.core.bounds import BEYOND, describes_cut
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.meaning import evaluate
 from spectrace.checker.core.types import Set, Sort
-from spectrace.checker.report.trace.values import Itf
-from spectrace.checker.settings import Mistake, nearest
+from spectrace.checker.report.trace.values import ItfCodec
+from spectrace.checker.settings import UsageError, suggest_name
 from spectrace.checker.verdict import State
 
 HINT = "--instance names another"
@@ -18,8 +18,8 @@ TOOL_PREFIXES = ("mbt::", "q::", "__")  # prefixes of variables that Quint and A
 
 def states_from_itf(instance: Instance, data: dict[str, Any]) -> list[State]:
     """The states of an ITF object as states of an instance.  A variable that the file omits is missing from the result too.
-    Entries that tools add (`#meta`, `mbt::actionTaken`) are dropped.  Raises Mistake."""
-    itf, states = Itf(instance), data["states"]
+    Entries that tools add (`#meta`, `mbt::actionTaken`) are dropped.  Raises UsageError."""
+    itf, states = ItfCodec(instance), data["states"]
     constants = _constants(instance, data)
     _check_constants(instance, itf, {c: states[0][c] for c in constants if states and c in states[0]})
     known = names_in(instance, data)
@@ -33,16 +33,16 @@ def states_from_itf(instance: Instance, data: dict[str, Any]) -> list[State]:
 
 
 def names_in(instance: Instance, data: dict[str, Any]) -> dict[str, str]:
-    """ITF variable → variable of the spec.  Raises Mistake."""
+    """ITF variable → variable of the spec.  Raises UsageError."""
     constants = _constants(instance, data)
     return _match_names(instance, data, [n for n in dict.fromkeys(k for s in data["states"] for k in s) if n not in constants])
 
 
 def loop_of(data: dict[str, Any]) -> int | None:
-    """The state to which a behaviour loops back, if it does.  Raises Mistake."""
+    """The state to which a behaviour loops back, if it does.  Raises UsageError."""
     loop = data.get("loop")
     if loop is not None and not (type(loop) is int and 0 <= loop < len(data["states"])):
-        raise Mistake(f"`loop` is {loop!r}, and there are the states 0 to {len(data['states']) - 1}")
+        raise UsageError(f"`loop` is {loop!r}, and there are the states 0 to {len(data['states']) - 1}")
     return loop
 
 
@@ -50,7 +50,7 @@ def _names(data: dict[str, Any], key: str) -> list[str]:
     """The names in `vars` or `params`."""
     found = data.get(key)
     if found is not None and not (isinstance(found, list) and all(isinstance(x, str) for x in found)):
-        raise Mistake(f"`{key}` is no list of names")
+        raise UsageError(f"`{key}` is no list of names")
     return found or []
 
 
@@ -64,18 +64,18 @@ def _constants(instance: Instance, data: dict[str, Any]) -> list[str]:
     return list(dict.fromkeys([*listed, *once]))
 
 
-def _check_constants(instance: Instance, itf: Itf, constants: dict[str, Any]) -> None:
+def _check_constants(instance: Instance, itf: ItfCodec, constants: dict[str, Any]) -> None:
     """Compares parameters and identities with those of the instance."""
     for name, j in constants.items():
         own = name.rsplit("::", 1)[-1]
         if own in instance.sorts:
             sort = Sort(own, instance.sorts[own])
             if len(itf.decode(Set(sort), j)) != sort.size:
-                raise Mistake(f"`{name}` has other members in the file than in the instance {instance.name}", HINT)
+                raise UsageError(f"`{name}` has other members in the file than in the instance {instance.name}", HINT)
             continue
         decl = instance.model.params.get(own)
         if decl is not None and (there := itf.decode(decl.type, j)) != (here := instance.sizes[own]):
-            raise Mistake(f"`{name}` is {there} in the file, and {here} in the instance {instance.name}", HINT)
+            raise UsageError(f"`{name}` is {there} in the file, and {here} in the instance {instance.name}", HINT)
 
 
 def _is_from_tool(name: str) -> bool:
@@ -91,12 +91,12 @@ def _match_names(instance: Instance, data: dict[str, Any], names: list[str]) -> 
         own = exported.get(name, name if name in vars else name.rsplit("::", 1)[-1])
         if own in vars:
             if (other := next((n for n, v in out.items() if v == own), None)) is not None:
-                raise Mistake(f"`{other}` and `{name}` would both be the variable `{own}` of {instance.model.name}")
+                raise UsageError(f"`{other}` and `{name}` would both be the variable `{own}` of {instance.model.name}")
             out[name] = own
         elif own and not _is_from_tool(name):
-            hint = nearest(own, vars) or f"it has {', '.join(vars)}"
+            hint = suggest_name(own, vars) or f"it has {', '.join(vars)}"
             n = next(n for n, s in enumerate(data["states"]) if name in s)
-            raise Mistake(f"state {n} has a variable `{name}` that {instance.model.name} has not", hint)
+            raise UsageError(f"state {n} has a variable `{name}` that {instance.model.name} has not", hint)
     return out
 
 
@@ -112,9 +112,9 @@ def _exported_names(instance: Instance, names: list[str]) -> dict[str, str]:
     return own | vars if vars.keys() <= set(names) else {}
 
 
-def _decoded(itf: Itf, n: int, var: Any, v: Any) -> Any:
+def _decoded(itf: ItfCodec, n: int, var: Any, v: Any) -> Any:
     itf.variable = var.name
     try:
         return itf.decode(var.type, v)
-    except Mistake as why:
-        raise Mistake(f"state {n}, `{var.name}`: {why.text}", why.hint) from None
+    except UsageError as why:
+        raise UsageError(f"state {n}, `{var.name}`: {why.text}", why.hint) from None

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from spectrace.checker.settings import Mistake
+from spectrace.checker.settings import UsageError
 
 SPACE_OR_COMMENT = re.compile(r"(?:\s+|\\\*[^\n]*|\(\*.*?\*\))*", re.S)
 TOKEN = re.compile(r'-?\d+|"(?:[^"\\\n]|\\.)*"|\w+|<<|>>|\|->|:>|@@|\.\.|[{}()\[\],]')
@@ -20,10 +20,12 @@ class TlaReader:
     def __init__(self, text: str, name: str = "", at: int = 0) -> None:
         self.text, self.name, self.at = text, name, at
 
-    def mistake(self, what: str) -> Mistake:
+    def mistake(self, what: str) -> UsageError:
         line = self.text.count("\n", 0, self.at) + 1
         seen = self.text[self.at : self.at + 40].split("\n")[0].strip()
-        return Mistake(f"{self.name}:{line}: {what}: `{seen}`" if seen else f"{self.name}:{line}: the text ends within a value")
+        return UsageError(
+            f"{self.name}:{line}: {what}: `{seen}`" if seen else f"{self.name}:{line}: the text ends within a value"
+        )
 
     def skip(self) -> None:
         found = SPACE_OR_COMMENT.match(self.text, self.at)
@@ -125,8 +127,8 @@ class TlaReader:
         return out
 
 
-def value(text: str) -> Any:
-    """Reads a single value.  Raises Mistake."""
+def parse_tla_value(text: str) -> Any:
+    """Reads a single value.  Raises UsageError."""
     reader = TlaReader(text, text)
     found = reader.value()
     reader.skip()

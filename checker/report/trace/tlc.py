@@ -10,8 +10,8 @@ import re
 from typing import Any
 
 from spectrace.checker.report.trace.tla import TlaReader
-from spectrace.checker.report.trace.values import DECODING_ERRORS, Row, integer
-from spectrace.checker.settings import Mistake
+from spectrace.checker.report.trace.values import DECODING_ERRORS, TlcList, decode_integer
+from spectrace.checker.settings import UsageError
 
 STATE = re.compile(
     r"^[ \t]*(?:State (?P<shown>\d+):|(?P<tool>\d+):(?= <| ?Stuttering| ?Back to state)|(?:STATE_|State)(?P<defined>\d+) ==)"
@@ -29,7 +29,7 @@ def has_behaviour(text: str) -> bool:
 
 
 def from_text(text: str, name: str) -> dict[str, Any]:
-    """The behaviour in a text.  Raises Mistake."""
+    """The behaviour in a text.  Raises UsageError."""
     try:
         if found := DUMPED.search(text):
             return _counterexample(TlaReader(text, name, found.end()).value(), name)
@@ -37,11 +37,11 @@ def from_text(text: str, name: str) -> dict[str, Any]:
             return _printed(text, name)
         value = TlaReader(text, name).value()
     except RecursionError:
-        raise Mistake(f"{name} is nested too deep") from None
+        raise UsageError(f"{name} is nested too deep") from None
     try:
         return _trace([_record(s) for s in _items(value)])
     except DECODING_ERRORS:
-        raise Mistake(f"{name} is not a trace of TLC: it has no list of states, each a record of the variables") from None
+        raise UsageError(f"{name} is not a trace of TLC: it has no list of states, each a record of the variables") from None
 
 
 def from_json(found: Any, name: str) -> dict[str, Any] | None:
@@ -105,19 +105,19 @@ def _label(header: str) -> dict[str, str]:
 def _counterexample(found: Any, name: str) -> dict[str, Any]:
     """Reads `[state |-> {<<1, s>>, …}, action |-> {<<<<1, s>>, a, <<2, t>>>>, …}]`.  A step to an earlier state closes a loop."""
     try:
-        rows = sorted(((integer(n), s) for n, s in map(_items, _items(found["state"]))), key=lambda row: row[0])
+        rows = sorted(((decode_integer(n), s) for n, s in map(_items, _items(found["state"]))), key=lambda row: row[0])
         steps = [(_state_number(a), b, _state_number(c)) for a, b, c in map(_items, _items(found.get("action", [])))]
         labels = {to: str(_record(action).get("name", "")) for _, action, to in steps}
         first = rows[0][0] if rows else 1
         loop = next((to - first for start, _, to in steps if to <= start), None)
         states = [{"#meta": {"index": i, **_label(labels.get(n, ""))}, **_record(s)} for i, (n, s) in enumerate(rows)]
     except DECODING_ERRORS:
-        raise Mistake(f"{name} is not a trace of TLC: it has no list of numbered states") from None
+        raise UsageError(f"{name} is not a trace of TLC: it has no list of numbered states") from None
     return _trace(states, loop)
 
 
 def _state_number(end: Any) -> int:
-    return integer(_items(end)[0])
+    return decode_integer(_items(end)[0])
 
 
 def _items(j: Any) -> list[Any]:
@@ -133,7 +133,7 @@ def _record(j: Any) -> dict[str, Any]:
 
 
 def _rows(j: Any) -> Any:
-    """JSON whose lists are marked as `Row`, as TLC also writes sets as lists."""
+    """JSON whose lists are marked as `TlcList`, as TLC also writes sets as lists."""
     if isinstance(j, list):
-        return Row(map(_rows, j))
+        return TlcList(map(_rows, j))
     return {k: _rows(v) for k, v in j.items()} if isinstance(j, dict) else j

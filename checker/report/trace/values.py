@@ -15,8 +15,8 @@ import msgspec
 from spectrace.checker.core import types
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.values import Bag, Id, Map, Rec, Sparse, Value
-from spectrace.checker.report.display import Display, natural
-from spectrace.checker.settings import Mistake
+from spectrace.checker.report.display import Display, natural_sort_key
+from spectrace.checker.settings import UsageError
 
 UNIT = "U_OF_UNIT"  # Apalache's empty value: its records and tuples have at least one field
 ITF_NONE = {"tag": "None", "value": UNIT}
@@ -25,18 +25,18 @@ ELSE, KEYS = "else", "keys"  # ITF fields of a sparse map: the default value, an
 NONE_NAMES = ("none", "null", "nil")  # common names for "no value" in TLA+ modules
 
 
-class Row(list[Any]):
+class TlcList(list[Any]):
     """A list in TLC's JSON, which may be a set."""
 
 
-class DoesNotFit(ValueError):
+class TypeMismatchError(ValueError):
     """A value does not fit a type.  Unlike that of the other DECODING_ERRORS, its text is shown to the user."""
 
 
-DECODING_ERRORS = (KeyError, TypeError, ValueError, IndexError, AttributeError, Mistake)
+DECODING_ERRORS = (KeyError, TypeError, ValueError, IndexError, AttributeError, UsageError)
 
 
-class Itf:
+class ItfCodec:
     """Converts values of one instance to and from ITF."""
 
     def __init__(self, instance: Instance) -> None:
@@ -77,7 +77,7 @@ class Itf:
         raise AssertionError(t)
 
     def _sorted(self, v: Any) -> list[Value]:
-        return sorted(v, key=lambda x: natural(self.display.value(x)))
+        return sorted(v, key=lambda x: natural_sort_key(self.display.value(x)))
 
     def _fields(self, t: types.Record, v: Rec) -> Any:
         return {n: self.encode(f, x) for (n, f), x in zip(t.fields, v.values, strict=True)} or UNIT
@@ -85,15 +85,15 @@ class Itf:
     # reading
 
     def decode(self, t: types.Type, j: Any) -> Value:
-        """Decodes `j` as a value of type t.  Raises Mistake."""
+        """Decodes `j` as a value of type t.  Raises UsageError."""
         try:
             return self._decode(t, j)
-        except DoesNotFit as why:
-            raise Mistake(f"`{_short(j)}` is no value of type {types.show(t)}: {why}", self._names(t)) from None
+        except TypeMismatchError as why:
+            raise UsageError(f"`{_short(j)}` is no value of type {types.show(t)}: {why}", self._names(t)) from None
         except DECODING_ERRORS:
-            raise Mistake(f"`{_short(j)}` is no value of type {types.show(t)}", self._names(t)) from None
+            raise UsageError(f"`{_short(j)}` is no value of type {types.show(t)}", self._names(t)) from None
         except RecursionError:
-            raise Mistake(f"a value of type {types.show(t)} is nested too deep") from None
+            raise UsageError(f"a value of type {types.show(t)} is nested too deep") from None
 
     def _names(self, t: types.Type) -> str | None:
         """A hint that lists the members of each sort and enum in a type; None if it has neither."""
@@ -107,14 +107,14 @@ class Itf:
 
     def _decode(self, t: types.Type, j: Any) -> Value:
         if isinstance(j, dict) and "#unserializable" in j:
-            raise DoesNotFit("the tool that wrote it could not write this value")
+            raise TypeMismatchError("the tool that wrote it could not write this value")
         match t:
             case types.Bool():
                 return _expect(j, bool)
             case types.Enum(_, members):
                 return members[members.index(_tag(j))]
             case types.Int():
-                return integer(j)
+                return decode_integer(j)
             case types.Sort():
                 return self._identity(t, _tag(j))
             case types.Option():
@@ -131,7 +131,7 @@ class Itf:
             case types.BagOf(e, _):
                 counts = self._pairs(e, types.Int(1, None), j)
                 if any(n < 1 for n in counts.values()):
-                    raise DoesNotFit("counts in a bag are at least 1")
+                    raise TypeMismatchError("counts in a bag are at least 1")
                 return Bag(counts)
             case types.MapOf():
                 return self._map(t, j)
@@ -165,7 +165,7 @@ class Itf:
                     raise
         empty = tag == "None" or (tag != "Some" and is_unit(value))
         if (known := self.tags.setdefault((self.variable, t, empty), tag)) != tag:
-            raise DoesNotFit(f"`{known}` and `{tag}` would be the same")
+            raise TypeMismatchError(f"`{known}` and `{tag}` would be the same")
         if empty:
             return None
         try:
@@ -193,7 +193,7 @@ class Itf:
                 return self._payload(t, value)
         missing = [n for n in names if n not in j]
         other = [n for n in j if n not in names]
-        raise DoesNotFit(f"it has no `{missing[0]}`" if missing else f"`{other[0]}` is no field of it")
+        raise TypeMismatchError(f"it has no `{missing[0]}`" if missing else f"`{other[0]}` is no field of it")
 
     def _payload(self, t: types.Record, j: Any) -> Rec:
         """The content of a variant: a record, the value of its only field, or the values of its fields in order."""
@@ -206,20 +206,20 @@ class Itf:
         return Rec(t.name, tuple(self._decode(f, x) for (_, f), x in zip(t.fields, parts, strict=True)))
 
     def _set(self, e: types.Type, j: Any) -> frozenset[Value]:
-        if not isinstance(j, Row):
+        if not isinstance(j, TlcList):
             return frozenset(self._decode(e, x) for x in _expect(j["#set"], list))
         found = frozenset(self._decode(e, x) for x in j)
         if len(found) != len(j):
-            raise DoesNotFit("an element occurs twice")
+            raise TypeMismatchError("an element occurs twice")
         return found
 
     def _map(self, t: types.MapOf, j: Any) -> Map:
-        if types.is_vast(t):
+        if types.is_sparse(t):
             pairs = self._pairs(t.key, t.val, j[KEYS] if KEYS in j else {"#map": j["#map"]})  # KEYS is optional
             return Sparse(self._decode(t.val, j[ELSE]), pairs)
         pairs = self._pairs(t.key, t.val, j)
-        if len(pairs) != types.card(t.key) or not all(types.member(k, t.key) for k in pairs):
-            raise DoesNotFit(f"it has {len(pairs):,} keys instead of {types.card(t.key):,}")
+        if len(pairs) != types.card(t.key) or not all(types.is_member(k, t.key) for k in pairs):
+            raise TypeMismatchError(f"it has {len(pairs):,} keys instead of {types.card(t.key):,}")
         return Map(pairs)
 
     def _pairs(self, k: types.Type, e: types.Type, j: Any) -> dict[Value, Value]:
@@ -232,7 +232,7 @@ class Itf:
             rows = [(x if isinstance(k, types.Sort | types.Enum) else _tla_key(x), y) for x, y in j.items()]
         pairs = {self._decode(k, x): self._decode(e, y) for x, y in rows}
         if len(pairs) != len(rows):
-            raise DoesNotFit("a key occurs twice")
+            raise TypeMismatchError("a key occurs twice")
         return pairs
 
 
@@ -286,7 +286,7 @@ def _items(j: Any) -> list[Any]:
         return j
     if "#tup" in j:
         return list(_expect(j["#tup"], list))
-    cells = {integer(n): x for n, x in j["#map"]}
+    cells = {decode_integer(n): x for n, x in j["#map"]}
     return [cells[n] for n in range(1, len(j["#map"]) + 1)]
 
 
@@ -294,18 +294,18 @@ def _function(rows: list[Any]) -> dict[str, Any]:
     """A map with text keys, as a record."""
     found = {_expect(k, str): x for k, x in rows}
     if len(found) != len(rows):
-        raise DoesNotFit("a key occurs twice")
+        raise TypeMismatchError("a key occurs twice")
     return found
 
 
 def _tla_key(text: str) -> Any:
     """A key that JSON holds as text, in the notation of TLC."""
-    from spectrace.checker.report.trace.tla import value
+    from spectrace.checker.report.trace.tla import parse_tla_value
 
-    return value(text)
+    return parse_tla_value(text)
 
 
-def integer(j: Any) -> int:
+def decode_integer(j: Any) -> int:
     """A number: `{"#bigint": "7"}`, or a plain JSON integer."""
     if isinstance(j, dict):
         j = j["#bigint"]

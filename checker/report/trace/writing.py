@@ -11,11 +11,11 @@ import msgspec
 
 from spectrace.checker.core.bounds import describes_cut
 from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.types import BagOf, Bool, Int, MapOf, Option, Record, Seq, Set, Tuple, Type, Union, is_vast
+from spectrace.checker.core.types import BagOf, Bool, Int, MapOf, Option, Record, Seq, Set, Tuple, Type, Union, is_sparse
 from spectrace.checker.report.display import Display
-from spectrace.checker.report.named_values import unnamed
-from spectrace.checker.report.trace.events import events
-from spectrace.checker.report.trace.values import ELSE, KEYS, Itf
+from spectrace.checker.report.named_values import strip_names
+from spectrace.checker.report.trace.events import trace_events
+from spectrace.checker.report.trace.values import ELSE, KEYS, ItfCodec
 from spectrace.checker.verdict import Trace
 
 
@@ -42,17 +42,19 @@ def type_text(t: Type) -> str:
             return f"{_operand(e)} -> Int"
         case MapOf(k, e):
             function = f"{_operand(k)} -> {_operand(e)}"
-            return f"{{ {ELSE}: {type_text(e)}, {KEYS}: {function} }}" if is_vast(t) else function
+            return f"{{ {ELSE}: {type_text(e)}, {KEYS}: {function} }}" if is_sparse(t) else function
     return "Str"  # identities and members of enums
 
 
 def _operand(t: Type) -> str:
     """A type as an operand of an arrow."""
-    compound = isinstance(t, Option | Union | BagOf) or (isinstance(t, MapOf) and not is_vast(t))
+    compound = isinstance(t, Option | Union | BagOf) or (isinstance(t, MapOf) and not is_sparse(t))
     return f"({type_text(t)})" if compound else type_text(t)
 
 
-def document(instance: Instance, types: dict[str, Type], states: list[dict[str, Any]], description: str = "") -> dict[str, Any]:
+def itf_document(
+    instance: Instance, types: dict[str, Type], states: list[dict[str, Any]], description: str = ""
+) -> dict[str, Any]:
     """An ITF object for encoded states.  Of the spec's path only the file name is included."""
     model = instance.model
     return {
@@ -73,10 +75,10 @@ def document(instance: Instance, types: dict[str, Type], states: list[dict[str, 
 
 def to_itf(instance: Instance, t: Trace, description: str = "", why: Sequence[str] = ()) -> dict[str, Any]:
     """A behaviour as an ITF object; the `#meta` of each state describes its step.  why: lines that explain a counterexample."""
-    itf, display, t = Itf(instance), Display(instance), unnamed(t)
+    itf, display, t = ItfCodec(instance), Display(instance), strip_names(t)
     states = [t.initial, *(s.state for s in t.steps)]
     metas: list[dict[str, Any]] = [{"index": 0}]
-    for n, (s, e) in enumerate(zip(t.steps, events(instance, t), strict=True), 1):
+    for n, (s, e) in enumerate(zip(t.steps, trace_events(instance, t), strict=True), 1):
         sent = [display.sent(m) for m in s.sent]
         about = {"index": n, "action": s.action, "label": display.label(s, states[n - 1]), "sent": sent}
         metas.append({**about, "event": msgspec.to_builtins(e)})
@@ -85,7 +87,7 @@ def to_itf(instance: Instance, t: Trace, description: str = "", why: Sequence[st
         {"#meta": m, **{n: itf.encode(types[n], v) for n, v in s.items() if n in types}}
         for m, s in zip(metas, states, strict=True)
     ]
-    found = document(instance, types, rows, description)
+    found = itf_document(instance, types, rows, description)
     hidden = [v.name for v in instance.vars.values() if v not in display.visible]
     found["#meta"] |= {"processes": display.processes(), "owners": display.owners(), "hidden": hidden, "why": [*why]}
     if t.loop is None:

@@ -19,11 +19,11 @@ from typing import Any
 
 from spectrace.impl.runtime.core import Core, Ready
 from spectrace.impl.runtime.records.record import Recorder
-from spectrace.impl.runtime.store.kv import Command, Refused, Replica
-from spectrace.impl.runtime.wire import frame
+from spectrace.impl.runtime.store.kv import Command, Refusal, Replica
+from spectrace.impl.runtime.wire import encode_frame
 
 
-class Clients:
+class ClientHandler:
     """The clients of one node.  `take`: called with a step that accepts a command; `tell`: with reports for the user."""
 
     def __init__(
@@ -40,10 +40,10 @@ class Clients:
 
         def send(done: bool, result: Any) -> None:
             if not writer.is_closing():
-                writer.write(frame([c.number, done, result]))
+                writer.write(encode_frame([c.number, done, result]))
 
         def answer(result: Any) -> None:
-            if isinstance(result, Refused):
+            if isinstance(result, Refusal):
                 send(False, result.why)
                 return
             if self.recorder:
@@ -101,4 +101,4 @@ class Clients:
             self.tell({"leads": leads, "executed": self.replica.applied})
 
 
-__all__ = ["Clients"]
+__all__ = ["ClientHandler"]

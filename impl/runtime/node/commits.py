@@ -9,16 +9,16 @@ import asyncio
 import sqlite3
 from collections.abc import Callable
 
-from spectrace.impl.runtime.node.disk import Batch, Disk
+from spectrace.impl.runtime.node.disk import Disk, WriteBatch
 from spectrace.impl.runtime.node.recording import Recording
 
 
-class Commits:
+class GroupCommit:
     """Collects steps in `batch` and commits them.  `failure` is the first disk error; `failed` is called then."""
 
     def __init__(self, name: str, disk: Disk, recording: Recording, failed: Callable[[], None]) -> None:
         self.name, self.disk, self.recording, self.failed = name, disk, recording, failed
-        self.batch, self.scheduled = Batch(), False
+        self.batch, self.scheduled = WriteBatch(), False
         self.failure: str | None = None
 
     def schedule(self) -> None:
@@ -41,7 +41,7 @@ class Commits:
         self.failed()
 
     def _commit(self) -> None:
-        batch, self.batch, self.scheduled = self.batch, Batch(), False
+        batch, self.batch, self.scheduled = self.batch, WriteBatch(), False
         lines = self.recording.lines(batch)
         if batch.persist or batch.inbox or batch.handled or batch.outbox or self.disk.changed_counters:
             self.disk.commit(batch)
@@ -52,4 +52,4 @@ class Commits:
             act()
 
 
-__all__ = ["Commits"]
+__all__ = ["GroupCommit"]

@@ -13,12 +13,12 @@ from pathlib import Path
 
 import msgspec
 
-from spectrace.checker.core.sequences import common
+from spectrace.checker.core.sequences import common_prefix_length
 from spectrace.checker.core.types import MapOf, Seq, Type
 from spectrace.checker.core.values import Map, Sparse, Value
 from spectrace.impl.runtime.core import Ready
-from spectrace.impl.runtime.records.journal import NO_LINES, Lines
-from spectrace.impl.runtime.wire import DECODER, ENCODER, pack, shape, unpack
+from spectrace.impl.runtime.records.journal import NO_LINES, JournalChunk
+from spectrace.impl.runtime.wire import DECODER, ENCODER, describe_shape, pack, unpack
 
 TABLES = """
 create table if not exists about (types text);
@@ -34,7 +34,7 @@ create table if not exists outbox (target text, number integer, body blob, prima
 DISK_ERRORS = {sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN}
 
 
-class Unreadable(Exception):
+class DiskError(Exception):
     """The file cannot be read or belongs to another node.  `disk`: the disk is full or broken, the file may be fine."""
 
     def __init__(self, text: str, disk: bool = False) -> None:
@@ -43,7 +43,7 @@ class Unreadable(Exception):
 
 
 @dataclass
-class Batch:
+class WriteBatch:
     """One transaction, for several steps.
 
     `persist`: changed durable variables.
@@ -60,7 +60,7 @@ class Batch:
     outbox: list[tuple[str, int, bytes]] = field(default_factory=list)
     acknowledged: dict[str, int] = field(default_factory=dict)
     steps: list[Ready] = field(default_factory=list)
-    lines: Lines | None = None
+    lines: JournalChunk | None = None
     then: list[Callable[[], None]] = field(default_factory=list)
 
     def handle(self, source: str, number: int) -> None:
@@ -70,7 +70,7 @@ class Batch:
 
 
 class Disk:
-    """The file of one node.  `types`: of its variables.  Raises Unreadable."""
+    """The file of one node.  `types`: of its variables.  Raises DiskError."""
 
     def __init__(self, path: Path, types: dict[str, Type]) -> None:
         self.path, self.types = path, types
@@ -81,10 +81,10 @@ class Disk:
             self.db.execute("pragma fullfsync = on")  # macOS: else only the disk's cache is written
             self.db.execute("pragma checkpoint_fullfsync = on")
             self.db.executescript(TABLES)
-            self._check_types("; ".join(f"{n}: {shape(t)}" for n, t in types.items()))
+            self._check_types("; ".join(f"{n}: {describe_shape(t)}" for n, t in types.items()))
         except sqlite3.Error as why:
             full = getattr(why, "sqlite_errorcode", 0) & 0xFF in DISK_ERRORS
-            raise Unreadable(f"{path} cannot be used: {why}", full) from None
+            raise DiskError(f"{path} cannot be used: {why}", full) from None
         self.counters: dict[str, int] = dict(self.db.execute("select name, value from counters"))
         self.changed_counters: set[str] = set()  # counters to write with the next batch
         self.sequences: dict[str, tuple[Value, ...]] = {}  # sequences as they are on disk
@@ -96,24 +96,24 @@ class Disk:
         if before is None:
             self.db.execute("insert into about values (?)", (types,))
         elif before != (types,):
-            raise Unreadable(f"{self.path} is of a spec with other variables")
+            raise DiskError(f"{self.path} is of a spec with other variables")
 
     def close(self) -> None:
         self.db.close()
 
     # reading
 
-    def boot(self, lines: Lines = NO_LINES) -> int:
+    def boot(self, lines: JournalChunk = NO_LINES) -> int:
         """Increments and returns the number of starts.  Synced at once, as message ids contain it.  `lines`: the position in the
         record."""
         n = self.count("boots")
-        self.commit(Batch(lines=lines))
+        self.commit(WriteBatch(lines=lines))
         return n
 
-    def recorded(self) -> Lines | None:
+    def recorded(self) -> JournalChunk | None:
         """The latest lines of the record; None if there is no record yet."""
         row = self.db.execute("select piece, place, lines from recorded").fetchone()
-        return Lines(*row) if row and row != NO_LINES else None
+        return JournalChunk(*row) if row and row != NO_LINES else None
 
     def count(self, name: str, value: int | None = None) -> int:
         """Increments a counter, or sets it.  The next batch writes it."""
@@ -127,13 +127,13 @@ class Disk:
         return self.counters.get(name, 0)
 
     def state(self) -> dict[str, Value] | None:
-        """The variables; volatile ones are None.  None if the first start of the node was never committed.  Raises Unreadable."""
+        """The variables; volatile ones are None.  None if the first start of the node was never committed.  Raises DiskError."""
         if not self.counter("started"):
             return None
         try:
             kept = {n: self._read(n, b) for n, b in self.db.execute("select * from vars") if n in self.types}
         except (sqlite3.Error, msgspec.DecodeError, TypeError, ValueError) as why:
-            raise Unreadable(f"{self.path} cannot be read: {why}") from None
+            raise DiskError(f"{self.path} cannot be read: {why}") from None
         return {**dict.fromkeys(self.types), **kept}
 
     def _read(self, name: str, data: bytes) -> Value:
@@ -165,7 +165,7 @@ class Disk:
         """Marks the next batch as containing the node's first start."""
         self.count("started", 1)
 
-    def commit(self, batch: Batch) -> None:
+    def commit(self, batch: WriteBatch) -> None:
         """Writes a batch in one transaction, which is synced when this returns."""
         self.db.execute("begin immediate")
         rows = [(n, self._write(n, v)) for n, v in batch.persist.items()]
@@ -197,11 +197,11 @@ class Disk:
             return ENCODER.encode({"rest": pack(v.rest, t.val)} if isinstance(v, Sparse) else len(v))
         if not isinstance(t, Seq):
             return ENCODER.encode(pack(v, t))
-        at = common(self.sequences.get(name, ()), v)
+        at = common_prefix_length(self.sequences.get(name, ()), v)
         items = [(name, i, ENCODER.encode(pack(x, t.elem))) for i, x in enumerate(v[at:], at)]
         self.db.executemany("insert or replace into items values (?, ?, ?)", items)
         self.sequences[name] = v
         return ENCODER.encode(len(v))
 
 
-__all__ = ["Batch", "Disk", "Unreadable"]
+__all__ = ["Disk", "DiskError", "WriteBatch"]

@@ -16,18 +16,18 @@ from typing import Any
 
 from spectrace.impl.runtime.core import Core, Ready, SpecFault
 from spectrace.impl.runtime.folder import Endpoint
-from spectrace.impl.runtime.node.clients import Clients
-from spectrace.impl.runtime.node.commits import Commits
+from spectrace.impl.runtime.node.clients import ClientHandler
+from spectrace.impl.runtime.node.commits import GroupCommit
 from spectrace.impl.runtime.node.disk import Disk
-from spectrace.impl.runtime.node.links import Link, LossyLink, ReliableLink
+from spectrace.impl.runtime.node.links import LossyLink, PeerLink, ReliableLink
 from spectrace.impl.runtime.node.messages import Codec
 from spectrace.impl.runtime.node.recording import Recording
-from spectrace.impl.runtime.node.server import Server
+from spectrace.impl.runtime.node.server import NodeServer
 from spectrace.impl.runtime.node.timers import PULSE, Pulses, Timers
-from spectrace.impl.runtime.plan import Address, Envelope, Plan
+from spectrace.impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace.impl.runtime.records.journal import Journal
 from spectrace.impl.runtime.records.record import Recorder
-from spectrace.impl.runtime.wire import frame
+from spectrace.impl.runtime.wire import encode_frame
 
 MAX_STEPS = 100  # steps in one turn of the event loop
 
@@ -38,7 +38,7 @@ class Host:
 
     def __init__(
         self,
-        plan: Plan,
+        plan: ClusterPlan,
         address: Address,
         endpoints: dict[str, Endpoint],
         disk: Disk,
@@ -53,9 +53,9 @@ class Host:
         self.core = Core(plan, address, random.Random())
         self.codec = Codec(plan, address)
         self.recording = Recording(self.core, recorder, journal)
-        self.commits = Commits(address.name, disk, self.recording, self.finished.set)
+        self.commits = GroupCommit(address.name, disk, self.recording, self.finished.set)
         self.stored: dict[str, tuple[str, int]] = {}  # message id → its sender and number in the inbox on disk
-        self.links: dict[str, Link] = {
+        self.links: dict[str, PeerLink] = {
             name: ReliableLink(address.name, name, endpoint, self.commits)
             if plan.reliable
             else LossyLink(address.name, name, endpoint)
@@ -64,8 +64,8 @@ class Host:
         }
         self.pulses = Pulses(self.core, self.links)
         self.timers = Timers(self.core, self.pulses, partial(self._guard, self._fire))
-        self.clients = Clients(self.core, recorder, self._accept, tell)
-        self.server = Server(
+        self.clients = ClientHandler(self.core, recorder, self._accept, tell)
+        self.server = NodeServer(
             address.name, endpoints[address.name], self.links, self._receive, partial(self._guard, self.clients.request), tell
         )
 
@@ -223,7 +223,7 @@ class Host:
 
 def _acknowledge(connection: asyncio.StreamWriter, number: int) -> None:
     if not connection.is_closing():
-        connection.write(frame(number))
+        connection.write(encode_frame(number))
 
 
 __all__ = ["Host"]

@@ -14,8 +14,8 @@ from collections import deque
 import msgspec
 
 from spectrace.impl.runtime.folder import Endpoint
-from spectrace.impl.runtime.node.commits import Commits
-from spectrace.impl.runtime.wire import MAX_SHORT_FRAME, BadFrame, frame, read_frame
+from spectrace.impl.runtime.node.commits import GroupCommit
+from spectrace.impl.runtime.wire import MAX_SHORT_FRAME, BadFrame, encode_frame, read_frame
 
 MAX_WAITING = 1000  # messages kept while a lossy link is down
 MAX_UNSENT = 1 << 20  # messages kept while it is up: one step may send many
@@ -23,7 +23,7 @@ MIN_PAUSE, MAX_PAUSE = 0.05, 1.0  # seconds between two attempts to connect; the
 NUMBER = msgspec.msgpack.Decoder(int)
 
 
-class Link:
+class PeerLink:
     """The connection from the node `me` to `target`."""
 
     def __init__(self, me: str, target: str, endpoint: Endpoint) -> None:
@@ -39,7 +39,7 @@ class Link:
                 reader, writer = await asyncio.open_connection(*self.endpoint)
                 pause = MIN_PAUSE
                 self.opened()
-                writer.write(frame(self.me))
+                writer.write(encode_frame(self.me))
                 self.writer = writer
                 await self._send(reader, writer)
             except (OSError, asyncio.IncompleteReadError, BadFrame):
@@ -83,7 +83,7 @@ class Link:
         """Called when the receiver reports that it has all messages up to this number on disk."""
 
 
-class LossyLink(Link):
+class LossyLink(PeerLink):
     """A link of a network that may lose messages."""
 
     def __init__(self, me: str, target: str, endpoint: Endpoint) -> None:
@@ -92,7 +92,7 @@ class LossyLink(Link):
 
     def queue(self, body: bytes) -> None:
         """Queues a message.  The oldest one is lost if there are too many."""
-        self.waiting.append(frame([0, body]))
+        self.waiting.append(encode_frame([0, body]))
         if len(self.waiting) > (MAX_UNSENT if self.writer else MAX_WAITING):
             self.waiting.popleft()
 
@@ -102,10 +102,10 @@ class LossyLink(Link):
         return found
 
 
-class ReliableLink(Link):
+class ReliableLink(PeerLink):
     """A link of a reliable network.  It sends the outbox, again from the start after a reconnect."""
 
-    def __init__(self, me: str, target: str, endpoint: Endpoint, commits: Commits) -> None:
+    def __init__(self, me: str, target: str, endpoint: Endpoint, commits: GroupCommit) -> None:
         super().__init__(me, target, endpoint)
         self.commits = commits
         self.sent = 0  # the last number sent over this connection
@@ -120,10 +120,10 @@ class ReliableLink(Link):
             self.commits.fail(why)
             return []
         self.sent = rows[-1][0] if rows else self.sent
-        return [frame([n, body]) for n, body in rows]
+        return [encode_frame([n, body]) for n, body in rows]
 
     def acknowledged(self, number: int) -> None:
         self.commits.batch.acknowledged[self.target] = number
 
 
-__all__ = ["Link", "LossyLink", "ReliableLink"]
+__all__ = ["LossyLink", "PeerLink", "ReliableLink"]

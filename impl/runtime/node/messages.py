@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import msgspec
 
-from spectrace.impl.runtime.plan import Address, Envelope, Plan
+from spectrace.impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace.impl.runtime.wire import ENCODER, BadFrame, pack, packed_type, unpack
 
 BODY = msgspec.msgpack.Decoder(tuple[str, str, msgspec.Raw, dict[str, int]])  # id, name, fields, vector clock
@@ -13,7 +13,7 @@ BODY = msgspec.msgpack.Decoder(tuple[str, str, msgspec.Raw, dict[str, int]])  # 
 class Codec:
     """Encodes the messages that a node sends and decodes those that it receives."""
 
-    def __init__(self, plan: Plan, address: Address) -> None:
+    def __init__(self, plan: ClusterPlan, address: Address) -> None:
         self.plan, self.address = plan, address
         self.types = {m.name: tuple(t for _, t in m.payload.fields) for m in plan.nodes.instance.messages.values()}
         self.decoders = {m: msgspec.msgpack.Decoder(tuple[tuple(map(packed_type, ts))]) for m, ts in self.types.items()}  # type: ignore[misc]

@@ -18,27 +18,27 @@ from typing import Any
 import msgspec
 
 from spectrace.checker.exits import Exit
-from spectrace.checker.failures import failure
-from spectrace.checker.settings import Mistake
+from spectrace.checker.failures import failure_from
+from spectrace.checker.settings import UsageError
 from spectrace.checker.thread_stack import with_deep_stack
-from spectrace.impl.runtime.folder import Cluster, plan_of, stored
-from spectrace.impl.runtime.node.disk import Disk, Unreadable
+from spectrace.impl.runtime.folder import ClusterConfig, load_cluster_plan, read_config
+from spectrace.impl.runtime.node.disk import Disk, DiskError
 from spectrace.impl.runtime.node.host import Host
-from spectrace.impl.runtime.node.server import Failed
+from spectrace.impl.runtime.node.server import NodeError
 from spectrace.impl.runtime.records.journal import Journal
 from spectrace.impl.runtime.records.record import Recorder
 
 
-async def serve(cluster: Cluster, folder: Path, name: str) -> Host:
-    """Runs one node until a signal arrives or its parent process ends.  Raises Failed, Unreadable, OSError."""
-    plan = plan_of(cluster)
+async def serve(cluster: ClusterConfig, folder: Path, name: str) -> Host:
+    """Runs one node until a signal arrives or its parent process ends.  Raises NodeError, DiskError, OSError."""
+    plan = load_cluster_plan(cluster)
     gc.freeze()  # modules and the plan stay: neither later collections nor the exit need to search them
     gc.enable()
     address = plan.addresses[name]
     disk = Disk(folder / f"{name}.db", plan.process(address).vars)
     journal = Journal(folder / f"{name}.ndjson", cluster.most) if cluster.record else None
     recorder = Recorder(plan, journal.write, cluster.whole) if journal else None
-    host = Host(plan, address, cluster.endpoints, disk, recorder, tell, journal)
+    host = Host(plan, address, cluster.endpoints, disk, recorder, notify_supervisor, journal)
     loop = asyncio.get_running_loop()
     for sign in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(sign, host.finished.set)
@@ -48,7 +48,7 @@ async def serve(cluster: Cluster, folder: Path, name: str) -> Host:
     await asyncio.wait([running, listening], return_when=asyncio.FIRST_COMPLETED)
     listening.cancel()
     if host.listening.is_set():
-        tell({"listening": True, "started": disk.counter("boots")})
+        notify_supervisor({"listening": True, "started": disk.counter("boots")})
     await running
     if journal:
         journal.close()
@@ -68,7 +68,7 @@ def _end_with_parent(loop: asyncio.AbstractEventLoop, finished: asyncio.Event) -
         loop.add_reader(0, read)
 
 
-def tell(data: dict[str, Any]) -> None:
+def notify_supervisor(data: dict[str, Any]) -> None:
     """Writes one line to the supervisor, or nothing if it is gone."""
     try:
         sys.stdout.buffer.write(msgspec.json.encode(data) + b"\n")
@@ -82,29 +82,29 @@ def main() -> int:
     """Runs the node that the arguments name, and returns the exit code."""
     folder, name = Path(sys.argv[1]), sys.argv[2]
     try:
-        cluster = stored(folder)
+        cluster = read_config(folder)
         if cluster is None:
-            raise Failed(f"{folder} has no cluster.json")
+            raise NodeError(f"{folder} has no cluster.json")
         host = asyncio.run(serve(cluster, folder, name))
     except Exception as why:
         return _failed(name, why)
     if host.failure:
-        tell({"failed": host.failure, "alone": True})
+        notify_supervisor({"failed": host.failure, "alone": True})
         return Exit.USAGE
     fault = host.fault
     place = host.plan.nodes.instance.model.place(fault.fault.node) if fault else None
     summary = {"steps": host.counts.total(), "actions": dict(host.counts), "fault": str(fault) if fault else None, "place": place}
-    tell(summary)
+    notify_supervisor(summary)
     return Exit.FAULT if fault else Exit.OK
 
 
 def _failed(name: str, why: Exception) -> int:
     """Reports why a node cannot run, and returns the exit code.  In the report, `alone` says that the reason is the node's disk,
     so the other nodes can go on."""
-    known = isinstance(why, Failed | Unreadable | Mistake)
-    disk = isinstance(why, OSError) or (isinstance(why, Unreadable) and why.disk)
-    tell({"failed": str(why) if known else f"{name}: {failure(why).message}", "alone": disk})
-    return Exit.USAGE if known else failure(why).exit
+    known = isinstance(why, NodeError | DiskError | UsageError)
+    disk = isinstance(why, OSError) or (isinstance(why, DiskError) and why.disk)
+    notify_supervisor({"failed": str(why) if known else f"{name}: {failure_from(why).message}", "alone": disk})
+    return Exit.USAGE if known else failure_from(why).exit
 
 
 if __name__ == "__main__":

@@ -13,7 +13,7 @@ from typing import Any
 
 from spectrace.checker.engines.python.node import State
 from spectrace.impl.runtime.core import Core, Ready
-from spectrace.impl.runtime.node.disk import Batch, Disk
+from spectrace.impl.runtime.node.disk import Disk, WriteBatch
 from spectrace.impl.runtime.plan import Envelope
 from spectrace.impl.runtime.records.journal import NO_LINES, Journal
 from spectrace.impl.runtime.records.record import Recorder
@@ -65,7 +65,7 @@ class Recording:
         self.last_recorded = self.core.clock, self.core.sent
         return ready, True
 
-    def lines(self, batch: Batch) -> bytes:
+    def lines(self, batch: WriteBatch) -> bytes:
         """The lines of a batch, which are also added to its transaction."""
         if not self.recorder:
             return b""

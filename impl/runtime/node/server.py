@@ -21,11 +21,11 @@ REPORT_INTERVAL = 10.0  # seconds between two reports of invalid connections
 MESSAGE = msgspec.msgpack.Decoder(tuple[int, bytes])  # of a node: number and body
 
 
-class Failed(Exception):
+class NodeError(Exception):
     """A node cannot run; the message is for the user."""
 
 
-class Server:
+class NodeServer:
     """The listening socket of one node.
 
     `nodes`: the names of the other nodes.
@@ -50,7 +50,7 @@ class Server:
         self.next_report = 0.0
 
     async def start(self) -> None:
-        """Listens at the endpoint.  Raises Failed."""
+        """Listens at the endpoint.  Raises NodeError."""
         host, port = self.endpoint
         end = time.monotonic() + LISTEN_TIMEOUT
         while self.listener is None:
@@ -59,7 +59,7 @@ class Server:
             except OSError as why:
                 if why.errno != errno.EADDRINUSE or time.monotonic() > end:
                     text = os.strerror(why.errno) if why.errno else str(why)
-                    raise Failed(f"{self.name} cannot listen at {host}:{port}: {text}") from None
+                    raise NodeError(f"{self.name} cannot listen at {host}:{port}: {text}") from None
                 await asyncio.sleep(0.1)
 
     async def close(self) -> None:
@@ -114,4 +114,4 @@ class Server:
             self.invalid, self.next_report = 0, time.monotonic() + REPORT_INTERVAL
 
 
-__all__ = ["Failed", "Server"]
+__all__ = ["NodeError", "NodeServer"]

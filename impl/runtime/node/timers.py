@@ -10,9 +10,9 @@ from typing import Any
 import msgspec
 
 from spectrace.impl.runtime.core import Core
-from spectrace.impl.runtime.node.links import Link
+from spectrace.impl.runtime.node.links import PeerLink
 from spectrace.impl.runtime.protocol import Snapshot
-from spectrace.impl.runtime.wire import DECODER, ENCODER, BadFrame, frame
+from spectrace.impl.runtime.wire import DECODER, ENCODER, BadFrame, encode_frame
 
 PULSE_INTERVAL = 0.1  # seconds
 PULSE_LIFETIME = 0.4  # seconds after which a pulse no longer counts
@@ -22,7 +22,7 @@ PULSE = -1  # the number of a message that is a pulse
 class Pulses:
     """Sends the pulse of a node to its peers, and keeps theirs."""
 
-    def __init__(self, core: Core, links: Mapping[str, Link]) -> None:
+    def __init__(self, core: Core, links: Mapping[str, PeerLink]) -> None:
         self.core, self.links = core, links
         self.received: dict[str, tuple[float, Any]] = {}  # node → time of arrival, content
         self.timer: asyncio.TimerHandle | None = None
@@ -31,7 +31,7 @@ class Pulses:
         """Sends a pulse now, and then one in each interval."""
         pulse = self.core.plan.protocol.pulse
         if pulse:
-            data = frame([PULSE, ENCODER.encode(pulse(self.core.state))])
+            data = encode_frame([PULSE, ENCODER.encode(pulse(self.core.state))])
             for a in self.core.plan.peers(self.core.address):
                 self.links[a.name].send_now(data)
             self.timer = asyncio.get_running_loop().call_later(PULSE_INTERVAL, self.send)

@@ -11,11 +11,26 @@ from typing import Any
 
 import msgspec
 
-from spectrace.checker.core.sequences import common
-from spectrace.checker.core.types import Bool, Enum, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, Union, card, is_vast
+from spectrace.checker.core.sequences import common_prefix_length
+from spectrace.checker.core.types import (
+    Bool,
+    Enum,
+    Int,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Sort,
+    Tuple,
+    Type,
+    Union,
+    card,
+    is_sparse,
+)
 from spectrace.checker.core.values import MIN_TRACKED_KEYS, REST
-from spectrace.checker.report.display import natural
-from spectrace.checker.report.trace import Plain
+from spectrace.checker.report.display import natural_sort_key
+from spectrace.checker.report.trace import JsonEncoder
 
 ENCODER = msgspec.json.Encoder()
 CACHED_VALUES = 10_000  # texts kept in each cache
@@ -25,12 +40,12 @@ COMMA = ",".join
 Encode = Callable[[Any], str]
 
 
-def text(data: Any) -> str:
+def to_json(data: Any) -> str:
     """Any plain data as JSON."""
     return ENCODER.encode(data).decode()
 
 
-class Cache(dict[Any, Any]):
+class BoundedCache(dict[Any, Any]):
     """Memoizes a function of one argument.  A full cache is emptied."""
 
     def __init__(self, compute: Callable[[Any], Any]) -> None:
@@ -46,10 +61,10 @@ class Cache(dict[Any, Any]):
 class Encoders:
     """Generates the functions."""
 
-    def __init__(self, plain: Plain) -> None:
+    def __init__(self, plain: JsonEncoder) -> None:
         self.plain = plain
         self.expressions: dict[Type, str] = {}
-        self.namespace: dict[str, Any] = {"COMMA": COMMA, "COMMON": common}
+        self.namespace: dict[str, Any] = {"COMMA": COMMA, "COMMON": common_prefix_length}
         self.names = 0
 
     def value(self, t: Type) -> Encode:
@@ -90,7 +105,7 @@ class Encoders:
         return f" {new}", f" if add and 2 * len(add) <= len({v}):", f"  return f'{prefix}[{{COMMA(add)}}]'"
 
     def _keys(self) -> str:
-        return self._bind(Cache(lambda k: text(self.plain.display.value(k))))
+        return self._bind(BoundedCache(lambda k: to_json(self.plain.display.value(k))))
 
     def _template(self, t: Type) -> tuple[str, str]:
         """A pattern for values of a type, and the part of an f-string that encodes them."""
@@ -117,10 +132,10 @@ class Encoders:
             case Bool():
                 return self._bind({False: "false", True: "true"}) + "[@]"
             case Enum(_, members):
-                return self._bind({m: text(m) for m in members}) + "[@]"
+                return self._bind({m: to_json(m) for m in members}) + "[@]"
             case Sort(name, _):
                 given = plain.instance.names.get(name)
-                identities = Cache(lambda v: text(plain.display.identity(v)) if given else f'"{name}{v.index + 1}"')
+                identities = BoundedCache(lambda v: to_json(plain.display.identity(v)) if given else f'"{name}{v.index + 1}"')
                 return self._bind(identities) + "[@]"
             case Option(e):
                 return f'("null" if @ is None else {self._bind(self.value(e))}(@))'
@@ -136,19 +151,19 @@ class Encoders:
             case MapOf(_, e):
                 pattern, template = self._template(e)
                 each = f"[f'{{{self._keys()}[k]}}:{template}' for k, {pattern} in v.items()]"
-                if is_vast(t):
+                if is_sparse(t):
                     rest, listed = self.value(e), self._function("v", f"COMMA({each})")
                     return self._bind(lambda v: f'{{"{REST}":{rest(v.rest)}{"," if v else ""}{listed(v)}}}') + "(@)"
                 return self._bind(self._function("v", f"'{{' + COMMA({each}) + '}}'")) + "(@)"
             case Set(e, _):
-                order, element = Cache(lambda x: natural(plain.display.value(x))), self.value(e)
+                order, element = BoundedCache(lambda x: natural_sort_key(plain.display.value(x))), self.value(e)
 
                 def elements(v: frozenset[Any]) -> str:
                     return f"[{','.join([element(x) for x in sorted(v, key=order.__getitem__)])}]"
 
-                sets = Cache(elements)
+                sets = BoundedCache(elements)
                 return self._bind(lambda v: sets[v] if len(v) <= CACHED_SET else elements(v)) + "(@)"
-        return self._bind(lambda v: text(plain.value(v))) + "(@)"
+        return self._bind(lambda v: to_json(plain.value(v))) + "(@)"
 
     def _function(self, pattern: str, result: str) -> Encode:
         return self._define("given", f"{pattern} = given", f"return {result}")
@@ -169,4 +184,4 @@ class Encoders:
         return f"{letter}{self.names}"
 
 
-__all__ = ["COMMA", "Encode", "Encoders", "text"]
+__all__ = ["COMMA", "Encode", "Encoders", "to_json"]

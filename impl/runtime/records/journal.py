@@ -20,7 +20,7 @@ import msgspec
 RECORD_BYTES = 100 << 20  # default limit of a node's record, both pieces together
 
 
-class Lines(NamedTuple):
+class JournalChunk(NamedTuple):
     """Lines of a record, the number of their piece, and their offset in it."""
 
     piece: int
@@ -28,7 +28,7 @@ class Lines(NamedTuple):
     text: bytes
 
 
-NO_LINES = Lines(0, 0, b"")  # of a node that keeps no record
+NO_LINES = JournalChunk(0, 0, b"")  # of a node that keeps no record
 
 
 class Journal:
@@ -39,11 +39,11 @@ class Journal:
         self.piece = self.size = 0
         self.file = -1
 
-    def open(self, last: Lines | None) -> bool:
+    def open(self, last: JournalChunk | None) -> bool:
         """Opens the newest piece, completes it with `last`, the lines of the last transaction, and returns True.  If there is no
         such piece or steps are missing from it, begins a new piece and returns False."""
         begun = last is not None and last.offset == 0 and last.text  # the transaction has the first lines of its piece
-        self.piece = piece_of(self.path) or (last.piece if last and begun and self.path.exists() else 0)
+        self.piece = read_segment_number(self.path) or (last.piece if last and begun and self.path.exists() else 0)
         if last and self.piece and self._complete(last):
             self.file = os.open(self.path, os.O_WRONLY | os.O_APPEND)
             return True
@@ -51,7 +51,7 @@ class Journal:
         self.next()
         return False
 
-    def _complete(self, last: Lines) -> bool:
+    def _complete(self, last: JournalChunk) -> bool:
         with self.path.open("r+b") as file:
             size = file.seek(0, os.SEEK_END)
             if last.piece == self.piece:
@@ -70,7 +70,7 @@ class Journal:
         """Begins a new piece."""
         self.close()
         if self.path.exists() and self.path.stat().st_size:
-            os.replace(self.path, older(self.path))
+            os.replace(self.path, older_path(self.path))
         self.file = os.open(self.path, os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_TRUNC, 0o666)
         self.piece, self.size = self.piece + 1, 0
 
@@ -78,9 +78,9 @@ class Journal:
     def full(self) -> bool:
         return self.size > self.limit // 2
 
-    def lines(self, text: bytes) -> Lines:
+    def lines(self, text: bytes) -> JournalChunk:
         """Lines that will be written next, for the transaction."""
-        return Lines(self.piece, self.size, text)
+        return JournalChunk(self.piece, self.size, text)
 
     def write(self, text: bytes) -> None:
         """Appends lines.  Raises OSError."""
@@ -95,18 +95,18 @@ class Journal:
         self.file = -1
 
 
-def older(path: Path) -> Path:
+def older_path(path: Path) -> Path:
     """The path of the older piece."""
     return path.with_name(path.name + ".old")
 
 
-def pieces(path: Path) -> list[Path]:
+def list_segments(path: Path) -> list[Path]:
     """The contiguous pieces of a record, the older one first."""
-    before, now = piece_of(older(path)), piece_of(path)
-    return [older(path), path] if before and now == before + 1 else [path]
+    before, now = read_segment_number(older_path(path)), read_segment_number(path)
+    return [older_path(path), path] if before and now == before + 1 else [path]
 
 
-def piece_of(path: Path) -> int | None:
+def read_segment_number(path: Path) -> int | None:
     """The piece number in the first line of a file; None if there is none."""
     try:
         with path.open("rb") as file:
@@ -134,4 +134,4 @@ def _cut_partial_line(file: BinaryIO) -> int:
     return at
 
 
-__all__ = ["NO_LINES", "RECORD_BYTES", "Journal", "Lines", "older", "pieces"]
+__all__ = ["NO_LINES", "RECORD_BYTES", "Journal", "JournalChunk", "list_segments", "older_path"]

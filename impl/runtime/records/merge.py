@@ -8,13 +8,13 @@ from pathlib import Path
 
 import msgspec
 
-from spectrace.checker.conformance.logs.lines import Line, Log
+from spectrace.checker.conformance.logs.lines import Log, LogLine
 from spectrace.checker.conformance.records.lines import RecordLines
 from spectrace.checker.conformance.records.merge import merge_lines
-from spectrace.impl.runtime.records.journal import pieces
+from spectrace.impl.runtime.records.journal import list_segments
 
 
-def merged(files: list[Path]) -> Iterator[bytes]:
+def merge_records(files: list[Path]) -> Iterator[bytes]:
     """The lines of several records as one record: first the line about the run, then all events in a causal order."""
     existing = [f for f in files if f.exists()]
     headers = [next((x.data for x in _all(f)), {}) for f in existing]
@@ -27,11 +27,11 @@ def merged(files: list[Path]) -> Iterator[bytes]:
         yield msgspec.json.encode({**line.data, "n": (n := n + 1)}) + b"\n"
 
 
-def _all(path: Path) -> Iterator[Line]:
-    return chain.from_iterable(RecordLines(Log(str(p))) for p in pieces(path))
+def _all(path: Path) -> Iterator[LogLine]:
+    return chain.from_iterable(RecordLines(Log(str(p))) for p in list_segments(path))
 
 
-def _events(path: Path) -> Iterator[Line]:
+def _events(path: Path) -> Iterator[LogLine]:
     """The events of all pieces.  The second piece repeats the state of the node; that line is left out."""
     begun = False
     for line in _all(path):
@@ -41,4 +41,4 @@ def _events(path: Path) -> Iterator[Line]:
             yield line
 
 
-__all__ = ["merged"]
+__all__ = ["merge_records"]

@@ -36,13 +36,13 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-from spectrace.checker.conformance.records.versions import FORMAT, written_sizes
+from spectrace.checker.conformance.records.versions import FORMAT, sizes_to_json
 from spectrace.checker.core.ir import base_name
 from spectrace.checker.core.types import MapOf
-from spectrace.checker.report.trace import Plain
+from spectrace.checker.report.trace import JsonEncoder
 from spectrace.impl.runtime.core import Ready
-from spectrace.impl.runtime.plan import Envelope, Plan
-from spectrace.impl.runtime.records.encode import COMMA, Encoders, text
+from spectrace.impl.runtime.plan import ClusterPlan, Envelope
+from spectrace.impl.runtime.records.encode import COMMA, Encoders, to_json
 
 CACHED_MESSAGES = 256  # encoded contents of messages
 BATCH = 32  # steps encoded at a time, while their values are still in the CPU caches
@@ -62,11 +62,11 @@ class ConstantParts(NamedTuple):
 class Recorder:
     """Writes the lines of a run with `write`, in batches.  `whole`: each step has all variables of its node."""
 
-    def __init__(self, plan: Plan, write: Callable[[bytes], Any], whole: bool = False) -> None:
+    def __init__(self, plan: ClusterPlan, write: Callable[[bytes], Any], whole: bool = False) -> None:
         self.plan, self.write, self.whole = plan, write, whole
         self.n, self.latest, self.at = 0, -1.0, "0.000000"
         self.pending: list[tuple[float, Ready | str]] = []
-        self.encoders = Encoders(Plain(plan.nodes.instance))
+        self.encoders = Encoders(JsonEncoder(plan.nodes.instance))
         self.messages = {m.name: self.encoders.message(m.name, m.payload.fields) for m in plan.nodes.instance.messages.values()}
         self.params = {id(a): self.encoders.fields(a.params) for a in plan.nodes.actions if a.params}
         own = plan.nodes.instance.vars.items()
@@ -85,7 +85,7 @@ class Recorder:
             "spec": i.model.name,
             "text": i.model.source.packed,
             "instance": i.name,
-            "sizes": written_sizes(i),
+            "sizes": sizes_to_json(i),
         }
         about |= {"names": i.names, "network": i.network, "nodes": nodes}
         served = service.described(self.plan.nodes.processes.values()) if service else None
@@ -96,14 +96,14 @@ class Recorder:
         given = {"node": node, "event": event, **more}
         if node is None or None in more.values():
             given = {k: v for k, v in given.items() if v is not None}
-        self.pending.append((at, text(given)[1:-1]))
+        self.pending.append((at, to_json(given)[1:-1]))
 
     def resume(self, at: float, node: str, state: dict[str, Any], clock: dict[str, int], sent: tuple[int, int]) -> None:
         """Writes the state of a node whose earlier steps are not in this record.  `sent`: the two numbers in the id of its last
         message: how often the node has started, and how many messages it has sent since."""
         self.last[node] = {}
         variables = "{" + COMMA([self.variables[v]({}, x) for v, x in state.items()]) + "}"
-        about = text({"node": node, "event": "resume", "clock": clock, "sent": sent})[1:-1]
+        about = to_json({"node": node, "event": "resume", "clock": clock, "sent": sent})[1:-1]
         self.pending.append((at, f'{about},"state":{variables}'))
 
     def step(self, at: float, r: Ready) -> None:
@@ -138,7 +138,7 @@ class Recorder:
             content = known[1] if known and known[0] == e.message else self._content(e)
             head = f'{head}"received":{{"id":"{e.id}","from":"{e.source}",{content}}},'
         elif spontaneous:
-            head = f'{head}"cause":{text(r.request) if r.request else TIMER},'
+            head = f'{head}"cause":{to_json(r.request) if r.request else TIMER},'
         sent, fields, message = [], None, None
         for e in r.send:
             if e.fields is not fields or e.message != message:  # else it is the same message to another node
@@ -150,20 +150,20 @@ class Recorder:
         for v, x in (r.state if self.whole else r.changed).items():
             state = f"{state},{variables[v](last, x)}" if state else variables[v](last, x)
         return (
-            f'{{"n":{n},"at":{self.at},{head}"sent":[{COMMA(sent)}],"persisted":{persisted},"clock":{text(r.clock)},'
+            f'{{"n":{n},"at":{self.at},{head}"sent":[{COMMA(sent)}],"persisted":{persisted},"clock":{to_json(r.clock)},'
             f'"state":{{{state}}}}}\n'
         )
 
     def _constant_parts(self, key: tuple[Any, ...], r: Ready) -> ConstantParts:
         a = r.action.action
         event = a.kind if a.kind in ("start", "restart") else "step"
-        head = text({"node": r.node, "event": event, "action": a.name})[1:-1] + ","
+        head = to_json({"node": r.node, "event": event, "action": a.name})[1:-1] + ","
         varies = self.whole or event != "step" or r.action.chooses or bool(r.params)
         if not varies:
             head += '"params":{},"choices":[],'
         elif r.params and id(r.action) not in self.params:
             self.params[id(r.action)] = self.encoders.fields(r.action.params)
-        found = ConstantParts(head, varies, a.kind == "action", text(sorted(r.persist)), self.last[r.node])
+        found = ConstantParts(head, varies, a.kind == "action", to_json(sorted(r.persist)), self.last[r.node])
         self.constant_parts[key] = found  # the id of an action stays valid: the plan keeps all actions
         return found
 
@@ -173,7 +173,7 @@ class Recorder:
         if self.whole or r.action.action.kind in ("start", "restart"):
             last.clear()
         params = self.params[id(r.action)](r.params) if r.params else ""
-        choices = text([[base_name(n), self.encoders.plain.value(v)] for n, v in r.choices]) if r.choices else "[]"
+        choices = to_json([[base_name(n), self.encoders.plain.value(v)] for n, v in r.choices]) if r.choices else "[]"
         return f'"params":{{{params}}},"choices":{choices},'
 
     def _content(self, e: Envelope) -> str:

@@ -5,16 +5,16 @@ from __future__ import annotations
 from typing import Any
 
 from spectrace.checker.core.values import Value
-from spectrace.checker.report.trace import Itf, document
+from spectrace.checker.report.trace import ItfCodec, itf_document
 from spectrace.impl.runtime.core import Ready
-from spectrace.impl.runtime.plan import Plan
+from spectrace.impl.runtime.plan import ClusterPlan
 
 
-class States:
+class StateCollector:
     """Collects the state of the whole spec after each step, without the network."""
 
-    def __init__(self, plan: Plan) -> None:
-        self.plan, self.itf = plan, Itf(plan.nodes.instance)
+    def __init__(self, plan: ClusterPlan) -> None:
+        self.plan, self.itf = plan, ItfCodec(plan.nodes.instance)
         self.types = {n: v.type for n, v in plan.nodes.instance.vars.items() if not v.hidden}
         self.states: list[dict[str, Any]] = []
 
@@ -28,4 +28,4 @@ class States:
         self.states[n:] = [{"#meta": meta, **{v: self.itf.encode(t, state[v]) for v, t in self.types.items()}}]
 
     def data(self) -> dict[str, Any]:
-        return document(self.plan.nodes.instance, self.types, self.states, "a simulated run")
+        return itf_document(self.plan.nodes.instance, self.types, self.states, "a simulated run")

@@ -12,23 +12,23 @@ from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.core.ir import Require
-from spectrace.checker.engines.python.node import Nodes, Taken
-from spectrace.checker.settings import Mistake, nearest
+from spectrace.checker.engines.python.node import CompiledProcesses, LocalStep
+from spectrace.checker.settings import UsageError, suggest_name
 from spectrace.impl.runtime.core import Core, Ready, SpecFault
 from spectrace.impl.runtime.plan import Envelope
-from spectrace.impl.runtime.simulation.clients import LEASE_TIME, Client
-from spectrace.impl.runtime.simulation.simulator import Node, Simulation
-from spectrace.impl.runtime.store.kv import Command, Machine, Replica
+from spectrace.impl.runtime.simulation.clients import LEASE_TIME, SimulatedClient
+from spectrace.impl.runtime.simulation.simulator import SimulatedNode, Simulator
+from spectrace.impl.runtime.store.kv import Command, Replica, StateMachine
 
 HIGH_PROBABILITY, LOW_PROBABILITY = 0.3, 0.03  # probabilities of bugs that do not always occur
 
 # ── the disk ─────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-class UnsyncedVariable(Simulation):
+class UnsyncedVariable(Simulator):
     """One durable variable is never written again after the first time."""
 
-    def _complete(self, node: Node, ready: Ready, send: bool = True) -> None:
+    def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
         before = node.disk or {}
         super()._complete(node, ready, send)
         name = min(self.plan.process(node.address).durable, default=None)
@@ -36,29 +36,29 @@ class UnsyncedVariable(Simulation):
             node.disk = {**node.disk, name: before[name]}
 
 
-class LostWrite(Simulation):
+class LostWrite(Simulator):
     """The disk reports a sync that has not happened."""
 
-    def _complete(self, node: Node, ready: Ready, send: bool = True) -> None:
+    def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
         before = node.disk
         super()._complete(node, ready, send)
         if before is not None and self.rng.random() < HIGH_PROBABILITY:
             node.disk = before
 
 
-class SentBeforeSync(Simulation):
+class SentBeforeSync(Simulator):
     """Messages leave before the step is synced."""
 
-    def _take(self, node: Node, ready: Ready, work: bool = True) -> None:
+    def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
         for e in ready.send:
             self.send(e)
         super()._take(node, ready, work)
 
-    def _complete(self, node: Node, ready: Ready, send: bool = True) -> None:
+    def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
         super()._complete(node, ready, False)
 
 
-class TornWrite(Simulation):
+class TornWrite(Simulator):
     """After a crash, half of a transaction is on disk."""
 
     def _crash(self) -> None:
@@ -67,7 +67,7 @@ class TornWrite(Simulation):
         else:
             self.after(0.0005, self._crash)
 
-    def crash(self, node: Node) -> None:
+    def crash(self, node: SimulatedNode) -> None:
         torn = next((n for n in self.nodes.values() if n.writing and len(n.writing.persist) > 1), node)
         half = sorted(torn.writing.persist.items())[:1] if torn.writing else []
         torn.writing = None
@@ -75,29 +75,29 @@ class TornWrite(Simulation):
         torn.disk = {**(torn.disk or {}), **dict(half)}
 
 
-class OldSnapshot(Simulation):
+class OldSnapshot(Simulator):
     """A node restarts from an old copy of its disk."""
 
-    def _complete(self, node: Node, ready: Ready, send: bool = True) -> None:
+    def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
         self.copies = getattr(self, "copies", {})
         super()._complete(node, ready, send)
         if ready.persist:
             self.copies.setdefault(node.address.name, deque(maxlen=4)).append(node.disk)
 
-    def start(self, node: Node) -> None:
+    def start(self, node: SimulatedNode) -> None:
         if node.disk is not None:
             node.disk = self.copies[node.address.name][0]
         super().start(node)
 
 
-class KeptAcrossCrash(Simulation):
+class KeptAcrossCrash(Simulator):
     """Volatile variables survive a crash."""
 
-    def crash(self, node: Node) -> None:
+    def crash(self, node: SimulatedNode) -> None:
         self.memory = {**getattr(self, "memory", {}), node.address.name: node.core.state if node.core else {}}
         super().crash(node)
 
-    def start(self, node: Node) -> None:
+    def start(self, node: SimulatedNode) -> None:
         super().start(node)
         old = getattr(self, "memory", {}).get(node.address.name, {})
         if node.core and old:
@@ -108,22 +108,22 @@ class KeptAcrossCrash(Simulation):
 # ── the network ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def altered(x: Any) -> Any:
+def alter(x: Any) -> Any:
     """A different number or bool; any other value is returned unchanged."""
     return not x if isinstance(x, bool) else x + 1 if isinstance(x, int) else x
 
 
-class AlteredMessage(Simulation):
+class AlteredMessage(Simulator):
     """A field of a message changes in transit."""
 
     def _arrive(self, e: Envelope) -> None:
         at = self.rng.randrange(len(e.fields)) if e.fields else 0
         if e.source != e.target and self.rng.random() < LOW_PROBABILITY:
-            e = replace(e, fields=(*e.fields[:at], *map(altered, e.fields[at : at + 1]), *e.fields[at + 1 :]))
+            e = replace(e, fields=(*e.fields[:at], *map(alter, e.fields[at : at + 1]), *e.fields[at + 1 :]))
         super()._arrive(e)
 
 
-class WrongNode(Simulation):
+class WrongNode(Simulator):
     """A message arrives at the wrong node."""
 
     def _arrive(self, e: Envelope) -> None:
@@ -134,7 +134,7 @@ class WrongNode(Simulation):
         super()._arrive(e)
 
 
-class VoteCountedTwice(Simulation):
+class VoteCountedTwice(Simulator):
     """A message is handled twice, the second time as if another node had sent it."""
 
     def _arrive(self, e: Envelope) -> None:
@@ -146,7 +146,7 @@ class VoteCountedTwice(Simulation):
             super()._arrive(replace(e, source=a.name, sender=a.party))
 
 
-class DeliveredTwice(Simulation):
+class DeliveredTwice(Simulator):
     """A reliable network delivers a message twice."""
 
     def _arrive(self, e: Envelope) -> None:
@@ -155,7 +155,7 @@ class DeliveredTwice(Simulation):
             self.after(self.delay(), super()._arrive, e)
 
 
-class Overtaken(Simulation):
+class Overtaken(Simulator):
     """A fifo network delivers the newest message first."""
 
     def _deliver(self, e: Envelope) -> None:
@@ -180,20 +180,20 @@ class Interleaved(Core):
         return ready
 
 
-class HalfAStep(Core):
+class PartialStep(Core):
     """A handler stops early: it has sent its messages, but one variable is not assigned."""
 
-    def _ready(self, action: Any, way: Taken, params: Any, e: Envelope | None) -> Ready:
+    def _ready(self, action: Any, way: LocalStep, params: Any, e: Envelope | None) -> Ready:
         changed = [v for v, x in way.state.items() if self.state.get(v, x) != x]
         if e is not None and len(changed) > 1 and self.rng.random() < HIGH_PROBABILITY:
             way = replace(way, state={**way.state, changed[-1]: self.state[changed[-1]]})
         return super()._ready(action, way, params, e)
 
 
-class FalseGuard(Simulation):
+class FalseGuard(Simulator):
     """A timer runs an action although its `require` is false."""
 
-    def _expire(self, node: Node, name: str, number: int) -> None:
+    def _expire(self, node: SimulatedNode, name: str, number: int) -> None:
         core = node.core
         if core is None or node.writing or self.rng.random() > HIGH_PROBABILITY:
             super()._expire(node, name, number)
@@ -212,21 +212,21 @@ class FalseGuard(Simulation):
         if not hasattr(self, "unguarded"):
             instance = self.plan.nodes.instance
             actions = [replace(a, body=tuple(s for s in a.body if not isinstance(s, Require))) for a in instance.actions]
-            self.unguarded = Nodes(replace(instance, actions=tuple(actions)))
+            self.unguarded = CompiledProcesses(replace(instance, actions=tuple(actions)))
         return self.unguarded.processes[core.process.name].spontaneous[name]
 
 
 # ── the store ────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-class DuplicateCommand(Machine):
+class DuplicateCommand(StateMachine):
     """A repeated command is executed again."""
 
     def apply(self, c: Command) -> Any:
         return self._execute(c)
 
 
-class ForgottenSession(Machine):
+class ForgottenSession(StateMachine):
     """The store remembers only the latest session."""
 
     def apply(self, c: Command) -> Any:
@@ -234,7 +234,7 @@ class ForgottenSession(Machine):
         return super().apply(c)
 
 
-class TornTransaction(Machine):
+class TornTransaction(StateMachine):
     """Only the first write of a transaction is executed."""
 
     def _execute(self, c: Command) -> Any:
@@ -244,7 +244,7 @@ class TornTransaction(Machine):
         return super()._execute(c)
 
 
-class Unfenced(Machine):
+class Unfenced(StateMachine):
     """The store ignores fencing tokens."""
 
     def _execute(self, c: Command) -> Any:
@@ -270,7 +270,7 @@ class EarlyAnswer(Replica):
         found = super().request(core, c, answer)
         if isinstance(found, Ready) and (c.session, c.number) in self.waiting:
             del self.waiting[c.session, c.number]
-            guess = Machine()
+            guess = StateMachine()
             guess.pairs = dict(self.machine.pairs)
             answer(guess.apply(c))
         return found
@@ -302,26 +302,26 @@ class SkippedEntry(Replica):
 # ── clients ──────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def jumps(client: Client) -> float:
+def count_jumps(client: SimulatedClient) -> float:
     """How many times a client's clock has jumped: once a second, staggered between clients."""
     return (client.simulation.now + 0.3 * client.simulation.clients.index(client)) // 1.0
 
 
-class ClockBackwards(Client):
+class ClockBackwards(SimulatedClient):
     """A clock is set back while its client holds a lease."""
 
     def clock(self) -> float:
-        return super().clock() - 2 * LEASE_TIME * jumps(self)
+        return super().clock() - 2 * LEASE_TIME * count_jumps(self)
 
 
-class ClockForwards(Client):
+class ClockForwards(SimulatedClient):
     """A clock is set forward while its client waits for the end of a lease."""
 
     def clock(self) -> float:
-        return super().clock() + 2 * LEASE_TIME * jumps(self)
+        return super().clock() + 2 * LEASE_TIME * count_jumps(self)
 
 
-class NewNumber(Client):
+class NewNumber(SimulatedClient):
     """A repeated command is sent under a new session name, so the store takes it for a new command."""
 
     tries = 0
@@ -334,23 +334,23 @@ class NewNumber(Client):
 PARTS = (
     UnsyncedVariable, LostWrite, SentBeforeSync, TornWrite, OldSnapshot, KeptAcrossCrash,
     AlteredMessage, WrongNode, VoteCountedTwice, DeliveredTwice, Overtaken,
-    Interleaved, HalfAStep, FalseGuard,
+    Interleaved, PartialStep, FalseGuard,
     DuplicateCommand, ForgottenSession, TornTransaction, Unfenced, StaleRead, EarlyAnswer, OutOfOrder, SkippedEntry,
     ClockBackwards, ClockForwards, NewNumber,
 )  # fmt: skip
 BUGS: dict[str, type[Any]] = {"".join("_" * c.isupper() + c.lower() for c in p.__name__)[1:]: p for p in PARTS}
 
 
-def simulation(bug: str | None) -> type[Simulation]:
-    """The simulator with a bug (None: without one).  Raises Mistake."""
+def simulator_class(bug: str | None) -> type[Simulator]:
+    """The simulator with a bug (None: without one).  Raises UsageError."""
     if bug is None:
-        return Simulation
+        return Simulator
     if bug not in BUGS:
-        raise Mistake(f"--bug {bug}: there is none of this name", nearest(bug, BUGS) or f"there are {', '.join(BUGS)}")
+        raise UsageError(f"--bug {bug}: there is none of this name", suggest_name(bug, BUGS) or f"there are {', '.join(BUGS)}")
     part = BUGS[bug]
-    if issubclass(part, Simulation):
+    if issubclass(part, Simulator):
         return part
-    if issubclass(part, Machine):
-        return type("Buggy", (Simulation,), {"make_replica": type("Buggy", (Replica,), {"make_machine": part})})
-    slot = next(f"make_{base.__name__.lower()}" for base in (Core, Replica, Client) if issubclass(part, base))
-    return type("Buggy", (Simulation,), {slot: part})
+    if issubclass(part, StateMachine):
+        return type("Buggy", (Simulator,), {"make_replica": type("Buggy", (Replica,), {"make_machine": part})})
+    slot = next(f"make_{base.__name__.lower()}" for base in (Core, Replica, SimulatedClient) if issubclass(part, base))
+    return type("Buggy", (Simulator,), {slot: part})

@@ -12,10 +12,10 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Protocol
 
-from spectrace.impl.runtime.plan import Plan
-from spectrace.impl.runtime.simulation.faults import Faults
+from spectrace.impl.runtime.plan import ClusterPlan
+from spectrace.impl.runtime.simulation.faults import FaultRates
 from spectrace.impl.runtime.store.kv import Command
-from spectrace.impl.runtime.store.locks import Lease, Script, acquire, fence, release, renew
+from spectrace.impl.runtime.store.locks import Lease, Script, acquire, fencing_condition, release, renew
 
 RETRY_INTERVAL = 0.3  # seconds at most until a command is sent again
 PAUSE = 0.05  # mean seconds between an answer and the next command
@@ -24,7 +24,7 @@ LEASE_TIME = 0.6  # seconds
 
 
 @dataclass
-class Operation:
+class ClientOperation:
     """A command as its client saw it.  `returned`: None if it was never answered."""
 
     client: str
@@ -40,9 +40,9 @@ class Environment(Protocol):
 
     now: float
     rng: random.Random
-    faults: Faults
-    plan: Plan
-    clients: list[Client]
+    faults: FaultRates
+    plan: ClusterPlan
+    clients: list[SimulatedClient]
     monitor: LockMonitor
 
     def after(self, delay: float, act: Callable[..., None], *args: Any) -> None: ...
@@ -51,16 +51,18 @@ class Environment(Protocol):
     def request(self, node: str, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]) -> None: ...
 
 
-class Client:
+class SimulatedClient:
     """One client, with a clock of its own."""
 
-    def __init__(self, name: str, simulation: Environment, rng: random.Random, workload: Callable[[Client], Script]) -> None:
+    def __init__(
+        self, name: str, simulation: Environment, rng: random.Random, workload: Callable[[SimulatedClient], Script]
+    ) -> None:
         self.name, self.simulation, self.rng, self.workload = name, simulation, rng, workload
         self.clock_rate = 1 + rng.uniform(-simulation.faults.drift, simulation.faults.drift)
         self.number = 0
-        self.current: Operation | None = None
+        self.current: ClientOperation | None = None
         self.asked: list[str] = []  # the nodes that get the commands, as long as they do not refuse
-        self.history: list[Operation] = []
+        self.history: list[ClientOperation] = []
         self.lease: Lease | None = None
         self.script: Script = iter(())  # type: ignore[assignment]
 
@@ -86,7 +88,7 @@ class Client:
     def invoke(self, op: str, args: tuple[Any, ...]) -> None:
         """Begins an operation."""
         self.number += 1
-        self.current = Operation(self.name, op, args, self.simulation.now)
+        self.current = ClientOperation(self.name, op, args, self.simulation.now)
         self.history.append(self.current)
         self.simulation.note("invoke", self.name, number=self.number, op=op, args=args)
         self._send(self.number)
@@ -157,7 +159,7 @@ class Client:
 # ── workloads ────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 
-def store(client: Client) -> Script:
+def store_workload(client: SimulatedClient) -> Script:
     """Reads, writes, compares and runs transactions on a few keys.  No value is written twice."""
     rng, seen = client.rng, dict[str, Any]()
     while True:
@@ -179,7 +181,7 @@ def store(client: Client) -> Script:
         yield rng.expovariate(1 / PAUSE)
 
 
-def lock(client: Client) -> Script:
+def lock_workload(client: SimulatedClient) -> Script:
     """Increments a counter under a lock.  Sometimes the client is suspended for longer than its lease, and then goes on."""
     rng, monitor = client.rng, client.simulation.monitor
     while True:
@@ -191,14 +193,14 @@ def lock(client: Client) -> Script:
         elif rng.random() < 0.3:
             client.lease = (yield from renew(client.lease, client.clock)) or client.lease
         token = client.lease.token
-        if (yield "txn", ([fence("l", token)], [["put", "count", count + 1]])):
+        if (yield "txn", ([fencing_condition("l", token)], [["put", "count", count + 1]])):
             monitor.incremented(client, count + 1)
         client.lease = None
         yield from release("l", token)
         yield rng.expovariate(1 / PAUSE)
 
 
-WORKLOADS: dict[str, Callable[[Client], Script]] = {"store": store, "lock": lock}
+WORKLOADS: dict[str, Callable[[SimulatedClient], Script]] = {"store": store_workload, "lock": lock_workload}
 
 
 @dataclass
@@ -206,12 +208,12 @@ class LockMonitor:
     """Checks the guarantees of the lock across all clients.  `report`: called with the name of a violated guarantee and a
     message."""
 
-    clients: list[Client]
+    clients: list[SimulatedClient]
     report: Callable[[str, str], None]
     tokens: set[int] = field(default_factory=set)
     counts: set[int] = field(default_factory=set)
 
-    def granted(self, client: Client) -> None:
+    def granted(self, client: SimulatedClient) -> None:
         """Checks, when a client gets the lock, that its token is new and that no other client has a valid lease."""
         assert client.lease
         if client.lease.token in self.tokens:
@@ -221,14 +223,14 @@ class LockMonitor:
             if other is not client:
                 self.report("MutualExclusion", f"{other.name} and {client.name} hold the lock")
 
-    def incremented(self, client: Client, count: int) -> None:
+    def incremented(self, client: SimulatedClient, count: int) -> None:
         """Checks, when a client has written the counter, that this number was not written before."""
         if count in self.counts:
             self.report("NothingLost", f"{client.name} has counted to {count}, and so has another")
         self.counts.add(count)
 
-    def _holders(self) -> Iterator[Client]:
+    def _holders(self) -> Iterator[SimulatedClient]:
         return (c for c in self.clients if c.lease and c.lease.valid(c.clock()))
 
 
-__all__ = ["LEASE_TIME", "WORKLOADS", "Client", "LockMonitor", "Operation", "lock", "store"]
+__all__ = ["LEASE_TIME", "WORKLOADS", "ClientOperation", "LockMonitor", "SimulatedClient", "lock_workload", "store_workload"]

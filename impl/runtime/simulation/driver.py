@@ -14,21 +14,23 @@ from typing import Any
 from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import base_name
-from spectrace.checker.core.meaning import State, World, in_network
+from spectrace.checker.core.meaning import EvaluationScope, State, messages_in_network
 from spectrace.checker.core.model import Model
 from spectrace.checker.core.values import Bag, Map, Rec, Value
-from spectrace.checker.engines.python.covering import Behaviour, Move
+from spectrace.checker.engines.python.covering import CoverStep, CoverTrace
 from spectrace.checker.engines.python.node import LocalAction
 from spectrace.impl.runtime.core import Core, Ready
-from spectrace.impl.runtime.plan import Address, Envelope, Plan, plan_for
+from spectrace.impl.runtime.plan import Address, ClusterPlan, Envelope, plan_for
 from spectrace.impl.runtime.protocol import Protocol
 
 
-class Differs(Exception):
+class DeviationError(Exception):
     """A node deviates from the spec."""
 
 
-def paired(model: Model, name: str | None = None, sizes: dict[str, Any] | None = None) -> tuple[Instance, Plan]:
+def make_instance_and_plan(
+    model: Model, name: str | None = None, sizes: dict[str, Any] | None = None
+) -> tuple[Instance, ClusterPlan]:
     """An instance of the whole spec, and a cluster with the same sizes."""
     instance = bind(model, name, sizes)
     return instance, plan_for(model, Protocol(), instance.name, dict(instance.sizes))
@@ -37,15 +39,15 @@ def paired(model: Model, name: str | None = None, sizes: dict[str, Any] | None =
 class Driver:
     """The nodes of a small cluster, for one behaviour."""
 
-    def __init__(self, instance: Instance, plan: Plan) -> None:
+    def __init__(self, instance: Instance, plan: ClusterPlan) -> None:
         self.instance, self.plan = instance, plan
         self.cores: dict[str, Core] = {}
         self.disks: dict[str, State] = {}
         self.in_transit: list[Envelope] = []
         self.boots = 0
 
-    def run(self, b: Behaviour) -> int:
-        """Takes every step of a behaviour, and returns their number.  Raises Differs."""
+    def run(self, b: CoverTrace) -> int:
+        """Takes every step of a behaviour, and returns their number.  Raises DeviationError."""
         for a in self.plan.addresses.values():
             self._boot(a, None, b.initial)
         self._compare(b.initial, "initially")
@@ -59,7 +61,7 @@ class Driver:
 
     # steps
 
-    def _move(self, move: Move, before: State, where: str) -> None:
+    def _move(self, move: CoverStep, before: State, where: str) -> None:
         match move.action.kind:
             case "action" | "handler":
                 self._step(move, where)
@@ -71,7 +73,7 @@ class Driver:
             case "loss" | "duplication":
                 self._change_network(before, move.state)
 
-    def _address(self, move: Move) -> Address:
+    def _address(self, move: CoverStep) -> Address:
         return self.plan.by_identity[str(move.action.process), move.me]
 
     def _boot(self, address: Address, stored: State | None, wanted: State) -> None:
@@ -83,11 +85,11 @@ class Driver:
         action = core.process.start if stored is None else core.process.restart
         ready = core.take(action, stored, (), None, lambda way: way.state == own)
         if ready is None:
-            raise Differs(f"{address.name} does not start with {own}")
+            raise DeviationError(f"{address.name} does not start with {own}")
         self.cores[address.name] = core
         self._complete(ready)
 
-    def _step(self, move: Move, where: str) -> None:
+    def _step(self, move: CoverStep, where: str) -> None:
         """Takes an action or handler with the parameters and choices of the spec."""
         core, e = self.cores[self._address(move).name], None
         if move.received is not None:
@@ -100,9 +102,9 @@ class Driver:
                 self._compare_sent(ready, move, where)
                 self._complete(ready)
                 return
-        raise Differs(f"{where}: it is not enabled")
+        raise DeviationError(f"{where}: it is not enabled")
 
-    def _actions(self, core: Core, move: Move) -> Iterator[LocalAction]:
+    def _actions(self, core: Core, move: CoverStep) -> Iterator[LocalAction]:
         receive = move.action.receive
         found = core.process.handlers.get(receive.message, ()) if receive else core.process.spontaneous.values()
         return (a for a in found if a.action.name == move.action.name)
@@ -121,7 +123,7 @@ class Driver:
                 if self.plan.network != "set":
                     self.in_transit.remove(e)
                 return e
-        raise Differs(f"{where}: nobody has sent {m} to {to.name}")
+        raise DeviationError(f"{where}: nobody has sent {m} to {to.name}")
 
     def _record_of(self, e: Envelope) -> Rec:
         """A message as a value of the instance."""
@@ -129,11 +131,11 @@ class Driver:
         receiver, sender = self.plan.addresses[e.target].party, self.plan.addresses[e.source].party
         return Rec(e.message, (*e.fields, *([receiver] if m.to else []), *([sender] if m.sender else [])))
 
-    def _compare_sent(self, ready: Ready, move: Move, where: str) -> None:
+    def _compare_sent(self, ready: Ready, move: CoverStep, where: str) -> None:
         have = Counter((e.target, e.message, e.fields) for e in ready.send)
         want = Counter(x for m in move.sent for x in self._copies(m))
         if have != want:
-            raise Differs(f"{where}: it sends {dict(have)}, and {dict(want)} in the spec")
+            raise DeviationError(f"{where}: it sends {dict(have)}, and {dict(want)} in the spec")
 
     def _copies(self, m: Rec) -> Iterator[tuple[str, str, tuple[Value, ...]]]:
         """A message of the spec, once for each receiver."""
@@ -155,7 +157,7 @@ class Driver:
         found: Counter[Rec] = Counter()
         for name, m in self.instance.messages.items():
             content = state[m.var]
-            for x in in_network(World(self.instance, state), name):
+            for x in messages_in_network(EvaluationScope(self.instance, state), name):
                 found[x] += content[x] if isinstance(content, Bag) else 1
         return found
 
@@ -173,7 +175,7 @@ class Driver:
         for name, core in self.cores.items():
             for v, want in self._own(core.address, state).items():
                 if core.state[v] != want:
-                    raise Differs(f"{where}: `{v}` of {name} is {core.state[v]}, and {want} in the spec")
+                    raise DeviationError(f"{where}: `{v}` of {name} is {core.state[v]}, and {want} in the spec")
 
 
-__all__ = ["Differs", "Driver", "paired"]
+__all__ = ["DeviationError", "Driver", "make_instance_and_plan"]

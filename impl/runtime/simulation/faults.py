@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from spectrace.checker.arguments import MIN_INTERVAL
 from spectrace.checker.fast_dataclass import dataclass
-from spectrace.checker.settings import Mistake, nearest
+from spectrace.checker.settings import UsageError, suggest_name
 
 DEFAULTS = {
     "crash": 3.0,
@@ -27,7 +27,7 @@ PROBABILITIES = ("loss", "duplicate", "torn")
 
 
 @dataclass(frozen=True)
-class Faults:
+class FaultRates:
     """Zero means never.  `leader`: crashes of nodes that lead.  `torn`: the probability that a transaction survives a crash
     before its sync."""
 
@@ -42,39 +42,43 @@ class Faults:
     outage: float = 0.5  # mean seconds until a crashed node restarts or a partition heals
 
 
-def parse_faults(text: str) -> Faults:
-    """Reads the value of `--faults`.  Raises Mistake."""
-    return faults_of(parse_rates(text))
+def parse_faults(text: str) -> FaultRates:
+    """Reads the value of `--faults`.  Raises UsageError."""
+    return make_fault_rates(parse_rates(text))
 
 
 def parse_rates(text: str) -> dict[str, float | None]:
-    """The faults in the value of `--faults` with their numbers (None: without one).  Raises Mistake."""
+    """The faults in the value of `--faults` with their numbers (None: without one).  Raises UsageError."""
     found: dict[str, float | None] = {}
     for item in filter(None, (part.strip() for part in text.split(","))):
         name, equals, number = (part.strip() for part in item.partition("="))
         try:
             found[name] = float(number) if equals else None
         except ValueError:
-            raise Mistake(f"--faults {item}: `{number}` is not a number", f"for example {name}=0.1") from None
+            raise UsageError(f"--faults {item}: `{number}` is not a number", f"for example {name}=0.1") from None
     return found
 
 
-def faults_of(given: Mapping[str, float | None] | Iterable[str]) -> Faults:
-    """The named faults, with the given numbers or the default ones.  Raises Mistake."""
+def make_fault_rates(given: Mapping[str, float | None] | Iterable[str]) -> FaultRates:
+    """The named faults, with the given numbers or the default ones.  Raises UsageError."""
     if not isinstance(given, Iterable):
-        raise Mistake(f"faults={given!r}: it takes names of faults, or a dict with numbers", f"there are {', '.join(DEFAULTS)}")
-    found = Faults()
+        raise UsageError(
+            f"faults={given!r}: it takes names of faults, or a dict with numbers", f"there are {', '.join(DEFAULTS)}"
+        )
+    found = FaultRates()
     rates = given if isinstance(given, Mapping) else dict.fromkeys([given] if isinstance(given, str) else given)
     for name, number in rates.items():
         item = name if number is None else f"{name}={number}"
         if name not in DEFAULTS:
-            raise Mistake(f"--faults {item}: no such fault", nearest(str(name), DEFAULTS) or f"there are {', '.join(DEFAULTS)}")
+            raise UsageError(
+                f"--faults {item}: no such fault", suggest_name(str(name), DEFAULTS) or f"there are {', '.join(DEFAULTS)}"
+            )
         rate = DEFAULTS[name] if number is None else number
         if isinstance(rate, bool) or not isinstance(rate, int | float):
-            raise Mistake(f"--faults {item}: `{number}` is not a number", f"for example {name}={DEFAULTS[name]}")
+            raise UsageError(f"--faults {item}: `{number}` is not a number", f"for example {name}={DEFAULTS[name]}")
         limit = 1.0 if name in (*PROBABILITIES, "drift") else 1e9
         too_often = name in ("crash", "leader") and 0 < rate < MIN_INTERVAL
         if not 0 <= rate <= limit or (name == "loss" and rate == 1.0) or too_often:
-            raise Mistake(f"--faults {item}: out of range", f"for example {name}={DEFAULTS[name]}")
+            raise UsageError(f"--faults {item}: out of range", f"for example {name}={DEFAULTS[name]}")
         found = replace(found, **{name: rate})
     return found

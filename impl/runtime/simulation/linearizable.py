@@ -10,28 +10,28 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from spectrace.checker.conformance.logs.lines import Line
+from spectrace.checker.conformance.logs.lines import LogLine
 from spectrace.checker.conformance.objects import histories
-from spectrace.checker.conformance.objects.linearize import Part
-from spectrace.impl.runtime.simulation.clients import Operation
-from spectrace.impl.runtime.store.kv import Command, Machine
+from spectrace.checker.conformance.objects.linearize import Subhistory
+from spectrace.impl.runtime.simulation.clients import ClientOperation
+from spectrace.impl.runtime.store.kv import Command, StateMachine
 from spectrace.impl.runtime.wire import ENCODER
 
 MAX_CONFIGURATIONS = 200_000  # explored by the search
 
 
-class Store:
-    """The store as `Part` needs it: maps a state and an operation to the next states.  States and operations are numbered."""
+class StoreModel:
+    """The store as `Subhistory` needs it: maps a state and an operation to the next states.  States and operations are numbered."""
 
     def __init__(self) -> None:
         self.numbers: dict[bytes, int] = {}
         self.states: list[dict[str, Any]] = []
         self.known: dict[bytes, int] = {}
-        self.calls: list[histories.Operation] = []
+        self.calls: list[histories.ClientOperation] = []
         self.reached: dict[tuple[int, int], tuple[int, ...]] = {}
         self.initial = [self._number({})]
 
-    def operation(self, o: histories.Operation) -> int:
+    def operation(self, o: histories.ClientOperation) -> int:
         key = ENCODER.encode([o.f, o.given, o.answer if o.known else None, o.known])
         if key not in self.known:
             self.known[key] = len(self.calls)
@@ -49,7 +49,7 @@ class Store:
         return found
 
     def _after(self, s: int, c: int) -> tuple[int, ...]:
-        o, machine = self.calls[c], Machine()
+        o, machine = self.calls[c], StateMachine()
         machine.pairs = dict(self.states[s])
         answer = machine.apply(Command("one", 1, o.f, o.given))
         return (self._number(machine.pairs),) if not o.known or answer == o.answer else ()
@@ -66,29 +66,29 @@ class Store:
         return self.numbers[key]
 
 
-def unexplained(history: Iterable[Operation]) -> Operation | None:
+def find_nonlinearizable(history: Iterable[ClientOperation]) -> ClientOperation | None:
     """An operation whose answer no order explains; None if the history is linearizable, or too large to decide."""
     operations = sorted(history, key=lambda o: o.invoked)
     if any(o.op == "txn" for o in operations):
         return _unexplained(operations)
-    parts: dict[Any, list[Operation]] = {}
+    parts: dict[Any, list[ClientOperation]] = {}
     for o in operations:
         parts.setdefault(o.args[0], []).append(o)
     return next(filter(None, map(_unexplained, parts.values())), None)
 
 
-def _unexplained(operations: list[Operation]) -> Operation | None:
-    """`unexplained` for the operations on one object, sorted by call time."""
+def _unexplained(operations: list[ClientOperation]) -> ClientOperation | None:
+    """`find_nonlinearizable` for the operations on one object, sorted by call time."""
     times = sorted({t for o in operations for t in (o.invoked, o.returned) if t is not None})
     place = {t: 2 * i for i, t in enumerate(times)}
-    part = Part(Store(), [_converted(o, place) for o in operations])
+    part = Subhistory(StoreModel(), [_converted(o, place) for o in operations])
     result = part.search(MAX_CONFIGURATIONS)
     return operations[part.levels[result.level].number] if result.verdict == "reject" else None
 
 
-def _converted(o: Operation, place: dict[float, int]) -> histories.Operation:
+def _converted(o: ClientOperation, place: dict[float, int]) -> histories.ClientOperation:
     ret = histories.NEVER if o.returned is None else place[o.returned] + 1
-    return histories.Operation(o.op, None, o.args, o.client, place[o.invoked], Line("", 0, {}), o.result, True, ret)
+    return histories.ClientOperation(o.op, None, o.args, o.client, place[o.invoked], LogLine("", 0, {}), o.result, True, ret)
 
 
-__all__ = ["unexplained"]
+__all__ = ["find_nonlinearizable"]

@@ -7,15 +7,15 @@ from typing import Any
 
 from rich.text import Text
 
-from spectrace.checker.answer import Answer, styled
+from spectrace.checker.answer import CommandResult, to_lines
 from spectrace.checker.report import endless
 from spectrace.checker.report import text as report
-from spectrace.checker.report.names import Namer
-from spectrace.checker.report.trace import Plain
+from spectrace.checker.report.names import TraceNamer
+from spectrace.checker.report.trace import JsonEncoder
 from spectrace.checker.verdict import Trace
-from spectrace.impl.runtime.plan import Plan
+from spectrace.impl.runtime.plan import ClusterPlan
 from spectrace.impl.runtime.simulation.shadow import Shadow
-from spectrace.impl.runtime.simulation.simulator import Outcome
+from spectrace.impl.runtime.simulation.simulator import RunOutcome
 
 MAX_LINE = 400  # characters of a line that shows a step
 VERDICTS = {  # kind of a finding → verdict
@@ -36,7 +36,7 @@ EVENTS = {  # event in a record → its name in the text, for one and for severa
 
 
 @dataclass
-class Run(Answer):
+class Run(CommandResult):
     """The result of a simulated run.
 
     verdict: "nothing_found", "violated", "spec_fault", or "diverged" (a node did what the spec does not allow).
@@ -53,8 +53,8 @@ class Run(Answer):
     unchecked: list[str]
     bug: str | None
     recorded: str | None
-    plan: Plan = field(repr=False)
-    outcome: Outcome = field(repr=False)
+    plan: ClusterPlan = field(repr=False)
+    outcome: RunOutcome = field(repr=False)
 
     def lines(self) -> list[str]:
         o, instance = self.outcome, self.plan.nodes.instance
@@ -65,23 +65,23 @@ class Run(Answer):
             "diverged": f"a node does what the spec does not do, after {seconds}: {self.message}",
             "spec_fault": f"spec fault: {self.message}{place}",
         }
-        events = "".join(f", {report.count(o.counts[e], *names)}" for e, names in EVENTS.items() if o.counts[e])
+        events = "".join(f", {report.format_count(o.counts[e], *names)}" for e, names in EVENTS.items() if o.counts[e])
         bug = f"; with the bug {self.bug}" if self.bug else ""
         lines: list[str | Text] = [f"{instance.model.name} · {instance.name}: {', '.join(self.plan.addresses)}"]
-        lines += [verdicts[self.verdict], f"  {report.count(o.steps, 'step')}{events}; seed {o.seed}{bug}"]
+        lines += [verdicts[self.verdict], f"  {report.format_count(o.steps, 'step')}{events}; seed {o.seed}{bug}"]
         lines += [f"  {name} was reached by step {n:,}" for name, n in o.witnesses.items()]
         if self.unchecked:
             lines.append(f"  not checked, as it needs too many or too large values: {', '.join(self.unchecked)}")
         lines += [f"  {line}" for line in endless.skipped_lines(instance)]
         if self.recorded:
             lines.append(f"  recorded in {self.recorded}")
-        return styled([*lines, *self._behaviour()])
+        return to_lines([*lines, *self._behaviour()])
 
     def _behaviour(self) -> list[Text]:
         """The last steps, as `check` shows a trace."""
         if not self.trace:
             return []
-        first, *steps = report.trace(self.plan.nodes.instance, self.trace)
+        first, *steps = report.format_trace(self.plan.nodes.instance, self.trace)
         taken = self.outcome.steps - len(self.plan.addresses)  # without the starts of the nodes
         if taken > len(self.trace):
             first = Text(f"the last {len(self.trace)} steps, of {taken:,}; before them")
@@ -91,13 +91,15 @@ class Run(Answer):
         return bool(self.trace)
 
     def draw(self, form: str = "html") -> str:
-        from spectrace.checker.report.pictures.behaviour import Behaviour, of_trace
-        from spectrace.checker.report.pictures.formats import drawn
+        from spectrace.checker.report.pictures.behaviour import Diagram, diagram_from_trace
+        from spectrace.checker.report.pictures.formats import render_diagram
 
         instance, (title, claim, *facts) = self.plan.nodes.instance, self.lines()
         if not self.trace:
-            return drawn(Behaviour(title, claim, self.verdict != "nothing_found", facts), form)
-        return drawn(of_trace(instance, self.trace, title=title, claim=claim, wrong=True, facts=facts[:1]), form)
+            return render_diagram(Diagram(title, claim, self.verdict != "nothing_found", facts), form)
+        return render_diagram(
+            diagram_from_trace(instance, self.trace, title=title, claim=claim, wrong=True, facts=facts[:1]), form
+        )
 
     def data(self) -> dict[str, Any]:
         o, instance = self.outcome, self.plan.nodes.instance
@@ -118,11 +120,11 @@ class Run(Answer):
             "witnesses": o.witnesses,
             "unchecked": self.unchecked,
             "recorded": self.recorded,
-            "trace": Plain(instance).trace(self.trace),
+            "trace": JsonEncoder(instance).trace(self.trace),
         }
 
 
-def result_of(plan: Plan, outcome: Outcome, shadow: Shadow | None, bug: str | None, recorded: str | None) -> Run:
+def result_of(plan: ClusterPlan, outcome: RunOutcome, shadow: Shadow | None, bug: str | None, recorded: str | None) -> Run:
     """The result of a run that `shadow` followed."""
     finding, fault = outcome.finding, outcome.fault
     verdict = "spec_fault" if fault else VERDICTS[finding.kind] if finding else "nothing_found"
@@ -137,7 +139,7 @@ def result_of(plan: Plan, outcome: Outcome, shadow: Shadow | None, bug: str | No
         property=finding.name if finding and verdict == "violated" else None,
         message=message,
         place=plan.nodes.instance.model.place(node) if node else None,
-        trace=Namer(plan.nodes.instance).trace(shadow.behaviour()) if shadow and in_spec else None,
+        trace=TraceNamer(plan.nodes.instance).trace(shadow.behaviour()) if shadow and in_spec else None,
         unchecked=shadow.unchecked() if shadow else [],
         bug=bug,
         recorded=recorded,

@@ -7,13 +7,13 @@ from __future__ import annotations
 
 from collections import deque
 
-from spectrace.checker.conformance.following.follow import Finding, Follower, NotEnabled
-from spectrace.checker.core.meaning import Fault, State
+from spectrace.checker.conformance.following.follow import Follower, NotEnabled, PropertyFinding
+from spectrace.checker.core.meaning import EvaluationError, State
 from spectrace.checker.core.values import Rec, Value
 from spectrace.checker.report.display import Display
 from spectrace.checker.verdict import Step, Trace
 from spectrace.impl.runtime.core import Ready
-from spectrace.impl.runtime.plan import Plan
+from spectrace.impl.runtime.plan import ClusterPlan
 
 REPORTED_STEPS = 12  # last steps that are kept for the report of a violation
 
@@ -25,14 +25,14 @@ class Divergence(Exception):
 class Shadow(Follower):
     """The whole spec, in the same state as the nodes of a run."""
 
-    def __init__(self, plan: Plan) -> None:
+    def __init__(self, plan: ClusterPlan) -> None:
         super().__init__(plan.nodes.instance, len(plan.addresses))
         self.plan, self.display = plan, Display(plan.nodes.instance)
         self.steps = {id(s.action): s for s in self.compiled.steps}
         self.logged = set(self.instance.messages)
         self.recent: deque[tuple[State, Ready, Rec | None, list[Rec], State]] = deque(maxlen=REPORTED_STEPS)
 
-    def step(self, ready: Ready) -> Finding | None:
+    def step(self, ready: Ready) -> PropertyFinding | None:
         """Takes the step of a node, and returns the property that is violated after it, if any.  Raises Divergence."""
         action, me = ready.action.action, self.plan.addresses[ready.node].identity
         if action.kind == "start":
@@ -46,8 +46,8 @@ class Shadow(Follower):
             raise Divergence(f"{ready.node}: {action.name}: nobody has sent {what} to it, or it was received before")
         try:
             sent = self.take(step, me, ready.params, received, lambda site: next(choices)[1])
-        except Fault as fault:
-            return Finding("fault", action.name, fault.text, fault)
+        except EvaluationError as fault:
+            return PropertyFinding("fault", action.name, fault.text, fault)
         except NotEnabled:
             raise Divergence(f"{ready.node}: {action.name} is not enabled in the spec") from None
         self.recent.append((before, ready, received, sent, self.state))
@@ -83,4 +83,4 @@ class Shadow(Follower):
         return bool(self.plan.receivers(m.name, m.values[len(decl.payload.fields)] if decl.to else None))
 
 
-__all__ = ["Divergence", "Finding", "Shadow"]
+__all__ = ["Divergence", "PropertyFinding", "Shadow"]

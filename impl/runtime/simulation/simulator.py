@@ -15,16 +15,16 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.checker.core.meaning import Fault
+from spectrace.checker.core.meaning import EvaluationError
 from spectrace.impl.runtime.core import Core, Ready, SpecFault
-from spectrace.impl.runtime.plan import Address, Envelope, Plan
+from spectrace.impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace.impl.runtime.protocol import Snapshot
 from spectrace.impl.runtime.records.record import Recorder
-from spectrace.impl.runtime.records.states import States
-from spectrace.impl.runtime.simulation.clients import Client, LockMonitor, store
-from spectrace.impl.runtime.simulation.faults import Faults
-from spectrace.impl.runtime.simulation.linearizable import unexplained
-from spectrace.impl.runtime.simulation.shadow import Divergence, Finding, Shadow
+from spectrace.impl.runtime.records.states import StateCollector
+from spectrace.impl.runtime.simulation.clients import LockMonitor, SimulatedClient, store_workload
+from spectrace.impl.runtime.simulation.faults import FaultRates
+from spectrace.impl.runtime.simulation.linearizable import find_nonlinearizable
+from spectrace.impl.runtime.simulation.shadow import Divergence, PropertyFinding, Shadow
 from spectrace.impl.runtime.store.kv import Command, Replica
 from spectrace.impl.runtime.store.locks import Script
 
@@ -34,7 +34,7 @@ MAX_STEPS = 1000  # steps of one node at one instant; more are a loop of eager a
 
 
 @dataclass
-class Node:
+class SimulatedNode:
     """A node, its disk and its timers.  `core` is None while it is down.  `writing`: a step that is not synced yet."""
 
     address: Address
@@ -51,7 +51,7 @@ class Node:
 
 
 @dataclass
-class Outcome:
+class RunOutcome:
     """The result of a run.  `finding`: a violated property or a divergence; `fault`: a spec fault; `leaderless`: seconds from a
     crash of the leader until another node led; `latencies`: seconds until clients were answered."""
 
@@ -59,35 +59,35 @@ class Outcome:
     seconds: float = 0.0
     steps: int = 0
     counts: Counter[str] = field(default_factory=Counter)
-    finding: Finding | None = None
+    finding: PropertyFinding | None = None
     fault: SpecFault | None = None
     witnesses: dict[str, int] = field(default_factory=dict)
     leaderless: list[float] = field(default_factory=list)
     latencies: list[float] = field(default_factory=list)
 
 
-class Simulation:
+class Simulator:
     """One run.  `shadow`: checks the properties of the spec (None: they are not checked).  `clients`: how many use the
     key-value store, each with `workload`."""
 
-    make_core, make_replica, make_client = Core, Replica, Client  # bugs.py replaces them
+    make_core, make_replica, make_client = Core, Replica, SimulatedClient  # bugs.py replaces them
 
     def __init__(
         self,
-        plan: Plan,
+        plan: ClusterPlan,
         seed: int,
-        faults: Faults,
+        faults: FaultRates,
         recorder: Recorder | None = None,
         shadow: Shadow | None = None,
         clients: int = 0,
-        workload: Callable[[Client], Script] = store,
+        workload: Callable[[SimulatedClient], Script] = store_workload,
     ) -> None:
         self.plan, self.faults, self.recorder, self.shadow = plan, faults, recorder, shadow
         self.rng = random.Random(seed)
         self.now, self.end, self.number = 0.0, 0.0, 0
         self.queue: list[tuple[float, int, Callable[..., None], tuple[Any, ...]]] = []
         drift = faults.drift
-        self.nodes = {a.name: Node(a, 1 + self.rng.uniform(-drift, drift)) for a in plan.addresses.values()}
+        self.nodes = {a.name: SimulatedNode(a, 1 + self.rng.uniform(-drift, drift)) for a in plan.addresses.values()}
         self.sides: dict[str, int] = {}  # node → its side of the current partition; empty without one
         self.channels: dict[tuple[str, str], deque[Envelope]] = {}
         timed = {p.name: [(n, plan.protocol.timer(n)) for n in p.spontaneous] for p in plan.nodes.processes.values()}
@@ -97,15 +97,15 @@ class Simulation:
         self.resets = {
             (p, by): [n for n, t in timers if by in t.resets] for p, timers in timed.items() for _, t in timers for by in t.resets
         }
-        self.outcome = Outcome(seed)
+        self.outcome = RunOutcome(seed)
         sources = [random.Random(self.rng.getrandbits(64)) for _ in range(clients)]
         self.clients = [self.make_client(f"client{i}", self, rng, workload) for i, rng in enumerate(sources, 1)]
         self.monitor = LockMonitor(self.clients, self.violated)
-        self.states: States | None = None  # set by a caller that wants all states
+        self.states: StateCollector | None = None  # set by a caller that wants all states
         self.former_leaders: set[str] = set()  # the leaders at the last leader crash; cleared when another node leads
         self.leader_crashed_at = 0.0  # time of that crash
 
-    def run(self, duration: float) -> Outcome:
+    def run(self, duration: float) -> RunOutcome:
         """Runs for some simulated seconds, or until a property is violated."""
         self.end = duration
         if self.recorder:
@@ -124,10 +124,10 @@ class Simulation:
                 act(*args)
         except SpecFault as fault:
             self.outcome.fault = fault
-        except Fault as fault:  # in `decided` or `leads`
+        except EvaluationError as fault:  # in `decided` or `leads`
             self.outcome.fault = SpecFault(self.plan.nodes.instance.model.name, "a definition", fault)
         except Divergence as why:
-            self.outcome.finding = Finding("divergence", "the spec", str(why))
+            self.outcome.finding = PropertyFinding("divergence", "the spec", str(why))
         finally:
             if self.recorder:
                 self.recorder.flush()
@@ -142,13 +142,13 @@ class Simulation:
         """Checks the properties that need the complete run."""
         if self.shadow and not self.outcome.finding:
             self.outcome.finding = self.shadow.end()
-        if not self.outcome.finding and (bad := unexplained(o for c in self.clients for o in c.history)):
+        if not self.outcome.finding and (bad := find_nonlinearizable(o for c in self.clients for o in c.history)):
             asked = f"{bad.client}: {bad.op} {' '.join(map(str, bad.args))}"
             self.violated("Linearizable", f"{asked}: nothing explains the answer {bad.result}")
 
     def violated(self, name: str, text: str) -> None:
         """Records that clients saw a guarantee of the store violated."""
-        self.outcome.finding = self.outcome.finding or Finding("service", name, text)
+        self.outcome.finding = self.outcome.finding or PropertyFinding("service", name, text)
 
     def after(self, delay: float, act: Callable[..., None], *args: Any) -> None:
         """Schedules a call."""
@@ -163,7 +163,7 @@ class Simulation:
 
     # nodes
 
-    def start(self, node: Node) -> None:
+    def start(self, node: SimulatedNode) -> None:
         """Starts a node, from its disk if it has run before."""
         node.boots += 1
         node.core = self.make_core(self.plan, node.address, random.Random(self.rng.getrandbits(64)))
@@ -177,14 +177,14 @@ class Simulation:
         for name in node.core.process.spontaneous:
             self._arm(node, name)
 
-    def _stored(self, node: Node) -> dict[str, Any] | None:
+    def _stored(self, node: SimulatedNode) -> dict[str, Any] | None:
         """The variables for a restart: durable ones from the disk, volatile ones None."""
         if node.disk is None:
             return None
         volatile = [v for v in self.plan.process(node.address).vars if v not in node.disk]
         return {**dict.fromkeys(volatile), **node.disk}
 
-    def work(self, node: Node) -> None:
+    def work(self, node: SimulatedNode) -> None:
         """Takes all steps of a node that are possible now."""
         for _ in range(MAX_STEPS):
             core = node.core
@@ -203,7 +203,7 @@ class Simulation:
                 return ready
         return None
 
-    def _take(self, node: Node, ready: Ready, work: bool = True) -> None:
+    def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
         """Persists a step, then completes it.  `work`: if there is nothing to persist, go on at once with the node's next
         steps (after a sync it always does)."""
         if ready.persist:
@@ -214,17 +214,17 @@ class Simulation:
             if work:
                 self.work(node)
 
-    def sync_time(self, node: Node) -> float:
+    def sync_time(self, node: SimulatedNode) -> float:
         """Seconds until a step is on disk."""
         return self.rng.uniform(0.0002, 0.004)
 
-    def _synced(self, node: Node, ready: Ready) -> None:
+    def _synced(self, node: SimulatedNode, ready: Ready) -> None:
         if node.writing is ready:
             node.writing = None
             self._complete(node, ready)
             self.work(node)
 
-    def _complete(self, node: Node, ready: Ready, send: bool = True) -> None:
+    def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
         """Called once a step is on disk: records and checks it, and sends its messages."""
         node.disk = {**(node.disk or {}), **ready.persist}
         node.clock = ready.clock
@@ -262,7 +262,7 @@ class Simulation:
 
     # timers
 
-    def _arm(self, node: Node, name: str) -> None:
+    def _arm(self, node: SimulatedNode, name: str) -> None:
         timer = self.plan.protocol.timer(name)
         if timer.eager or self.plan.protocol.needs_client(name):
             return
@@ -270,7 +270,7 @@ class Simulation:
         node.timers[name] = self.number
         self.after(self.rng.uniform(timer.low, timer.high) * node.clock_rate, self._expire, node, name, self.number)
 
-    def _expire(self, node: Node, name: str, number: int) -> None:
+    def _expire(self, node: SimulatedNode, name: str, number: int) -> None:
         if node.core is None or node.timers.get(name) != number:
             return
         self._arm(node, name)
@@ -283,7 +283,7 @@ class Simulation:
         if not node.writing:
             self._attempt(node, name, attempts)
 
-    def _attempt(self, node: Node, name: str, attempts: list[dict[str, Any]]) -> None:
+    def _attempt(self, node: SimulatedNode, name: str, attempts: list[dict[str, Any]]) -> None:
         """Tries an action with each of these parameters, after the disk has synced the step before."""
         for n, known in enumerate(attempts):
             if node.core is None:
@@ -295,7 +295,7 @@ class Simulation:
             if ready is not None:
                 self._take(node, ready)
 
-    def _pulses(self, node: Node) -> dict[Any, Any]:
+    def _pulses(self, node: SimulatedNode) -> dict[Any, Any]:
         """The pulses of the peers that run and can be reached."""
         pulse, out = self.plan.protocol.pulse, {}
         for a in self.plan.peers(node.address):
@@ -380,7 +380,7 @@ class Simulation:
             self.former_leaders, self.leader_crashed_at = {n.address.name for n in leaders}, self.now
             self.crash(self.rng.choice(leaders))
 
-    def leads(self, node: Node) -> bool:
+    def leads(self, node: SimulatedNode) -> bool:
         """Does this node lead the others?"""
         if node.core is None:
             return False
@@ -390,12 +390,12 @@ class Simulation:
         service = self.plan.protocol.service
         return service is not None and service.accepts(node.core.process) and service.ready(state, me)
 
-    def crash(self, node: Node) -> None:
+    def crash(self, node: SimulatedNode) -> None:
         """Stops a node at once, and restarts it some time later."""
         self.stop(node)
         self.after(self.rng.expovariate(1 / self.faults.outage), self._restart, node)
 
-    def stop(self, node: Node) -> None:
+    def stop(self, node: SimulatedNode) -> None:
         """Stops a node at once."""
         core, writing = node.core, node.writing
         assert core is not None
@@ -409,7 +409,7 @@ class Simulation:
         node.undelivered = [*inbox, *node.undelivered]
         self.note("crash", node.address.name)
 
-    def _restart(self, node: Node) -> None:
+    def _restart(self, node: SimulatedNode) -> None:
         if node.core is None:
             self.start(node)
 

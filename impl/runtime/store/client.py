@@ -16,13 +16,13 @@ from typing import Any
 
 import msgspec
 
-from spectrace.checker.errors import Unanswered
-from spectrace.checker.settings import Mistake
-from spectrace.impl.runtime.folder import stored
+from spectrace.checker.errors import NoReplyError
+from spectrace.checker.settings import UsageError
+from spectrace.impl.runtime.folder import read_config
 from spectrace.impl.runtime.protocol import COMMAND_BYTES
 from spectrace.impl.runtime.store.kv import EXPIRED, session_name
 from spectrace.impl.runtime.store.locks import Script
-from spectrace.impl.runtime.wire import CLIENT, DECODER, frame
+from spectrace.impl.runtime.wire import CLIENT, DECODER, encode_frame
 
 ANSWER_TIMEOUT = 1.0  # seconds for the answer of one node
 RETRY_INTERVAL = 0.05  # seconds between two nodes
@@ -34,12 +34,12 @@ class RefusedByNode(Exception):
 
 
 class Session:
-    """A session with the cluster in a folder.  `limit`: seconds for each command.  Raises Mistake if there is no cluster."""
+    """A session with the cluster in a folder.  `limit`: seconds for each command.  Raises UsageError if there is no cluster."""
 
     def __init__(self, folder: Path, limit: float = 10.0) -> None:
-        cluster = stored(folder)
+        cluster = read_config(folder)
         if cluster is None:
-            raise Mistake(f"{folder} has no running cluster", "start one: spectrace run SPEC --data DIR")
+            raise UsageError(f"{folder} has no running cluster", "start one: spectrace run SPEC --data DIR")
         self.folder, self.limit = folder, limit
         self.endpoints = list(cluster.endpoints.values())
         self.nodes: Iterator[tuple[str, int]] = cycle(self.endpoints)
@@ -54,19 +54,19 @@ class Session:
         self.leader_asked = float("-inf")  # when the leader was asked last
 
     def ask(self, op: str, *args: Any) -> Any:
-        """Executes a command and returns its answer.  Raises Mistake if it was not executed, Unanswered if that is unknown."""
+        """Executes a command and returns its answer.  Raises UsageError if it was not executed, Unanswered if that is unknown."""
         self.number += 1
         if self.session is None:
             self._begin()
         while True:
             request = [self.session, self.number, op, *args]
             if len(msgspec.msgpack.encode(request)) >= COMMAND_BYTES:
-                raise Mistake(f"a request of more than {COMMAND_BYTES} bytes")
+                raise UsageError(f"a request of more than {COMMAND_BYTES} bytes")
             try:
                 return self._answer(request)
             except RefusedByNode as why:
                 if str(why) != EXPIRED.why:
-                    raise Mistake(str(why)) from None
+                    raise UsageError(str(why)) from None
                 self._begin()
 
     def _begin(self) -> None:
@@ -74,13 +74,13 @@ class Session:
         try:
             self.session = session_name(self.name, self._answer([self.name, 0, "begin"]))
         except RefusedByNode as why:
-            raise Mistake(str(why)) from None
+            raise UsageError(str(why)) from None
         if not self.leader:  # a node that executes commands need not accept them
             self.close()
             self.nodes = cycle(self.endpoints)
 
     def _answer(self, request: list[Any]) -> Any:
-        """Asks nodes until one answers.  Raises RefusedByNode, Mistake, Unanswered."""
+        """Asks nodes until one answers.  Raises RefusedByNode, UsageError, NoReplyError."""
         self.accepted = self.unknown = 0
         self.leader_asked, why = float("-inf"), ""
         begun = time.monotonic()
@@ -97,15 +97,15 @@ class Session:
                 if not self.unknown and self.accepted <= expired:  # no earlier attempt can have been executed
                     raise
                 if expired:
-                    raise Unanswered(f"{refused}, and the request may have been executed before") from None
+                    raise NoReplyError(f"{refused}, and the request may have been executed before") from None
             self.close()
             if not self.connected and time.monotonic() - begun > CONNECT_TIMEOUT:
-                raise Mistake(f"no node of {self.folder} can be reached", "start the cluster: spectrace run SPEC --data DIR")
+                raise UsageError(f"no node of {self.folder} can be reached", "start the cluster: spectrace run SPEC --data DIR")
             time.sleep(RETRY_INTERVAL)
         hint = "is the cluster running, and a majority of it?"
         if request[1] and (self.accepted or self.unknown):
-            raise Unanswered(f"no answer in {self.limit:g} seconds{why}; the request may have been executed, or still be", hint)
-        raise Mistake(f"no node takes the request in {self.limit:g} seconds", hint)
+            raise NoReplyError(f"no answer in {self.limit:g} seconds{why}; the request may have been executed, or still be", hint)
+        raise UsageError(f"no node takes the request in {self.limit:g} seconds", hint)
 
     def close(self) -> None:
         """Closes the connection to the node that answered last."""
@@ -144,7 +144,7 @@ class Session:
             self.executor = socket.create_connection(next(self.nodes), ANSWER_TIMEOUT)
             self.connected = True
             self.executor.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            self.executor.sendall(frame(CLIENT))
+            self.executor.sendall(encode_frame(CLIENT))
         done, result = self._exchange(self.executor, request)
         if result and not done and not self.leader:
             self.leader, self.executor = self.executor, None
@@ -155,7 +155,7 @@ class Session:
         reply."""
         node.settimeout(ANSWER_TIMEOUT)
         self.unknown += 1
-        node.sendall(frame(request))
+        node.sendall(encode_frame(request))
         while True:
             try:
                 number, done, result = DECODER.decode(_receive_exactly(node, int.from_bytes(_receive_exactly(node, 4), "big")))

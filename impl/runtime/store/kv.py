@@ -23,7 +23,7 @@ import msgspec
 
 from spectrace.checker.conformance.records.clients import began
 from spectrace.checker.core.values import Id, Value
-from spectrace.checker.engines.python.node import Process
+from spectrace.checker.engines.python.node import CompiledProcess
 from spectrace.checker.fast_dataclass import dataclass
 from spectrace.impl.runtime.core import Core, Ready
 from spectrace.impl.runtime.protocol import COMMAND_BYTES, SESSIONS, Service
@@ -50,13 +50,13 @@ class Command:
 
 
 @dataclass(frozen=True)
-class Refused:
+class Refusal:
     """The answer to a command that was not executed."""
 
     why: str
 
 
-EXPIRED = Refused("the session has expired, as others were served since")
+EXPIRED = Refusal("the session has expired, as others were served since")
 
 
 def session_name(name: str, executed: int) -> str:
@@ -64,7 +64,7 @@ def session_name(name: str, executed: int) -> str:
     return f"{name}@{executed}"
 
 
-def valid(c: Command) -> bool:
+def is_valid_request(c: Command) -> bool:
     """Are operation and arguments as `Command` describes them?"""
     match c.op, c.args:
         case ("get", (str(),)) | ("put", (str(), _)) | ("cas", (str(), _, _)):
@@ -82,7 +82,7 @@ def _valid_operation(x: Any) -> bool:
     return False
 
 
-def as_value(c: Command, sort: str) -> Id:
+def encode_command(c: Command, sort: str) -> Id:
     """A command as an identity of a sort.  Raises ValueError if it is too long."""
     data = b"\x01" + ENCODER.encode([c.session, c.number, c.op, *c.args])
     if len(data) > COMMAND_BYTES:
@@ -90,7 +90,7 @@ def as_value(c: Command, sort: str) -> Id:
     return Id(sort, int.from_bytes(data, "big"))
 
 
-def as_command(v: Value) -> Command | None:
+def decode_command(v: Value) -> Command | None:
     """The command that an identity stands for; None if it stands for none."""
     data = v.index.to_bytes((v.index.bit_length() + 7) // 8, "big")
     try:
@@ -101,7 +101,7 @@ def as_command(v: Value) -> Command | None:
     return Command(session, number, op, tuple(args)) if known else None
 
 
-class Machine:
+class StateMachine:
     """The replicated state machine.  `max_sessions`: sessions that it remembers."""
 
     def __init__(self, max_sessions: int = SESSIONS) -> None:
@@ -130,7 +130,7 @@ class Machine:
         return answer
 
     def _execute(self, c: Command) -> Any:
-        if not valid(c):
+        if not is_valid_request(c):
             return None
         match c.op, c.args:
             case "get", (key,):
@@ -157,9 +157,9 @@ class Machine:
 class Replica:
     """The state machine of one node, and the clients that wait for its answers.  After a crash it is rebuilt from the log."""
 
-    make_machine = Machine
+    make_machine = StateMachine
 
-    def __init__(self, service: Service, process: Process) -> None:
+    def __init__(self, service: Service, process: CompiledProcess) -> None:
         self.service, self.machine = service, self.make_machine()
         self.applied = 0  # entries of the log so far
         self.accepts, self.executes = service.accepts(process), service.executes(process)
@@ -179,7 +179,7 @@ class Replica:
             return True
         ready = None
         if self.ready(core):
-            ready = core.attempt(self.service.action, {self.service.param: as_value(c, self.service.sort)})
+            ready = core.attempt(self.service.action, {self.service.param: encode_command(c, self.service.sort)})
             ready = ready and replace(ready, request=(c.session, c.number))
         waits = self.executes and (ready is not None or not self.accepts)
         if waits:
@@ -190,7 +190,7 @@ class Replica:
         """Executes the newly committed commands and answers their clients."""
         for v in self.service.committed(state, self.applied) if self.executes else ():
             self.applied += 1
-            c = as_command(v) if v is not None else None
+            c = decode_command(v) if v is not None else None
             if c is not None:
                 result = self.machine.apply(c)
                 answer = self.waiting.pop((c.session, c.number), None)
@@ -198,4 +198,4 @@ class Replica:
                     answer(result)
 
 
-__all__ = ["EXPIRED", "Command", "Machine", "Refused", "Replica", "as_command", "as_value", "session_name"]
+__all__ = ["EXPIRED", "Command", "Refusal", "Replica", "StateMachine", "decode_command", "encode_command", "session_name"]

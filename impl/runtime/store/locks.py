@@ -41,7 +41,7 @@ class Lease:
         return now < self.until
 
 
-def fence(name: str, token: int) -> list[Any]:
+def fencing_condition(name: str, token: int) -> list[Any]:
     """A condition for transactions: the lock has not been granted again since this token."""
     return [f"lock/{name}", token]
 
@@ -50,7 +50,7 @@ def acquire(name: str, owner: str, ttl: float, clock: Callable[[], float], timeo
     """Takes a lock.  Returns a Lease, or None if another client held the lock until the timeout."""
     begun, seen, since = clock(), None, 0.0
     while True:
-        token, lease = yield read(name)
+        token, lease = yield read_request(name)
         now = clock()
         if (token, lease) != seen:
             seen, since = (token, lease), now
@@ -64,7 +64,7 @@ def acquire(name: str, owner: str, ttl: float, clock: Callable[[], float], timeo
             yield RETRY_INTERVAL
 
 
-def read(name: str) -> Request:
+def read_request(name: str) -> Request:
     """The request for the token and the lease of a lock."""
     return "txn", ([], [["get", f"lock/{name}"], ["get", f"lease/{name}"]])
 
@@ -80,14 +80,14 @@ def renew(lease: Lease, clock: Callable[[], float]) -> Script:
     """Returns the Lease with its full time again; None if the lock was released or granted to another client."""
     now, (owner, ttl, renewals) = clock(), lease.stored
     mine = (owner, ttl, renewals + 1)
-    conditions = [fence(lease.name, lease.token), [f"lease/{lease.name}", list(lease.stored)]]
+    conditions = [fencing_condition(lease.name, lease.token), [f"lease/{lease.name}", list(lease.stored)]]
     done = yield "txn", (conditions, [["put", f"lease/{lease.name}", list(mine)]])
     return Lease(lease.name, lease.token, now + ttl, mine) if done else None
 
 
 def renew_token(name: str, token: int, clock: Callable[[], float]) -> Script:
     """`renew` for a caller that has only the token."""
-    found, lease = yield read(name)
+    found, lease = yield read_request(name)
     if found != token or lease is None:
         return None
     return (yield from renew(Lease(name, token, clock(), (lease[0], lease[1], lease[2])), clock))
@@ -95,5 +95,5 @@ def renew_token(name: str, token: int, clock: Callable[[], float]) -> Script:
 
 def release(name: str, token: int) -> Script:
     """Releases a lock.  Returns False if it has been granted again since this token."""
-    done = yield "txn", ([fence(name, token)], [["put", f"lease/{name}", None]])
+    done = yield "txn", ([fencing_condition(name, token)], [["put", f"lease/{name}", None]])
     return done is not False

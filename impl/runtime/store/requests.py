@@ -6,9 +6,9 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from spectrace.checker.settings import Mistake, duration
+from spectrace.checker.settings import UsageError, parse_duration
 from spectrace.impl.runtime.store.client import Session
-from spectrace.impl.runtime.store.locks import acquire, fence, release, renew_token
+from spectrace.impl.runtime.store.locks import acquire, fencing_condition, release, renew_token
 
 USAGE = {  # operation → (number of its arguments, None: any; usage)
     "get": (1, "get KEY"),
@@ -24,25 +24,25 @@ Answer = tuple[Any, str]
 
 
 def perform(session: Callable[[], Session], words: list[str], ttl: str, wait: str) -> Answer:
-    """Executes a request.  Returns the answer (False if the store refused it) and its text.  Raises Mistake."""
+    """Executes a request.  Returns the answer (False if the store refused it) and its text.  Raises UsageError."""
     op, *args = words
     if op not in USAGE:
-        raise Mistake(f"`{op}` is no request", "; ".join(usage for _, usage in USAGE.values()))
+        raise UsageError(f"`{op}` is no request", "; ".join(usage for _, usage in USAGE.values()))
     count, usage = USAGE[op]
     if count not in (None, len(args)):
-        raise Mistake(f"`{' '.join(words)}` is no request", usage)
+        raise UsageError(f"`{' '.join(words)}` is no request", usage)
     match op:
         case "txn":
-            conditions, operations = transaction(args)
+            conditions, operations = parse_transaction(args)
             return _answer(session().ask("txn", conditions, operations))
         case "lock":
-            return _lock(session(), args[0], duration(ttl), duration(wait))
+            return _lock(session(), args[0], parse_duration(ttl), parse_duration(wait))
         case "renew" | "unlock":
-            name, number = args[0], token(args[1])
+            name, number = args[0], parse_token(args[1])
             script = release(name, number) if op == "unlock" else renew_token(name, number, time.monotonic)
             done = session().do(script)
             return bool(done), "ok" if done else "another token"
-    return _answer(session().ask(op, *map(value, args)))
+    return _answer(session().ask(op, *map(parse_value, args)))
 
 
 def _lock(session: Session, name: str, ttl: float, wait: float) -> Answer:
@@ -58,17 +58,17 @@ def _answer(answer: Any) -> Answer:
     return answer, ("ok" if answer else "another value") if isinstance(answer, bool) else str(answer)
 
 
-def value(word: str) -> str | None:
+def parse_value(word: str) -> str | None:
     return None if word == NONE else word
 
 
-def token(word: str) -> int:
+def parse_token(word: str) -> int:
     if not word.isdecimal():
-        raise Mistake(f"`{word}` is not a token", "`lock NAME` gives one, a number")
+        raise UsageError(f"`{word}` is not a token", "`lock NAME` gives one, a number")
     return int(word)
 
 
-def transaction(words: list[str]) -> tuple[list[Any], list[Any]]:
+def parse_transaction(words: list[str]) -> tuple[list[Any], list[Any]]:
     """The conditions and operations of a transaction."""
     conditions: list[Any] = []
     operations: list[Any] = []
@@ -77,17 +77,17 @@ def transaction(words: list[str]) -> tuple[list[Any], list[Any]]:
         for word in rest:
             match word:
                 case "if":
-                    conditions.append([next(rest), value(next(rest))])
+                    conditions.append([next(rest), parse_value(next(rest))])
                 case "held":
-                    conditions.append(fence(next(rest), token(next(rest))))
+                    conditions.append(fencing_condition(next(rest), parse_token(next(rest))))
                 case "get":
                     operations.append(["get", next(rest)])
                 case "put":
-                    operations.append(["put", next(rest), value(next(rest))])
+                    operations.append(["put", next(rest), parse_value(next(rest))])
                 case _:
-                    raise Mistake(f"`{word}` is no part of a transaction", USAGE["txn"][1])
+                    raise UsageError(f"`{word}` is no part of a transaction", USAGE["txn"][1])
     except StopIteration:
-        raise Mistake(f"`txn {' '.join(words)}` is cut off", USAGE["txn"][1]) from None
+        raise UsageError(f"`txn {' '.join(words)}` is cut off", USAGE["txn"][1]) from None
     return conditions, operations
 
 

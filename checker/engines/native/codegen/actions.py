@@ -13,30 +13,30 @@ from spectrace.checker.core import ir, types
 from spectrace.checker.core.layout import layout
 from spectrace.checker.core.operators.table import apply
 from spectrace.checker.core.packing import StateLayout
-from spectrace.checker.core.program import Site, StepCheck
-from spectrace.checker.core.traversal import assigned, reads, statements
+from spectrace.checker.core.program import ErrorSite, StepCheck
+from spectrace.checker.core.traversal import assigned_variables, reads, statements
 from spectrace.checker.engines.native.codegen import filter_memos, memos
-from spectrace.checker.engines.native.codegen.costs import ACTION_BUDGET, STEP_BUDGET, Costs, step_costs
-from spectrace.checker.engines.native.codegen.differences import Differences
-from spectrace.checker.engines.native.codegen.emit import UNROLLED_WORDS, Bit, Fn, Num, signed
-from spectrace.checker.engines.native.codegen.expressions import Env, Expressions
+from spectrace.checker.engines.native.codegen.costs import ACTION_BUDGET, STEP_BUDGET, CostModel, estimate_step_property_cost
+from spectrace.checker.engines.native.codegen.differences import StateDiff
+from spectrace.checker.engines.native.codegen.emit import UNROLLED_WORDS, Bit, FunctionBuilder, Num, signed
+from spectrace.checker.engines.native.codegen.expressions import Env, ExpressionEmitter
 from spectrace.checker.engines.native.codegen.filters import is_filter, write_filter
-from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.engines.native.codegen.module import ModuleBuilder
 from spectrace.checker.engines.native.codegen.operands import Mem, Val
-from spectrace.checker.engines.native.codegen.unaffected import unaffected
+from spectrace.checker.engines.native.codegen.unaffected import is_unaffected
 from spectrace.checker.engines.native.kernels.fields import NARROW_WORDS
 
 
-class Actions(Expressions):
+class ActionEmitter(ExpressionEmitter):
     """Statements: from a source state to successors in the output buffer."""
 
     def __init__(
         self,
-        fn: Fn,
-        module: Module,
+        fn: FunctionBuilder,
+        module: ModuleBuilder,
         state: StateLayout,
-        costs: Costs,
-        sites: dict[Site, int],
+        costs: CostModel,
+        sites: dict[ErrorSite, int],
         steps: tuple[StepCheck, ...] = (),
         bound: ir.Expr | None = None,
         settled: frozenset[ir.Assign] = frozenset(),
@@ -84,7 +84,7 @@ class Actions(Expressions):
                 self.block(rest, env, fail, k)
             case ir.LetStmt():
                 v = self.value(s.value, env)
-                v = self.snapshot(v) if self.dirty or assigned(rest) else self.loaded(v)
+                v = self.snapshot(v) if self.dirty or assigned_variables(rest) else self.loaded(v)
                 self.block(rest, {**env, s.name: v}, fail, k)
             case ir.Assign():
                 self._assign(s, env)
@@ -103,11 +103,11 @@ class Actions(Expressions):
         bad, go = self.fn.fresh("fault"), self.fn.fresh("go")
         self.branch(s.cond, go, bad, env)
         self.fn.label(bad)
-        self._fault(Site.of(s))
+        self._fault(ErrorSite.of(s))
         self.fn.jump(fail)
         self.fn.label(go)
 
-    def _fault(self, site: Site) -> None:
+    def _fault(self, site: ErrorSite) -> None:
         """Records the first fault of the call."""
         code = self.sites.setdefault(site, len(self.sites)) + 1
         old = self.fn.load("%event", 1)
@@ -154,7 +154,7 @@ class Actions(Expressions):
 
     def _if_stmt(self, s: ir.IfStmt, rest: tuple[ir.Stmt, ...], env: Env, fail: str, k: Callable[[Env], None]) -> None:
         chooses = any(isinstance(x, ir.Choose) for x in statements((s,)))
-        if not chooses and assigned((s,)):
+        if not chooses and assigned_variables((s,)):
             self._materialise()
         then, orelse, join = (self.fn.fresh(x) for x in ("then", "else", "join"))
         self.branch(s.cond, then, orelse, env)
@@ -173,7 +173,7 @@ class Actions(Expressions):
 
     def _for_all(self, s: ir.ForAll, env: Env, fail: str) -> None:
         cost = 2 + sum(map(self.costs, s.body))
-        if assigned((s,)):
+        if assigned_variables((s,)):
             self._materialise()
 
         def body(x: Val, more: str) -> None:
@@ -263,9 +263,9 @@ class Actions(Expressions):
         """Calls the function of a filter, unless it cannot remove anything."""
         key = ("filter", s)
         if key not in self.module.filters:
-            fn = Fn(f"filter{len(self.module.filters)}", filter_memos.PARAMETERS, "void", "nounwind", "internal")
+            fn = FunctionBuilder(f"filter{len(self.module.filters)}", filter_memos.PARAMETERS, "void", "nounwind", "internal")
             self.module.filters[key] = fn
-            inner = Expressions(fn, self.module, self.state, self.costs)
+            inner = ExpressionEmitter(fn, self.module, self.state, self.costs)
             inner.cur = "%row"
             slot = self.state.slots[s.var]
             write_filter(inner, s.value, Val(s.value.type, mem=Mem("%row", slot.word, slot.shift)), self.memo)
@@ -284,7 +284,7 @@ class Actions(Expressions):
     def _written_beside(self, f: ir.Assign) -> set[str]:
         """The variables written by the action, which may give the filter work to do.  Filters of the same set do not count."""
         if f.var not in self.written:
-            self.written[f.var] = assigned(s for s in self.body if not (is_filter(s) and s.var == f.var))
+            self.written[f.var] = assigned_variables(s for s in self.body if not (is_filter(s) and s.var == f.var))
         return self.written[f.var]
 
     def _changed(self, variables: Iterable[str]) -> Bit:
@@ -326,19 +326,19 @@ class Actions(Expressions):
 
     def _differs(self) -> Bit:
         """Does the successor differ from its source?  `%event` counts it either way."""
-        fn, masks = self.fn, self.state.mask(assigned(self.body))
+        fn, masks = self.fn, self.state.mask(assigned_variables(self.body))
         fn.store(fn.bin("add", fn.load("%event", 3), 1), "%event", 3)
-        return fn.icmp("ne", Differences(fn, self.cur, "%src", self.state.words).among(masks), 0)
+        return fn.icmp("ne", StateDiff(fn, self.cur, "%src", self.state.words).among(masks), 0)
 
     def _is_kept(self, new: str) -> Bit:
         """Is the successor kept?  A search with a memo drops self-loops, though `%event` still counts them.  In a wide state,
         jumps to `new` early if a one-word variable has changed."""
         fn = self.fn
         fn.store(fn.bin("add", fn.load("%event", 3), 1), "%event", 3)
-        written = [word for word, mask in enumerate(self.state.mask(assigned(self.body))) if mask]
+        written = [word for word, mask in enumerate(self.state.mask(assigned_variables(self.body))) if mask]
         if len(written) > UNROLLED_WORDS:
             return True
-        first = self._narrow_words(assigned(self.body))
+        first = self._narrow_words(assigned_variables(self.body))
         different = fn.zext(fn.new("icmp eq ptr %memo, null"))
         for i, word in enumerate([*first, *(word for word in written if word not in first)]):
             if i == len(first) > 0 and len(written) > NARROW_WORDS:
@@ -350,7 +350,7 @@ class Actions(Expressions):
     def _judge(self) -> None:
         """Checks the step properties from the source to the new row.  Short ones are inlined, so that LLVM can remove what the
         action does not affect; otherwise all actions call one shared function."""
-        if step_costs(self.steps, self.costs) > STEP_BUDGET:
+        if estimate_step_property_cost(self.steps, self.costs) > STEP_BUDGET:
             look, after = self.fn.fresh("look"), self.fn.fresh("after")
             self.fn.branch(self._changed(self._step_inputs) if self._step_inputs is not None else True, look, after)
             self.fn.label(look)
@@ -365,9 +365,11 @@ class Actions(Expressions):
     def _step_inputs(self) -> set[str] | None:
         """The variables that the step properties read and the action writes: a step that changes none of them needs no check.
         None if every step is checked: without a memo, or if a property may be false of a step that changes nothing."""
-        if not (self.memo and all(unaffected(p, set()) for p in self.steps)):
+        if not (self.memo and all(is_unaffected(p, set()) for p in self.steps)):
             return None
-        return {v for p in self.steps for e in (p.expr, *(c.cond for c in p.checks)) for v in reads(e)} & assigned(self.body)
+        return {v for p in self.steps for e in (p.expr, *(c.cond for c in p.checks)) for v in reads(e)} & assigned_variables(
+            self.body
+        )
 
     def judge(self) -> None:
         """Sets a bit in word 2 of `%event` for each step property that is false of the step from `cur` to `after`."""

@@ -9,26 +9,26 @@ from typing import Any
 from spectrace.checker.core.ir import Check, Expr, If
 from spectrace.checker.core.operators.table import FALSE, apply
 from spectrace.checker.core.packing import StateLayout, state_layout
-from spectrace.checker.core.program import Program, Site
+from spectrace.checker.core.program import ErrorSite, Program
 from spectrace.checker.core.traversal import reads, statements
 from spectrace.checker.engines.native.codegen import memos
-from spectrace.checker.engines.native.codegen.actions import Actions
-from spectrace.checker.engines.native.codegen.costs import PREDICATE_BUDGET, STEP_BUDGET, Costs, step_costs
-from spectrace.checker.engines.native.codegen.differences import Differences
-from spectrace.checker.engines.native.codegen.emit import Fn
-from spectrace.checker.engines.native.codegen.expressions import Expressions
-from spectrace.checker.engines.native.codegen.filters import settled
-from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.engines.native.codegen.actions import ActionEmitter
+from spectrace.checker.engines.native.codegen.costs import PREDICATE_BUDGET, STEP_BUDGET, CostModel, estimate_step_property_cost
+from spectrace.checker.engines.native.codegen.differences import StateDiff
+from spectrace.checker.engines.native.codegen.emit import FunctionBuilder
+from spectrace.checker.engines.native.codegen.expressions import ExpressionEmitter
+from spectrace.checker.engines.native.codegen.filters import find_redundant_filters
+from spectrace.checker.engines.native.codegen.module import ModuleBuilder
 from spectrace.checker.engines.native.codegen.predicates import Predicates
 from spectrace.checker.engines.native.codegen.property_bits import merge_properties
 from spectrace.checker.engines.native.codegen.shortcuts import ALL, Shortcuts
 from spectrace.checker.engines.native.codegen.signatures import Signatures
-from spectrace.checker.engines.native.codegen.standalone import text_of
+from spectrace.checker.engines.native.codegen.standalone import render_module
 from spectrace.checker.engines.native.codegen.symmetry import Symmetry, unary
-from spectrace.checker.engines.native.codegen.unaffected import affected
-from spectrace.checker.engines.native.jit.compiled import IMPROVED, Compiled, Recipe
-from spectrace.checker.engines.native.jit.machine import extracts
-from spectrace.checker.engines.native.jit.objects import load, name_of
+from spectrace.checker.engines.native.codegen.unaffected import find_affected
+from spectrace.checker.engines.native.jit.compiled import IMPROVED, MachineCode, Recipe
+from spectrace.checker.engines.native.jit.machine import has_fast_bmi2
+from spectrace.checker.engines.native.jit.objects import hash_module, load_module
 
 # `event` and `result` have four words.  0: the steps that the bound cut.  1: the number of the first fault site + 1.  2: a bit
 # for each false step property.  3 in `event`: the steps, dropped self-loops included; in `result`: not 0 if a state without
@@ -47,7 +47,7 @@ SUSPECTS = [("ptr noalias nocapture readonly", "rows"), ("i64", "n"), ("i64", "w
 MEMO = ("ptr noalias", "memo")
 
 
-class Compiler:
+class ProgramCompiler:
     """Builds the modules of one program: one for the search and, with symmetry, one for canonical forms.  Thus runs with and
     without symmetry share the cached search module, which is the larger one."""
 
@@ -57,27 +57,27 @@ class Compiler:
         symmetry: bool,
         shortcuts: Shortcuts = ALL,
         places: StateLayout | None = None,
-        draft: bool = False,
+        unoptimised: bool = False,
     ) -> None:
         """places: a state layout to use instead of the default.  draft: the code will not be optimised."""
         program = merge_properties(program)
-        self.program, self.module = program, Module(extracts=extracts(), shortcuts=shortcuts, draft=draft)
+        self.program, self.module = program, ModuleBuilder(extracts=has_fast_bmi2(), shortcuts=shortcuts, unoptimised=unoptimised)
         self.layout = places or state_layout(program.vars)
-        self.costs, self.draft = Costs(draft=draft), draft
+        self.costs, self.unoptimised = CostModel(unoptimised=unoptimised), unoptimised
         # Numbered alike in drafts and optimised code.
         self.sites = {site: i for i, site in enumerate(dict.fromkeys(_sites(program)))}
-        self.settled = settled(program)
+        self.settled = find_redundant_filters(program)
         self.sorts = program.instance.sorts if symmetry else {}
-        self.functions: list[Fn] = []
-        self.walking = False  # see `prepare`
+        self.functions: list[FunctionBuilder] = []
+        self.walking = False  # see `generate_ir`
 
     def build(self) -> list[str]:
         """The modules as LLVM IR."""
         p = self.program
-        if step_costs(p.steps, self.costs) > STEP_BUDGET:
+        if estimate_step_property_cost(p.steps, self.costs) > STEP_BUDGET:
             self._judge()
         lines = self._check("check", [q.expr for q in p.predicates])
-        if memo := not (self.draft or self.walking):
+        if memo := not (self.unoptimised or self.walking):
             self._screen([q.expr for q in p.predicates], lines)
             self._expand_without_memo()
         for i, a in enumerate(p.actions):
@@ -88,17 +88,20 @@ class Compiler:
         self._touched("touched", [q.expr for q in p.predicates])
         found = [self._text()]
         if self.sorts:
-            self.module, self.functions = Module(extracts=extracts(), shortcuts=self.module.shortcuts, draft=self.draft), []
+            self.module, self.functions = (
+                ModuleBuilder(extracts=has_fast_bmi2(), shortcuts=self.module.shortcuts, unoptimised=self.unoptimised),
+                [],
+            )
             self._symmetry()
             found.append(self._text())
         return found
 
     def _text(self) -> str:
-        return text_of(self.module, *self.functions)
+        return render_module(self.module, *self.functions)
 
     def _judge(self) -> None:
-        fn = Fn("judge", JUDGE, "void", "nounwind", "internal")
-        gen = Actions(fn, self.module, self.layout, self.costs, self.sites, self.program.steps)
+        fn = FunctionBuilder("judge", JUDGE, "void", "nounwind", "internal")
+        gen = ActionEmitter(fn, self.module, self.layout, self.costs, self.sites, self.program.steps)
         gen.after, gen.cur = "%row", "%src"
         gen.judge()
         fn.ret("void")
@@ -110,25 +113,25 @@ class Compiler:
         found = memos.groups(self.layout, exprs)
         covered = [n for k, n in enumerate(lines) if any(bits >> k & 1 for bits in found.values())]
         if sum(covered) > memos.SCREEN_LINES * len(found) and len(found) <= memos.MAX_GROUPS:
-            self.functions.append(fn := Fn("screen", [*CHECK, MEMO], "i64", "nounwind"))
+            self.functions.append(fn := FunctionBuilder("screen", [*CHECK, MEMO], "i64", "nounwind"))
             memos.screen(fn, self.module, found)
-            self.functions.append(fn := Fn("suspects", [*SUSPECTS, MEMO], "i64", "nounwind"))
+            self.functions.append(fn := FunctionBuilder("suspects", [*SUSPECTS, MEMO], "i64", "nounwind"))
             memos.suspects(fn, self.module, found, self.layout.words)
 
     def _expand_without_memo(self) -> None:
-        self.functions.append(fn := Fn("expand", EXPAND, "i64", "nounwind"))
+        self.functions.append(fn := FunctionBuilder("expand", EXPAND, "i64", "nounwind"))
         fn.ret("i64 " + fn.new("call i64 @successors(ptr %src, ptr %out, i64 %cap, ptr %stats, ptr %result, ptr null) noinline"))
 
     def _action(self, name: str, body: tuple[Any, ...], is_step: bool, memo: bool = False) -> None:
-        fn = Fn(name, ACT + [MEMO] * memo, "i64", "nounwind", "internal")
+        fn = FunctionBuilder(name, ACT + [MEMO] * memo, "i64", "nounwind", "internal")
         p = self.program
-        gen = Actions(
+        gen = ActionEmitter(
             fn,
             self.module,
             self.layout,
             self.costs,
             self.sites,
-            affected(p.steps, body) if is_step else (),
+            find_affected(p.steps, body) if is_step else (),
             p.bound,
             settled=self.settled if is_step else frozenset(),
             starts=not is_step,
@@ -146,7 +149,7 @@ class Compiler:
     def _expand(self, name: str, acts: list[str], memo: bool = False) -> None:
         """Emits a function that calls the action functions `acts`.  It writes the statistics and `%result` only if the buffer was
         large enough."""
-        fn = Fn(name, EXPAND + [MEMO] * memo, "i64", "nounwind")
+        fn = FunctionBuilder(name, EXPAND + [MEMO] * memo, "i64", "nounwind")
         walking = self.walking and name != "initial"
         event = fn.alloca(4)
         fn.zero(event, 4)
@@ -183,7 +186,7 @@ class Compiler:
         fn.ret(f"i64 {fn.num(rows)}")
         self.functions.append(fn)
 
-    def _report(self, fn: Fn, event: str, count: Any) -> None:
+    def _report(self, fn: FunctionBuilder, event: str, count: Any) -> None:
         fn.store(fn.bin("add", fn.load("%result", 0), fn.load(event, 0)), "%result", 0)
         old = fn.load("%result", 1)
         fn.store(fn.select(fn.icmp("eq", old, 0), fn.load(event, 1), old), "%result", 1)
@@ -193,15 +196,15 @@ class Compiler:
         stuck, done = fn.fresh("stuck"), fn.fresh("moves")
         fn.branch(fn.icmp("eq", count, 0), stuck, done)
         fn.label(stuck)
-        gen = Expressions(fn, self.module, self.layout, self.costs)
+        gen = ExpressionEmitter(fn, self.module, self.layout, self.costs)
         fn.store(fn.zext(gen.bit(gen.value(self.program.terminal, {}))), "%result", 3)
         fn.label(done)
 
     def _check(self, name: str, exprs: list[Expr]) -> list[int]:
         """Emits a function whose result has bit k set if expression k is in `want` and true in `src`.  `old` is null, or a
         predecessor in which the wanted expressions were false.  This method returns the lines of code of each expression."""
-        fn = Fn(name, CHECK, "i64", "nounwind")
-        gen = Predicates(fn, self.module, self.layout, Costs(PREDICATE_BUDGET, self.draft))
+        fn = FunctionBuilder(name, CHECK, "i64", "nounwind")
+        gen = Predicates(fn, self.module, self.layout, CostModel(PREDICATE_BUDGET, self.unoptimised))
         rest, lines = [], [0] * len(exprs)
         for k, e in enumerate(exprs):
             mark = len(fn.body)
@@ -233,13 +236,15 @@ class Compiler:
 
     def _touched(self, name: str, exprs: list[Expr]) -> None:
         """Emits a function whose result has bit k set if two states differ in a variable that expression k reads."""
-        fn = Fn(name, [("ptr noalias nocapture readonly", "src"), ("ptr noalias nocapture readonly", "old")], "i64", "nounwind")
+        fn = FunctionBuilder(
+            name, [("ptr noalias nocapture readonly", "src"), ("ptr noalias nocapture readonly", "old")], "i64", "nounwind"
+        )
         found: Any = 0
         alike: dict[tuple[int, ...], int] = {}
         for k, e in enumerate(exprs):
             where = self.layout.mask(reads(e))
             alike[where] = alike.get(where, 0) | 1 << k
-        different = Differences(fn, "%src", "%old", self.layout.words)
+        different = StateDiff(fn, "%src", "%old", self.layout.words)
         for where, bits in alike.items():
             found = fn.bin("or", found, fn.select(fn.icmp("ne", different.among(where), 0), bits, 0))
         fn.ret(f"i64 {fn.num(found)}")
@@ -258,7 +263,7 @@ class Compiler:
         ):
             if name == "key" and not unary(self.program.vars, self.sorts):
                 continue
-            fn = Fn(name, [src, *extra], "void", "nounwind")
+            fn = FunctionBuilder(name, [src, *extra], "void", "nounwind")
             gen = (Signatures if name == "refine" else Symmetry)(fn, self.module, self.layout, self.costs)
             gen.sizes = self.sorts
             getattr(gen, name)()
@@ -266,14 +271,14 @@ class Compiler:
             self.functions.append(fn)
 
 
-def _increments(fn: Fn, totals: list[Any]) -> list[Any]:
+def _increments(fn: FunctionBuilder, totals: list[Any]) -> list[Any]:
     return [fn.bin("sub", after, before) for before, after in pairwise(totals)]
 
 
-def _sites(p: Program) -> Iterator[Site]:
+def _sites(p: Program) -> Iterator[ErrorSite]:
     """The places where a step or an initial value can fault."""
     for body in (p.initial, *(a.body for a in p.actions), *(s.checks for s in p.steps)):
-        yield from (Site.of(s) for s in statements(body) if isinstance(s, Check))
+        yield from (ErrorSite.of(s) for s in statements(body) if isinstance(s, Check))
 
 
 def _sharing_condition(exprs: list[Expr], k: int) -> If | None:
@@ -289,33 +294,33 @@ def compile_program(
     shortcuts: Shortcuts = ALL,
     places: StateLayout | None = None,
     seconds: float = 0.0,
-) -> Compiled:
+) -> MachineCode:
     """Machine code for a program.  `seconds`: its expected running time, if known.  Raises TooWide."""
-    recipe, modules = prepare(program, symmetry, extra, shortcuts, places, draft=True)
-    drafted = recipe.drafted(seconds)
+    recipe, modules = generate_ir(program, symmetry, extra, shortcuts, places, unoptimised=True)
+    drafted = recipe.skips_optimisation(seconds)
 
     def write() -> list[str]:
-        return prepare(program, symmetry, extra, shortcuts, places)[1]
+        return generate_ir(program, symmetry, extra, shortcuts, places)[1]
 
     texts = modules if drafted else write()
-    return recipe.compiled([load(ir, drafted, name) for ir, name in zip(texts, recipe.modules, strict=True)], write)
+    return recipe.compiled([load_module(ir, drafted, name) for ir, name in zip(texts, recipe.modules, strict=True)], write)
 
 
-def prepare(
+def generate_ir(
     program: Program,
     symmetry: bool,
     extra: dict[str, list[Expr]] | None = None,
     shortcuts: Shortcuts = ALL,
     places: StateLayout | None = None,
     walking: bool = False,
-    draft: bool = False,
+    unoptimised: bool = False,
 ) -> tuple[Recipe, list[str]]:
     """The modules of a program as LLVM IR.  `extra`: more functions like `check`, by name; `places`: a state layout to use
     instead of the default; `draft`: the modules will not be optimised.  Raises TooWide.
 
     `walking`: for random walks.  `expand` leaves out successors that equal their source, and sets the statistics of each action
     instead of adding to them: the lower 32 bits count its successors, the upper ones those that were left out."""
-    compiler = Compiler(program, symmetry, shortcuts, places, draft)
+    compiler = ProgramCompiler(program, symmetry, shortcuts, places, unoptimised)
     compiler.walking = walking
     for name, exprs in (extra or {}).items():
         compiler.add_predicates(name, exprs)
@@ -323,8 +328,8 @@ def prepare(
     sites, sorts = sorted(compiler.sites, key=lambda s: compiler.sites[s]), tuple(compiler.sorts.values())
     functions = ("initial", *IMPROVED, *(extra or {}))
     lines = sum(ir.count("\n") for ir in modules)
-    recipe = Recipe(compiler.layout, sites, sorts, functions, tuple(map(name_of, modules)), lines, draft)
+    recipe = Recipe(compiler.layout, sites, sorts, functions, tuple(map(hash_module, modules)), lines, unoptimised)
     return recipe, modules
 
 
-__all__ = ["Compiler", "compile_program", "prepare"]
+__all__ = ["ProgramCompiler", "compile_program", "generate_ir"]

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from spectrace.checker.core import types
 from spectrace.checker.core.layout import is_mask, is_number
-from spectrace.checker.core.subtyping import variants, within
+from spectrace.checker.core.subtyping import is_subtype, variants
 from spectrace.checker.core.values import Bag, Value
 from spectrace.checker.engines.native.codegen.emit import Bit
 from spectrace.checker.engines.native.codegen.numbers import width
@@ -24,7 +24,7 @@ class Conversions(Slots):
             case types.Int(), types.Int():
                 return self.within_bounds(v, t)
             case types.Option(a), types.Option(b):
-                if within(a, b):
+                if is_subtype(a, b):
                     return True
                 return fn.or1(fn.not1(self.present(v)), self.fits(self.payload(v), b))
             case types.Option(), _:
@@ -41,13 +41,13 @@ class Conversions(Slots):
                     out = fn.and1(out, self.fits(self.part(v, i), p))
                 return out
             case types.MapOf(k, a), types.MapOf(_, b):
-                return True if within(a, b) else self._all_fit_map(v, types.card(k), b)
+                return True if is_subtype(a, b) else self._all_fit_map(v, types.card(k), b)
             case (
                 (types.Set(a, _) | types.Seq(a, _) | types.BagOf(a, _)),
                 (types.Set(b, cap) | types.Seq(b, cap) | types.BagOf(b, cap)),
             ):
                 short: Bit = True if cap is None else fn.icmp("sle", self.length(v), cap)  # type: ignore[arg-type]
-                return short if within(a, b) else fn.and1(short, self._all_fit(v, b))
+                return short if is_subtype(a, b) else fn.and1(short, self._all_fit(v, b))
         return True
 
     def _variant_fits(self, v: Val, t: types.Type) -> Bit:

@@ -18,11 +18,11 @@ DRAFT_SHARE = 0.1  # fraction of the budgets for unoptimised code, which then ru
 STEP_BUDGET = 250  # most nodes of step properties that are inlined at each end of an action
 
 
-class Costs:
+class CostModel:
     """The cost of expressions and statements, memoised.  draft: the code will not be optimised."""
 
-    def __init__(self, budget: int = EXPR_BUDGET, draft: bool = False) -> None:
-        self.budget, self.draft = budget, draft
+    def __init__(self, budget: int = EXPR_BUDGET, unoptimised: bool = False) -> None:
+        self.budget, self.unoptimised = budget, unoptimised
         self._known: dict[int, tuple[Any, int]] = {}
 
     def __call__(self, e: Any) -> int:
@@ -78,7 +78,7 @@ class Costs:
         return self.times(domain) * each if self.unrolls(domain, each, budget) else 10 + each
 
     def unrolls(self, domain: ir.Expr, each: int, budget: float) -> bool:
-        budget *= DRAFT_SHARE if self.draft else 1
+        budget *= DRAFT_SHARE if self.unoptimised else 1
         if (isinstance(domain, ir.Apply) and domain.op == "all") or isinstance(domain, ir.Const):
             return self.times(domain) * max(1, each) <= budget
         assert isinstance(domain.type, types.Set | types.BagOf)
@@ -91,6 +91,6 @@ class Costs:
         return types.card(domain.type.elem)  # type: ignore[attr-defined]
 
 
-def step_costs(steps: Any, costs: Costs) -> int:
+def estimate_step_property_cost(steps: Any, costs: CostModel) -> int:
     """The cost of all step properties."""
     return sum(costs(p.expr) + sum(costs(c.cond) for c in p.checks) for p in steps)

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from itertools import groupby
 
-from spectrace.checker.engines.native.codegen.emit import UNROLLED_WORDS, Fn, Num, signed
+from spectrace.checker.engines.native.codegen.emit import UNROLLED_WORDS, FunctionBuilder, Num, signed
 
 
-class Differences:
+class StateDiff:
     """Generates code that compares two states.  Short states are compared up front, when this object is created; the words of
     long ones on demand."""
 
-    def __init__(self, fn: Fn, a: str, b: str, words: int) -> None:
+    def __init__(self, fn: FunctionBuilder, a: str, b: str, words: int) -> None:
         self.fn, self.a, self.b = fn, a, b
         self.known = [fn.differ(a, b, w) for w in range(words)] if words <= UNROLLED_WORDS else []
 
@@ -29,4 +29,4 @@ class Differences:
         return self.known[w] if self.known and isinstance(w, int) else self.fn.differ(self.a, self.b, w)
 
 
-__all__ = ["Differences"]
+__all__ = ["StateDiff"]

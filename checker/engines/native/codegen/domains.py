@@ -8,13 +8,13 @@ from spectrace.checker.core.ir import Apply, Const, Expr, Fit, Local, Quant, Set
 from spectrace.checker.core.layout import WORD
 from spectrace.checker.core.operators.table import apply
 from spectrace.checker.core.subtyping import max_elements
-from spectrace.checker.core.traversal import free
+from spectrace.checker.core.traversal import free_names
 from spectrace.checker.core.types import Set, card
 
 MAX_BUILT_SET = 1 << 12  # a filtered set is built only up to this many possible elements
 
 
-def all_values(e: Expr) -> Expr:
+def simplify_full_set(e: Expr) -> Expr:
     """Rewrites a large constant set that has all values of its type to `all`, which a counting loop can enumerate."""
     if isinstance(e, Const) and isinstance(e.type, Set) and MAX_BUILT_SET < len(e.value) == card(e.type.elem):
         return apply("all", attr=e.type.elem)
@@ -40,7 +40,7 @@ def is_long_conversion(e: Expr) -> TypeGuard[Fit]:
     )
 
 
-def of_subsets(e: Expr) -> Expr | None:
+def match_subsets(e: Expr) -> Expr | None:
     """S, if the expression is the expansion of `subsets(S)`: all sets q with `forall x in q. x in S`.  None for other
     expressions, and if the set of subsets fits in a word."""
     if not (_is_filter(e) and isinstance(e.domain, Apply) and e.domain.op == "all" and isinstance(e.body.type, Set)):
@@ -50,8 +50,8 @@ def of_subsets(e: Expr) -> Expr | None:
     match e.where:
         case Quant(kind="forall", name=x, domain=Local(name=q), body=Apply(op="in_set", args=(Local(name=y), whole))):
             fits = whole.type.elem == e.body.type.elem and max_elements(whole.type) <= max_elements(e.body.type)  # type: ignore[attr-defined]
-            return whole if fits and q == e.name and x == y and not free(whole) & {q, x} else None
+            return whole if fits and q == e.name and x == y and not free_names(whole) & {q, x} else None
     return None
 
 
-__all__ = ["all_values", "is_long_conversion", "is_long_filter", "of_subsets"]
+__all__ = ["is_long_conversion", "is_long_filter", "match_subsets", "simplify_full_set"]

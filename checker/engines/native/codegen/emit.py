@@ -52,7 +52,7 @@ _COMPARE: dict[str, Callable[[int, int, int], bool]] = {
 _NEUTRAL_RIGHT = {("add", 0), ("sub", 0), ("mul", 1), ("or", 0), ("xor", 0), ("shl", 0), ("lshr", 0), ("udiv", 1), ("and", -1)}
 
 
-class Fn:
+class FunctionBuilder:
     """One LLVM function.  params: (type, name) pairs; ret: the return type."""
 
     def __init__(self, name: str, params: list[tuple[str, str]], ret: str, attributes: str = "", linkage: str = "") -> None:

@@ -10,15 +10,15 @@ from collections.abc import Callable
 from typing import Any
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.layout import TooWide, is_mask, is_number, layout, rankable
+from spectrace.checker.core.layout import TooWide, is_mask, is_number, is_rankable, layout
 from spectrace.checker.core.operators import TABLE
 from spectrace.checker.core.operators.table import TRUE, apply, number
 from spectrace.checker.core.packing import StateLayout, pack, unrank
-from spectrace.checker.engines.native.codegen.costs import QUORUM_BUDGET, Costs
-from spectrace.checker.engines.native.codegen.domains import all_values, is_long_conversion, is_long_filter, of_subsets
-from spectrace.checker.engines.native.codegen.emit import Bit, Fn
-from spectrace.checker.engines.native.codegen.lanes import MAX_LINES, Lanes, Rows, in_lanes, over_sets
-from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.engines.native.codegen.costs import QUORUM_BUDGET, CostModel
+from spectrace.checker.engines.native.codegen.domains import is_long_conversion, is_long_filter, match_subsets, simplify_full_set
+from spectrace.checker.engines.native.codegen.emit import Bit, FunctionBuilder
+from spectrace.checker.engines.native.codegen.lanes import MAX_LINES, Lanes, Rows, evaluate_in_lanes, ranges_over_sets
+from spectrace.checker.engines.native.codegen.module import ModuleBuilder
 from spectrace.checker.engines.native.codegen.numbers import width
 from spectrace.checker.engines.native.codegen.operands import Mem, Val, in_memory
 from spectrace.checker.engines.native.codegen.rounds import INTERRUPTIBLE
@@ -52,10 +52,10 @@ SAFE = {
 }
 
 
-class Expressions(Values):
+class ExpressionEmitter(Values):
     """Expressions over a state in memory (`cur`), and for step properties the state after (`after`)."""
 
-    def __init__(self, fn: Fn, module: Module, state: StateLayout, costs: Costs) -> None:
+    def __init__(self, fn: FunctionBuilder, module: ModuleBuilder, state: StateLayout, costs: CostModel) -> None:
         super().__init__(fn, module)
         self.state, self.costs = state, costs
         self.cur = "%src"
@@ -295,7 +295,7 @@ class Expressions(Values):
                     good, bad = (more, stop) if e.kind == "forall" else (stop, more)
                     self.branch(e.body, good, bad, inner)
 
-                budget = QUORUM_BUDGET if over_sets(e) else self.costs.budget
+                budget = QUORUM_BUDGET if ranges_over_sets(e) else self.costs.budget
                 self.each_in(e.domain, 1 + self.costs(e.body), budget, env, body, rounds=self.module.rounds(e.body))
                 self.fn.jump(end)
             case _:
@@ -305,16 +305,16 @@ class Expressions(Values):
         """A quantifier without jumps; None if that is impossible or takes too much code."""
         if self.state_known or e.name in self.module.needs_jumps or not self.module.shortcuts.lanes:
             return None
-        bit = self._over_sets(e, env) if over_sets(e) else self._in_lanes(e, env)
+        bit = self._over_sets(e, env) if ranges_over_sets(e) else self._in_lanes(e, env)
         if bit is None:
             self.module.needs_jumps.add(e.name)
         return bit
 
     def lanes(self, rows: Rows) -> Lanes:
-        return Lanes(self.fn, self.state, self.cur, self.after, rows, self.module.extracts, self.costs.draft)
+        return Lanes(self.fn, self.state, self.cur, self.after, rows, self.module.extracts, self.costs.unoptimised)
 
     def _in_lanes(self, e: ir.Quant, env: Env) -> Bit | None:
-        return in_lanes(self.lanes, e, {n: v.const.value for n, v in env.items() if v.const is not None}, self.costs(e))
+        return evaluate_in_lanes(self.lanes, e, {n: v.const.value for n, v in env.items() if v.const is not None}, self.costs(e))
 
     def _over_sets(self, e: ir.Quant, env: Env) -> Bit | None:
         """A quantifier over constant sets, unrolled: in each iteration the lanes are the elements of one set."""
@@ -363,20 +363,20 @@ class Expressions(Values):
             to = domain.type.elem  # type: ignore[attr-defined]
             self.each_in(domain.value, cost, budget, env, lambda x, more: body(self.convert(x, to), more), stable, rounds)
             return
-        domain = all_values(domain)
+        domain = simplify_full_set(domain)
         if isinstance(domain, ir.Apply) and domain.op == "all" and types.card(domain.attr) > MAX_ITERATIONS:
             why = TooWide(f"a loop over {types.card(domain.attr):,} values")
             why.span = domain.span
             raise why
         if self.module.rounds.loop(domain, rounds) > INTERRUPTIBLE:
             body = self._interruptible(body)
-        if (whole := of_subsets(domain)) is not None:
+        if (whole := match_subsets(domain)) is not None:
             self._each_subset(self.value(whole, env), domain.type.elem, body)  # type: ignore[attr-defined]
         elif is_long_filter(domain) and not stable:
             self._each_kept(domain, cost, budget, env, body, rounds)
         elif self.costs.unrolls(domain, cost, budget):
             self._unrolled(domain, env, body, stable)
-        elif isinstance(domain, ir.Apply) and domain.op == "all" and rankable(domain.attr):
+        elif isinstance(domain, ir.Apply) and domain.op == "all" and is_rankable(domain.attr):
             with self.fn.loop(types.card(domain.attr)) as (i, more, _):
                 body(self.unrank(i, domain.attr), more)
         else:

@@ -13,10 +13,10 @@ from functools import reduce
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.layout import WORD, Array, layout
 from spectrace.checker.core.traversal import parts
-from spectrace.checker.engines.native.codegen.emit import Bit, Fn, Num, ones
-from spectrace.checker.engines.native.codegen.expressions import Expressions
+from spectrace.checker.engines.native.codegen.emit import Bit, FunctionBuilder, Num, ones
+from spectrace.checker.engines.native.codegen.expressions import ExpressionEmitter
 from spectrace.checker.engines.native.codegen.operands import Val
-from spectrace.checker.engines.native.codegen.receivers import Receivers, divisions, field_read, over_receivers
+from spectrace.checker.engines.native.codegen.receivers import Receivers, find_divisions, find_receiver_quantifier, get_field_name
 from spectrace.checker.engines.native.kernels.fields import FILTER_MEMO_BYTES, MEMO_WORDS
 from spectrace.checker.engines.native.searching.memory import CACHE_LINE
 from spectrace.checker.fast_dataclass import dataclass
@@ -31,14 +31,14 @@ Note = Callable[[Num, bool], None]  # writes the code that records a verdict: (o
 
 
 @dataclass(frozen=True)
-class Tables:
+class MemoTables:
     """The tables of one filter.  starts: their offsets in the memo, in bytes.  An entry has 2**size bytes, all 0 at first."""
 
     receivers: Receivers
     starts: list[int]
     size: int
 
-    def entries(self, gen: Expressions) -> str:
+    def entries(self, gen: ExpressionEmitter) -> str:
         """An array with the offset of each receiver's entry for the current state."""
         fn = gen.fn
         found = fn.alloca(len(self.starts))
@@ -50,23 +50,23 @@ class Tables:
             fn.store(fn.bin("add", fn.bin("shl", key, self.size), start), found, i)
         return found
 
-    def column(self, fn: Fn, entries: str, word: int, op: str) -> Num:
+    def column(self, fn: FunctionBuilder, entries: str, word: int, op: str) -> Num:
         """Combines word number `word` of all receivers' entries by the operation `op`.  entries: the result of `entries`."""
         words: list[Num] = [fn.load(_address(fn, fn.load(entries, i)), word) for i in range(len(self.starts))]
         return reduce(lambda a, b: fn.bin(op, a, b), words)
 
 
-def reserved(gen: Expressions, receivers: Receivers, size: int) -> Tables | None:
+def reserve_tables(gen: ExpressionEmitter, receivers: Receivers, size: int) -> MemoTables | None:
     """New tables with entries of 2**size bytes; None if they are too large."""
     sizes = [max(CACHE_LINE, 1 << bits + size) for bits in receivers.key_bits]
     used = gen.module.filter_bytes
     if sum(sizes) > min(MAX_TABLE_BYTES, FILTER_MEMO_BYTES - used):
         return None
     gen.module.filter_bytes += sum(sizes)
-    return Tables(receivers, [8 * MEMO_WORDS + used + sum(sizes[:i]) for i in range(len(sizes))], size)
+    return MemoTables(receivers, [8 * MEMO_WORDS + used + sum(sizes[:i]) for i in range(len(sizes))], size)
 
 
-def _gathered(gen: Expressions, word: Num, mask: int) -> Num:
+def _gathered(gen: ExpressionEmitter, word: Num, mask: int) -> Num:
     """The bits of a word at the ones of a mask, moved together."""
     fn, runs = gen.fn, list(_runs(mask))
     if gen.module.extracts and len(runs) > 1:
@@ -86,33 +86,33 @@ def _runs(mask: int) -> Iterator[tuple[int, int]]:
         mask ^= run
 
 
-def _address(fn: Fn, offset: Num) -> str:
+def _address(fn: FunctionBuilder, offset: Num) -> str:
     return fn.new(f"getelementptr i8, ptr %memo, i64 {offset}")  # not `inbounds`: it may be null
 
 
-def _writable(fn: Fn, offset: Num) -> str:
+def _writable(fn: FunctionBuilder, offset: Num) -> str:
     """The address of a word in the memo; without a memo, of one on the stack."""
     return fn.new(f"select i1 {fn.new('icmp ne ptr %memo, null')}, ptr {_address(fn, offset)}, ptr {fn.alloca()}")
 
 
-def helper_function(gen: Expressions, role: str, returns: str, *more: str) -> Expressions:
+def create_helper(gen: ExpressionEmitter, role: str, returns: str, *more: str) -> ExpressionEmitter:
     """A further function of a filter, which is never inlined.  more: the names of parameters after PARAMETERS."""
     params = [*PARAMETERS, *(("i64", name) for name in more)]
-    fn = Fn(f"{gen.fn.name}_{role}", params, returns, "nounwind noinline", "internal")
+    fn = FunctionBuilder(f"{gen.fn.name}_{role}", params, returns, "nounwind noinline", "internal")
     gen.module.helpers[role, gen.fn.name] = fn
-    inner = Expressions(fn, gen.module, gen.state, gen.costs)
+    inner = ExpressionEmitter(fn, gen.module, gen.state, gen.costs)
     inner.cur = "%row"
     return inner
 
 
-def _on_miss(gen: Expressions, body: Callable[[Expressions], Num], *more: str) -> str:
+def _on_miss(gen: ExpressionEmitter, body: Callable[[ExpressionEmitter], Num], *more: str) -> str:
     """Writes the function for a miss and returns its name."""
-    inner = helper_function(gen, "miss", "i64", *more)
+    inner = create_helper(gen, "miss", "i64", *more)
     inner.fn.ret(f"i64 {inner.fn.num(body(inner))}")
     return inner.fn.name
 
 
-def _looked_up(fn: Fn, look: Callable[[], tuple[Bit, Callable[[], Num]]], on_miss: str, *more: Num) -> Num:
+def _looked_up(fn: FunctionBuilder, look: Callable[[], tuple[Bit, Callable[[], Num]]], on_miss: str, *more: Num) -> Num:
     """The result of a hit, or that of the function `on_miss`.  `look` emits the look-up, and returns the condition for a hit and
     a function that emits the result of a hit.  more: further arguments of `on_miss`."""
     result = fn.alloca()
@@ -131,7 +131,7 @@ def _looked_up(fn: Fn, look: Callable[[], tuple[Bit, Callable[[], Num]]], on_mis
     return fn.load(result)
 
 
-def _receiver(gen: Expressions, receivers: Receivers, x: Val) -> Num:
+def _receiver(gen: ExpressionEmitter, receivers: Receivers, x: Val) -> Num:
     """The number of an element's only receiver."""
     if receivers.field is None:
         return 0
@@ -139,7 +139,9 @@ def _receiver(gen: Expressions, receivers: Receivers, x: Val) -> Num:
     return gen.rank(gen.part(x, x.type.index(receivers.field)))
 
 
-def _decide(gen: Expressions, e: ir.SetOf, receivers: Receivers, entries: str, x: Val, note: Note, stays: str, goes: str) -> None:
+def _decide(
+    gen: ExpressionEmitter, e: ir.SetOf, receivers: Receivers, entries: str, x: Val, note: Note, stays: str, goes: str
+) -> None:
     """Evaluates the condition for an element, notes the verdicts, and jumps to one of the labels."""
     fn, env = gen.fn, {e.name: x}
 
@@ -151,7 +153,7 @@ def _decide(gen: Expressions, e: ir.SetOf, receivers: Receivers, entries: str, x
 
     keeps, drops = fn.fresh("keeps"), fn.fresh("drops")
     if receivers.broadcast:
-        q = over_receivers(e.where)
+        q = find_receiver_quantifier(e.where)
         assert q
         with fn.loop(len(receivers.footprints)) as (receiver, more, _):
             gen.branch(q.body, drops, keeps, {**env, q.name: gen.unrank(receiver, q.domain.attr)})  # type: ignore[attr-defined]
@@ -166,11 +168,11 @@ def _decide(gen: Expressions, e: ir.SetOf, receivers: Receivers, entries: str, x
 # bit sets
 
 
-def filter_bit_set(gen: Expressions, e: ir.SetOf, place: Val) -> bool:
+def filter_bit_set(gen: ExpressionEmitter, e: ir.SetOf, place: Val) -> bool:
     """Filters a bit set by memoised masks; False if it cannot.  An entry has a mask of the elements that the receiver keeps, then
     one of those that it drops."""
     fn, how = gen.fn, layout(e.type)
-    tables = how.words <= MASK_WORDS and reserved(gen, divisions(gen.state, e)[0], (16 * how.words - 1).bit_length())
+    tables = how.words <= MASK_WORDS and reserve_tables(gen, find_divisions(gen.state, e)[0], (16 * how.words - 1).bit_length())
     if not tables:
         return False
 
@@ -187,12 +189,12 @@ def filter_bit_set(gen: Expressions, e: ir.SetOf, place: Val) -> bool:
     return True
 
 
-def _words(gen: Expressions, place: Val) -> list[Num]:
+def _words(gen: ExpressionEmitter, place: Val) -> list[Num]:
     how = layout(place.type)
     return [gen.fn.load(gen.address(place), w) for w in range(how.words)] if how.wide else [gen.num(place)]
 
 
-def _put_words(gen: Expressions, place: Val, words: list[Num]) -> Num:
+def _put_words(gen: ExpressionEmitter, place: Val, words: list[Num]) -> Num:
     assert place.mem
     if layout(place.type).wide:
         for w, word in enumerate(words):
@@ -202,7 +204,7 @@ def _put_words(gen: Expressions, place: Val, words: list[Num]) -> Num:
     return 0
 
 
-def _clear_bits(gen: Expressions, e: ir.SetOf, place: Val, tables: Tables) -> Num:
+def _clear_bits(gen: ExpressionEmitter, e: ir.SetOf, place: Val, tables: MemoTables) -> Num:
     fn, how, entries = gen.fn, layout(e.type), tables.entries(gen)
     with fn.bits(_words(gen, place)[0], how.words, gen.address(place) if how.wide else "") as (i, more, _):
 
@@ -220,14 +222,14 @@ def _clear_bits(gen: Expressions, e: ir.SetOf, place: Val, tables: Tables) -> Nu
 # sets in slots
 
 
-def memoised_union(gen: Expressions, receivers: Receivers, masks: Callable[[Expressions], list[Num]]) -> Num | None:
+def memoise_union(gen: ExpressionEmitter, receivers: Receivers, masks: Callable[[ExpressionEmitter], list[Num]]) -> Num | None:
     """The union of the receivers' `masks`, memoised; None if it cannot be.  An entry is a mask and a word that is 1 once the
     mask is known."""
-    fn, tables = gen.fn, reserved(gen, receivers, 4)
+    fn, tables = gen.fn, reserve_tables(gen, receivers, 4)
     if not tables:
         return None
 
-    def compute(inner: Expressions) -> Num:
+    def compute(inner: ExpressionEmitter) -> Num:
         fn, entries = inner.fn, tables.entries(inner)
         union: Num = 0
         for receiver, mask in enumerate(masks(inner)):
@@ -244,16 +246,16 @@ def memoised_union(gen: Expressions, receivers: Receivers, masks: Callable[[Expr
 
 
 @dataclass(frozen=True)
-class Verdicts:
+class ElementMemo:
     """Memoised verdicts on single elements.  read: the mask of the bits of an element that the condition reads; an entry has a
     byte for each value of these bits.  on_miss: the name of the function that computes missing verdicts."""
 
-    tables: Tables
+    tables: MemoTables
     array: Array
     read: int
     on_miss: str
 
-    def staying(self, gen: Expressions, slots: Num, n: Num) -> Num:
+    def staying(self, gen: ExpressionEmitter, slots: Num, n: Num) -> Num:
         """A mask with the lowest bit of each slot whose element stays, among the first n > 0 slots of the word `slots`."""
         fn, array = gen.fn, self.array
 
@@ -271,15 +273,15 @@ class Verdicts:
         return _looked_up(fn, look, self.on_miss, slots, n)
 
 
-def by_element(gen: Expressions, e: ir.SetOf, array: Array) -> Verdicts | None:
+def memoise_by_element(gen: ExpressionEmitter, e: ir.SetOf, array: Array) -> ElementMemo | None:
     """Reserves tables for verdicts on single elements.  None if a word has too many slots, or if the tables would be too
     large."""
-    receivers = next(found for found in divisions(gen.state, e) if not found.broadcast)
+    receivers = next(found for found in find_divisions(gen.state, e) if not found.broadcast)
     read = _bits_read(e, receivers.field)
-    tables = array.bits >= MIN_SLOT_BITS and reserved(gen, receivers, read.bit_count())
+    tables = array.bits >= MIN_SLOT_BITS and reserve_tables(gen, receivers, read.bit_count())
     if not tables:
         return None
-    return Verdicts(tables, array, read, _on_miss(gen, lambda inner: _staying(inner, e, array, tables, read), "slots", "n"))
+    return ElementMemo(tables, array, read, _on_miss(gen, lambda inner: _staying(inner, e, array, tables, read), "slots", "n"))
 
 
 def lowest_bits(array: Array) -> int:
@@ -287,7 +289,7 @@ def lowest_bits(array: Array) -> int:
     return sum(1 << i * array.bits for i in range(array.per))
 
 
-def _staying(gen: Expressions, e: ir.SetOf, array: Array, tables: Tables, read: int) -> Num:
+def _staying(gen: ExpressionEmitter, e: ir.SetOf, array: Array, tables: MemoTables, read: int) -> Num:
     fn, entries = gen.fn, tables.entries(gen)
     fn.store(0, found := fn.alloca())
     with fn.loop("%n") as (i, more, _):
@@ -316,11 +318,11 @@ def _bits_read(e: ir.SetOf, without: str | None) -> int:
 
 def _fields_read(e: ir.SetOf, x: ir.Expr) -> Iterator[str | None]:
     """The fields of the element that an expression reads; None for the element as a whole."""
-    if (name := field_read(e, x)) or x == e.body:
+    if (name := get_field_name(e, x)) or x == e.body:
         yield name
     else:
         for part in parts(x):
             yield from _fields_read(e, part)
 
 
-__all__ = ["PARAMETERS", "Verdicts", "by_element", "filter_bit_set", "helper_function", "lowest_bits", "memoised_union"]
+__all__ = ["PARAMETERS", "ElementMemo", "create_helper", "filter_bit_set", "lowest_bits", "memoise_by_element", "memoise_union"]

@@ -5,46 +5,48 @@ from __future__ import annotations
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.layout import Array, layout
 from spectrace.checker.core.packing import pack
-from spectrace.checker.core.traversal import binds, free, rewrite
+from spectrace.checker.core.traversal import binds, free_names, rewrite
 from spectrace.checker.engines.native.codegen import filter_memos
 from spectrace.checker.engines.native.codegen.emit import Num, ones
-from spectrace.checker.engines.native.codegen.expressions import Expressions
+from spectrace.checker.engines.native.codegen.expressions import ExpressionEmitter
 from spectrace.checker.engines.native.codegen.lanes import LANES, NotInLanes, Rows
-from spectrace.checker.engines.native.codegen.receivers import Receivers, divisions, field_read, over_receivers
+from spectrace.checker.engines.native.codegen.receivers import Receivers, find_divisions, find_receiver_quantifier, get_field_name
 from spectrace.checker.fast_dataclass import dataclass
 
 MIN_LINES = 30  # least lines of code for a mask that are worth a look-up
 
 
 @dataclass(frozen=True)
-class Field:
+class KeyField:
     type: types.Type
     shift: int
     bits: int
 
 
 @dataclass(frozen=True)
-class Table:
+class TruthTable:
     """A tabulated condition.  The bits of an element's `fields`, concatenated, select the bit of `mask` that says whether the
     element stays."""
 
-    fields: list[Field]
+    fields: list[KeyField]
     mask: Num
 
 
-def table_of(gen: Expressions, e: ir.SetOf, memo: bool) -> Table | None:
+def tabulate(gen: ExpressionEmitter, e: ir.SetOf, memo: bool) -> TruthTable | None:
     """The table of a filter's condition.  None if the condition reads too much of an element, or takes too much code."""
     t = e.body.type
     if not isinstance(t, types.Record) or binds(e.where, e.name):
         return None
 
     def named(x: ir.Expr) -> ir.Expr:
-        return ir.Local(x.type, f"{e.name} {name}") if (name := field_read(e, x)) else x
+        return ir.Local(x.type, f"{e.name} {name}") if (name := get_field_name(e, x)) else x
 
     cond, places = rewrite(e.where, named), zip(t.fields, layout(t).parts, strict=True)
-    fields = {name: Field(of, at.shift, layout(of).bits) for (f, of), at in places if (name := f"{e.name} {f}") in free(cond)}
+    fields = {
+        name: KeyField(of, at.shift, layout(of).bits) for (f, of), at in places if (name := f"{e.name} {f}") in free_names(cond)
+    }
     at, lanes = 0, 1 << sum(f.bits for f in fields.values())
-    if e.name in free(cond) or not fields or lanes > LANES:
+    if e.name in free_names(cond) or not fields or lanes > LANES:
         return None
     rows: Rows = {}
     for name, f in fields.items():
@@ -52,10 +54,10 @@ def table_of(gen: Expressions, e: ir.SetOf, memo: bool) -> Table | None:
         rows[name] = [packed.get(i >> at & ones(f.bits), packed[0]) for i in range(lanes)]  # other bit patterns never occur
         at += f.bits
     mask = _mask(gen, e, cond, rows, memo)
-    return None if mask is None else Table(list(fields.values()), mask)
+    return None if mask is None else TruthTable(list(fields.values()), mask)
 
 
-def _mask(gen: Expressions, e: ir.SetOf, cond: ir.Expr, rows: Rows, memo: bool) -> Num | None:
+def _mask(gen: ExpressionEmitter, e: ir.SetOf, cond: ir.Expr, rows: Rows, memo: bool) -> Num | None:
     """The mask of the lanes in which the condition is true; None if it cannot be evaluated in lanes.  cond: the condition of `e`,
     with each field of the element replaced by a name in `rows`."""
     fn, mark = gen.fn, len(gen.fn.body)
@@ -66,15 +68,15 @@ def _mask(gen: Expressions, e: ir.SetOf, cond: ir.Expr, rows: Rows, memo: bool) 
         return None
     if not memo or len(fn.body) - mark < MIN_LINES:
         return found
-    receivers = divisions(gen.state, e)[0]  # if it is memoised, LLVM removes the code above
-    memoised = filter_memos.memoised_union(gen, receivers, lambda inner: _masks(inner, e, cond, rows, receivers))
+    receivers = find_divisions(gen.state, e)[0]  # if it is memoised, LLVM removes the code above
+    memoised = filter_memos.memoise_union(gen, receivers, lambda inner: _masks(inner, e, cond, rows, receivers))
     return found if memoised is None else memoised
 
 
-def _masks(gen: Expressions, e: ir.SetOf, cond: ir.Expr, rows: Rows, receivers: Receivers) -> list[Num]:
+def _masks(gen: ExpressionEmitter, e: ir.SetOf, cond: ir.Expr, rows: Rows, receivers: Receivers) -> list[Num]:
     """For each receiver, the lanes that it keeps."""
     if receivers.broadcast:
-        q = over_receivers(cond)
+        q = find_receiver_quantifier(cond)
         assert q
         lanes, everyone = gen.lanes(rows), types.values(q.domain.attr)  # type: ignore[attr-defined]
         return [lanes.flip(lanes.mask(q.body, {**rows, q.name: [v] * lanes.n})) for v in everyone]
@@ -85,7 +87,7 @@ def _masks(gen: Expressions, e: ir.SetOf, cond: ir.Expr, rows: Rows, receivers: 
     return [gen.fn.bin("and", kept, sum(1 << i for i, to in enumerate(column) if to == v)) for v in types.values(t)]
 
 
-def looked_up(gen: Expressions, table: Table, slots: Num, array: Array) -> Num:
+def look_up_word(gen: ExpressionEmitter, table: TruthTable, slots: Num, array: Array) -> Num:
     """Bit i: the table's bit for slot i of a word, used or not.  Eight slots at a time, as a vector."""
     fn, bits = gen.fn, sum(f.bits for f in table.fields)
     key, width = sum(ones(f.bits) << f.shift for f in table.fields), max(32, 1 << bits)
@@ -103,7 +105,7 @@ def looked_up(gen: Expressions, table: Table, slots: Num, array: Array) -> Num:
     return found
 
 
-def bit_of(gen: Expressions, table: Table, element: Num) -> Num:
+def look_up_element(gen: ExpressionEmitter, table: TruthTable, element: Num) -> Num:
     """The table's bit for one packed element."""
     fn = gen.fn
     at: Num = 0

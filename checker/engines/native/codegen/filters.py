@@ -1,7 +1,7 @@
 """`x := {e in x | …}`: filters a set in place.
 
 Actions of specs that discard messages end with such filters, so they run in nearly every transition.  A filter runs only if the
-step changed a variable that it reads (`settled`), and then handles a word of slots at a time.  If its condition reads a few
+step changed a variable that it reads (`find_redundant_filters`), and then handles a word of slots at a time.  If its condition reads a few
 fields of an element, it is evaluated for all their values at once (filter_tables.py), otherwise for each element.  Optimised code
 memoises the results (filter_memos.py).
 Invariant: the slots stay sorted, and those beyond the length are zero.
@@ -14,12 +14,12 @@ from typing import TypeGuard
 from spectrace.checker.core.ir import Assign, Const, Expr, Local, Read, SetOf, Stmt
 from spectrace.checker.core.layout import WORD, Array, is_mask, layout
 from spectrace.checker.core.program import Program
-from spectrace.checker.core.traversal import assigned, free, reads
+from spectrace.checker.core.traversal import assigned_variables, free_names, reads
 from spectrace.checker.core.types import Set
 from spectrace.checker.engines.native.codegen import filter_memos
 from spectrace.checker.engines.native.codegen.emit import Num, ones
-from spectrace.checker.engines.native.codegen.expressions import Expressions
-from spectrace.checker.engines.native.codegen.filter_tables import Table, bit_of, looked_up, table_of
+from spectrace.checker.engines.native.codegen.expressions import ExpressionEmitter
+from spectrace.checker.engines.native.codegen.filter_tables import TruthTable, look_up_element, look_up_word, tabulate
 from spectrace.checker.engines.native.codegen.operands import Val
 from spectrace.checker.fast_dataclass import dataclass, replace
 
@@ -35,28 +35,28 @@ def is_filter(s: Stmt) -> TypeGuard[Assign]:
     if not (isinstance(s, Assign) and not s.path and isinstance(e := s.value, SetOf)):
         return False
     own = isinstance(e.domain, Read) and e.domain.var == s.var and e.domain.type == e.type
-    return own and e.body == Local(e.body.type, e.name) and not free(e) - {""} and s.var not in reads(e.where)
+    return own and e.body == Local(e.body.type, e.name) and not free_names(e) - {""} and s.var not in reads(e.where)
 
 
-def settled(program: Program) -> frozenset[Assign]:
+def find_redundant_filters(program: Program) -> frozenset[Assign]:
     """The filters that remove nothing from any state of the search: initially their set is empty, and every action that may
     change a variable that they read ends with them (see core/discard.py)."""
     found = {s for a in program.actions for s in a.body if is_filter(s)}
     empty = [s for s in program.initial if isinstance(s, Assign) and s.value == Const(s.value.type, frozenset())]
-    start = {s.var for s in empty} - assigned(s for s in program.initial if s not in empty)
+    start = {s.var for s in empty} - assigned_variables(s for s in program.initial if s not in empty)
     return frozenset(f for f in found if f.var in start and all(_ends_with(f, a.body) for a in program.actions))
 
 
 def _ends_with(f: Assign, body: tuple[Stmt, ...]) -> bool:
     """After the body, does the filter remove nothing, if it removed nothing before?"""
     at = max((i for i, s in enumerate(body) if s == f), default=-1)
-    return not assigned(body[at + 1 :]) & reads(f.value)
+    return not assigned_variables(body[at + 1 :]) & reads(f.value)
 
 
 # the code
 
 
-def write_filter(gen: Expressions, e: Expr, place: Val, memo: bool) -> None:
+def write_filter(gen: ExpressionEmitter, e: Expr, place: Val, memo: bool) -> None:
     """Replaces the set at a place by the result of the filter `e`.  memo: the function has the parameter `%memo`."""
     assert isinstance(e, SetOf) and isinstance(e.type, Set) and place.mem
     how = layout(e.type)
@@ -72,8 +72,10 @@ def write_filter(gen: Expressions, e: Expr, place: Val, memo: bool) -> None:
     if not (how.array.per and how.array.bits):
         _compact_slots(gen, e, place)
         return
-    table = table_of(gen, e, memo)
-    by_word = _WordFilter(e, how.array, table, filter_memos.by_element(gen, e, how.array) if memo and not table else None, memo)
+    table = tabulate(gen, e, memo)
+    by_word = _WordFilter(
+        e, how.array, table, filter_memos.memoise_by_element(gen, e, how.array) if memo and not table else None, memo
+    )
     if not how.wide:
         shift = how.array.slot.shift
         slots, left = by_word(gen, gen.fn.bin("lshr", gen.num(place), shift), gen.length(place))
@@ -84,7 +86,7 @@ def write_filter(gen: Expressions, e: Expr, place: Val, memo: bool) -> None:
         _by_words(gen, place, by_word)
 
 
-def _clear_failing(gen: Expressions, e: SetOf, place: Val) -> None:
+def _clear_failing(gen: ExpressionEmitter, e: SetOf, place: Val) -> None:
     """Clears the bits of the elements that fail the condition."""
     fn = gen.fn
     with fn.bits(fn.load(words := gen.address(place)), layout(e.type).words, words) as (i, more, _):
@@ -99,15 +101,15 @@ class _WordFilter:
 
     e: SetOf
     array: Array
-    table: Table | None
-    verdicts: filter_memos.Verdicts | None
+    table: TruthTable | None
+    verdicts: filter_memos.ElementMemo | None
     memo: bool
 
-    def is_straight(self, gen: Expressions) -> bool:
+    def is_straight(self, gen: ExpressionEmitter) -> bool:
         """Is its code free of loops?"""
         return self.memo and gen.module.extracts and bool(self.verdicts or (self.table and self.array.per > MAX_SCALAR_SLOTS))
 
-    def __call__(self, gen: Expressions, slots: Num, n: Num) -> tuple[Num, Num]:
+    def __call__(self, gen: ExpressionEmitter, slots: Num, n: Num) -> tuple[Num, Num]:
         """Filters the first n slots of the word `slots`.  Returns those that stay, moved together, and their number."""
         fn, array = gen.fn, self.array
         kept = self.verdicts.staying(gen, slots, n) if self.verdicts else None
@@ -115,11 +117,11 @@ class _WordFilter:
             return self._one_by_one(gen, slots, n, kept)
         if kept is None:
             assert self.table
-            bits = fn.bin("and", looked_up(gen, self.table, slots, array), fn.bin("lshr", -1, fn.bin("sub", WORD, n)))
+            bits = fn.bin("and", look_up_word(gen, self.table, slots, array), fn.bin("lshr", -1, fn.bin("sub", WORD, n)))
             kept = fn.deposit(bits, filter_memos.lowest_bits(array))
         return fn.extract(slots, fn.bin("mul", kept, ones(array.bits))), fn.popcount(kept)
 
-    def _one_by_one(self, gen: Expressions, slots: Num, n: Num, kept: Num | None) -> tuple[Num, Num]:
+    def _one_by_one(self, gen: ExpressionEmitter, slots: Num, n: Num, kept: Num | None) -> tuple[Num, Num]:
         """kept: the lowest bit of each slot that stays, if that is known already."""
         fn, array, out, left = gen.fn, self.array, gen.fn.alloca(), gen.fn.alloca()
         fn.store(0, out)
@@ -131,7 +133,7 @@ class _WordFilter:
             if kept is not None:
                 bit: Num | None = fn.bin("and", fn.bin("lshr", kept, shift), 1)
             else:
-                bit = bit_of(gen, self.table, raw) if self.table else _without_jumps(gen, self.e.where, env)
+                bit = look_up_element(gen, self.table, raw) if self.table else _without_jumps(gen, self.e.where, env)
             if bit is None:
                 stay, bit = fn.fresh("stay"), 1
                 gen.branch(self.e.where, stay, more, env)
@@ -142,7 +144,7 @@ class _WordFilter:
         return fn.load(out), fn.load(left)
 
 
-def _without_jumps(gen: Expressions, cond: Expr, env: dict[str, Val]) -> Num | None:
+def _without_jumps(gen: ExpressionEmitter, cond: Expr, env: dict[str, Val]) -> Num | None:
     """A condition without jumps, or None if that takes too much code."""
     mark = len(gen.fn.body)
     bit = gen.flat(cond, env)
@@ -152,11 +154,11 @@ def _without_jumps(gen: Expressions, cond: Expr, env: dict[str, Val]) -> Num | N
     return gen.fn.zext(bit)
 
 
-def _mostly_one_word(gen: Expressions, place: Val, by_word: _WordFilter) -> None:
+def _mostly_one_word(gen: ExpressionEmitter, place: Val, by_word: _WordFilter) -> None:
     """Filters a set inline if it fills only its first word, as most do.  For longer ones it calls a separate function, because
     their code needs more registers."""
     fn, words, n = gen.fn, gen.address(place), gen.length(place)
-    inner = filter_memos.helper_function(gen, "long", "void", "mask")
+    inner = filter_memos.create_helper(gen, "long", "void", "mask")
     _by_words(inner, place, replace(by_word, table=by_word.table and replace(by_word.table, mask="%mask")))
     inner.fn.ret("void")
     one, several, done = (fn.fresh(x) for x in ("one", "several", "done"))
@@ -171,7 +173,7 @@ def _mostly_one_word(gen: Expressions, place: Val, by_word: _WordFilter) -> None
     fn.label(done)
 
 
-def _by_words(gen: Expressions, place: Val, by_word: _WordFilter) -> None:
+def _by_words(gen: ExpressionEmitter, place: Val, by_word: _WordFilter) -> None:
     """Filters the used words one by one, and compacts the surviving slots."""
     fn, array, words, n = gen.fn, by_word.array, gen.address(place), gen.length(place)
     w, rest, left, to, filled = cells = [fn.alloca() for _ in range(5)]  # `filled` slots of word `to` are written
@@ -211,7 +213,7 @@ def _by_words(gen: Expressions, place: Val, by_word: _WordFilter) -> None:
     gen.set_length(place, fn.load(left))
 
 
-def _compact_slots(gen: Expressions, e: SetOf, place: Val) -> None:
+def _compact_slots(gen: ExpressionEmitter, e: SetOf, place: Val) -> None:
     """Moves the slots that stay to the front, one by one."""
     fn = gen.fn
     n, left = gen.length(place), fn.alloca()
@@ -228,4 +230,4 @@ def _compact_slots(gen: Expressions, e: SetOf, place: Val) -> None:
     gen.truncate(place, fn.load(left), n)
 
 
-__all__ = ["is_filter", "settled", "write_filter"]
+__all__ = ["find_redundant_filters", "is_filter", "write_filter"]

@@ -14,15 +14,15 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 
 from spectrace.checker.core import types
-from spectrace.checker.core.binder import FOLD_LIMIT, most_listed
+from spectrace.checker.core.binder import FOLD_LIMIT, largest_listed_set
 from spectrace.checker.core.ir import Apply, Const, Expr, If, Let, Local, Quant, Read
 from spectrace.checker.core.layout import is_mask, is_number, layout
-from spectrace.checker.core.meaning import Fault, evaluate
+from spectrace.checker.core.meaning import EvaluationError, evaluate
 from spectrace.checker.core.operators.table import TRUE
 from spectrace.checker.core.packing import StateLayout, pack, rank
-from spectrace.checker.core.traversal import free, parts, rewrite, subst
+from spectrace.checker.core.traversal import free_names, parts, rewrite, subst
 from spectrace.checker.core.values import Value
-from spectrace.checker.engines.native.codegen.emit import Bit, Fn, Num, ones, signed
+from spectrace.checker.engines.native.codegen.emit import Bit, FunctionBuilder, Num, ones, signed
 
 LANES = 64
 MAX_LINES = 300  # most lines of code for one quantifier
@@ -40,7 +40,7 @@ class NotInLanes(Exception):
     """A condition cannot be evaluated in lanes, or only with too much code."""
 
 
-def in_lanes(make: Callable[[Rows], Lanes], q: Quant, known: dict[str, Value], limit: int) -> Bit | None:
+def evaluate_in_lanes(make: Callable[[Rows], Lanes], q: Quant, known: dict[str, Value], limit: int) -> Bit | None:
     """The truth value of a quantifier in branch-free code, or None if that is impossible or takes more than `limit` lines.
     `known`: the names bound to constants."""
     best: tuple[list[str], Bit] | None = None
@@ -61,7 +61,7 @@ def in_lanes(make: Callable[[Rows], Lanes], q: Quant, known: dict[str, Value], l
     return best[1]
 
 
-def over_sets(q: Quant) -> bool:
+def ranges_over_sets(q: Quant) -> bool:
     """Is it over constant sets, as quorums are?  Then the lanes are the elements of each set."""
     return isinstance(q.domain, Const) and isinstance(q.domain.type, types.Set) and isinstance(q.domain.type.elem, types.Set)
 
@@ -98,8 +98,8 @@ def _domain(d: Expr, known: dict[str, Value]) -> list[Value] | None:
     """The values of a domain, in order; None if it depends on the state or is too large."""
     if isinstance(d, Apply) and d.op == "all":
         return list(types.values(d.attr)) if types.card(d.attr) <= LANES else None
-    if isinstance(d.type, types.Set) and free(d) <= known.keys() and most_listed(d) <= FOLD_LIMIT:
-        with suppress(Fault):
+    if isinstance(d.type, types.Set) and free_names(d) <= known.keys() and largest_listed_set(d) <= FOLD_LIMIT:
+        with suppress(EvaluationError):
             return sorted(evaluate(d, known), key=lambda v: pack(d.type.elem, v))  # type: ignore[attr-defined]
     return None
 
@@ -112,9 +112,11 @@ class Lanes:
     """Masks over some lanes.  `rows`: the value of each name in each lane; `now`, `after`: pointers to the states before and
     after a step; `extract`: the machine has instructions that extract and deposit bits."""
 
-    def __init__(self, fn: Fn, state: StateLayout, now: str, after: str, rows: Rows, extract: bool, draft: bool) -> None:
+    def __init__(
+        self, fn: FunctionBuilder, state: StateLayout, now: str, after: str, rows: Rows, extract: bool, unoptimised: bool
+    ) -> None:
         self.fn, self.state, self.now, self.after, self.extract = fn, state, now, after, extract
-        self.splits = DRAFT_SPLITS if draft else MAX_NODES  # remaining nesting depth of tabulations
+        self.splits = DRAFT_SPLITS if unoptimised else MAX_NODES  # remaining nesting depth of tabulations
         self.n = len(next(iter(rows.values())))
         self.full = signed(ones(self.n))
         self.start, self.work = len(self.fn.body), 0
@@ -161,7 +163,7 @@ class Lanes:
 
     def closed(self, e: Expr, rows: Rows) -> bool:
         if id(e) not in self.frees:
-            self.frees[id(e)] = e, free(e)
+            self.frees[id(e)] = e, free_names(e)
         return self.frees[id(e)][1] <= rows.keys()
 
     def evaluated(self, e: Expr, rows: Rows) -> list[Value]:
@@ -180,7 +182,7 @@ class Lanes:
 
     def _value(self, e: Expr, names: list[str], key: tuple[Value, ...]) -> Value:
         if UNDEFINED not in key:
-            with suppress(Fault):
+            with suppress(EvaluationError):
                 return evaluate(e, dict(zip(names, key, strict=True)))
         return UNDEFINED
 
@@ -275,7 +277,7 @@ class Lanes:
         if e.op == "index":
             assert isinstance(of.type, types.MapOf) and how.array
             key = self.evaluated(e.args[1], rows)[i]
-            slot = how.array.at(rank(of.type.key, key) if key is not UNDEFINED and types.member(key, of.type.key) else 0)
+            slot = how.array.at(rank(of.type.key, key) if key is not UNDEFINED and types.is_member(key, of.type.key) else 0)
         elif e.op == "the":
             assert isinstance(of.type, types.Option)
             slot = how.parts[1]
@@ -287,7 +289,7 @@ class Lanes:
         """The bit that says whether x is in a set, in lane i."""
         assert isinstance(s.type, types.Set)
         v = self.evaluated(x, rows)[i]
-        if v is UNDEFINED or not types.member(v, s.type.elem):
+        if v is UNDEFINED or not types.is_member(v, s.type.elem):
             return False
         primed, word, shift = self.place(s, i, rows)
         at = shift + rank(s.type.elem, v)
@@ -416,4 +418,4 @@ def _increasing_runs(pairs: list[tuple[int, int]]) -> list[list[tuple[int, int]]
     return runs
 
 
-__all__ = ["Lanes", "NotInLanes", "in_lanes", "over_sets"]
+__all__ = ["Lanes", "NotInLanes", "evaluate_in_lanes", "ranges_over_sets"]

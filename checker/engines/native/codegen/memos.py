@@ -15,11 +15,11 @@ from operator import or_
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.layout import WORD
 from spectrace.checker.core.packing import StateLayout, unrank
-from spectrace.checker.core.pieces import footprint, pieces
-from spectrace.checker.core.traversal import free, subst
-from spectrace.checker.engines.native.codegen.emit import Bit, Fn, Num
-from spectrace.checker.engines.native.codegen.expressions import Env, Expressions
-from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.core.pieces import footprint, split_disjunction
+from spectrace.checker.core.traversal import free_names, subst
+from spectrace.checker.engines.native.codegen.emit import Bit, FunctionBuilder, Num
+from spectrace.checker.engines.native.codegen.expressions import Env, ExpressionEmitter
+from spectrace.checker.engines.native.codegen.module import ModuleBuilder
 from spectrace.checker.engines.native.kernels.fields import MEMO_WORDS
 from spectrace.checker.fast_dataclass import dataclass
 
@@ -37,10 +37,10 @@ Footprint = tuple[int, ...]
 
 
 @dataclass(frozen=True)
-class Entry:
+class MemoEntry:
     """The place of a key in a table.  Results follow the key."""
 
-    fn: Fn
+    fn: FunctionBuilder
     at: str
     key: Sequence[Num]
 
@@ -59,17 +59,17 @@ class Entry:
             self.fn.store(word, self.at, i)
 
 
-def has_room(module: Module) -> bool:
+def fits_in_memo(module: ModuleBuilder) -> bool:
     return (module.tables + 2) * TABLE_WORDS <= MEMO_WORDS - SCREEN_WORDS
 
 
-def entry(fn: Fn, module: Module, key: Sequence[Num], results: int) -> Entry:
+def entry(fn: FunctionBuilder, module: ModuleBuilder, key: Sequence[Num], results: int) -> MemoEntry:
     """The entry for a key in a new table of `%memo`, with `results` words after the key.  At first all its words are 0."""
     module.tables += 1
     return _entry(fn, key, results, module.tables * TABLE_WORDS, TABLE_WORDS)
 
 
-def _entry(fn: Fn, key: Sequence[Num], results: int, first: int, words: int, shift: int = 0) -> Entry:
+def _entry(fn: FunctionBuilder, key: Sequence[Num], results: int, first: int, words: int, shift: int = 0) -> MemoEntry:
     """The entry for a key in the table of `words` words from word `first` on, `shift` slots after the slot of its hash."""
     size = (len(key) + results - 1).bit_length()
     mixed: Num = 0
@@ -78,10 +78,10 @@ def _entry(fn: Fn, key: Sequence[Num], results: int, first: int, words: int, shi
     unused = 65 - words.bit_length() + size
     slot = fn.bin("lshr", fn.bin("add", mixed, shift << unused), unused)
     at = fn.bin("add", fn.bin("shl", slot, size), first)
-    return Entry(fn, fn.new(f"getelementptr i64, ptr %memo, i64 {at}"), key)  # not `inbounds`: it may be null
+    return MemoEntry(fn, fn.new(f"getelementptr i64, ptr %memo, i64 {at}"), key)  # not `inbounds`: it may be null
 
 
-def key_of(fn: Fn, module: Module, row: str, where: Footprint) -> list[Num]:
+def key_of(fn: FunctionBuilder, module: ModuleBuilder, row: str, where: Footprint) -> list[Num]:
     """The bits `where` of a row, at most KEY_BITS, as the words of a key.  A key is never 0, which marks an empty entry."""
     if not module.extracts:
         return [fn.bin("or", fn.load(row, word), ~mask) for word, mask in enumerate(where) if mask] or [1]
@@ -91,7 +91,7 @@ def key_of(fn: Fn, module: Module, row: str, where: Footprint) -> list[Num]:
     return [key]
 
 
-def memoised(gen: Expressions, key: list[Num], compute: Callable[[], Num]) -> Num:
+def memoise(gen: ExpressionEmitter, key: list[Num], compute: Callable[[], Num]) -> Num:
     """The memoised result of `compute` for this key.  `%memo` may be null."""
     fn = gen.fn
     cell, found = fn.alloca(), entry(fn, gen.module, key, 1)
@@ -124,11 +124,11 @@ def _is_small(state: StateLayout, where: Footprint) -> bool:
     )
 
 
-def guard(gen: Expressions, cond: ir.Expr, env: Env) -> Bit | None:
+def guard(gen: ExpressionEmitter, cond: ir.Expr, env: Env) -> Bit | None:
     """Memoises a costly guard if it reads few bits for each value of its parameters; otherwise returns None."""
-    if gen.costs(cond) < MIN_COST or not has_room(gen.module):
+    if gen.costs(cond) < MIN_COST or not fits_in_memo(gen.module):
         return None
-    fn, given = gen.fn, {n: env[n] for n in sorted(free(cond) - {""})}
+    fn, given = gen.fn, {n: env[n] for n in sorted(free_names(cond) - {""})}
     known: dict[str, ir.Expr] = {n: v.const for n, v in given.items() if v.const is not None}
     varying = {n: v.type for n, v in given.items() if n not in known}
     if not all(map(types.is_scalar, varying.values())) or prod(map(types.card, varying.values())) > MAX_CASES:
@@ -145,7 +145,7 @@ def guard(gen: Expressions, cond: ir.Expr, env: Env) -> Bit | None:
     for name, t in varying.items():
         case = fn.bin("add", fn.bin("mul", case, types.card(t)), gen.rank(env[name]))
     key = [fn.bin("and", fn.load(gen.cur, w), fn.load(gen.module.constant(masks), case)) for w, masks in columns.items()]
-    true = memoised(gen, [*key, fn.bin("add", case, 1)], lambda: fn.zext(gen.bit(gen.value(cond, env))))
+    true = memoise(gen, [*key, fn.bin("add", case, 1)], lambda: fn.zext(gen.bit(gen.value(cond, env))))
     return fn.icmp("ne", true, 0)
 
 
@@ -154,7 +154,7 @@ def groups(state: StateLayout, predicates: list[ir.Expr]) -> dict[Footprint, int
     piece inside it.  A predicate is covered either completely or not at all."""
     parts: list[tuple[Footprint, int]] = []
     for k, e in enumerate(predicates):
-        splits = ([footprint(state, piece) for piece in pieces(e, most)] for most in (1, 4, 8))
+        splits = ([footprint(state, piece) for piece in split_disjunction(e, most)] for most in (1, 4, 8))
         parts += [(part, 1 << k) for part in next((s for s in splits if all(_is_small(state, p) for p in s)), [])]
     found: dict[Footprint, int] = {}
     for part, bit in sorted(parts, key=lambda p: -bit_count(p[0])):
@@ -167,7 +167,7 @@ def groups(state: StateLayout, predicates: list[ir.Expr]) -> dict[Footprint, int
     return found
 
 
-def _entries(fn: Fn, module: Module, row: str, found: dict[Footprint, int]) -> list[Entry]:
+def _entries(fn: FunctionBuilder, module: ModuleBuilder, row: str, found: dict[Footprint, int]) -> list[MemoEntry]:
     """The entries of a row, one for each footprint.
 
     All footprints share one large table.  Each shifts the slots by its own number, so none finds the key of another.
@@ -177,7 +177,7 @@ def _entries(fn: Fn, module: Module, row: str, found: dict[Footprint, int]) -> l
     return [_entry(fn, key, 0, MEMO_WORDS - SCREEN_WORDS, SCREEN_WORDS, number) for number, key in enumerate(padded)]
 
 
-def suspects(fn: Fn, module: Module, found: dict[Footprint, int], words: int) -> None:
+def suspects(fn: FunctionBuilder, module: ModuleBuilder, found: dict[Footprint, int], words: int) -> None:
     """The body of a function that returns a bit for each of `%n` <= 64 rows: might `screen` call `check`?  A first loop
     prefetches the entries and a second one reads them, so the cache misses of all rows overlap."""
     with fn.loop("%n") as (i, _, _):
@@ -196,13 +196,13 @@ def suspects(fn: Fn, module: Module, found: dict[Footprint, int], words: int) ->
         mine, unknown = fn.word(noted, fn.bin("mul", i, each * len(entries))), uncovered
         for k, is_wanted in enumerate(wanted):
             at, *key = (fn.load(mine, k * each + w) for w in range(each))
-            one = Entry(fn, fn.new(f"inttoptr i64 {at} to ptr"), key)
+            one = MemoEntry(fn, fn.new(f"inttoptr i64 {at} to ptr"), key)
             unknown = fn.bin("or", unknown, fn.bin("and", one.difference(), is_wanted))
         fn.store(fn.bin("or", fn.load(mask), fn.bin("shl", fn.zext(fn.icmp("ne", unknown, 0)), i)), mask)
     fn.ret(f"i64 {fn.load(mask)}")
 
 
-def screen(fn: Fn, module: Module, found: dict[Footprint, int]) -> None:
+def screen(fn: FunctionBuilder, module: ModuleBuilder, found: dict[Footprint, int]) -> None:
     """The body of a function that calls `check`, but not for predicates that were false in earlier states with the same bits in
     their footprints.  found: the result of `groups`."""
     entries = _entries(fn, module, "%src", found)

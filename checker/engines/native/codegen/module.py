@@ -5,30 +5,30 @@ from __future__ import annotations
 from dataclasses import field
 from typing import Any
 
-from spectrace.checker.engines.native.codegen.emit import Fn, signed
-from spectrace.checker.engines.native.codegen.rounds import Rounds
+from spectrace.checker.engines.native.codegen.emit import FunctionBuilder, signed
+from spectrace.checker.engines.native.codegen.rounds import IterationBounds
 from spectrace.checker.engines.native.codegen.shortcuts import ALL, Shortcuts
 from spectrace.checker.fast_dataclass import dataclass
 
 
 @dataclass
-class Module:
+class ModuleBuilder:
     """globals: the name of each constant that is too large for a register, by its text.  helpers, filters: functions made on
     demand.  extracts: the processor has fast BMI2.  needs_jumps: the bound variables of the quantifiers that cannot be evaluated
     without jumps.  halts: some loop checks whether it should stop.  tables: the number of tables in the memo.  filter_bytes: the
     size of the tables of filters.  draft: the code will not be optimised."""
 
     globals: dict[str, str] = field(default_factory=dict)
-    helpers: dict[tuple[str, Any], Fn] = field(default_factory=dict)
-    filters: dict[Any, Fn] = field(default_factory=dict)
+    helpers: dict[tuple[str, Any], FunctionBuilder] = field(default_factory=dict)
+    filters: dict[Any, FunctionBuilder] = field(default_factory=dict)
     extracts: bool = False
     needs_jumps: set[str] = field(default_factory=set)
-    rounds: Rounds = field(default_factory=Rounds)
+    rounds: IterationBounds = field(default_factory=IterationBounds)
     halts: bool = False
     tables: int = 0
     filter_bytes: int = 0
     shortcuts: Shortcuts = ALL
-    draft: bool = False
+    unoptimised: bool = False
 
     def constant(self, words: list[int]) -> str:
         """The address of constant words."""
@@ -44,4 +44,4 @@ class Module:
         return lines + [f.text() for f in (*self.helpers.values(), *self.filters.values())]
 
 
-__all__ = ["Module"]
+__all__ = ["ModuleBuilder"]

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from spectrace.checker.core.layout import MAX_BITS, WORD, TooWide
 from spectrace.checker.core.types import Int, Type
-from spectrace.checker.engines.native.codegen.emit import Bit, Fn, Num
-from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.engines.native.codegen.emit import Bit, FunctionBuilder, Num
+from spectrace.checker.engines.native.codegen.module import ModuleBuilder
 from spectrace.checker.engines.native.codegen.operands import Val
 
 
@@ -37,8 +37,8 @@ def _negated(t: Type) -> Int:
 class Numbers:
     """Generates code for numbers into one function."""
 
-    fn: Fn
-    module: Module
+    fn: FunctionBuilder
+    module: ModuleBuilder
 
     def force(self, v: Val) -> Val:
         raise NotImplementedError
@@ -118,9 +118,9 @@ class Numbers:
         return fn.select(unlike, fn.bin("sub", 0, q, bits), q, bits)
 
 
-def _long_division(name: str, bits: int) -> Fn:
+def _long_division(name: str, bits: int) -> FunctionBuilder:
     """A function that divides two nonnegative numbers: with one instruction if both fit in 64 bits, else bit by bit."""
-    fn = Fn(name, [(f"i{bits}", "x"), (f"i{bits}", "y")], f"i{bits}", "nounwind", "internal")
+    fn = FunctionBuilder(name, [(f"i{bits}", "x"), (f"i{bits}", "y")], f"i{bits}", "nounwind", "internal")
     short, long = fn.fresh("short"), fn.fresh("long")
     fn.branch(fn.icmp("ult", fn.bin("or", "%x", "%y", bits), 1 << WORD, bits), short, long)
     fn.label(short)

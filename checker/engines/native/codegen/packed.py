@@ -6,11 +6,11 @@ from collections.abc import Callable
 
 from spectrace.checker.core import types
 from spectrace.checker.core.ir import Const
-from spectrace.checker.core.layout import WORD, Array, is_number, layout, size
+from spectrace.checker.core.layout import WORD, Array, is_number, layout, packed_size
 from spectrace.checker.core.packing import pack
 from spectrace.checker.core.values import Value
-from spectrace.checker.engines.native.codegen.emit import Bit, Fn, Num, ones, signed
-from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.engines.native.codegen.emit import Bit, FunctionBuilder, Num, ones, signed
+from spectrace.checker.engines.native.codegen.module import ModuleBuilder
 from spectrace.checker.engines.native.codegen.numbers import Numbers, width
 from spectrace.checker.engines.native.codegen.operands import Mem, Val, in_memory, part_types, tag_bits
 
@@ -18,7 +18,7 @@ from spectrace.checker.engines.native.codegen.operands import Mem, Val, in_memor
 class Packed(Numbers):
     """Generates code for the packed bits of values."""
 
-    def __init__(self, fn: Fn, module: Module) -> None:
+    def __init__(self, fn: FunctionBuilder, module: ModuleBuilder) -> None:
         self.fn, self.module = fn, module
 
     def not1(self, a: Val) -> Bit:
@@ -146,7 +146,7 @@ class Packed(Numbers):
         """The part of type t at this word and bit offset in a value."""
         if v.mem is not None:
             return Val(t, mem=Mem(v.mem.ptr, self.fn.bin("add", v.mem.word, word), self.fn.bin("add", v.mem.shift, shift)))
-        bits, _ = size(t)
+        bits, _ = packed_size(t)
         raw = self.fn.bin("and", self.fn.bin("lshr", self.num(v), shift), ones(bits))
         return self.decode(raw, t)
 

@@ -5,29 +5,29 @@ from __future__ import annotations
 from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.miniscope import miniscope
 from spectrace.checker.core.packing import StateLayout
-from spectrace.checker.core.pieces import footprint, pieces
-from spectrace.checker.engines.native.codegen.costs import Costs
-from spectrace.checker.engines.native.codegen.differences import Differences
-from spectrace.checker.engines.native.codegen.emit import Bit, Fn
-from spectrace.checker.engines.native.codegen.expressions import Expressions
-from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.core.pieces import footprint, split_disjunction
+from spectrace.checker.engines.native.codegen.costs import CostModel
+from spectrace.checker.engines.native.codegen.differences import StateDiff
+from spectrace.checker.engines.native.codegen.emit import Bit, FunctionBuilder
+from spectrace.checker.engines.native.codegen.expressions import ExpressionEmitter
+from spectrace.checker.engines.native.codegen.module import ModuleBuilder
 
 ALWAYS_LINES = 80  # predicates up to this size are always evaluated
 STRAIGHT_LINES = 300  # predicates up to this size are evaluated without jumps
 SPLIT_COST = 40  # predicates from this cost on are evaluated in pieces
 
 
-class Predicates(Expressions):
+class Predicates(ExpressionEmitter):
     """The body of a function that evaluates predicates in `%src`.  `%old` is the state before the step, or null."""
 
-    def __init__(self, fn: Fn, module: Module, state: StateLayout, costs: Costs) -> None:
+    def __init__(self, fn: FunctionBuilder, module: ModuleBuilder, state: StateLayout, costs: CostModel) -> None:
         super().__init__(fn, module, state, costs)
         self.found = fn.alloca()
         fn.store(0, self.found)
         none = fn.icmp("eq", fn.new("ptrtoint ptr %old to i64"), 0)
         old = fn.new(f"select i1 {fn.bit(none)}, ptr %src, ptr %old")
         self.no_old = fn.select(none, -1, 0)
-        self.different = Differences(fn, "%src", old, state.words)
+        self.different = StateDiff(fn, "%src", old, state.words)
 
     def evaluate_if_short(self, k: int, e: Expr) -> bool:
         """Evaluates a short predicate into bit k of the result without jumps, even if it is not wanted: a mispredicted jump costs
@@ -56,7 +56,7 @@ class Predicates(Expressions):
             self.fn.label(after)
             return
         del self.fn.body[mark:]
-        found = pieces(e) if self.costs(e) >= SPLIT_COST and self.module.shortcuts.pieces else [e]
+        found = split_disjunction(e) if self.costs(e) >= SPLIT_COST and self.module.shortcuts.pieces else [e]
         for piece in found:
             after = self.fn.fresh("next")
             if len(found) > 1:

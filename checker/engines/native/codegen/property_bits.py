@@ -12,13 +12,13 @@ from typing import TypeVar
 
 from spectrace.checker.core.ir import Expr
 from spectrace.checker.core.operators.table import both, either
-from spectrace.checker.core.program import Predicate, Program, StepCheck
+from spectrace.checker.core.program import Program, StateCheck, StepCheck
 from spectrace.checker.engines.native.jit.compiled import MAX_PREDICATES
 
 T = TypeVar("T")
 
 
-def in_words(items: Sequence[T]) -> list[Sequence[T]]:
+def split_into_words(items: Sequence[T]) -> list[Sequence[T]]:
     """The items in groups that have a bit for each."""
     return [items[i : i + MAX_PREDICATES] for i in range(0, len(items), MAX_PREDICATES)]
 
@@ -64,7 +64,7 @@ def _share_last(indices: Sequence[int], bits: int) -> list[Sequence[int]]:
     return [*own, shared] if shared else own
 
 
-def _any_predicate(predicates: list[Predicate]) -> Predicate:
+def _any_predicate(predicates: list[StateCheck]) -> StateCheck:
     return replace(predicates[0], expr=_balanced(either, [p.expr for p in predicates]))
 
 

@@ -6,7 +6,7 @@ Generated code may unrank an invalid rank as long as the result is unused; the r
 from __future__ import annotations
 
 from spectrace.checker.core import types
-from spectrace.checker.core.layout import WORD, Layout, is_number, layout, table, tabled
+from spectrace.checker.core.layout import WORD, Layout, is_number, is_tabled, layout, rank_table
 from spectrace.checker.core.packing import pack, unrank
 from spectrace.checker.engines.native.codegen.emit import Bit, Num, ones
 from spectrace.checker.engines.native.codegen.operands import Mem, Val, part_types
@@ -69,7 +69,7 @@ class Ranks(Packed):
                 return self._rank_of_parts([self.part(v, i) for i in range(len(part_types(v.type)))])
             case types.MapOf(k, _):
                 return self._rank_of_parts([self.element(v, i) for i in range(types.card(k))])
-            case _ if tabled(v.type):
+            case _ if is_tabled(v.type):
                 return self._looked_up(v)
             case types.Set():
                 return self.num(v)
@@ -104,7 +104,7 @@ class Ranks(Packed):
         words = layout(t).words
         if not isinstance(i, int):
             i = self.fn.select(self.fn.icmp("ult", i, types.card(t)), i, 0)
-        ptr = self.module.constant([w for x in table(t)[0] for w in pack(t, x)])
+        ptr = self.module.constant([w for x in rank_table(t)[0] for w in pack(t, x)])
         place = Val(t, mem=Mem(ptr, self.fn.bin("mul", i, words)))
         return place if layout(t).wide else self.force(place)
 
@@ -118,7 +118,7 @@ class Ranks(Packed):
 
     def of_rank(self, i: Num, t: types.Type) -> Val:
         """`unrank` for a rank known to be valid.  Optimised code uses a look-up table instead of divisions."""
-        if self.module.draft or types.is_scalar(t) or layout(t).wide or not 1 < types.card(t) <= LISTED_RANKS:
+        if self.module.unoptimised or types.is_scalar(t) or layout(t).wide or not 1 < types.card(t) <= LISTED_RANKS:
             return self.unrank(i, t)
         packed = [pack(t, unrank(t, k))[0] for k in range(types.card(t))]
         return self.decode(i if packed == list(range(len(packed))) else self.fn.load(self.module.constant(packed), i), t)
@@ -139,7 +139,7 @@ class Ranks(Packed):
                 return self.product(t, tuple(self._parts_of_rank(i, list(part_types(t)))))
             case types.MapOf(k, x):
                 return self.array(t, list(enumerate(self._parts_of_rank(i, [x] * types.card(k)))))
-            case _ if tabled(t):
+            case _ if is_tabled(t):
                 return self._tabled(i, t)
             case types.Set():
                 return Val(t, i)

@@ -36,7 +36,7 @@ class Receivers:
         return [bit_count(where) for where in self.footprints]
 
 
-def divisions(state: StateLayout, e: ir.SetOf) -> list[Receivers]:
+def find_divisions(state: StateLayout, e: ir.SetOf) -> list[Receivers]:
     """The ways to divide the condition of a filter, the best first."""
     whole = Receivers([footprint(state, e.where)])
     if whole.key_bits[0] <= UNDIVIDED_BITS:
@@ -57,21 +57,21 @@ def _addressed(state: StateLayout, e: ir.SetOf) -> Iterator[Receivers]:
 
 def _with_field(e: ir.SetOf, name: str, value: ir.Const) -> ir.Expr:
     """The condition for the elements with this value in a field."""
-    return rewrite(e.where, lambda x: value if field_read(e, x) == name else x)
+    return rewrite(e.where, lambda x: value if get_field_name(e, x) == name else x)
 
 
-def field_read(e: ir.SetOf, x: ir.Expr) -> str | None:
+def get_field_name(e: ir.SetOf, x: ir.Expr) -> str | None:
     """If `x` reads a field of the filter's element, the name of that field; otherwise None."""
     return x.attr if isinstance(x, ir.Apply) and x.op == "field" and x.args[0] == e.body else None
 
 
 def _broadcast(state: StateLayout, e: ir.SetOf) -> Iterator[Receivers]:
-    if q := over_receivers(e.where):
+    if q := find_receiver_quantifier(e.where):
         t = q.domain.type.elem  # type: ignore[attr-defined]
         yield Receivers([footprint(state, subst(q.body, {q.name: ir.Const(t, v)})) for v in types.values(t)], broadcast=True)
 
 
-def over_receivers(cond: ir.Expr) -> ir.Quant | None:
+def find_receiver_quantifier(cond: ir.Expr) -> ir.Quant | None:
     """The quantifier of a condition `not forall receiver. …`."""
     match cond:
         case ir.Apply(op="not", args=(ir.Quant(kind="forall", domain=ir.Apply(op="all", attr=t)) as q,)) if _is_small_sort(t):
@@ -79,4 +79,4 @@ def over_receivers(cond: ir.Expr) -> ir.Quant | None:
     return None
 
 
-__all__ = ["Receivers", "divisions", "field_read", "over_receivers"]
+__all__ = ["Receivers", "find_divisions", "find_receiver_quantifier", "get_field_name"]

@@ -11,7 +11,7 @@ from spectrace.checker.core.types import HUGE, BagOf, MapOf, Set, card
 INTERRUPTIBLE = 1 << 20  # a loop that may have more iterations than this polls the halt flag
 
 
-class Rounds:
+class IterationBounds:
     """Bounds on iterations, memoised."""
 
     def __init__(self) -> None:
@@ -57,4 +57,4 @@ class Rounds:
         return min(HUGE, total)
 
 
-__all__ = ["INTERRUPTIBLE", "Rounds"]
+__all__ = ["INTERRUPTIBLE", "IterationBounds"]

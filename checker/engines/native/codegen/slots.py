@@ -11,7 +11,7 @@ from contextlib import contextmanager
 
 from spectrace.checker.core import types
 from spectrace.checker.core.layout import WORD, Array, is_mask, layout
-from spectrace.checker.engines.native.codegen.emit import Bit, Fn, Num, ones
+from spectrace.checker.engines.native.codegen.emit import Bit, FunctionBuilder, Num, ones
 from spectrace.checker.engines.native.codegen.operands import Mem, Val
 from spectrace.checker.engines.native.codegen.ranks import Ranks
 
@@ -147,7 +147,9 @@ class Slots(Ranks):
     def _helper(self, what: str, t: types.Type) -> str:
         key = (what, t)
         if key not in self.module.helpers:
-            fn = Fn(f"{what}{len(self.module.helpers)}", [("ptr", "c"), ("ptr", "x")], "void", "nounwind", "internal")
+            fn = FunctionBuilder(
+                f"{what}{len(self.module.helpers)}", [("ptr", "c"), ("ptr", "x")], "void", "nounwind", "internal"
+            )
             self.module.helpers[key] = fn
             inner = Slots(fn, self.module)
             elem = t.elem  # type: ignore[attr-defined]

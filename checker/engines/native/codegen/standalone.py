@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from spectrace.checker.engines.native.codegen.emit import DECLARATIONS, EXTRACTING, Fn
-from spectrace.checker.engines.native.codegen.module import Module
+from spectrace.checker.engines.native.codegen.emit import DECLARATIONS, EXTRACTING, FunctionBuilder
+from spectrace.checker.engines.native.codegen.module import ModuleBuilder
 
 
-def text_of(module: Module, *functions: Fn) -> str:
+def render_module(module: ModuleBuilder, *functions: FunctionBuilder) -> str:
     """The functions and what they need, as LLVM IR."""
     head = [DECLARATIONS, "declare i64 @llvm.umin.i64(i64, i64)", *([EXTRACTING] if module.extracts else [])]
     return "\n".join([*head, *(fn.text() for fn in functions), *module.text()])
 
 
-__all__ = ["text_of"]
+__all__ = ["render_module"]

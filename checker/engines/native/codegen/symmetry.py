@@ -28,7 +28,7 @@ from spectrace.checker.core.types import (
     values,
 )
 from spectrace.checker.engines.native.codegen.emit import Num, ones
-from spectrace.checker.engines.native.codegen.expressions import Expressions
+from spectrace.checker.engines.native.codegen.expressions import ExpressionEmitter
 from spectrace.checker.engines.native.codegen.operands import Mem, Val, part_types
 
 MAX_UNROLLED = 8  # elements of a mask, or entries of a map, that are handled without a loop
@@ -40,7 +40,7 @@ def has_identities(t: Type) -> bool:
     return any(card(sort) > 1 for sort in sorts_in(t))
 
 
-class Identities(Expressions):
+class Identities(ExpressionEmitter):
     """What the functions for symmetry share.  `sizes`: the size of each sort."""
 
     sizes: dict[str, int]

@@ -11,20 +11,20 @@ from dataclasses import replace
 from spectrace.checker.core.ir import Apply, Const, Expr, If, Let, Local, Quant, Read, Stmt
 from spectrace.checker.core.operators.table import FALSE, TRUE
 from spectrace.checker.core.program import StepCheck
-from spectrace.checker.core.traversal import assigned, rewrite, subst
+from spectrace.checker.core.traversal import assigned_variables, rewrite, subst
 
 MAX_NODES = 2000  # budget for rewriting; a larger property is checked after every step
 
 REFLEXIVE = {"eq": TRUE, "le": TRUE, "ge": TRUE, "subset": TRUE, "ne": FALSE, "lt": FALSE, "gt": FALSE}
 
 
-def affected(steps: tuple[StepCheck, ...], body: tuple[Stmt, ...]) -> tuple[StepCheck, ...]:
+def find_affected(steps: tuple[StepCheck, ...], body: tuple[Stmt, ...]) -> tuple[StepCheck, ...]:
     """The step properties to check after this action: none if it can violate none, otherwise all."""
-    written = assigned(body)
-    return () if all(unaffected(step, written) for step in steps) else steps
+    written = assigned_variables(body)
+    return () if all(is_unaffected(step, written) for step in steps) else steps
 
 
-def unaffected(step: StepCheck, written: set[str]) -> bool:
+def is_unaffected(step: StepCheck, written: set[str]) -> bool:
     """Is a step property true, and defined, after each step that changes no more than these variables?"""
     work = 0
 
@@ -59,4 +59,4 @@ def unaffected(step: StepCheck, written: set[str]) -> bool:
     return all(rewrite(e, simpler) == TRUE for e in (step.expr, *(check.cond for check in step.checks)))
 
 
-__all__ = ["affected", "unaffected"]
+__all__ = ["find_affected", "is_unaffected"]

@@ -18,7 +18,7 @@ work(sys.argv[1] == "thorough")
 """
 
 
-def compiled(ir: str, thorough: bool) -> bytes:
+def compile_in_subprocess(ir: str, thorough: bool) -> bytes:
     """Object code for a module.  thorough: optimise it."""
     if ir.count("\n") < SUBPROCESS_LINES * (1 if thorough else DRAFT_FACTOR):
         return compile_ir(ir, thorough)
@@ -40,4 +40,4 @@ def work(thorough: bool) -> None:
     sys.stdout.buffer.write(compile_ir(sys.stdin.buffer.read().decode(), thorough))
 
 
-__all__ = ["compiled"]
+__all__ = ["compile_in_subprocess"]

@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 from spectrace.checker.core.packing import StateLayout
-from spectrace.checker.core.program import Site
-from spectrace.checker.engines.native.jit.objects import kept, load
+from spectrace.checker.core.program import ErrorSite
+from spectrace.checker.engines.native.jit.objects import load_cached_module, load_module
 from spectrace.checker.fast_dataclass import dataclass
 
 MAX_PREDICATES = 62
@@ -21,24 +21,24 @@ UNROLL_FACTOR = 1.5  # length of the IR written for optimisation, relative to a 
 
 
 @dataclass
-class Compiled:
+class MachineCode:
     """Machine code of one program.  Addresses are valid as long as this object lives."""
 
     layout: StateLayout
     addresses: dict[str, int]
-    sites: list[Site]
+    sites: list[ErrorSite]
     sorts: tuple[int, ...]
     engines: list[Any]
     halts: tuple[int, ...] = ()  # addresses of cells that make the functions return at once
-    worthwhile: float = math.inf  # seconds of search after which optimising the drafts pays off
+    break_even_seconds: float = math.inf  # seconds of search after which optimising the drafts pays off
     write: Callable[[], list[str]] = list  # generates the modules as LLVM IR for optimisation
     modules: tuple[str, ...] = ()  # their names in the cache
 
-    def improve(self) -> None:
+    def optimise(self) -> None:
         """Optimises the drafts."""
-        engines = [load(ir, name=name)[0] for ir, name in zip(self.write(), self.modules, strict=True)]
+        engines = [load_module(ir, name=name)[0] for ir, name in zip(self.write(), self.modules, strict=True)]
         self.engines += engines
-        self.worthwhile = math.inf
+        self.break_even_seconds = math.inf
         self.addresses.update({n: max(e.get_function_address(n) for e in engines) for n in IMPROVED})
         self.halts += _halts(engines)
 
@@ -52,33 +52,33 @@ class Recipe:
     """A description of a program's machine code without the IR itself: enough to find it in the cache."""
 
     layout: StateLayout
-    sites: list[Site]
+    sites: list[ErrorSite]
     sorts: tuple[int, ...]
     functions: tuple[str, ...]
     modules: tuple[str, ...]  # their names in the cache
     lines: int
-    draft: bool
+    unoptimised: bool
 
     @property
-    def optimising(self) -> float:
+    def optimisation_seconds(self) -> float:
         """About how many seconds it takes to optimise the modules."""
-        return SECONDS_PER_LINE * self.lines * (UNROLL_FACTOR if self.draft else 1)
+        return SECONDS_PER_LINE * self.lines * (UNROLL_FACTOR if self.unoptimised else 1)
 
-    def drafted(self, seconds: float = 0.0) -> bool:
+    def skips_optimisation(self, seconds: float = 0.0) -> bool:
         """Should drafts be used?  True if, in a run of this many seconds, optimisation would cost more than it saves."""
-        return seconds * OPTIMISATION_GAIN < self.optimising
+        return seconds * OPTIMISATION_GAIN < self.optimisation_seconds
 
-    def compiled(self, loaded: list[tuple[Any, bool]], write: Callable[[], list[str]]) -> Compiled:
+    def compiled(self, loaded: list[tuple[Any, bool]], write: Callable[[], list[str]]) -> MachineCode:
         engines = [engine for engine, _ in loaded]
         addresses = {n: max(e.get_function_address(n) for e in engines) for n in self.functions}  # other modules give 0
-        worthwhile = math.inf if all(thorough for _, thorough in loaded) else self.optimising / OPTIMISATION_GAIN
+        worthwhile = math.inf if all(thorough for _, thorough in loaded) else self.optimisation_seconds / OPTIMISATION_GAIN
         halts = _halts(engines)
-        return Compiled(self.layout, addresses, self.sites, self.sorts, engines, halts, worthwhile, write, self.modules)
+        return MachineCode(self.layout, addresses, self.sites, self.sorts, engines, halts, worthwhile, write, self.modules)
 
-    def kept(self, write: Callable[[], list[str]]) -> Compiled | None:
-        """The machine code, if it is in the cache.  write: see `Compiled`."""
-        loaded = [found for name in self.modules if (found := kept(name, self.drafted()))]
+    def kept(self, write: Callable[[], list[str]]) -> MachineCode | None:
+        """The machine code, if it is in the cache.  write: see `MachineCode`."""
+        loaded = [found for name in self.modules if (found := load_cached_module(name, self.skips_optimisation()))]
         return self.compiled(loaded, write) if len(loaded) == len(self.modules) else None
 
 
-__all__ = ["CANONICAL_VERSION", "IMPROVED", "MAX_PREDICATES", "Compiled", "Recipe"]
+__all__ = ["CANONICAL_VERSION", "IMPROVED", "MAX_PREDICATES", "MachineCode", "Recipe"]

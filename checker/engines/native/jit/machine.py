@@ -24,7 +24,7 @@ def _target() -> Any:
     return llvm.Target.from_default_triple()
 
 
-def machine(opt: int = 2) -> Any:
+def create_target_machine(opt: int = 2) -> Any:
     """A target machine for this processor with all its features.  Not cached, since threads may compile at the same time."""
     name, features = _processor()
     return _target().create_target_machine(cpu=name, features=features, opt=opt, codemodel="jitdefault")
@@ -35,14 +35,14 @@ def has_bmi2() -> bool:
     return "+bmi2" in _processor()[1].split(",")
 
 
-def extracts() -> bool:
+def has_fast_bmi2() -> bool:
     """Does this processor have BMI2, and is it fast there?"""
     return has_bmi2() and _processor()[0] not in SLOW_BMI2
 
 
 def compile_ir(ir: str, thorough: bool = True) -> bytes:
     """Object code for a module.  Without `thorough` it compiles in a tenth of the time, and the code runs half as fast."""
-    target = machine(2 if thorough else 0)
+    target = create_target_machine(2 if thorough else 0)
     module = llvm.parse_assembly(ir)
     module.verify()
     options = llvm.create_pipeline_tuning_options(speed_level=2 if thorough else 0)
@@ -58,14 +58,14 @@ def compile_ir(ir: str, thorough: bool = True) -> bytes:
     return bytes(target.emit_object(module))
 
 
-def object_code(ir: str) -> bytes:
+def emit_object_code(ir: str) -> bytes:
     """Object code for a module that is optimised already."""
     module = llvm.parse_assembly(ir)
     module.verify()
-    return bytes(machine(opt=3).emit_object(module))
+    return bytes(create_target_machine(opt=3).emit_object(module))
 
 
-def engine_of(code: bytes) -> Any:
+def create_engine(code: bytes) -> Any:
     """An engine with this object code; None if it is damaged."""
     target, empty = _target().create_target_machine(), llvm.parse_assembly("")  # it only links, so any processor will do
     try:

@@ -10,38 +10,38 @@ from typing import Any
 
 from spectrace.checker.caching import cache
 from spectrace.checker.caching.origin import code_version
-from spectrace.checker.engines.native.jit.child_process import compiled
-from spectrace.checker.engines.native.jit.machine import engine_of, machine_key
+from spectrace.checker.engines.native.jit.child_process import compile_in_subprocess
+from spectrace.checker.engines.native.jit.machine import create_engine, machine_key
 
 
-def load(ir: str, draft: bool = False, name: str | None = None) -> tuple[Any, bool]:
+def load_module(ir: str, unoptimised: bool = False, name: str | None = None) -> tuple[Any, bool]:
     """An engine with the module's machine code, and whether that is optimised.  Keep the engine as long as its addresses are
     used.
 
     draft: do not optimise; optimised code is still used if it is cached.  name: the cache name, so that optimised code can be
     stored under the name of its draft.
     """
-    name = name or name_of(ir)
-    known = kept(name, draft)
+    name = name or hash_module(ir)
+    known = load_cached_module(name, unoptimised)
     if known:
         return known
-    code = compiled(ir, not draft)
-    cache.write(_key(name, not draft), code)
-    engine = engine_of(code)
+    code = compile_in_subprocess(ir, not unoptimised)
+    cache.write(_key(name, not unoptimised), code)
+    engine = create_engine(code)
     assert engine is not None
-    return engine, not draft
+    return engine, not unoptimised
 
 
-def name_of(ir: str) -> str:
+def hash_module(ir: str) -> str:
     """The cache name of a module: a hash of its IR."""
     return hashlib.sha256(ir.encode()).hexdigest()
 
 
-def kept(name: str, draft: bool) -> tuple[Any, bool] | None:
-    """What `load` gives for the module of this name, if it is cached."""
-    for thorough in (True, False) if draft else (True,):
+def load_cached_module(name: str, unoptimised: bool) -> tuple[Any, bool] | None:
+    """What `load_module` gives for the module of this name, if it is cached."""
+    for thorough in (True, False) if unoptimised else (True,):
         code = cache.read(_key(name, thorough))
-        engine = engine_of(code) if code else None
+        engine = create_engine(code) if code else None
         if engine is not None:
             return engine, thorough
     return None
@@ -52,4 +52,4 @@ def _key(name: str, thorough: bool) -> str:
     return f"{machine_key()} {thorough and code_version()} {name}"
 
 
-__all__ = ["kept", "load", "name_of"]
+__all__ = ["hash_module", "load_cached_module", "load_module"]

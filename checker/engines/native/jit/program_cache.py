@@ -12,11 +12,11 @@ from dataclasses import replace
 from typing import Any
 
 from spectrace.checker.caching import cache
-from spectrace.checker.caching.origin import code_version, name_of
-from spectrace.checker.core.depth import READ_DEPTH, at_most
+from spectrace.checker.caching.origin import code_version, get_cache_key
+from spectrace.checker.core.depth import READ_DEPTH, limit_call_depth
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.ir import Expr
-from spectrace.checker.core.operators.table import names_made
+from spectrace.checker.core.operators.table import advance_name_counter
 from spectrace.checker.core.program import Program
 from spectrace.checker.engines.native.jit.compiled import Recipe
 from spectrace.checker.engines.native.jit.machine import machine_key
@@ -24,38 +24,38 @@ from spectrace.checker.fast_dataclass import dataclass
 
 
 @dataclass
-class Kept:
+class CachedProgram:
     program: Program
     antecedents: list[tuple[str, Expr]]
     recipe: Recipe
 
 
-def read(instance: Instance, settings: object) -> Kept | None:
+def read(instance: Instance, settings: object) -> CachedProgram | None:
     """The cached data for an instance explored with these settings, if any."""
     name = _name(instance, settings)
     known = cache.read(name) if name else None
     if not known:
         return None
     kept, names = pickle.loads(known)
-    names_made(at_least=names)  # new names must differ from those in the program
+    advance_name_counter(at_least=names)  # new names must differ from those in the program
     return _with_instance(instance, kept)
 
 
-def write(instance: Instance, settings: object, found: Kept) -> None:
+def write(instance: Instance, settings: object, found: CachedProgram) -> None:
     if name := _name(instance, settings):
-        with suppress(RecursionError), at_most(2 * READ_DEPTH):
+        with suppress(RecursionError), limit_call_depth(2 * READ_DEPTH):
             # The instance is kept elsewhere.
-            entry = _with_instance(None, found), names_made()
+            entry = _with_instance(None, found), advance_name_counter()
             cache.write(name, pickle.dumps(entry, pickle.HIGHEST_PROTOCOL))
 
 
-def _with_instance(instance: Any, found: Kept) -> Kept:
+def _with_instance(instance: Any, found: CachedProgram) -> CachedProgram:
     return replace(found, program=replace(found.program, instance=instance))
 
 
 def _name(instance: Instance, settings: object) -> str | None:
-    name = name_of(instance)
+    name = get_cache_key(instance)
     return name and f"exploration {code_version()} {machine_key()} {settings!r} {name}"
 
 
-__all__ = ["Kept", "read", "write"]
+__all__ = ["CachedProgram", "read", "write"]

@@ -261,7 +261,7 @@ def count_enabled(
             fair = load(row, q[g.FAIR])
             if not fair:
                 continue
-            way = renamed(exchanged, entry_of(row + 8 * q[g.WAY], q[g.WAY_WORDS], ways, slots, len(ways)), swaps, count)
+            way = renamed(exchanged, entry_of(row + 8 * q[g.LABEL], q[g.LABEL_WORDS], ways, slots, len(ways)), swaps, count)
             if facts[way, g.COMPONENT] != component:
                 reset(facts, way, component)
             mine = class_of(facts, way)
@@ -304,7 +304,7 @@ def remove_unfair(parts, firsts, q, zone, moves, nodes, ways, slots, frames, fac
             count = as_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
         for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
             if load(row, q[g.FAIR]) == 2 and differ(row, q[g.ROW], words):
-                way = entry_of(row + 8 * q[g.WAY], q[g.WAY_WORDS], ways, slots, len(ways))
+                way = entry_of(row + 8 * q[g.LABEL], q[g.LABEL_WORDS], ways, slots, len(ways))
                 broken |= facts[class_of(facts, renamed(exchanged, way, swaps, count)), g.TAKEN] == 0
         zone[node] = -1 if broken else next_zone
         if not broken:
@@ -413,7 +413,7 @@ def mark_fair(
             continue
         at[g.MARKED] += 1
         for node in nodes:
-            marks[node] |= g.ENDLESS
+            marks[node] |= g.RECURRENT
             zone[node] = -1 - at[g.MARKED]
     return g.DONE
 
@@ -458,7 +458,7 @@ def nearest(ends, targets, turns, moves, marks, order, levels, before, queue, fo
         while head < end:
             node = np.int64(queue[head])
             head += 1
-            if marks[node] & (g.STOPS | g.ENDLESS):
+            if marks[node] & (g.STOPS | g.RECURRENT):
                 found[count] = node
                 count += 1
                 if count == len(found):

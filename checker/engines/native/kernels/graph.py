@@ -125,10 +125,10 @@ def canonise(p, q, row, edge, slot, turns, permutations, turn_slots, at):
         return 0
     form = q[g.FORMS] + 8 * words * slot
     call3(p[CANON], row, form, p[PLAN])
-    turn = entry_of(last_permutation(p[PLAN]), permutations.shape[1], permutations, turn_slots, at[g.TURNS])
+    turn = entry_of(last_permutation(p[PLAN]), permutations.shape[1], permutations, turn_slots, at[g.PERMUTATIONS])
     if turn < 0:
         return -1
-    at[g.TURNS] = max(at[g.TURNS], turn + 1)
+    at[g.PERMUTATIONS] = max(at[g.PERMUTATIONS], turn + 1)
     turns[edge] = turn
     copy(row, recent, words)
     store(recent, words, edge + 1)
@@ -182,15 +182,15 @@ def find_edges(parts, firsts, q, k, ends, targets, turns, idle, ways, way_slots,
                     continue
                 if load(row, q[g.FAIR]):
                     free = False
-                    way = entry_of(row + 8 * q[g.WAY], q[g.WAY_WORDS], ways, way_slots, at[g.WAYS])
+                    way = entry_of(row + 8 * q[g.LABEL], q[g.LABEL_WORDS], ways, way_slots, at[g.LABELS])
                     if way < 0:
-                        return g.WAYS_FULL
-                    at[g.WAYS] = max(at[g.WAYS], way + 1)
+                        return g.LABELS_FULL
+                    at[g.LABELS] = max(at[g.LABELS], way + 1)
                 form = row
                 if symmetric:
                     form = canonise(p, q, row, edge, edge - first, turns, permutations, turn_slots, at)
                     if form < 0:
-                        return g.TURNS_FULL
+                        return g.PERMUTATIONS_FULL
                 if form:
                     mixed = digest(form, words)
                     put(q[g.HASHES], edge - first, mixed)
@@ -251,7 +251,7 @@ def mark_reaching(ends, targets, marks, starts, sources, queue):
     head = tail = 0
     for state in range(n):
         if marks[state] & g.VISITS:
-            marks[state] |= g.ENDLESS
+            marks[state] |= g.RECURRENT
             queue[tail] = state
             tail += 1
     while head < tail:
@@ -259,8 +259,8 @@ def mark_reaching(ends, targets, marks, starts, sources, queue):
         head += 1
         for edge in range(starts[state], starts[state + 1]):
             source = sources[edge]
-            if not marks[source] & g.ENDLESS:
-                marks[source] |= g.ENDLESS
+            if not marks[source] & g.RECURRENT:
+                marks[source] |= g.RECURRENT
                 queue[tail] = source
                 tail += 1
     return tail

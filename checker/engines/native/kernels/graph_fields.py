@@ -5,12 +5,12 @@ import numpy as np
 # Marks of a node.  The property gives three: a counterexample stays within nodes marked STAYS, begins in one marked BEGINS,
 # and visits one marked VISITS infinitely often.  The check adds STOPS (no fair step is enabled) and ENDLESS (a fair behaviour
 # can visit the node infinitely often).
-STAYS, BEGINS, VISITS, STOPS, ENDLESS = (np.uint8(1 << n) for n in range(5))
+STAYS, BEGINS, VISITS, STOPS, RECURRENT = (np.uint8(1 << n) for n in range(5))
 
 # fmt: off
 (  # the fields of `q`
     EXPAND, ROW, OUT, CAP, STATS, EVENT,  # the function of the labelled program, and its arguments
-    WIDTH, FAIR, WAY, WAY_WORDS,  # words of a successor; word offsets of its fairness and of its way; words of a way
+    WIDTH, FAIR, LABEL, LABEL_WORDS,  # words of a successor; word offsets of its fairness and of its way; words of a way
     HASHES, ROWS, FORMS,  # for each successor of a batch: its hash, its address, its canonical form
     RECENT, RECENT_MASK,  # a cache of canonised successors, and its greatest index
     Q_FIELDS,  # the number of fields
@@ -18,7 +18,7 @@ STAYS, BEGINS, VISITS, STOPS, ENDLESS = (np.uint8(1 << n) for n in range(5))
 
 (  # the fields of `at`, from which a kernel resumes
     AT,  # the current state or component
-    WAYS, TURNS,  # ways and permutations found
+    LABELS, PERMUTATIONS,  # ways and permutations found
     NEED,  # successors that did not fit
     REMAINING,  # nodes listed for another round
     EXAMINED, MARKED,  # components examined, and marked ENDLESS
@@ -35,6 +35,6 @@ STAYS, BEGINS, VISITS, STOPS, ENDLESS = (np.uint8(1 << n) for n in range(5))
 ) = range(10)
 # fmt: on
 
-DONE, HALTED, BUFFER_FULL, WAYS_FULL, TURNS_FULL = range(0, -5, -1)  # why a kernel returned
+DONE, HALTED, BUFFER_FULL, LABELS_FULL, PERMUTATIONS_FULL = range(0, -5, -1)  # why a kernel returned
 BATCH = 512  # successors that are looked up together, to overlap cache misses
 MERGED_ROWS = 1 << 10  # entries of the cache of permutations whose classes were merged

@@ -1,6 +1,6 @@
 """Calls functions that Numba has compiled, without Numba.
 
-The kernels of a file are C functions.  Their LLVM IR is kept in the folder `generated` beside it, so only the choice of
+The kernels of a file are C functions.  Their LLVM IR is kept in the folder `read_generated_ir` beside it, so only the choice of
 instructions is left to do on the user's machine, and the object code is cached (caching/cache.py).  Numba is needed only after a
 change of the sources.
 """
@@ -23,7 +23,7 @@ from typing import Any
 import numpy as np
 
 from spectrace.checker.caching import cache
-from spectrace.checker.engines.native.jit.machine import engine_of, machine_key, object_code
+from spectrace.checker.engines.native.jit.machine import create_engine, emit_object_code, machine_key
 from spectrace.checker.exits import Error
 
 HERE = Path(__file__).parent
@@ -44,19 +44,19 @@ sys.stdout.write(ir_of(sys.argv[1]))
 
 
 @dataclass(frozen=True)
-class Kernel:
+class KernelDefinition:
     """A function for Numba to compile, and its signature."""
 
     function: Callable[..., Any]
     signature: str
 
 
-def kernel(signature: str) -> Callable[[Callable[..., Any]], Kernel]:
+def kernel(signature: str) -> Callable[[Callable[..., Any]], KernelDefinition]:
     """Declares a kernel.  It takes integers and contiguous arrays of them, and returns a 64-bit integer."""
-    return lambda function: Kernel(function, signature)
+    return lambda function: KernelDefinition(function, signature)
 
 
-class Kernels:
+class KernelModule:
     """The compiled kernels of a file, as attributes."""
 
     def __init__(self, source: Path) -> None:
@@ -95,25 +95,25 @@ class Kernels:
         return self._loaded
 
     def _load_engine(self) -> Any:
-        made_from = hash_of(self._source)
+        made_from = hash_sources(self._source)
         key = f"{self._source.stem} {made_from} {machine_key()}"
         engine = self._cached(key)
         if engine is None:
-            with cache.alone(key):
+            with cache.lock_entry(key):
                 engine = self._cached(key) or self._compiled(key, made_from)
         return engine
 
     def _cached(self, key: str) -> Any:
         known = cache.read(key)
-        return engine_of(known) if known else None
+        return create_engine(known) if known else None
 
     def _compiled(self, key: str, made_from: str) -> Any:
-        code = object_code(generated(self._source, made_from) or by_numba(self._source))
+        code = emit_object_code(read_generated_ir(self._source, made_from) or compile_with_numba(self._source))
         cache.write(key, code)
-        return engine_of(code)
+        return create_engine(code)
 
 
-def hash_of(source: Path) -> str:
+def hash_sources(source: Path) -> str:
     """A hash of a file with kernels, and of all files whose functions and constants they use."""
     texts: dict[Path, bytes] = {}
     todo = [source]
@@ -129,7 +129,7 @@ def generated_file(source: Path) -> Path:
     return source.parent / "generated" / f"{source.stem}.ll"
 
 
-def generated(source: Path, made_from: str) -> str | None:
+def read_generated_ir(source: Path, made_from: str) -> str | None:
     """The generated LLVM IR of a file with kernels; None if it is missing or stale."""
     try:
         text = generated_file(source).read_text()
@@ -138,7 +138,7 @@ def generated(source: Path, made_from: str) -> str | None:
     return text if text.startswith(f"{MADE_FROM}{made_from}\n") else None
 
 
-def by_numba(source: Path) -> str:
+def compile_with_numba(source: Path) -> str:
     """Compiles a file with kernels to LLVM IR.  Raises Error if Numba is not installed."""
     if importlib.util.find_spec("numba") is None:
         raise Error(f"{source} was changed, and only Numba can compile it: python -m pip install numba")
@@ -146,14 +146,24 @@ def by_numba(source: Path) -> str:
     return subprocess.run(command, env={**os.environ, **SETTINGS}, stdout=subprocess.PIPE, check=True).stdout.decode()
 
 
-_KERNELS: dict[str, Kernels] = {}
+_KERNELS: dict[str, KernelModule] = {}
 
 
-def kernels(module: str) -> Kernels:
+def get_kernels(module: str) -> KernelModule:
     """The compiled kernels of a file of this package, by its name."""
     if module not in _KERNELS:  # threads that race here all get the same object
-        _KERNELS.setdefault(module, Kernels(HERE / f"{module}.py"))
+        _KERNELS.setdefault(module, KernelModule(HERE / f"{module}.py"))
     return _KERNELS[module]
 
 
-__all__ = ["MADE_FROM", "Kernel", "Kernels", "by_numba", "generated", "generated_file", "hash_of", "kernel", "kernels"]
+__all__ = [
+    "MADE_FROM",
+    "KernelDefinition",
+    "KernelModule",
+    "compile_with_numba",
+    "generated_file",
+    "get_kernels",
+    "hash_sources",
+    "kernel",
+    "read_generated_ir",
+]

@@ -20,7 +20,7 @@ from typing import Any
 
 import llvmlite.binding as llvm
 
-from .kernel_code import HERE, Kernel
+from .kernel_code import HERE, KernelDefinition
 
 WORD = 64
 OPTIONS: Any = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "numpy"}
@@ -40,7 +40,7 @@ def ir_of(source: str) -> str:
     whole = llvm.parse_assembly(NO_DESTRUCTOR)
     exported = []
     for name, kernel in vars(_module(Path(source))).items():
-        if isinstance(kernel, Kernel):
+        if isinstance(kernel, KernelDefinition):
             compiled: Any = njit(**OPTIONS)(kernel.function)
             compiled.compile(kernel.signature)
             (result,) = compiled.overloads.values()

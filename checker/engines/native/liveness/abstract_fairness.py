@@ -11,22 +11,22 @@ from typing import Any
 
 import numpy as np
 
-from spectrace.checker.core.instance import Instance, Refinement
+from spectrace.checker.core.instance import BoundRefinement, Instance
 from spectrace.checker.core.liveness import FairnessCondition
 from spectrace.checker.core.refinement import AbstractFairness
 from spectrace.checker.core.symmetry import skip_symmetric
-from spectrace.checker.deadline import until
-from spectrace.checker.engines.endless import remaining_limits, settled, unfinished
+from spectrace.checker.deadline import enforce_deadline
+from spectrace.checker.engines.endless import conclude_liveness, mark_unfinished, remaining_limits
 from spectrace.checker.engines.native.kernels import graph_fields as g
-from spectrace.checker.engines.native.liveness.edges import Edges
-from spectrace.checker.engines.native.liveness.lassos import Lassos
-from spectrace.checker.engines.native.refinement import Check, Functions
+from spectrace.checker.engines.native.liveness.edges import LivenessGraph
+from spectrace.checker.engines.native.liveness.lassos import LassoFinder
+from spectrace.checker.engines.native.refinement import RefinementChecker, RefinementFunctions
 from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.refinement import checked, violated
+from spectrace.checker.engines.refinement import report_refinement_violation, run_refinement_check
 from spectrace.checker.verdict import Limits, Result, Trace
 
 
-def judge(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
+def check_abstract_fairness(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
     """Checks the fairness of the abstract specs after a search that found no violation, and updates its result.
 
     A fairness condition may refer to a single identity, so the states are needed without symmetry reduction.
@@ -36,18 +36,18 @@ def judge(exploration: Exploration, result: Result, limits: Limits | None) -> Re
     def look() -> Result:
         again = plain.run(remaining_limits(result, limits)) if plain is not exploration else result
         if again.stopped_by is not None:
-            return unfinished(result, again.stopped_by)
+            return mark_unfinished(result, again.stopped_by)
         assert plain.search
-        with until(plain.end), plain.search.halting():
-            edges = Edges(plain)
+        with enforce_deadline(plain.end), plain.search.halting():
+            edges = LivenessGraph(plain)
             for r in exploration.instance.refinements:
-                trace = Fairness(edges, r).counterexample() if any(a.fair for a in r.abstract.actions) else None
+                trace = AbstractFairnessChecker(edges, r).counterexample() if any(a.fair for a in r.abstract.actions) else None
                 if trace is not None:
-                    return violated(result, r, trace)
-        return settled(result)
+                    return report_refinement_violation(result, r, trace)
+        return conclude_liveness(result)
 
     try:
-        return checked(exploration.instance.refinements, result, look)
+        return run_refinement_check(exploration.instance.refinements, result, look)
     finally:
         if plain is not exploration:
             plain.close()
@@ -59,13 +59,13 @@ def representatives(instance: Instance, conditions: Iterable[FairnessCondition])
     return skip_symmetric(instance, ordered, key=lambda p: (p.process, p.action, p.strong, p.given))
 
 
-class Fairness:
+class AbstractFairnessChecker:
     """Checks the fairness of one abstract spec."""
 
-    def __init__(self, edges: Edges, r: Refinement) -> None:
+    def __init__(self, edges: LivenessGraph, r: BoundRefinement) -> None:
         self.edges, self.conditions = edges, AbstractFairness(r)
-        check = Check(edges.exploration, r)
-        f = Functions(check)
+        check = RefinementChecker(edges.exploration, r)
+        f = RefinementFunctions(check)
         found = [check.images(part, f, np.arange(part.count, dtype=np.int64)) for part in edges.partitions]
         rows, self.image = np.unique(np.concatenate(found), axis=0, return_inverse=True)
         self.image = self.image.reshape(-1)
@@ -90,5 +90,5 @@ class Fairness:
         enabled = possible[self.image]
         stays = np.ones(len(enabled), bool) if p.strong else enabled
         marks = (stays * (g.BEGINS | g.STAYS) | enabled * g.VISITS).astype(np.uint8)
-        found = Lassos(self.edges).find(marks, left_out=met[self.pair])
+        found = LassoFinder(self.edges).find(marks, left_out=met[self.pair])
         return found[1].trace(found[0]) if found else None

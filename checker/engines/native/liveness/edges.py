@@ -23,12 +23,12 @@ from spectrace.checker.core.meaning import State
 from spectrace.checker.core.model import Fairness
 from spectrace.checker.core.operators.table import FALSE, apply
 from spectrace.checker.core.packing import StateLayout, read, state_layout
-from spectrace.checker.core.renaming import exchanges
+from spectrace.checker.core.renaming import close_under_renamings
 from spectrace.checker.core.values import Id, Rec
-from spectrace.checker.deadline import Full
+from spectrace.checker.deadline import MemoryLimitExceeded
 from spectrace.checker.engines.native.codegen.compile import compile_program
 from spectrace.checker.engines.native.kernels import fields as k
-from spectrace.checker.engines.native.liveness.survey import FAIR, GRAPH_KERNELS, WAY, Array, Caller, Survey
+from spectrace.checker.engines.native.liveness.survey import FAIR, GRAPH_KERNELS, WAY, Array, EdgeCollector, LabelledActions
 from spectrace.checker.engines.native.run import Exploration
 
 DEGREE = types.Int(0, 2)
@@ -36,11 +36,11 @@ MAX_ELEMENTS = 255  # identities that can be tracked from state to state
 MAX_WAYS = 50_000  # ways of actions, including their images under renaming
 
 
-class TooManyNames(Exception):
+class TooManyPermutations(Exception):
     """Tracking identities through the symmetry-reduced graph would cost more than exploring without symmetry."""
 
 
-def labelled(program: Program) -> tuple[Program, StateLayout, list[tuple[int, Fairness]]]:
+def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple[int, Fairness]]]:
     """The program whose fair steps are labelled with their way; its state layout, including the labels; and for each kind of
     label, the index of the action and its fairness."""
     kinds: list[tuple[int, Fairness, ProgramAction, types.Record]] = []
@@ -61,15 +61,15 @@ def labelled(program: Program) -> tuple[Program, StateLayout, list[tuple[int, Fa
     slots = {**base.slots, FAIR: Slot(base.words, 0), WAY: Slot(base.words + 1, 0)}
     words = base.words + 1 + (layout(union).words if layout(union).wide else 1)
     places = StateLayout(words, slots, {**base.types, FAIR: DEGREE, WAY: union})
-    return bare(program, places, tuple(actions)), places, [(n, f) for n, f, *_ in kinds]
+    return bare_program(program, places, tuple(actions)), places, [(n, f) for n, f, *_ in kinds]
 
 
-def bare(program: Program, places: StateLayout, actions: tuple[ProgramAction, ...] = ()) -> Program:
+def bare_program(program: Program, places: StateLayout, actions: tuple[ProgramAction, ...] = ()) -> Program:
     """A program of these actions and variables, without initial states and properties."""
     return replace(program, vars=places.types, initial=(), actions=actions, predicates=(), steps=(), bound=None, terminal=FALSE)
 
 
-class Edges:
+class LivenessGraph:
     """The graph of the states that a search has found.  See kernels/graph.py for what the arrays mean."""
 
     def __init__(self, exploration: Exploration, own: bool = False) -> None:
@@ -82,17 +82,19 @@ class Edges:
         self.count = int(self.firsts[-1])
         self.words = self.partitions[0].words
         self.program = exploration.program
-        program, self.places, self.kinds = labelled(self.program)
+        program, self.places, self.kinds = label_fair_steps(self.program)
         self._ways: dict[bytes, Rec] = {}
         if own:
             mine = [a.kind in ("action", "handler") for a in self.instance.actions]
             actions = tuple(a for a, is_mine in zip(self.program.actions, mine, strict=True) if is_mine)
             program = replace(program, actions=actions)
         if len(self.elements) > MAX_ELEMENTS:
-            raise TooManyNames
+            raise TooManyPermutations
         self.size = self.peak = 0  # bytes of the edges; the most bytes in use at one time
         expand = self.compile(program, self.places)["expand"]
-        callers = [Caller(expand, len(program.actions), self.places, self.words, self.symmetric) for _ in self.partitions]
+        callers = [
+            LabelledActions(expand, len(program.actions), self.places, self.words, self.symmetric) for _ in self.partitions
+        ]
         self.caller = callers[0]
         self._build(callers, exploration.outcome.transitions * max([1, *(len(a.fair) for a in self.instance.actions)]))
 
@@ -110,18 +112,18 @@ class Edges:
         return self.exploration.symmetry
 
     def need(self, size: int) -> None:
-        """Raises Full if `size` bytes do not fit beside the edges within the memory limit of the search."""
+        """Raises MemoryLimitExceeded if `size` bytes do not fit beside the edges within the memory limit of the search."""
         size += self.size
         if size > sum(part.memory - part.used_bytes for part in self.partitions):
-            raise Full
+            raise MemoryLimitExceeded
         self.peak = max(self.peak, size)
 
-    def _build(self, callers: list[Caller], most: int) -> None:
+    def _build(self, callers: list[LabelledActions], most: int) -> None:
         """Builds the edges.  most: an upper bound on their number."""
         several = len(callers) > 1
         self.need((9 + 8 * several) * self.count + 4 * (1 + self.symmetric) * (1 + several) * most)
         self.idle = np.zeros(self.count, np.uint8)
-        surveys = [Survey(caller, self.count, most, len(self.elements)) for caller in callers]
+        surveys = [EdgeCollector(caller, self.count, most, len(self.elements)) for caller in callers]
 
         def run(part: int) -> None:
             surveys[part].run(self.parts, self.firsts, part, self.idle)
@@ -213,9 +215,9 @@ class Edges:
     def exchanged(self) -> tuple[list[Rec], Array]:
         """The ways of fair actions in order of their numbers, closed under renaming; and for each way, the number of its image
         under each adjacent transposition."""
-        ways, numbers = exchanges(map(self.way, self.ways.rows[: self.ways.count]), self.neighbours, MAX_WAYS)
+        ways, numbers = close_under_renamings(map(self.way, self.ways.rows[: self.ways.count]), self.neighbours, MAX_WAYS)
         if len(numbers) < len(ways):
-            raise TooManyNames
+            raise TooManyPermutations
         return ways, np.array(numbers, np.int32).reshape(len(ways), len(self.neighbours))
 
     def condition(self, way: Rec) -> FairnessCondition:

@@ -11,39 +11,39 @@ import numpy as np
 from spectrace.checker.core import ir
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.layout import Slot, layout
-from spectrace.checker.core.liveness import SHAPES, Env, cases
+from spectrace.checker.core.liveness import SHAPES, Env, quantifier_cases
 from spectrace.checker.core.lower import Lowering
 from spectrace.checker.core.model import Temporal
 from spectrace.checker.core.packing import StateLayout, pack, state_layout
-from spectrace.checker.core.renaming import exchanges, orbits
+from spectrace.checker.core.renaming import close_under_renamings, find_orbits
 from spectrace.checker.core.symmetry import skip_symmetric
 from spectrace.checker.core.traversal import subst
-from spectrace.checker.deadline import Full, Late, until
-from spectrace.checker.engines.endless import remaining_limits, settled, unfinished, violated
+from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
+from spectrace.checker.engines.endless import conclude_liveness, mark_unfinished, remaining_limits, report_liveness_violation
 from spectrace.checker.engines.native.jit.compiled import MAX_PREDICATES
 from spectrace.checker.engines.native.kernels import graph_fields as g
 from spectrace.checker.engines.native.kernels.fields import NO_PARENT
-from spectrace.checker.engines.native.liveness.edges import Edges, TooManyNames, bare
-from spectrace.checker.engines.native.liveness.lassos import NO_MOVES, Lassos
+from spectrace.checker.engines.native.liveness.edges import LivenessGraph, TooManyPermutations, bare_program
+from spectrace.checker.engines.native.liveness.lassos import NO_MOVES, LassoFinder
 from spectrace.checker.engines.native.liveness.survey import CYCLE_KERNELS, GRAPH_KERNELS, Array
 from spectrace.checker.engines.native.run import Exploration
 from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.verdict import Result, Trace
 
 
-def judge(exploration: Exploration, result: Result) -> Result:
+def check_liveness(exploration: Exploration, result: Result) -> Result:
     """Checks the temporal properties after a search that found no violation, and updates its result."""
     try:
-        with until(exploration.end):
-            return Judge(exploration).result(result)
-    except TooManyNames:
+        with enforce_deadline(exploration.end):
+            return LivenessChecker(exploration).result(result)
+    except TooManyPermutations:
         return _without_symmetry(exploration, result)
-    except Late:
-        return unfinished(result, "time")
-    except Full:
-        return unfinished(result, "memory")
+    except TimeLimitExceeded:
+        return mark_unfinished(result, "time")
+    except MemoryLimitExceeded:
+        return mark_unfinished(result, "memory")
     except KeyboardInterrupt:
-        return unfinished(result, "interrupt")
+        return mark_unfinished(result, "interrupt")
 
 
 def _without_symmetry(exploration: Exploration, result: Result) -> Result:
@@ -51,12 +51,12 @@ def _without_symmetry(exploration: Exploration, result: Result) -> Result:
     plain = Exploration(exploration.instance, symmetry=False, deadlock=False)
     try:
         again = plain.run(remaining_limits(result, exploration.limits))
-        return unfinished(result, again.stopped_by) if again.stopped_by is not None else judge(plain, result)
+        return mark_unfinished(result, again.stopped_by) if again.stopped_by is not None else check_liveness(plain, result)
     finally:
         plain.close()
 
 
-class Judge:
+class LivenessChecker:
     """Checks the temporal properties of one fully explored instance."""
 
     def __init__(self, exploration: Exploration) -> None:
@@ -69,21 +69,21 @@ class Judge:
             for t in self.instance.temporal:
                 trace = self.counterexample(t)
                 if trace is not None:
-                    return violated(result, t, trace)
+                    return report_liveness_violation(result, t, trace)
         result.seconds["endless"] = time.perf_counter() - started
         result.peak_memory_bytes = max(result.peak_memory_bytes, self.search.used_bytes + self.edges.peak)
-        return settled(result)
+        return conclude_liveness(result)
 
     def counterexample(self, t: Temporal) -> Trace | None:
         return self._unrecoverable(t) if t.kind == "recoverable" else self._violation(t)
 
     @cached_property
-    def edges(self) -> Edges:
-        return Edges(self.exploration)
+    def edges(self) -> LivenessGraph:
+        return LivenessGraph(self.exploration)
 
     @cached_property
-    def lassos(self) -> Lassos:
-        return Lassos(self.edges)
+    def lassos(self) -> LassoFinder:
+        return LassoFinder(self.edges)
 
     # ── what is true in the states ──
 
@@ -103,7 +103,7 @@ class Judge:
             both = [low.total(subst(e, names)) for e in (t.first, t.then or t.first)]
             functions.setdefault(f"truths{2 * n // MAX_PREDICATES}", []).extend(both)
         places = StateLayout(words, slots, types)
-        return places, self.edges.compile(bare(self.exploration.program, places), places, functions)
+        return places, self.edges.compile(bare_program(self.exploration.program, places), places, functions)
 
     def marks(self, t: Temporal, envs: list[Env]) -> Array:
         """The marks (kernels/graph_fields.py) of each state, for each valuation of the outer `forall`."""
@@ -138,9 +138,9 @@ class Judge:
         if not self.exploration.symmetry:
             yield from (([env], NO_MOVES) for env in representatives(self.instance, t))
             return
-        envs = {tuple(env.values()): env for env in cases(t)}
-        found, numbers = exchanges(envs, self.edges.neighbours)
-        for orbit in orbits(numbers):
+        envs = {tuple(env.values()): env for env in quantifier_cases(t)}
+        found, numbers = close_under_renamings(envs, self.edges.neighbours)
+        for orbit in find_orbits(numbers):
             moves = np.zeros((len(self.edges.permutations), len(orbit)), np.int32)
             exchanged = np.searchsorted(orbit, np.array([numbers[n] for n in orbit])).astype(np.int32)
             CYCLE_KERNELS.rename_all(self.edges.permutations, exchanged, self.edges.scratch, moves)
@@ -161,10 +161,10 @@ class Judge:
     # ── recoverable ──
 
     @cached_property
-    def _own_edges(self) -> Edges:
+    def _own_edges(self) -> LivenessGraph:
         """The graph without the steps of faults."""
         own = all(a.kind in ("action", "handler") for a in self.instance.actions)
-        return self.edges if own else Edges(self.exploration, own=True)
+        return self.edges if own else LivenessGraph(self.exploration, own=True)
 
     def _unrecoverable(self, t: Temporal) -> Trace | None:
         """A shortest behaviour to a state from which the condition of the `recoverable` property is unreachable."""
@@ -176,12 +176,12 @@ class Judge:
         if GRAPH_KERNELS.mark_reaching(edges.ends, edges.targets, marks, starts, sources, queue) == edges.count:
             return None
         order, _ = edges.order
-        return self.exploration.trace(edges.search_id(int(order[np.flatnonzero(marks[order] & g.ENDLESS == 0)[0]])))
+        return self.exploration.trace(edges.search_id(int(order[np.flatnonzero(marks[order] & g.RECURRENT == 0)[0]])))
 
 
 def representatives(instance: Instance, t: Temporal) -> Iterator[Env]:
     """The valuations of the outer `forall`, up to renaming of identities: symmetric ones have the same verdict."""
-    return skip_symmetric(instance, cases(t), key=lambda env: tuple(env.values()))
+    return skip_symmetric(instance, quantifier_cases(t), key=lambda env: tuple(env.values()))
 
 
-__all__ = ["Judge", "judge"]
+__all__ = ["LivenessChecker", "check_liveness"]

@@ -7,28 +7,28 @@ from functools import cached_property
 
 import numpy as np
 
-from spectrace.checker.core.lasso import MAX_EXHAUSTIVE_STEPS, Cycle, Lasso, least
-from spectrace.checker.core.renaming import orbits
+from spectrace.checker.core.lasso import MAX_EXHAUSTIVE_STEPS, CycleSearch, Lasso, find_shortest_lasso
+from spectrace.checker.core.renaming import find_orbits
 from spectrace.checker.engines.native.kernels import graph_fields as g
 from spectrace.checker.engines.native.kernels.fields import NO_PARENT
-from spectrace.checker.engines.native.liveness.edges import Edges
+from spectrace.checker.engines.native.liveness.edges import LivenessGraph
 from spectrace.checker.engines.native.liveness.survey import CYCLE_KERNELS, Array
-from spectrace.checker.engines.native.liveness.walk import Walk
+from spectrace.checker.engines.native.liveness.walk import GraphWalk
 from spectrace.checker.engines.native.searching.memory import Region
 
 NODE_BYTES = 40  # approximate memory per node
 NO_MOVES = np.zeros((1, 1), np.int32)  # `moves` for a single case, which no edge changes
 
 
-class Lassos:
+class LassoFinder:
     """The fair lassos of a graph."""
 
-    def __init__(self, edges: Edges) -> None:
+    def __init__(self, edges: LivenessGraph) -> None:
         self.edges, self.search = edges, edges.search
 
     def find(
         self, marks: Array, moves: Array = NO_MOVES, left_out: Array | None = None, may_begin_in_cycle: bool = False
-    ) -> tuple[Lasso, Walk] | None:
+    ) -> tuple[Lasso, GraphWalk] | None:
         """A short lasso that starts in a node marked BEGINS, then stays in nodes marked STAYS, and visits a node marked VISITS
         infinitely often.
 
@@ -42,11 +42,11 @@ class Lassos:
         marks[(idle != 0) & (marks & (g.STAYS | g.VISITS) == g.STAYS | g.VISITS)] |= g.STOPS
         zone = np.where(marks & g.STAYS, np.int32(1), np.int32(-1))
         self._mark_fair(marks, zone, targets, moves)
-        walk = Walk(edges, targets, moves)
+        walk = GraphWalk(edges, targets, moves)
 
-        def cycle(start: int) -> Cycle:
+        def cycle(start: int) -> CycleSearch:
             mine = zone[walk.node(start)]
-            return Cycle(
+            return CycleSearch(
                 start,
                 lambda n: bool(zone[walk.node(n)] == mine),
                 lambda n: bool(marks[walk.node(n)] & g.VISITS),
@@ -57,7 +57,7 @@ class Lassos:
 
         stems = self._stems(marks, targets, moves, walk)
         early_stems = self._early_stems(marks, walk) if may_begin_in_cycle else ()
-        found = least(stems, cycle, early_stems, lambda n: bool(marks[walk.node(n)] & g.BEGINS))
+        found = find_shortest_lasso(stems, cycle, early_stems, lambda n: bool(marks[walk.node(n)] & g.BEGINS))
         return None if found is None else (found, walk)
 
     # ── fair components ──
@@ -68,7 +68,7 @@ class Lassos:
         has no columns if all orbits are trivial."""
         if self.edges.symmetric:
             _, exchanged = self.edges.exchanged
-            fewest = len(orbits(exchanged.tolist()))
+            fewest = len(find_orbits(exchanged.tolist()))
             if fewest < len(exchanged):
                 return exchanged, fewest
         return np.zeros((self.edges.ways.count, 0), np.int32), self.edges.ways.count
@@ -104,10 +104,10 @@ class Lassos:
 
     # ── stems ──
 
-    def _stems(self, marks: Array, targets: Array, moves: Array, walk: Walk) -> Iterator[list[int]]:
+    def _stems(self, marks: Array, targets: Array, moves: Array, walk: GraphWalk) -> Iterator[list[int]]:
         """Short paths to the nearest nodes where a fair behaviour can stay forever."""
         edges, n, cases = self.edges, len(marks), moves.shape[1]
-        if not (marks & (g.STOPS | g.ENDLESS)).any():
+        if not (marks & (g.STOPS | g.RECURRENT)).any():
             return
         before, queue, found = np.zeros(n, np.int32), np.empty(n, np.int32), np.zeros(MAX_EXHAUSTIVE_STEPS, np.int64)
         count = CYCLE_KERNELS.nearest(edges.ends, targets, edges.turns, moves, marks, *edges.order, before, queue, found)
@@ -121,15 +121,15 @@ class Lassos:
                 node = last
             yield self._stem(node, way, walk)
 
-    def _early_stems(self, marks: Array, walk: Walk) -> Iterator[list[int]]:
+    def _early_stems(self, marks: Array, walk: GraphWalk) -> Iterator[list[int]]:
         """Shortest paths to the nodes that a fair behaviour can visit infinitely often, whatever they pass on the way."""
         order, _ = self.edges.order
-        is_endless = marks.reshape(-1, walk.cases)[order] & g.ENDLESS
+        is_endless = marks.reshape(-1, walk.cases)[order] & g.RECURRENT
         for position in np.flatnonzero(is_endless)[:MAX_EXHAUSTIVE_STEPS]:
             rank, case = divmod(int(position), walk.cases)
             yield self._stem(int(order[rank]) * walk.cases + case, [], walk)
 
-    def _stem(self, node: int, way: list[int], walk: Walk) -> list[int]:
+    def _stem(self, node: int, way: list[int], walk: GraphWalk) -> list[int]:
         """A shortest path to a node, continued by the edges of `way`, which lists the last one first."""
         edges = self.edges
         state, case = divmod(node, walk.cases)
@@ -148,4 +148,4 @@ class Lassos:
         yield from (first + np.flatnonzero(targets[first:last] == target)).tolist()
 
 
-__all__ = ["Lassos"]
+__all__ = ["LassoFinder"]

@@ -9,10 +9,10 @@ from numpy.typing import NDArray
 
 from spectrace.checker.core.packing import StateLayout
 from spectrace.checker.engines.native.kernels import graph_fields as g
-from spectrace.checker.engines.native.kernels.kernel_code import kernels
+from spectrace.checker.engines.native.kernels.kernel_code import get_kernels
 from spectrace.checker.engines.native.searching.memory import Region, address_of
 
-GRAPH_KERNELS, CYCLE_KERNELS = kernels("graph"), kernels("cycles")
+GRAPH_KERNELS, CYCLE_KERNELS = get_kernels("graph"), get_kernels("cycles")
 
 FAIR, WAY = "fair#", "way#"  # variables of a labelled program (see edges.py)
 FIRST_CAP = 4 * g.BATCH  # initial capacity of the successor buffer
@@ -22,7 +22,7 @@ RECENT_ROWS = 1 << 12  # size of a cache of successors, to avoid canonising one 
 Array = NDArray[Any]
 
 
-class Table:
+class RowTable:
     """A hash table that numbers distinct rows of words, for the kernels."""
 
     def __init__(self, words: int) -> None:
@@ -38,7 +38,7 @@ class Table:
         self.rows, self.slots = self._room(4 * len(self.rows))
         GRAPH_KERNELS.rehash(old, self.rows, self.slots)
 
-    def merge(self, other: Table) -> Array:
+    def merge(self, other: RowTable) -> Array:
         """Enters the rows of another table; returns the numbers that they have here."""
         while len(self.rows) < self.count + other.count:
             self.grow(self.count)
@@ -47,7 +47,7 @@ class Table:
         return numbers
 
 
-class Caller:
+class LabelledActions:
     """The actions of a labelled program as the kernels call them, with buffers for one thread.  `words`: the words of a state
     without its labels.  `symmetric`: successors are made canonical."""
 
@@ -58,8 +58,8 @@ class Caller:
         self.event, self.recent = np.zeros(4, np.int64), np.zeros(RECENT_ROWS * (words + 1), np.uint64)
         q[g.EXPAND], q[g.WIDTH], q[g.RECENT_MASK] = expand, places.words, RECENT_ROWS - 1
         q[g.ROW], q[g.STATS], q[g.EVENT], q[g.RECENT] = map(address_of, (self.row, self.stats, self.event, self.recent))
-        q[g.FAIR], q[g.WAY] = places.slots[FAIR].word, places.slots[WAY].word
-        q[g.WAY_WORDS] = places.words - places.slots[WAY].word
+        q[g.FAIR], q[g.LABEL] = places.slots[FAIR].word, places.slots[WAY].word
+        q[g.LABEL_WORDS] = places.words - places.slots[WAY].word
         self.enlarge(FIRST_CAP)
 
     def enlarge(self, cap: int) -> None:
@@ -71,16 +71,16 @@ class Caller:
         self.q[g.HASHES], self.q[g.ROWS] = map(address_of, self.looked_up)
 
 
-class Survey:
+class EdgeCollector:
     """The edges from the states of one partition, indexed by global state number.  `most`: an upper bound on the number of
     edges."""
 
-    def __init__(self, caller: Caller, states: int, most: int, elements: int) -> None:
+    def __init__(self, caller: LabelledActions, states: int, most: int, elements: int) -> None:
         self.caller, self.ends = caller, np.zeros(states + 1, np.int64)
         self.memory = [Region(4 * (most + 1), 4 * (most + 1)) for _ in range(1 + caller.symmetric)]
         self.targets, *turns = (m.view(np.int32, most + 1) for m in self.memory)
         self.turns = turns[0] if turns else np.zeros(0, np.int32)
-        self.ways, self.permutations = Table(int(caller.q[g.WAY_WORDS])), Table(max(1, elements))
+        self.ways, self.permutations = RowTable(int(caller.q[g.LABEL_WORDS])), RowTable(max(1, elements))
 
     def run(self, parts: Array, firsts: Array, part: int, idle: Array) -> None:
         """Computes the edges.  Ends early if the search is halted."""
@@ -95,10 +95,10 @@ class Survey:
             if status == g.BUFFER_FULL:
                 self.caller.enlarge(2 * int(at[g.NEED]))
             else:
-                (self.ways if status == g.WAYS_FULL else self.permutations).grow()
-        self.ways.count, self.permutations.count = int(at[g.WAYS]), int(at[g.TURNS])
+                (self.ways if status == g.LABELS_FULL else self.permutations).grow()
+        self.ways.count, self.permutations.count = int(at[g.LABELS]), int(at[g.PERMUTATIONS])
         last = self.ends[firsts[part + 1]]
         self.targets, self.turns = self.targets[:last], self.turns[:last]
 
 
-__all__ = ["FAIR", "GRAPH_KERNELS", "WAY", "Array", "Caller", "Survey", "Table"]
+__all__ = ["FAIR", "GRAPH_KERNELS", "WAY", "Array", "EdgeCollector", "LabelledActions", "RowTable"]

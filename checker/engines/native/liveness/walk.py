@@ -14,22 +14,22 @@ import numpy as np
 from spectrace.checker.core.lasso import Lasso
 from spectrace.checker.core.liveness import FairnessCondition
 from spectrace.checker.core.meaning import State
-from spectrace.checker.core.renaming import identities, renamed
+from spectrace.checker.core.renaming import identities_in, rename_identities
 from spectrace.checker.core.symmetry import display_names
 from spectrace.checker.core.values import Id, Rec
-from spectrace.checker.engines.endless import behaviour
-from spectrace.checker.engines.native.liveness.edges import Edges
+from spectrace.checker.engines.endless import replay_lasso
+from spectrace.checker.engines.native.liveness.edges import LivenessGraph
 from spectrace.checker.engines.native.liveness.survey import Array
 from spectrace.checker.verdict import Trace
 
 Place = tuple[int, tuple[int, ...], int]  # (state, the walk's name for each identity in it, case of the property)
 
 
-class Walk:
+class GraphWalk:
     """Follows edges from one `Place` to the next, and numbers the places in the order visited.  Its methods take and return
     places as these numbers.  `targets`, `moves`: see kernels/graph.py and kernels/cycles.py."""
 
-    def __init__(self, edges: Edges, targets: Array, moves: Array) -> None:
+    def __init__(self, edges: LivenessGraph, targets: Array, moves: Array) -> None:
         self.edges, self.targets, self.moves, self.cases = edges, targets, moves, int(moves.shape[1])
         self.places, self.numbers = list[Place](), dict[Place, int]()
         self.known: dict[int, list[tuple[int | None, frozenset[FairnessCondition]]]] = {}
@@ -94,7 +94,7 @@ class Walk:
         if way is None:
             return frozenset()
         if (way, names) not in self.conditions:
-            self.conditions[way, names] = frozenset([self.edges.condition(renamed(way, self._renaming(names)))])
+            self.conditions[way, names] = frozenset([self.edges.condition(rename_identities(way, self._renaming(names)))])
         return self.conditions[way, names]
 
     def _renaming(self, names: tuple[int, ...]) -> dict[Id, Id]:
@@ -105,7 +105,7 @@ class Walk:
         if state not in self.states:
             self.states[state] = self.edges.state(state)
         how = self._renaming(names)
-        return {var: renamed(v, how) for var, v in self.states[state].items()} if how else self.states[state]
+        return {var: rename_identities(v, how) for var, v in self.states[state].items()} if how else self.states[state]
 
     def same(self, a: int, b: int) -> bool:
         """Are the states at two places equal?"""
@@ -113,19 +113,21 @@ class Walk:
 
     def trace(self, lasso: Lasso) -> Trace:
         """The lasso replayed by the definition.  Identities are renumbered in the order in which the steps mention them."""
-        found = behaviour(self.edges.instance, lasso, self.state)
+        found = replay_lasso(self.edges.instance, lasso, self.state)
         if not self.edges.symmetric:
             return found
-        seen = [x for s in found for x in identities((tuple(v for _, v in s.binders), s.received))]
+        seen = [x for s in found for x in identities_in((tuple(v for _, v in s.binders), s.received))]
         names = display_names(self.edges.instance, found.initial, seen)
 
         def renamed_condition(p: FairnessCondition) -> FairnessCondition:
-            return replace(p, given=renamed(p.given, names))
+            return replace(p, given=rename_identities(p.given, names))
 
         fair = {renamed_condition(p): why for p, why in lasso.fair.items()}
         cycle = [(n, frozenset(map(renamed_condition, conditions_met))) for n, conditions_met in lasso.cycle]
         other = Lasso(lasso.stem, cycle, fair)
-        return behaviour(self.edges.instance, other, lambda n: {var: renamed(v, names) for var, v in self.state(n).items()})
+        return replay_lasso(
+            self.edges.instance, other, lambda n: {var: rename_identities(v, names) for var, v in self.state(n).items()}
+        )
 
 
-__all__ = ["Walk"]
+__all__ = ["GraphWalk"]

@@ -18,12 +18,12 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.checker.engines.native.kernels import block_fields as b
-from spectrace.checker.engines.native.kernels.kernel_code import kernels
-from spectrace.checker.engines.native.searching.checksums import damaged
+from spectrace.checker.engines.native.kernels.kernel_code import get_kernels
+from spectrace.checker.engines.native.searching.checksums import damage_error
 from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.engines.native.searching.partition import Rows
 
-BLOCK_KERNELS = kernels("blocks")
+BLOCK_KERNELS = get_kernels("blocks")
 
 BLOCK_ROWS = 1 << 11  # rows of a block; fewer if they are wide
 BLOCK_BYTES = 1 << 20  # upper limit on the unpacked size of a block
@@ -49,7 +49,7 @@ def sort(rows: Rows) -> None:
     BLOCK_KERNELS.sort(address_of(rows), n, words, address_of(spare), groups, np.empty((n // b.SHORT_RUN + 1, 3), np.int64))
 
 
-def merged(pieces: Iterable[Rows], words: int) -> Rows:
+def merge_rows(pieces: Iterable[Rows], words: int) -> Rows:
     """Merges sorted lists and removes duplicates.  The result may alias one of the inputs."""
     todo = sorted((rows for rows in pieces if len(rows)), key=len)
     while len(todo) > 1:
@@ -78,7 +78,7 @@ def write(file: int, data: NDArray[Any], at: int) -> None:
         rest, at = rest[written:], at + written
 
 
-def packed(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
+def pack_rows(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
     """Packs sorted rows into blocks.  Returns the bytes, and an index with offsets relative to their start."""
     (n, words), most = rows.shape, block_rows(rows.shape[1])
     index = np.empty((-(-n // most), 2 * words + 3), np.uint64)
@@ -111,10 +111,10 @@ class BlockFile:
 
     def put(self, rows: Rows) -> Index:
         """Adds sorted rows; returns the index of their blocks.  Raises OSError."""
-        return self.add(*packed(rows))
+        return self.add(*pack_rows(rows))
 
     def add(self, data: NDArray[np.uint8], index: Index) -> Index:
-        """Adds the result of `packed`; returns the index of these blocks.  Raises OSError."""
+        """Adds the result of `pack_rows`; returns the index of these blocks.  Raises OSError."""
         if self.spare and shutil.disk_usage(self.path.parent).free < self.spare + len(data):
             raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(self.path))
         with self._lock:
@@ -163,7 +163,7 @@ class BlockFile:
         """Reads nearby blocks together.  Yields the bytes, their offset in the file, and the index of their blocks."""
         for data, start, some in self._unverified_spans(index):
             if BLOCK_KERNELS.checksums(address_of(data), start, address_of(some), len(some), self.words, False):
-                raise damaged(self.path)
+                raise damage_error(self.path)
             yield data, start, some
 
     def _unverified_spans(self, index: Index) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
@@ -183,7 +183,7 @@ class BlockFile:
         while start + len(data) < end:
             more = os.pread(self._file, end - start - len(data), start + len(data))
             if not more:
-                raise damaged(self.path, "it is shorter than it was")
+                raise damage_error(self.path, "it is shorter than it was")
             data += more
         return np.frombuffer(data, np.uint8)
 
@@ -202,9 +202,9 @@ __all__ = [
     "Index",
     "block_rows",
     "count_less",
-    "merged",
+    "merge_rows",
     "open_file",
-    "packed",
+    "pack_rows",
     "sort",
     "without_checksums",
     "write",

@@ -25,8 +25,8 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.checker.engines.native.searching.checksums import Unusable, checksum_of_json, damaged, verify_file
-from spectrace.checker.engines.native.searching.findings import Known
+from spectrace.checker.engines.native.searching.checksums import CheckpointError, checksum_of_json, damage_error, verify_file
+from spectrace.checker.engines.native.searching.findings import SearchCounters
 from spectrace.checker.engines.native.searching.partition import Partition, Rows
 from spectrace.checker.files import flush, replace
 
@@ -43,9 +43,9 @@ Ids = NDArray[np.uint32]
 
 
 @dataclass
-class Saved:
+class SavedLevels:
     """What a search needs to resume.  ends: the number of states up to the end of each level.  witnesses: for each predicate, the
-    number of a state and its depth.  The counters are those of `Known`."""
+    number of a state and its depth.  The counters are those of `SearchCounters`."""
 
     ends: list[int] = field(default_factory=list)
     transitions: int = 0
@@ -56,13 +56,15 @@ class Saved:
     checksums: dict[str, int] = field(default_factory=dict)  # of the valid part of each file
 
     @staticmethod
-    def of(search: dict[str, Any]) -> Saved:
+    def of(search: dict[str, Any]) -> SavedLevels:
         """The inverse of `vars`."""
-        return Saved(**{**search, "witnesses": {which: (state, depth) for which, (state, depth) in search["witnesses"].items()}})
+        return SavedLevels(
+            **{**search, "witnesses": {which: (state, depth) for which, (state, depth) in search["witnesses"].items()}}
+        )
 
 
 @dataclass(frozen=True)
-class Folder:
+class SearchFolder:
     """Where a search saves its levels.  resumes: the search starts from the levels that are there.
 
     about: the settings of the search, by name.  same: hashes of inputs that are too long to show, such as the spec, by name.
@@ -79,7 +81,7 @@ class Folder:
     made: bool = False  # is the folder itself removed, too?
     resumable: bool = True  # can a later search resume from it?
     shared: bool = False  # is the search distributed over several machines?
-    rooms: dict[str, int] = field(default_factory=dict)  # the sizes that the spec leaves out, as used for the stored states
+    capacities: dict[str, int] = field(default_factory=dict)  # the sizes that the spec leaves out, as used for the stored states
     replaces: bool = False  # it holds the same search with less room, which stays valid until the next commit
 
     @property
@@ -88,7 +90,7 @@ class Folder:
 
     def read(self, places: str) -> tuple[int, dict[str, Any]] | None:
         """The format and the data of the saved search; None if a new search begins.  places: a hash of the state layout.
-        Raises Unusable, OSError."""
+        Raises CheckpointError, OSError."""
         if self.replaces:
             return None
         if not self.resumes:
@@ -102,28 +104,30 @@ class Folder:
         except FileNotFoundError:
             begun = (self.path / "states").exists()
             hint = "it ended before the first levels were saved" if begun else "--save FOLDER makes one"
-            raise Unusable(f"{self.path} holds no saved search", hint) from None
+            raise CheckpointError(f"{self.path} holds no saved search", hint) from None
         except (ValueError, KeyError, TypeError, AttributeError):
-            raise damaged(self.file, "it cannot be read") from None
+            raise damage_error(self.file, "it cannot be read") from None
         if (version == SHARED) != self.shared:
             where = ("one machine", "without --ray") if self.shared else ("several machines", "with --ray")
-            raise Unusable(f"{self.path} was saved by a search on {where[0]}", f"it goes on {where[1]}")
+            raise CheckpointError(f"{self.path} was saved by a search on {where[0]}", f"it goes on {where[1]}")
         for name in dict.fromkeys([*about, *self.about]):
             old, new = about.get(name), self.about.get(name)
             if old != new:
-                raise Unusable(
+                raise CheckpointError(
                     f"{self.path} was saved with {_setting_text(name, old)}, and this search has {_setting_text(name, new)}"
                 )
         for name, value in self._same(places).items():
             if known.get(name) != value:
-                raise Unusable(f"{name} has changed since {self.path} was saved", f"spectrace {data.get('version')} saved it")
+                raise CheckpointError(
+                    f"{name} has changed since {self.path} was saved", f"spectrace {data.get('version')} saved it"
+                )
         return version, search
 
     def check_unused(self) -> None:
-        """Raises Unusable if there is a saved search."""
+        """Raises CheckpointError if there is a saved search."""
         if self.file.exists():
             hint = f"--resume {self.path} goes on with it; a new search needs another folder"
-            raise Unusable(f"{self.path} holds a saved search", hint)
+            raise CheckpointError(f"{self.path} holds a saved search", hint)
 
     def remove(self) -> None:
         """Removes the files of the search, and the folder if `made` is set."""
@@ -134,9 +138,9 @@ class Folder:
                 self.path.rmdir()
 
     def hold(self) -> Callable[[], None]:
-        """Keeps other searches out of the folder until the returned function is called.  Raises Unusable, OSError."""
+        """Keeps other searches out of the folder until the returned function is called.  Raises CheckpointError, OSError."""
         if self.resumes and not self.path.exists():
-            raise Unusable(f"there is no folder {self.path}")
+            raise CheckpointError(f"there is no folder {self.path}")
         self.path.mkdir(parents=True, exist_ok=True)
         self._mark()
         file = os.open(self.path / "lock", os.O_RDWR | os.O_CREAT, 0o666)
@@ -144,7 +148,7 @@ class Folder:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)  # the lock is released when the process ends
         except BlockingIOError:
             os.close(file)
-            raise Unusable(f"another search uses {self.path}") from None
+            raise CheckpointError(f"another search uses {self.path}") from None
         except OSError:  # a file system without locks
             pass
         return partial(os.close, file)
@@ -156,16 +160,16 @@ class Folder:
         if size == len(LOCK_CONTENT) and lock.read_bytes() == LOCK_CONTENT:
             return
         if self.resumes and not self.file.exists():
-            raise Unusable(f"{self.path} holds no saved search", "--save FOLDER makes one")
+            raise CheckpointError(f"{self.path} holds no saved search", "--save FOLDER makes one")
         for name in ("lock",) if self.resumes else FILES:
             if os.path.lexists(self.path / name) and (name, size) != ("lock", 0):
-                raise Unusable(f"a search would replace {self.path / name}", "name a new or empty folder")
+                raise CheckpointError(f"a search would replace {self.path / name}", "name a new or empty folder")
         lock.write_bytes(LOCK_CONTENT)
 
     def write(self, version: int, places: str, search: dict[str, Any]) -> None:
         """Replaces checkpoint.json.  Raises OSError."""
         data = {"format": version, "version": self.version, "about": self.about, "same": self._same(places), "search": search}
-        data["rooms"] = self.rooms
+        data["rooms"] = self.capacities
         replace(self.file, json.dumps({**data, "checksum": checksum_of_json(data)}))
 
     def _same(self, places: str) -> dict[str, str]:
@@ -173,32 +177,34 @@ class Folder:
 
 
 def _read_manifest(file: Path) -> dict[str, Any]:
-    """The content of checkpoint.json.  Raises Unusable, OSError, and the errors of malformed data."""
+    """The content of checkpoint.json.  Raises CheckpointError, OSError, and the errors of malformed data."""
     data: dict[str, Any] = json.loads(file.read_text(encoding="utf-8"))
     version = data["format"]
     if version not in FORMATS and version not in WITHOUT_CHECKSUMS:
-        raise Unusable(f"{file} is in format {version}, which is unknown", f"spectrace {data.get('version')} can go on with it")
+        raise CheckpointError(
+            f"{file} is in format {version}, which is unknown", f"spectrace {data.get('version')} can go on with it"
+        )
     if (version in FORMATS or "checksum" in data) and data["checksum"] != checksum_of_json(data):
-        raise damaged(file)
+        raise damage_error(file)
     return data
 
 
 def lacks_checksums(path: Path) -> bool:
     """Is the search in this folder saved in a format without checksums?"""
-    with suppress(Unusable, OSError, ValueError, LookupError, TypeError):
+    with suppress(CheckpointError, OSError, ValueError, LookupError, TypeError):
         return _read_manifest(path / "checkpoint.json")["format"] in WITHOUT_CHECKSUMS
     return False
 
 
-def saved_rooms(path: Path) -> dict[str, Any]:
+def read_capacities(path: Path) -> dict[str, Any]:
     """The `rooms` of the search that is saved in a folder; empty if they cannot be read, which `Folder.read` reports."""
-    with suppress(Unusable, OSError, ValueError, LookupError, TypeError):
+    with suppress(CheckpointError, OSError, ValueError, LookupError, TypeError):
         return dict(_read_manifest(path / "checkpoint.json")["rooms"])
     return {}
 
 
 @dataclass(frozen=True)
-class Numbers:
+class StateNumbering:
     """Maps the local numbers of one partition's states in the last level to their numbers in the checkpoint.  The state with the
     local number `first` has the number `start`.
 
@@ -219,12 +225,12 @@ class Checkpoint:
     A background thread writes while the search continues.  Its errors are raised by the next call of `due`, `add` or `commit`.
     """
 
-    def __init__(self, folder: Folder, words: int, places: str, saved: Saved | None = None) -> None:
+    def __init__(self, folder: SearchFolder, words: int, places: str, saved: SavedLevels | None = None) -> None:
         self.folder, self.words, self.places, self.saved = folder, words, places, saved
         self.committed = saved is not None or (folder.replaces and folder.file.exists())  # can a later search resume from here?
         self.written = saved.ends[-1] if saved else 0
         self.witnesses = dict(saved.witnesses) if saved else {}
-        self._numbers: list[Numbers] = []  # in each partition
+        self._numbers: list[StateNumbering] = []  # in each partition
         self._last, self._pause = time.perf_counter(), FIRST_SAVE_SECONDS
         names = [folder.path / (name + NEW_SUFFIX * folder.replaces) for name in ("states", "parents")]
         self._new = names if folder.replaces else []
@@ -253,13 +259,13 @@ class Checkpoint:
         for first, last in pairwise([0, *(self.saved.ends if self.saved else ())]):
             yield (self.read(at, min(at + CHUNK, last))[0] for at in range(first, last, CHUNK))
 
-    def known(self) -> Known:
+    def known(self) -> SearchCounters:
         """The counters and witnesses at the end of the last saved level."""
-        s = self.saved or Saved()
+        s = self.saved or SavedLevels()
         witnesses = {
             which: ([int(w) for w in self.read(state, state + 1)[0][0]], at) for which, (state, at) in s.witnesses.items()
         }
-        return Known(s.transitions, s.stats, s.cut, s.outside, witnesses)
+        return SearchCounters(s.transitions, s.stats, s.cut, s.outside, witnesses)
 
     # -- writing
 
@@ -281,7 +287,7 @@ class Checkpoint:
                 for at in range(new.start, new.stop, CHUNK):  # in chunks, to keep temporary arrays small
                     some = slice(at, min(at + CHUNK, new.stop))
                     self._in_background(self._append_renumbered, part.rows()[some], part.parent_ids()[some], self._numbers)
-                numbers.append(Numbers(part.source, self.written))
+                numbers.append(StateNumbering(part.source, self.written))
                 self.written += part.end - part.source
             self._numbers = numbers
         for which, (state, depth) in witnesses.items():
@@ -305,9 +311,9 @@ class Checkpoint:
         self._numbers = []
         for me in range(parts):
             mine = np.flatnonzero(owners == me)
-            self._numbers.append(Numbers(int(places[mine[0]]) if len(mine) else 0, 0, (first + mine).astype(np.uint32)))
+            self._numbers.append(StateNumbering(int(places[mine[0]]) if len(mine) else 0, 0, (first + mine).astype(np.uint32)))
 
-    def _append_renumbered(self, rows: Rows, parents: Ids, numbers: list[Numbers]) -> None:
+    def _append_renumbered(self, rows: Rows, parents: Ids, numbers: list[StateNumbering]) -> None:
         """Like `_append`, but translates the ids of parents, which are in the previous level, to their saved numbers."""
         n = len(numbers)
         places = parents // np.uint32(n)
@@ -325,12 +331,12 @@ class Checkpoint:
             file.write(data)
             self._checksums[name] = zlib.crc32(data, self._checksums[name])
 
-    def commit(self, ends: list[int], known: Known) -> None:
+    def commit(self, ends: list[int], known: SearchCounters) -> None:
         """Makes the written levels valid, with the counters at the end of the last one.  Raises OSError."""
-        saved = Saved(list(ends), known.transitions, known.stats, known.cut, known.outside, self.witnesses)
+        saved = SavedLevels(list(ends), known.transitions, known.stats, known.cut, known.outside, self.witnesses)
         self._in_background(self._commit, saved)
 
-    def _commit(self, saved: Saved) -> None:
+    def _commit(self, saved: SavedLevels) -> None:
         began = time.perf_counter()
         for file in self._files:
             file.flush()
@@ -374,4 +380,4 @@ def _setting_text(name: str, value: Any) -> str:
     return f"{name} = {str(value).lower() if isinstance(value, bool) else value}"
 
 
-__all__ = ["Checkpoint", "Folder", "Saved", "Unusable", "lacks_checksums", "saved_rooms"]
+__all__ = ["Checkpoint", "CheckpointError", "SavedLevels", "SearchFolder", "lacks_checksums", "read_capacities"]

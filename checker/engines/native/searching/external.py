@@ -28,15 +28,15 @@ from spectrace.checker.engines.native.searching.blockfile import (
     Index,
     block_rows,
     count_less,
-    merged,
+    merge_rows,
     sort,
 )
-from spectrace.checker.engines.native.searching.findings import Findings, Known
-from spectrace.checker.engines.native.searching.levels import Levels
+from spectrace.checker.engines.native.searching.findings import Findings, SearchCounters
+from spectrace.checker.engines.native.searching.levels import DiskLevels
 from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.engines.native.searching.partition import FIRST_BITS, FORGET_KERNELS, KERNELS, Kernel, Partition, Rows
-from spectrace.checker.engines.native.searching.search import PROGRESS_SECONDS, REPORTED_LEVELS, Outcome, path_backwards
-from spectrace.checker.engines.native.searching.states import States
+from spectrace.checker.engines.native.searching.search import PROGRESS_SECONDS, REPORTED_LEVELS, SearchOutcome, path_backwards
+from spectrace.checker.engines.native.searching.states import StateStore
 from spectrace.checker.limits import Limits, Progress
 
 CHUNK = 1 << 16  # states that a thread reads at once; fewer with little memory
@@ -48,7 +48,7 @@ PARALLEL_LEVEL = 1 << 16  # level size from which several threads are faster
 
 
 @dataclass(frozen=True)
-class Clock:
+class SearchClock:
     """The start of a search in wall-clock and CPU time, and its deadline."""
 
     began: float
@@ -56,14 +56,14 @@ class Clock:
     end: float | None
 
 
-class Stopped(Exception):
+class LimitReached(Exception):
     """A limit was reached in the middle of a level."""
 
     def __init__(self, why: str) -> None:
         self.why = why
 
 
-class InMemory:
+class MemoryRun:
     """A sorted list of states."""
 
     def __init__(self, rows: Rows) -> None:
@@ -79,7 +79,7 @@ class InMemory:
         return [partial(self.rows.__getitem__, slice(a, b)) for a, b in pairwise(places)]
 
 
-class InFile:
+class FileRun:
     """A sorted list of states in a block file."""
 
     def __init__(self, file: BlockFile, index: Index) -> None:
@@ -99,7 +99,7 @@ class InFile:
         return rows[0 if low is None else count_less(rows, low) : None if high is None else count_less(rows, high)]
 
 
-class External(States):
+class DiskSearch(StateStore):
     """A search from disk.  Call `run` once; then the states can be read until `close`.
 
     memory: its limit in bytes.  known: the counters and witnesses from before the last level was expanded.  better: as for
@@ -111,9 +111,9 @@ class External(States):
         limits: Limits,
         threads: int,
         memory: int,
-        levels: Levels,
-        known: Known,
-        clock: Clock,
+        levels: DiskLevels,
+        known: SearchCounters,
+        clock: SearchClock,
         progress: Callable[[Progress], None] | None = None,
         better: tuple[float, Callable[[], Kernel]] | None = None,
     ) -> None:
@@ -149,7 +149,7 @@ class External(States):
         with self._halt(self._end):
             return self._unless_stopped(partial(self._take, levels))
 
-    def run(self) -> Outcome:
+    def run(self) -> SearchOutcome:
         """Explore.  Never raises for a limit or Ctrl-C: the outcome says what stopped it."""
         with self._halt(self._end):
             stopped = self._unless_stopped(self._search)
@@ -162,7 +162,7 @@ class External(States):
     def _unless_stopped(self, work: Callable[[], str | None]) -> str | None:
         try:
             return work()
-        except Stopped as limit:
+        except LimitReached as limit:
             return limit.why
         except KeyboardInterrupt:
             return "interrupt"
@@ -250,18 +250,18 @@ class External(States):
             if status == k.ARENA_FULL:
                 self._write(part)
             elif status == k.BUFFER_FULL and not part.enlarge():
-                raise Stopped("memory")
+                raise LimitReached("memory")
             self._check_halt()
         self._take_events(part)
         with self._lock:
             self._left -= n
 
     def _check_halt(self) -> None:
-        """Raises Stopped if the search has to end."""
+        """Raises LimitReached if the search has to end."""
         if self._halt.interrupted:
-            raise Stopped("interrupt")
+            raise LimitReached("interrupt")
         if self._halt.cell[0]:
-            raise Stopped("time")
+            raise LimitReached("time")
 
     def _take_events(self, part: Partition) -> None:
         """Keeps the events that the kernels recorded, before their rows are overwritten."""
@@ -275,7 +275,7 @@ class External(States):
         self._take_events(part)
         rows = part.rows()[self._chunk :]
         if not len(rows):
-            raise Stopped("memory")
+            raise LimitReached("memory")
         sort(rows)
         self._run_indices.append(self._put(self._runs, rows))
         part.clear(self._chunk, part.bits)
@@ -285,19 +285,19 @@ class External(States):
 
     # -- merging
 
-    def _lists(self) -> list[InMemory | InFile]:
+    def _lists(self) -> list[MemoryRun | FileRun]:
         """The sorted lists of all successors."""
-        lists: list[InMemory | InFile] = [InFile(self._runs, index) for index in self._run_indices]
+        lists: list[MemoryRun | FileRun] = [FileRun(self._runs, index) for index in self._run_indices]
         self._run_indices = []
-        return lists + [InMemory(part.rows()[self._chunk :]) for part in self._parts]
+        return lists + [MemoryRun(part.rows()[self._chunk :]) for part in self._parts]
 
-    def _merge(self, lists: list[InMemory | InFile]) -> Index:
+    def _merge(self, lists: list[MemoryRun | FileRun]) -> Index:
         """Adds the new states of these lists to the file; returns the index of their blocks."""
         found = self._in_ranges(lists, self._store_new)
         self._runs.cut()
         return np.concatenate(found)
 
-    def _in_ranges(self, lists: list[InMemory | InFile], work: Callable[[tuple[Callable[[], Rows], ...]], Any]) -> list[Any]:
+    def _in_ranges(self, lists: list[MemoryRun | FileRun], work: Callable[[tuple[Callable[[], Rows], ...]], Any]) -> list[Any]:
         """Splits the sorted lists into common key ranges, and calls `work` for each range."""
         self._note_peak()
         distance = self.levels.file.most
@@ -309,7 +309,7 @@ class External(States):
     def _store_new(self, share: tuple[Callable[[], Rows], ...]) -> Index:
         self._check_halt()
         file = self.levels.file
-        rows = merged((read() for read in share), file.words)
+        rows = merge_rows((read() for read in share), file.words)
         if len(rows):
             marks = np.zeros(len(rows), np.uint8)
             file.mark(self.levels.index, rows, marks)
@@ -345,12 +345,12 @@ class External(States):
         self._rows_by_id.append((np.array(tuple(row), np.uint64), depth))
         return len(self._rows_by_id) - 1
 
-    def _current_counters(self) -> Known:
+    def _current_counters(self) -> SearchCounters:
         parts, before = self._parts, self._before
         witnesses = {
             which: ([int(w) for w in self._rows_by_id[i][0]], depth) for which, (i, depth) in self._found.witnesses.items()
         }
-        return Known(
+        return SearchCounters(
             before.transitions + sum(part.transitions for part in parts),
             [int(n) for n in sum((part.stats for part in parts), np.array(before.stats, np.int64))],
             before.cut + sum(int(part.event[0]) for part in parts),
@@ -358,10 +358,10 @@ class External(States):
             witnesses,
         )
 
-    def _outcome(self, stopped: str | None) -> Outcome:
+    def _outcome(self, stopped: str | None) -> SearchOutcome:
         self._note_peak()
         now, distinct, most = self._current_counters(), self.levels.distinct, self.limits.max_states
-        return Outcome(
+        return SearchOutcome(
             distinct=distinct if most is None else min(distinct, most),
             transitions=now.transitions,
             cut=now.cut,
@@ -476,7 +476,7 @@ class External(States):
                 self.check_halt(True)
         return hit
 
-    def has_stuck(self, terminal_address: int, depth: int | None) -> bool:
+    def has_deadlock(self, terminal_address: int, depth: int | None) -> bool:
         part = max(self._parts, key=lambda part: part.cap)  # its buffer is large enough for the successors of any state
         stats, event = np.zeros_like(part.stats), np.zeros(4, np.int64)
         expanded = len(self.levels.sizes) - (not self._exhausted)
@@ -499,4 +499,4 @@ class External(States):
         super().close()
 
 
-__all__ = ["Clock", "External"]
+__all__ = ["DiskSearch", "SearchClock"]

@@ -15,7 +15,7 @@ _PLACES = (
 
 
 @dataclass(frozen=True)
-class Event:
+class SearchEvent:
     """Why a search stopped: kind "predicate" | "deadlock" | "fault" | "step"; `which` is the number of the predicate, step
     property or fault site.
 
@@ -29,7 +29,7 @@ class Event:
 
 
 @dataclass
-class Known:
+class SearchCounters:
     """What a search needs to resume, beside the levels.
 
     stats: the transitions of each action.  cut: the steps that the bound cut.  outside: the initial states that the bound
@@ -47,7 +47,7 @@ class Findings:
 
     def __init__(self, stop: int, watch: int) -> None:
         self.stop, self.want = stop, stop | watch
-        self.events: list[Event] = []
+        self.events: list[SearchEvent] = []
         self.witnesses: dict[int, tuple[int, int]] = {}
 
     def restore(self, witnesses: dict[int, tuple[int, int]]) -> None:
@@ -59,12 +59,12 @@ class Findings:
         """Adds the event or witness that the kernels recorded at this index of EVENT_STATES while they expanded `level`."""
         kind, which = next((kind, place - first) for kind, first in _PLACES if place >= first)
         if kind != "predicate":
-            self.events.append(Event(kind, which, state, level))
+            self.events.append(SearchEvent(kind, which, state, level))
         elif self.stop >> which & 1:
-            self.events.append(Event(kind, which, state, level + 1))
+            self.events.append(SearchEvent(kind, which, state, level + 1))
         else:
             self.witnesses[which] = state, level + 1
             self.want &= ~(1 << which)
 
 
-__all__ = ["Event", "Findings", "Known"]
+__all__ = ["Findings", "SearchCounters", "SearchEvent"]

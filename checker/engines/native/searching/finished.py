@@ -16,7 +16,7 @@ from operator import itemgetter
 import numpy as np
 
 from spectrace.checker.engines.native.kernels import fields as k
-from spectrace.checker.engines.native.searching.checkpoint import Ids, Saved
+from spectrace.checker.engines.native.searching.checkpoint import Ids, SavedLevels
 from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.engines.native.searching.partition import Partition, Rows
 
@@ -25,21 +25,21 @@ PIECE_BYTES = 1 << 22  # size of the rows that are converted at once
 OVERHEAD_BYTES = 40  # bytes for a state beside its row, at most: its parent, its share of the table, its new id
 
 
-class NotCarried(Exception):
+class CarryFailed(Exception):
     """A search cannot continue from the states of the earlier one, so it has to start over."""
 
 
-class Finished:
+class FinishedLevels:
     """The rows and parents of the partitions of a search, without their hash tables."""
 
-    def __init__(self, parts: list[Partition], ends: list[list[int]], known: Saved, took: tuple[float, float]) -> None:
+    def __init__(self, parts: list[Partition], ends: list[list[int]], known: SavedLevels, took: tuple[float, float]) -> None:
         """ends[level][p]: how many states partition p has at the end of that level.  known: the counters and the witnesses, whose
         states are given by their ids; its own `ends` is ignored.  took: the wall-clock and CPU seconds of the search."""
         self.took = took
         self.rows, self.parents = [part.rows() for part in parts], [part.parent_ids() for part in parts]
         self.ends = ends
         witnesses = {which: (self._number(state), depth) for which, (state, depth) in known.witnesses.items()}
-        self.saved = Saved(list(map(sum, ends)), known.transitions, known.stats, known.cut, known.outside, witnesses)
+        self.saved = SavedLevels(list(map(sum, ends)), known.transitions, known.stats, known.cut, known.outside, witnesses)
 
     @property
     def used_bytes(self) -> int:
@@ -72,15 +72,15 @@ class Finished:
 
 
 @dataclass
-class Carried:
+class CarriedLevels:
     """Finished levels, and the code that converts them.  saved: their counters, with witnesses under the new predicate numbers.
 
     convert: the address of a function (rows, n, out, canonical, plan, halt).  It writes n rows to `out` in the new layout, and
     calls `canonical(row, row, plan)` on each unless `canonical` is 0.  It returns n, or the number written so far if a value does
     not fit its new type or the cell `halt` is set.  code: keeps that function alive."""
 
-    levels: Finished
-    saved: Saved
+    levels: FinishedLevels
+    saved: SavedLevels
     convert: int
     code: object
 
@@ -89,7 +89,7 @@ class Carried:
         return self.levels.used_bytes + self.saved.ends[-1] * (8 * words + OVERHEAD_BYTES) < memory
 
     def pieces(self, parts: list[Partition]) -> Iterator[tuple[Rows, Ids]]:
-        """The pieces of `levels`, converted by one thread per partition.  Ends early on a halt.  Raises NotCarried."""
+        """The pieces of `levels`, converted by one thread per partition.  Ends early on a halt.  Raises CarryFailed."""
         words, convert = parts[0].words, CONVERT(self.convert)
 
         def converted(part: Partition, rows: Rows, out: Rows) -> bool:
@@ -103,8 +103,8 @@ class Carried:
                 if parts[0].halt[0]:
                     return
                 if not all(whole):
-                    raise NotCarried
+                    raise CarryFailed
                 yield out, parents
 
 
-__all__ = ["Carried", "Finished", "NotCarried"]
+__all__ = ["CarriedLevels", "CarryFailed", "FinishedLevels"]

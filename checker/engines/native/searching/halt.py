@@ -20,7 +20,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 
-class Halt:
+class HaltFlag:
     """A context manager that sets the cells at a deadline (in `time.perf_counter`) or on Ctrl-C.  A second Ctrl-C raises
     KeyboardInterrupt."""
 
@@ -101,4 +101,4 @@ class Halt:
             ctypes.c_int64.from_address(address).value = value
 
 
-__all__ = ["Halt"]
+__all__ = ["HaltFlag"]

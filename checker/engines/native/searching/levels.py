@@ -15,19 +15,19 @@ import numpy as np
 
 from spectrace.checker.engines.native.kernels import block_fields as b
 from spectrace.checker.engines.native.searching.blockfile import BlockFile, Index, block_rows, open_file, without_checksums, write
-from spectrace.checker.engines.native.searching.checkpoint import SORTED, Folder
-from spectrace.checker.engines.native.searching.checksums import checksum_of_file, damaged, verify_file
+from spectrace.checker.engines.native.searching.checkpoint import SORTED, SearchFolder
+from spectrace.checker.engines.native.searching.checksums import checksum_of_file, damage_error, verify_file
 from spectrace.checker.files import flush
 
 SYNC_SHARE = 0.05  # fraction of the time that may be spent on syncing to disk
 FIRST_BLOCKS = 1 << 10  # initial capacity of the index
 
 
-class Levels:
+class DiskLevels:
     """Levels in an open folder.  sizes: the number of states in each.  places: a hash of the state layout.  saved: what `commit`
     wrote there before, if anything."""
 
-    def __init__(self, folder: Folder, words: int, places: str, saved: dict[str, Any] | None = None) -> None:
+    def __init__(self, folder: SearchFolder, words: int, places: str, saved: dict[str, Any] | None = None) -> None:
         self.folder, self.words, self.places = folder, words, places
         self.sizes: list[int] = list(saved["sizes"]) if saved else []
         self._ends: list[int] = list(saved["blocks"]) if saved else []  # number of blocks up to the end of each level
@@ -51,15 +51,15 @@ class Levels:
         path = self.folder.path / "index"
         entries = np.fromfile(path, np.uint64, self.index.size)
         if entries.size < self.index.size:
-            raise damaged(path, "it is shorter than it was")
+            raise damage_error(path, "it is shorter than it was")
         self.index[:] = entries.reshape(self.index.shape)
         self._index_checksums = [zlib.crc32(self.level(number).tobytes()) for number in range(len(self.sizes))]
         if checksums and checksums["index"][: len(self.sizes)] != self._index_checksums:
-            raise damaged(path)
+            raise damage_error(path)
         offsets, sizes, rows = self.index[:, 2 * self.words :].T
         is_outside = (offsets > self._bytes) | (sizes > self._bytes - offsets)
         if is_outside.any() or (rows > block_rows(self.words)).any() or rows.sum() != self.distinct:
-            raise damaged(path, "it does not describe the saved levels")
+            raise damage_error(path, "it does not describe the saved levels")
         self._file_checksum = verify_file(self.folder.path / "sorted", self._bytes, checksums.get("sorted"))
 
     @property
@@ -126,4 +126,4 @@ class Levels:
         os.close(self._index_file)
 
 
-__all__ = ["Levels"]
+__all__ = ["DiskLevels"]

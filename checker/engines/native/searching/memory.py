@@ -110,7 +110,7 @@ def _group_memory() -> list[int]:
         lines = Path("/proc/self/cgroup").read_text().splitlines()
     except OSError:
         return []
-    rooms = []
+    capacities = []
     for line in lines:
         _, controllers, path = line.split(":", 2)
         if controllers not in ("", "memory"):
@@ -120,10 +120,10 @@ def _group_memory() -> list[int]:
         for group in (folder, *folder.parents):
             room = _free_in_group(group, *names)
             if room is not None:
-                rooms.append(room)
+                capacities.append(room)
             if str(group) == root:
                 break
-    return rooms
+    return capacities
 
 
 def _free_in_group(group: Path, limit: str, usage: str, reclaimable: str) -> int | None:

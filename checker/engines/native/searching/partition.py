@@ -11,11 +11,11 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.checker.engines.native.kernels import fields as k
-from spectrace.checker.engines.native.kernels.kernel_code import kernels
+from spectrace.checker.engines.native.kernels.kernel_code import get_kernels
 from spectrace.checker.engines.native.searching.memory import Region, address_of
-from spectrace.checker.engines.native.searching.plan import Plan
+from spectrace.checker.engines.native.searching.plan import CanonicalPlan
 
-KERNELS, TABLE_KERNELS, FORGET_KERNELS = kernels("bfs"), kernels("table"), kernels("forget")
+KERNELS, TABLE_KERNELS, FORGET_KERNELS = get_kernels("bfs"), get_kernels("table"), get_kernels("forget")
 
 Rows = NDArray[np.uint64]
 Cells = NDArray[np.int64]
@@ -112,8 +112,8 @@ class Partition:
         self.put(ENDS=address_of(self.ends), ARENAS=address_of(self.arenas))
         self.put(LEVEL_COUNTERS=address_of(self.level_counters), ACTIONS=len(self.stats))
         if kernel.merges:
-            self.plan = Plan(kernel.words, kernel.sorts, kernel.refine, kernel.permute, kernel.key, kernel.forget)
-            self.put(CANON=kernels("canon").address("canonical"), PLAN=self.plan.address)
+            self.plan = CanonicalPlan(kernel.words, kernel.sorts, kernel.refine, kernel.permute, kernel.key, kernel.forget)
+            self.put(CANON=get_kernels("canon").address("canonical"), PLAN=self.plan.address)
         self.recent = np.zeros((2, recent_rows(self.words), self.words), np.uint64)
         self.put(RECENT=address_of(self.recent[0]), RECENT_RAW=address_of(self.recent[1]), RECENT_MASK=len(self.recent[0]) - 1)
         self.halt = np.zeros(1, np.int64) if halt is None else halt
@@ -157,9 +157,9 @@ class Partition:
         """Allocates an empty outgoing buffer (lane) for each partition; the lane to itself is the batch."""
         self.lanes = np.zeros((parts, k.LANE_WORDS), np.int64)
         room = max(LANE_BYTES // self._row_bytes, 2 * (self.batch + cap))
-        rooms = [self.batch + cap if cap and t == self.me else room for t in range(parts)]
-        self.lane_rows = [np.zeros(n * self.words, np.uint64) for n in rooms]
-        self.lane_parents = [np.zeros(n + k.PARENTS_AT_ONCE, np.uint32) for n in rooms]
+        capacities = [self.batch + cap if cap and t == self.me else room for t in range(parts)]
+        self.lane_rows = [np.zeros(n * self.words, np.uint64) for n in capacities]
+        self.lane_parents = [np.zeros(n + k.PARENTS_AT_ONCE, np.uint32) for n in capacities]
         for t in range(parts):
             self.lanes[t] = address_of(self.lane_rows[t]), address_of(self.lane_parents[t]), 0
         self.put(LANES=address_of(self.lanes), LANE_ROOM=room)

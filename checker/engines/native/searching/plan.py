@@ -5,14 +5,14 @@ from collections.abc import Sequence
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.checker.engines.native.kernels.kernel_code import kernels
+from spectrace.checker.engines.native.kernels.kernel_code import get_kernels
 from spectrace.checker.engines.native.kernels.plan_fields import FIELDS, KEY, LEAVES, OFFSETS, REFINE
 from spectrace.checker.engines.native.searching.memory import Region, address_of
 
 LIST_MASK_WORDS = 64  # words for the messages in networks that are lists: see ../forget_tables.py
 
 
-class Plan:
+class CanonicalPlan:
     """What `canonical` needs: the functions of the spec (addresses; 0 if absent), the sizes of the sorts, scratch.  `forget`: the
     address of the tables for kernels/forget.py.
 
@@ -30,7 +30,7 @@ class Plan:
         self._cells = self._memory.view(np.int64, int(ends[-1]))
         self.address = address_of(self._cells)
         self._cells[:FIELDS] = self.address + 8 * ends[:-1]
-        forgets = kernels("forget").address("forget") if forget else 0
+        forgets = get_kernels("forget").address("forget") if forget else 0
         self._cells[:OFFSETS] = words, len(sorts), n, 0, 0, 0, forgets, forget
         self.use(refine, permute, key)
         self._cells[ends[OFFSETS] : ends[OFFSETS + 1]] = np.cumsum([0, *sorts])
@@ -42,5 +42,5 @@ class Plan:
     def __call__(self, row: NDArray[np.uint64]) -> NDArray[np.uint64]:
         """The canonical form of one row, as a new array."""
         form = np.array(row, np.uint64)
-        kernels("canon").canonical(address_of(form), address_of(form), self.address)
+        get_kernels("canon").canonical(address_of(form), address_of(form), self.address)
         return form

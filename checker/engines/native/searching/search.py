@@ -1,7 +1,7 @@
 """The native search: breadth first over the states of a compiled spec.
 
 It knows a spec only as addresses of C functions (`Kernel`).
-Invariant: the `Outcome` is the same for any number of threads, unless a limit ended a level early.  Events are handled at the end
+Invariant: the `SearchOutcome` is the same for any number of threads, unless a limit ended a level early.  Events are handled at the end
 of a level, and of equal events the one with the least row is reported.
 
 Each thread owns a partition of the states, by their hash.  A level is explored in rounds without locks: each thread expands
@@ -28,9 +28,9 @@ from operator import itemgetter
 import numpy as np
 
 from spectrace.checker.engines.native.kernels import fields as k
-from spectrace.checker.engines.native.searching.checkpoint import Checkpoint, Ids, Saved, Unusable
-from spectrace.checker.engines.native.searching.findings import Event, Findings, Known
-from spectrace.checker.engines.native.searching.finished import Carried, Finished, NotCarried
+from spectrace.checker.engines.native.searching.checkpoint import Checkpoint, CheckpointError, Ids, SavedLevels
+from spectrace.checker.engines.native.searching.findings import Findings, SearchCounters, SearchEvent
+from spectrace.checker.engines.native.searching.finished import CarriedLevels, CarryFailed, FinishedLevels
 from spectrace.checker.engines.native.searching.memory import address_of, available_memory
 from spectrace.checker.engines.native.searching.partition import (
     KERNELS,
@@ -42,10 +42,10 @@ from spectrace.checker.engines.native.searching.partition import (
     Rows,
     first_cap,
 )
-from spectrace.checker.engines.native.searching.states import States
+from spectrace.checker.engines.native.searching.states import StateStore
 from spectrace.checker.limits import Limits, Progress
 
-__all__ = ["Event", "Kernel", "Limits", "Outcome", "Progress", "Search"]
+__all__ = ["Kernel", "Limits", "MemorySearch", "Progress", "SearchEvent", "SearchOutcome"]
 
 PARALLEL_LEVEL = 1 << 14  # least states of a level for which several threads are faster
 MEMORY_SHARE = 0.85  # fraction of the available memory that is used if no limit is given
@@ -60,7 +60,7 @@ _LIMITS = {k.ARENA_FULL: "memory", k.STATE_LIMIT: "states"}
 
 
 @dataclass
-class Outcome:
+class SearchOutcome:
     """The result of a search.  `stopped_by` is None, "event", "states", "depth", "memory", "time", "disk" or "interrupt".
 
     After a limit, `events` may contain events of the unfinished level.
@@ -74,7 +74,7 @@ class Outcome:
     stats: Cells
     exhausted: bool
     stopped_by: str | None
-    events: list[Event]
+    events: list[SearchEvent]
     witnesses: dict[int, tuple[int, int]]
     seconds: float
     cpu_seconds: float
@@ -95,7 +95,7 @@ def _enlarged(part: Partition) -> int:
     return k.BUDGET_SPENT if part.enlarge() else k.ARENA_FULL
 
 
-def memory_of(limits: Limits) -> int:
+def memory_budget(limits: Limits) -> int:
     """How many bytes a search may use."""
     return int(available_memory() * MEMORY_SHARE) if limits.max_memory is None else limits.max_memory
 
@@ -123,7 +123,7 @@ def path_backwards(
 
 def _first_path(kernel: Kernel, memory: int, row: Rows, depth: int) -> Rows | None:
     """The path to a row at this depth, found by a new search; None if that does not fit into memory."""
-    again = Search(kernel, Limits(max_depth=depth, max_memory=memory))
+    again = MemorySearch(kernel, Limits(max_depth=depth, max_memory=memory))
     if again.run().stopped_by == "interrupt":
         raise KeyboardInterrupt
     found = again.find(row)
@@ -132,7 +132,7 @@ def _first_path(kernel: Kernel, memory: int, row: Rows, depth: int) -> Rows | No
     return path
 
 
-class Search(States):
+class MemorySearch(StateStore):
     """One search.  Call `run` once; then the states can be read until `close`."""
 
     def __init__(
@@ -143,14 +143,14 @@ class Search(States):
         progress: Callable[[Progress], None] | None = None,
         better: tuple[float, Callable[[], Kernel]] | None = None,
         checkpoint: Checkpoint | None = None,
-        carried: Carried | None = None,
+        carried: CarriedLevels | None = None,
     ) -> None:
         """better: (seconds, function); after this CPU time per thread, the function is called to get a faster kernel.
         checkpoint: where finished levels are saved; if it has some already, the search resumes from them.
         carried: levels of an earlier search to continue from, if the memory allows it."""
         if threads < 1:
             raise ValueError("a search needs a thread")
-        self.memory = memory_of(limits)
+        self.memory = memory_budget(limits)
         if carried and limits.max_memory is None:  # their memory will be freed
             self.memory += int(carried.levels.used_bytes * MEMORY_SHARE)
         self._carried = carried if carried and carried.fit(kernel.words, self.memory) else None
@@ -173,8 +173,8 @@ class Search(States):
 
     # -- running
 
-    def run(self) -> Outcome:
-        """Explore. Never raises for a limit or Ctrl-C: the outcome says what stopped it.  Raises NotCarried."""
+    def run(self) -> SearchOutcome:
+        """Explore. Never raises for a limit or Ctrl-C: the outcome says what stopped it.  Raises CarryFailed."""
         self._began = self._reported = time.perf_counter()
         self._cpu = time.process_time()
         limit = self.limits.time_limit
@@ -198,11 +198,11 @@ class Search(States):
         self._took = time.perf_counter() - self._began, time.process_time() - self._cpu
         return self._outcome(stopped, *self._took)
 
-    def _outcome(self, stopped: str, seconds: float, cpu_seconds: float) -> Outcome:
+    def _outcome(self, stopped: str, seconds: float, cpu_seconds: float) -> SearchOutcome:
         self._note_peak()
         totals, distinct = self._totals(), self._distinct
         stored = sum(part.used_bytes - part.buffer_bytes for part in self._parts)
-        return Outcome(
+        return SearchOutcome(
             distinct=distinct,
             transitions=totals.transitions,
             cut=totals.cut,
@@ -233,7 +233,7 @@ class Search(States):
         part.put(WANT=self._found.want, LAST=self._last_level, QUOTA=self._quota(part))
         self._outside = int(event[0])
         if event[1]:
-            self._found.events.append(Event("fault", int(event[1]) - 1, -1, 0))
+            self._found.events.append(SearchEvent("fault", int(event[1]) - 1, -1, 0))
         parents = np.full(len(rows), k.NO_PARENT, np.uint32)
         lane = np.array([address_of(rows), address_of(parents), len(rows)], np.int64)
         if (status := part.absorb(address_of(lane))) != k.RUNNING:
@@ -241,18 +241,18 @@ class Search(States):
         part.recent[:] = rows[0] if len(rows) else 0  # a known state; a row of zeros might be a new state
         return self._end_level(-1)
 
-    def _restore(self, checkpoint: Checkpoint, saved: Saved) -> str | None:
-        """Loads the saved states in their original order.  Raises Unusable if another version has stored them differently."""
+    def _restore(self, checkpoint: Checkpoint, saved: SavedLevels) -> str | None:
+        """Loads the saved states in their original order.  Raises CheckpointError if another version has stored them differently."""
         rows, _ = self._initial()
         if rows is None:
             return self._halted() or "memory"
         if not np.array_equal(np.unique(rows, axis=0), np.unique(checkpoint.read(0, saved.ends[0])[0], axis=0)):
-            raise Unusable(f"{checkpoint.folder.path} was saved by a version that stores states in another way")
+            raise CheckpointError(f"{checkpoint.folder.path} was saved by a version that stores states in another way")
         end = saved.ends[-1]
         pieces = (checkpoint.read(at, min(end, at + RESTORE_CHUNK)) for at in range(0, end, RESTORE_CHUNK))
         return self._fill(pieces) or self._resume(saved)
 
-    def _carry(self, carried: Carried) -> str | None:
+    def _carry(self, carried: CarriedLevels) -> str | None:
         """Loads the states of a search with less room, directly into several partitions if these will be needed."""
         saved, old = carried.saved, self._parts[0]
         self._began -= carried.levels.took[0]  # the time of the earlier search counts
@@ -266,7 +266,7 @@ class Search(States):
         new_ids = np.zeros(saved.ends[-1] if shared else 0, np.uint32)
         stopped = (self._distribute(pieces, parts, new_ids) if shared else self._fill(pieces)) or self._halted()
         if stopped == "memory":
-            raise NotCarried
+            raise CarryFailed
         if stopped:
             return stopped
         stopped = self._resume(saved)
@@ -292,7 +292,7 @@ class Search(States):
             part.recent[:] = part.rows()[0]
         return None
 
-    def _resume(self, saved: Saved) -> str | None:
+    def _resume(self, saved: SavedLevels) -> str | None:
         """Makes the last of these levels the next one to expand."""
         part, first, end = self._parts[0], saved.ends[-2] if len(saved.ends) > 1 else 0, saved.ends[-1]
         self._ends, self._outside = list(saved.ends), saved.outside
@@ -607,7 +607,7 @@ class Search(States):
         for first, last in pairwise([[0] * len(self._parts), *self._ends_by_partition]):
             yield [part.rows()[a:b] for part, a, b in zip(self._parts, first, last, strict=True)]
 
-    def known(self) -> Known:
+    def known(self) -> SearchCounters:
         """The counters and witnesses at the end of the last finished level."""
         if not self._ends and self._checkpoint:
             return self._checkpoint.known()
@@ -617,17 +617,17 @@ class Search(States):
             for which, (state, at) in self._found.witnesses.items()
             if at <= depth
         }
-        return Known(kept[0], kept[2:], kept[1], self._outside, witnesses)
+        return SearchCounters(kept[0], kept[2:], kept[1], self._outside, witnesses)
 
-    def finished(self) -> Finished | None:
+    def finished(self) -> FinishedLevels | None:
         """The levels up to the one that was expanded last, with the counters from before that expansion; None if no level was
         ready for expansion."""
         if not any(part.end for part in self._parts):
             return None
         kept, depth = self._level_counters(), self._depth
         witnesses = {which: found for which, found in self._found.witnesses.items() if found[1] <= depth}
-        known = Saved([], kept[0], kept[2:], kept[1], self._outside, witnesses)
-        return Finished(self._parts, self._ends_by_partition[: depth + 1], known, self._took)
+        known = SavedLevels([], kept[0], kept[2:], kept[1], self._outside, witnesses)
+        return FinishedLevels(self._parts, self._ends_by_partition[: depth + 1], known, self._took)
 
     def _level_counters(self) -> list[int]:
         """The counters of all partitions before the level that was expanded last."""

@@ -13,8 +13,8 @@ from itertools import accumulate, pairwise
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.checker.deadline import Late, until
-from spectrace.checker.engines.native.searching.halt import Halt
+from spectrace.checker.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.checker.engines.native.searching.halt import HaltFlag
 from spectrace.checker.engines.native.searching.memory import address_of
 from spectrace.checker.engines.native.searching.partition import FORGET_KERNELS, KERNELS, TABLE_KERNELS, Kernel, Partition, Rows
 from spectrace.checker.engines.native.searching.sampling import sample_rows
@@ -22,12 +22,12 @@ from spectrace.checker.engines.native.searching.sampling import sample_rows
 SWEEP_ROWS = 1 << 20  # states between two checks of the limits
 
 
-class States:
+class StateStore:
     """The states found so far."""
 
     def __init__(self, kernel: Kernel, memory: int) -> None:
         self.kernel = kernel
-        self._halt = Halt()
+        self._halt = HaltFlag()
         self._halt.others.update(kernel.halts)
         self._end: float | None = None  # the time limit, as a time of perf_counter
         self._parts = [Partition(kernel, 0, 1, memory, halt=self._halt.cell)]
@@ -81,7 +81,7 @@ class States:
             yield part.rows()
 
     def sweep(self, check_address: int, want: int) -> int:
-        """The mask of the `want` predicates that `check` finds true in some stored state.  Raises Late."""
+        """The mask of the `want` predicates that `check` finds true in some stored state.  Raises TimeLimitExceeded."""
         hit = 0
         with self._halt(self._end):
             for part in self._parts:
@@ -92,11 +92,11 @@ class States:
             if self._halt.interrupted:
                 raise KeyboardInterrupt
             if self._halt.cell[0]:
-                raise Late
+                raise TimeLimitExceeded
         return hit
 
-    def has_stuck(self, terminal_address: int, depth: int | None) -> bool:
-        """Is there an expanded state up to this depth that no step changes and that is not terminal?  Raises Late."""
+    def has_deadlock(self, terminal_address: int, depth: int | None) -> bool:
+        """Is there an expanded state up to this depth that no step changes and that is not terminal?  Raises TimeLimitExceeded."""
         stats, event = np.zeros_like(self._parts[0].stats), np.zeros(4, np.int64)
         last = None if depth is None or depth >= len(self._ends) or len(self._parts) > 1 else self._ends[depth]
         with self.halting():
@@ -126,9 +126,9 @@ class States:
         """Switches to the optimised functions of the spec, once the search has run long enough to pay for compiling them."""
         if self.better and time.process_time() - self._cpu > self.better[0] * self.threads:
             try:
-                with until(self._end):
+                with enforce_deadline(self._end):
                     kernel = self.better[1]()
-            except (Late, KeyboardInterrupt):  # the search notices the limit by itself
+            except (TimeLimitExceeded, KeyboardInterrupt):  # the search notices the limit by itself
                 return
             self.halt_with(kernel.halts)
             self.kernel = kernel
@@ -177,7 +177,7 @@ class States:
         if self._halt.interrupted:
             raise KeyboardInterrupt
         if not done or self._halt.cell[0]:
-            raise Late
+            raise TimeLimitExceeded
 
     def close(self) -> None:
         """Frees the memory, unless a view of it is still alive."""

@@ -10,23 +10,25 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.checker.caching import cache
-from spectrace.checker.engines.native.searching.checkpoint import Folder, Unusable
+from spectrace.checker.engines.native.searching.checkpoint import CheckpointError, SearchFolder
 
 SPARE_DISK = 0.5  # fraction of the free disk space that a search in the cache folder leaves free
 
 
-def beside_the_cache(name: str, about: dict[str, Any], same: dict[str, str], version: str) -> Folder:
+def make_temporary_folder(name: str, about: dict[str, Any], same: dict[str, str], version: str) -> SearchFolder:
     """A new temporary folder beside the cache.  Also removes the folders that ended processes have left there.  about, same,
-    version: see `Folder`."""
-    around = _first_writable([base / "spectrace" / "searches" for base in (cache.base(), Path(tempfile.gettempdir())) if base])
+    version: see `SearchFolder`."""
+    around = _first_writable(
+        [base / "spectrace" / "searches" for base in (cache.user_folder(), Path(tempfile.gettempdir())) if base]
+    )
     for path in filter(_is_orphan, around.iterdir()):
-        left = Folder(path, False, {}, {}, version, made=True)
-        with suppress(Unusable, OSError):
+        left = SearchFolder(path, False, {}, {}, version, made=True)
+        with suppress(CheckpointError, OSError):
             left.hold()()
             left.remove()
     path = Path(tempfile.mkdtemp(prefix=f"{name}-{os.getpid()}-", dir=around))
     spare = int(shutil.disk_usage(path).free * SPARE_DISK)
-    return Folder(path, False, about, same, version, spare, temporary=True, made=True)
+    return SearchFolder(path, False, about, same, version, spare, temporary=True, made=True)
 
 
 def _is_orphan(path: Path) -> bool:

@@ -31,12 +31,12 @@ from spectrace.checker.engines.smt.unbounded.shapes import (
     Lit,
     Members,
     NeedsNumbers,
-    OneOf,
     Opt,
     Parts,
     Pick,
-    Sequence,
-    Table,
+    SymbolicMap,
+    SymbolicSequence,
+    SymbolicUnion,
     Term,
     Value,
     cases_of,
@@ -91,15 +91,15 @@ class Comparisons(Sorts):
                 return self.equal(lifted(a), lifted(b))
             case Parts(), Parts() if a.name == b.name:
                 return all_of(self.equal(x, y) for x, y in zip(a.values, b.values, strict=True))
-            case Parts() | OneOf(), _:
+            case Parts() | SymbolicUnion(), _:
                 pairs = [(x, cases_of(b)[name]) for name, x in cases_of(a).items() if name in cases_of(b)]
                 return any_of(all_of((x.present, y.present, self.equal(x.value, y.value))) for x, y in pairs)
             case Members(), Members():
                 t = join(a.elem, b.elem)
                 return self.for_all(t, lambda x: equivalent(self.contains(a, x), self.contains(b, x)))
-            case Table(), Table():
+            case SymbolicMap(), SymbolicMap():
                 return self.for_all(a.key, lambda x: implies(self.fits(a.key, x), self.equal(a.at(x), b.at(x))))
-            case Sequence(), Sequence():
+            case SymbolicSequence(), SymbolicSequence():
                 return self._same_sequences(a, b)
             case Lit(), Lit():
                 return TRUE if a.n == b.n else FALSE
@@ -124,7 +124,7 @@ class Comparisons(Sorts):
             return neither
         return either(neither, all_of((a.present, b.present, self.equal(a.value, b.value))))
 
-    def _same_sequences(self, a: Sequence, b: Sequence) -> F:
+    def _same_sequences(self, a: SymbolicSequence, b: SymbolicSequence) -> F:
         """Compares lengths and items.  In positive polarity, two terms of the sequence sort are compared directly."""
         lengths = self.equal(a.length, b.length)
         if a.items is None or b.items is None:
@@ -135,11 +135,11 @@ class Comparisons(Sorts):
             return F(a.term == b.term, alike.neg)
         return alike
 
-    def before(self, i: Any, s: Sequence) -> F:
+    def before(self, i: Any, s: SymbolicSequence) -> F:
         """i < len(s)"""
         return self.gt(self.settle(s.length, z3.IntSort()), i)
 
-    def inside(self, i: Any, s: Sequence) -> F:
+    def inside(self, i: Any, s: SymbolicSequence) -> F:
         """Is i a position of the sequence?"""
         if isinstance(i, z3.ExprRef) and not z3.is_int(i):
             raise NeedsNumbers
@@ -209,9 +209,9 @@ class Comparisons(Sorts):
                 return FALSE, None
             one, y = self.narrowed(t, x.value)
             return both(x.present, one), y
-        if isinstance(x, OneOf) or (isinstance(x, Parts) and x.name != getattr(t, "name", "")):
+        if isinstance(x, SymbolicUnion) or (isinstance(x, Parts) and x.name != getattr(t, "name", "")):
             kept = {r.name: c for r in variants(t) if (c := cases_of(x).get(r.name))}
-            return any_of(c.present for c in kept.values()), OneOf(kept) if isinstance(t, types.Union) else _first(kept)
+            return any_of(c.present for c in kept.values()), SymbolicUnion(kept) if isinstance(t, types.Union) else _first(kept)
         if isinstance(x, Parts):
             ts = [f for _, f in t.fields] if isinstance(t, types.Record) else list(getattr(t, "elems", ()))
             found = [self.narrowed(u, y) for u, y in zip(ts, x.values, strict=True)]

@@ -22,7 +22,7 @@ NUMBERED = re.compile(r"!\d+")  # ends the names that `unknown` makes
 
 
 @dataclass
-class Definition:
+class AxiomatizedFunction:
     """Functions and their axioms.  prefix: starts their names.  made: the functions of a recursive definition (recursion.py)."""
 
     prefix: str
@@ -31,10 +31,10 @@ class Definition:
 
 
 @dataclass(frozen=True)
-class Family:
+class FunctionFamily:
     """Integer functions whose first arguments are the enclosing bound variables, `around`.  new: they have no axioms yet."""
 
-    definition: Definition
+    definition: AxiomatizedFunction
     around: list[Any]
     new: bool
 
@@ -53,12 +53,12 @@ class Definitions:
     """The definitions of one encoding."""
 
     def __init__(self) -> None:
-        self.known: dict[Any, Definition] = {}
+        self.known: dict[Any, AxiomatizedFunction] = {}
 
-    def of(self, key: Any) -> Definition:
-        return self.known.setdefault(key, Definition(names.definition(len(self.known))))
+    def of(self, key: Any) -> AxiomatizedFunction:
+        return self.known.setdefault(key, AxiomatizedFunction(names.definition(len(self.known))))
 
-    def family(self, kind: str, formula: Any, *xs: Any) -> Family:
+    def family(self, kind: str, formula: Any, *xs: Any) -> FunctionFamily:
         """The functions for a formula about xs.  Formulas that differ only in the names of variables share them."""
         free = (c for c in applications([formula], functions=False) if NUMBERED.search(c.decl().name()))
         around = [c for c in free if not any(c.eq(x) for x in xs)]
@@ -66,7 +66,7 @@ class Definitions:
         numbers: dict[str, int] = {}
         text = NUMBERED.sub(lambda n: f"!{numbers.setdefault(n[0], len(numbers))}", " ".join(plain.sexpr().split()))
         found = self.of((kind, text, *(c.sort().name() for c in around)))
-        return Family(found, around, not found.axioms)
+        return FunctionFamily(found, around, not found.axioms)
 
     def axioms(self, formulas: list[Any]) -> list[Any]:
         """The axioms of the functions in these formulas, and of those in the axioms."""

@@ -5,23 +5,23 @@ from __future__ import annotations
 from dataclasses import replace
 
 from spectrace.checker.core import ir, types
-from spectrace.checker.core.enabling import Conditions, actions_named
+from spectrace.checker.core.enabling import EnablingTranslator, actions_named
 from spectrace.checker.core.model import Action, Model
-from spectrace.checker.core.operators.table import FALSE, both, either, fresh
-from spectrace.checker.core.recursion import inlined, recursive
-from spectrace.checker.core.traversal import assigned, rebuilt
-from spectrace.checker.core.uses import used
-from spectrace.checker.engines.smt.unbounded.shapes import Refused
+from spectrace.checker.core.operators.table import FALSE, both, either, fresh_name
+from spectrace.checker.core.recursion import find_recursive_definitions, inline_call
+from spectrace.checker.core.traversal import assigned_variables, map_parts
+from spectrace.checker.core.uses import walk_with_definitions
+from spectrace.checker.engines.smt.unbounded.shapes import NotEncodable
 
 HINT = "say the guard in a `def`, for the action and the property"
 
 
 def enabled(model: Model, stopping: frozenset[str | None], e: ir.Enabled) -> ir.Expr:
-    """The condition under which the action is enabled.  stopping: the processes that may stop.  Raises Refused."""
+    """The condition under which the action is enabled.  stopping: the processes that may stop.  Raises NotEncodable."""
     if e.process in stopping:
-        raise Refused(f"`enabled {e.action}`: which processes have stopped is not known here", HINT, e)
+        raise NotEncodable(f"`enabled {e.action}`: which processes have stopped is not known here", HINT, e)
     # bind the arguments first: the action has its own `self`
-    given = [ir.Local(a.type, fresh("given")) if a else None for a in e.args]
+    given = [ir.Local(a.type, fresh_name("given")) if a else None for a in e.args]
     found: ir.Expr = FALSE
     for a in reversed(actions_named(model, e)):
         found = either(Guard(model, a).whole(given), found)
@@ -30,7 +30,7 @@ def enabled(model: Model, stopping: frozenset[str | None], e: ir.Enabled) -> ir.
     return found
 
 
-class Guard(Conditions):
+class Guard(EnablingTranslator):
     """The condition of one action."""
 
     def __init__(self, model: Model, action: Action) -> None:
@@ -44,7 +44,7 @@ class Guard(Conditions):
         found = self.block(self.drawn(a.body, [] if a.receive else given[len(names) :]), {})
         if a.receive:
             if self.model.network.kind == "fifo":
-                raise Refused(f"`enabled {a.receive.message}`: the order of messages is not known here", HINT)
+                raise NotEncodable(f"`enabled {a.receive.message}`: the order of messages is not known here", HINT)
             m = self.model.messages[a.receive.message]
             fields = [ir.Local(t, n) for n, (_, t) in zip(a.receive.fields, m.payload.fields, strict=True)]
             sender = ir.Local(m.sender, a.receive.sender) if a.receive.sender and m.sender else None
@@ -75,16 +75,21 @@ class Guard(Conditions):
         if isinstance(e, ir.Read):
             return state.get(e.var, e)
         if not isinstance(e, ir.Call):
-            return rebuilt(e, lambda x: self.now(x, state))
+            return map_parts(e, lambda x: self.now(x, state))
         args, d = tuple(self.now(x, state) for x in e.args), self.model.defs[e.name]
-        if not any(isinstance(x, ir.Read) and x.var in state for x in used(self.model, d.body)):
+        if not any(isinstance(x, ir.Read) and x.var in state for x in walk_with_definitions(self.model, d.body)):
             return replace(e, args=args)
-        if e.name in recursive(self.model.defs):
-            raise Refused(f"`enabled` of an action that changes what `{ir.base_name(e.name)}` reads, and then calls it", HINT, e)
-        return inlined(d.params, args, self.now(d.body, state))
+        if e.name in find_recursive_definitions(self.model.defs):
+            raise NotEncodable(
+                f"`enabled` of an action that changes what `{ir.base_name(e.name)}` reads, and then calls it", HINT, e
+            )
+        return inline_call(d.params, args, self.now(d.body, state))
 
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
-        written, sent = assigned((s,)), {x.message for x in used(self.model, s) if isinstance(x, ir.Send)}
-        for x in used(self.model, *rest):
+        written, sent = (
+            assigned_variables((s,)),
+            {x.message for x in walk_with_definitions(self.model, s) if isinstance(x, ir.Send)},
+        )
+        for x in walk_with_definitions(self.model, *rest):
             if (isinstance(x, ir.Read) and x.var in written) or (isinstance(x, ir.Sent) and x.message in sent):
-                raise Refused("`enabled` of an action whose conditions follow a `for` or a `send`", HINT, x)
+                raise NotEncodable("`enabled` of an action whose conditions follow a `for` or a `send`", HINT, x)

@@ -9,7 +9,7 @@ import z3
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
-from spectrace.checker.core.recursion import recursive
+from spectrace.checker.core.recursion import find_recursive_definitions
 from spectrace.checker.engines.smt.unbounded import arranging, names, sequences
 from spectrace.checker.engines.smt.unbounded.enabling import enabled
 from spectrace.checker.engines.smt.unbounded.formula import (
@@ -26,17 +26,17 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     some,
     unknown,
 )
-from spectrace.checker.engines.smt.unbounded.operators import Operators
+from spectrace.checker.engines.smt.unbounded.operators import UnboundedOperators
 from spectrace.checker.engines.smt.unbounded.recursion import called
 from spectrace.checker.engines.smt.unbounded.shapes import (
     Cut,
     Lit,
     Members,
     NeedsNumbers,
+    NotEncodable,
     Opt,
-    Refused,
-    Sequence,
-    Table,
+    SymbolicMap,
+    SymbolicSequence,
     Term,
     Value,
 )
@@ -49,7 +49,7 @@ ARITHMETIC = {"mul": "*", "div": "//"}
 
 
 @dataclass(frozen=True)
-class Evaluator(Operators):
+class Evaluator(UnboundedOperators):
     """Values in one state, or over a step."""
 
     state: dict[str, Value]
@@ -61,10 +61,10 @@ class Evaluator(Operators):
         return replace(self, state=self.after[0], net=self.after[1]) if self.after and getattr(e, "primed", False) else self
 
     def value(self, e: ir.Expr, env: Env) -> Value:
-        """The value of an expression.  Raises Refused."""
+        """The value of an expression.  Raises NotEncodable."""
         try:
             return self.when(e)._value(e, env)
-        except Refused as why:
+        except NotEncodable as why:
             why.node = why.node or (e if e.span else None)
             raise
 
@@ -102,7 +102,7 @@ class Evaluator(Operators):
                 return self._fold(e, env)
             case ir.Mapping():
                 assert isinstance(e.type, types.MapOf)
-                return Table(e.type.key, lambda k: self.value(e.body, {**env, e.name: k}))
+                return SymbolicMap(e.type.key, lambda k: self.value(e.body, {**env, e.name: k}))
             case ir.Sent():
                 return self._sent(e, env)
             case ir.Apply():
@@ -111,12 +111,12 @@ class Evaluator(Operators):
                 ident = self.w.model.processes[e.process].ident
                 return FALSE if ident is None else Members(ident, lambda _: FALSE)
             case ir.Size():
-                raise Refused(f"len({e.sort}): sizes are not known here", COUNTING_HINT, e)
+                raise NotEncodable(f"len({e.sort}): sizes are not known here", COUNTING_HINT, e)
             case ir.Enabled():
                 return self.value(enabled(self.w.model, self.w.stopping, e), env)
             case ir.InFlight():
-                raise Refused("in_flight: how many messages there are is not known here", "ask for single ones: `sent M(…)`")
-        raise Refused(f"`{type(e).__name__.lower()}` has no encoding for any size")
+                raise NotEncodable("in_flight: how many messages there are is not known here", "ask for single ones: `sent M(…)`")
+        raise NotEncodable(f"`{type(e).__name__.lower()}` has no encoding for any size")
 
     def constant(self, t: types.Type, v: Any) -> Value:
         if isinstance(v, bool):
@@ -134,7 +134,7 @@ class Evaluator(Operators):
             return sequences.literal(self.w, t.elem, tuple(self.constant(t.elem, x) for x in v))
         if isinstance(t, types.Option):
             return Opt(TRUE, self.constant(t.elem, v))
-        raise Refused(f"the value {v} of type {types.show(t)}")
+        raise NotEncodable(f"the value {v} of type {types.show(t)}")
 
     def _param(self, e: ir.Param) -> Value:
         if e.name in self.w.params:
@@ -148,9 +148,13 @@ class Evaluator(Operators):
 
     def _call(self, e: ir.Call, env: Env) -> Value:
         if e.name in self.w.model.quorums:
-            raise Refused(f"the family {e.name} as a value", f"quantify over it: `exists q: {e.name}. …`")
+            raise NotEncodable(f"the family {e.name} as a value", f"quantify over it: `exists q: {e.name}. …`")
         d, args = self.w.model.defs[e.name], self.arguments(e, env)
-        return called(self, d, [*args.values()])[1] if e.name in recursive(self.w.model.defs) else self.value(d.body, args)
+        return (
+            called(self, d, [*args.values()])[1]
+            if e.name in find_recursive_definitions(self.w.model.defs)
+            else self.value(d.body, args)
+        )
 
     def arguments(self, e: ir.Call, env: Env) -> Env:
         return {n: self.fit(t, self.value(a, env)) for a, (n, t) in zip(e.args, self.w.model.defs[e.name].params, strict=True)}
@@ -189,7 +193,7 @@ class Evaluator(Operators):
         if isinstance(d, ir.Apply) and d.op == "all":
             return lambda x: self.w.is_one(d.attr, x)
         v = self.value(d, env)
-        return (lambda x: sequences.has(self.w, v, x)) if isinstance(v, Sequence) else lambda x: self.w.contains(v, x)
+        return (lambda x: sequences.has(self.w, v, x)) if isinstance(v, SymbolicSequence) else lambda x: self.w.contains(v, x)
 
     def _set_of(self, e: ir.SetOf, env: Env) -> Value:
         t = getattr(e.type, "elem", types.Unknown())
@@ -217,7 +221,7 @@ class Evaluator(Operators):
         if e.kind == "concat":
             return self._listed(e, env)
         if e.kind == "sum" or not isinstance(e.type, types.Int):
-            raise Refused(f"a {e.kind} over a set", COUNTING_HINT if e.kind == "sum" else "")
+            raise NotEncodable(f"a {e.kind} over a set", COUNTING_HINT if e.kind == "sum" else "")
         sort = self.w.sort(e.type)
         kind, join_ = ("exists", both) if e.kind == "max" else ("forall", implies)
 
@@ -234,18 +238,18 @@ class Evaluator(Operators):
 
         return Cut(sort, cut(self.w.ge), cut(self.w.gt))
 
-    def _listed(self, e: ir.Fold, env: Env) -> Sequence:
+    def _listed(self, e: ir.Fold, env: Env) -> SymbolicSequence:
         """[item for i in a range if a condition]"""
         if not (isinstance(e.body, ir.Apply) and e.body.op == "seq"):
-            raise Refused("a sequence with several `for`", "say it of single elements, or of positions")
+            raise NotEncodable("a sequence with several `for`", "say it of single elements, or of positions")
         (item,), (first, length), w = e.body.args, self._range(e.domain, env), self.w
 
         def at(i: Any) -> Env:
             return {**env, e.name: Term(i) if isinstance(first, Lit) and first.n == 0 else w.plus(first, Term(i), 1)}
 
         if isinstance(length, Lit) and length.n == 0:
-            return Sequence(item.type, length, None)
-        whole = Sequence(item.type, length, lambda i: w.settle(self.value(item, at(i)), sequences.POSITION))
+            return SymbolicSequence(item.type, length, None)
+        whole = SymbolicSequence(item.type, length, lambda i: w.settle(self.value(item, at(i)), sequences.POSITION))
         return arranging.filtered(w, whole, lambda i: self.formula(e.where, at(i)))
 
     def _range(self, d: ir.Expr, env: Env) -> tuple[Value, Value]:
@@ -289,15 +293,15 @@ class Evaluator(Operators):
             case "all":
                 return Members(e.attr, lambda x: self.w.is_one(e.attr, x))
             case "len" if not isinstance(e.args[0].type, types.Seq):
-                raise Refused("len(…): sizes are not known here", COUNTING_HINT, e)
+                raise NotEncodable("len(…): sizes are not known here", COUNTING_HINT, e)
         rule = getattr(self, f"_op_{e.op}", None)
         if e.op in ARITHMETIC:
-            raise Refused(f"`{ARITHMETIC[e.op]}` of numbers", "only +, - and (where it goes round once) % can be encoded", e)
+            raise NotEncodable(f"`{ARITHMETIC[e.op]}` of numbers", "only +, - and (where it goes round once) % can be encoded", e)
         expand = TABLE[e.op].expand
         if rule is None and expand is not None:
             return self.value(expand(e), env)
         if rule is None:
-            raise Refused(f"{TABLE[e.op].reference.partition(':')[0]} has no encoding for any size", "", e)
+            raise NotEncodable(f"{TABLE[e.op].reference.partition(':')[0]} has no encoding for any size", "", e)
         return rule(e, *(self.value(a, env) for a in e.args))
 
     def _is_quorum(self, s: Value, name: str) -> F:

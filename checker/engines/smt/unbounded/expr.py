@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.operators import TABLE
-from spectrace.checker.core.recursion import recursive
+from spectrace.checker.core.recursion import find_recursive_definitions
 from spectrace.checker.engines.smt.unbounded import sequences
 from spectrace.checker.engines.smt.unbounded.enabling import enabled
 from spectrace.checker.engines.smt.unbounded.evaluate import Env, Evaluator
@@ -25,14 +25,14 @@ from spectrace.checker.engines.smt.unbounded.recursion import called
 from spectrace.checker.engines.smt.unbounded.shapes import (
     Lit,
     Opt,
-    Sequence,
+    SymbolicSequence,
     Value,
     lifted,
 )
 from spectrace.checker.engines.smt.unbounded.theory import Theory
 
 
-class Expressions(Evaluator):
+class UnboundedExpressions(Evaluator):
     """Expressions in one state, or over a step."""
 
     def defined(self, e: ir.Expr, env: Env) -> F:
@@ -79,7 +79,7 @@ class Expressions(Evaluator):
     def _defined_call(self, e: ir.Call, env: Env) -> F:
         d, args = self.w.model.defs[e.name], self.arguments(e, env)
         fine = all_of(both(self.defined(a, env), self.given(t, a, env)) for a, (_, t) in zip(e.args, d.params, strict=True))
-        is_recursive = e.name in recursive(self.w.model.defs)
+        is_recursive = e.name in find_recursive_definitions(self.w.model.defs)
         return both(fine, called(self, d, [*args.values()])[0] if is_recursive else self.defined(d.body, args))
 
     def _fits(self, e: ir.Fit, env: Env) -> F:
@@ -140,9 +140,9 @@ class Expressions(Evaluator):
             return self.w.less(sequences.NUMBER, Lit(0), s.length)
         return self.within_sequence(s, at[0])
 
-    def within_sequence(self, s: Sequence, i: Value) -> F:
+    def within_sequence(self, s: SymbolicSequence, i: Value) -> F:
         found: F = self.w.within(sequences.position(self.w, i), lambda x: self.w.inside(x, s))
         return found
 
 
-__all__ = ["Env", "Expressions", "Theory"]
+__all__ = ["Env", "Theory", "UnboundedExpressions"]

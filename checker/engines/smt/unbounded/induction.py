@@ -22,14 +22,14 @@ from spectrace.checker.core.ir import Assign, Expr, Let, Quant
 from spectrace.checker.core.model import InstanceDecl, Model, Property, Temporal, VarDecl
 from spectrace.checker.core.traversal import statements
 from spectrace.checker.core.types import BOOL, MapOf
-from spectrace.checker.deadline import Late, within
+from spectrace.checker.deadline import TimeLimitExceeded, cap_timeout
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.direct import assume
-from spectrace.checker.engines.smt.plan import STEP_BOUND, Answered, Plan, Query
+from spectrace.checker.engines.smt.plan import STEP_BOUND, Answered, ProofPlan, Query
 from spectrace.checker.engines.smt.timeouts import check
 from spectrace.checker.engines.smt.unbounded import names
 from spectrace.checker.engines.smt.unbounded.claims import size_assumptions
-from spectrace.checker.engines.smt.unbounded.expr import Expressions, Theory
+from spectrace.checker.engines.smt.unbounded.expr import Theory, UnboundedExpressions
 from spectrace.checker.engines.smt.unbounded.formula import (
     TRUE,
     F,
@@ -46,11 +46,11 @@ from spectrace.checker.engines.smt.unbounded.formula import (
 )
 from spectrace.checker.engines.smt.unbounded.initial import has_initial_value
 from spectrace.checker.engines.smt.unbounded.ranges import ordered_pairs
-from spectrace.checker.engines.smt.unbounded.shapes import NeedsNumbers, Refused, Table, Value
+from spectrace.checker.engines.smt.unbounded.shapes import NeedsNumbers, NotEncodable, SymbolicMap, Value
 from spectrace.checker.engines.smt.unbounded.small import Small
 from spectrace.checker.engines.smt.unbounded.state import Symbols, empty, of
-from spectrace.checker.engines.smt.unbounded.steps import Runner
-from spectrace.checker.engines.smt.unbounded.ways import ActionPath, Step, add, steps
+from spectrace.checker.engines.smt.unbounded.steps import SymbolicExecutor
+from spectrace.checker.engines.smt.unbounded.ways import ActionPath, SymbolicStep, add, steps
 
 FIRST_TIMEOUT, SEEDS = 0.3, 4  # seconds for the first attempt; the number of random seeds to try
 TIMEOUT = 2.0  # seconds for each attempt at a query that is exported
@@ -67,8 +67,8 @@ class Unbounded:
     numbers: bool = False  # encode ordered types as whole numbers
     small: Small | None = None  # a small instance that is asked first
     end: float | None = None  # the deadline (time.perf_counter)
-    plan: Plan = field(init=False)
-    steps: list[Step] = field(init=False)
+    plan: ProofPlan = field(init=False)
+    steps: list[SymbolicStep] = field(init=False)
 
     def __post_init__(self) -> None:
         self.model = addressed(self.model)
@@ -83,12 +83,12 @@ class Unbounded:
             return tuple(x.name for x in self.model.properties if x.kind == kind)
 
         numbered = tuple(range(len(self.steps)))
-        self.here = Expressions(self.w, self.state, self.net)
+        self.here = UnboundedExpressions(self.w, self.state, self.net)
         self.props = {x.name: x for x in self.model.properties}
         self.defined, self.unread = self._partial()
         self.start_faults: list[list[F]] = []  # the cases of the query START
         self.initially = self._initially()
-        self.plan = Plan(
+        self.plan = ProofPlan(
             named("lemma"),
             named("invariant"),
             named("step"),
@@ -111,15 +111,15 @@ class Unbounded:
         for v in self.model.vars.values():
             try:
                 state[v.name] = self.symbols.value(v.name, v.type)([])
-            except Refused as why:
+            except NotEncodable as why:
                 why.node = why.node or v
                 raise
         return state
 
-    def _ways(self, step: Step) -> tuple[list[ActionPath], list[ActionPath]]:
+    def _ways(self, step: SymbolicStep) -> tuple[list[ActionPath], list[ActionPath]]:
         try:
-            ends, faults = Runner(self.w, self.model, self.decl, self.state, self.net).ways(step)
-        except Refused as why:
+            ends, faults = SymbolicExecutor(self.w, self.model, self.decl, self.state, self.net).ways(step)
+        except NotEncodable as why:
             why.node = why.node or step
             raise
         return ends, faults + self._step_bound_faults(ends)
@@ -130,10 +130,10 @@ class Unbounded:
             return []
         faults = []
         for way in ends:
-            step = Expressions(self.w, self.state, self.net, (way.state, way.net))
+            step = UnboundedExpressions(self.w, self.state, self.net, (way.state, way.net))
             try:
                 defined = step.defined(self.decl.steps, {})
-            except (Refused, NeedsNumbers):
+            except (NotEncodable, NeedsNumbers):
                 if STEP_BOUND not in self.unread:
                     self.unread.append(STEP_BOUND)
                 continue
@@ -141,11 +141,11 @@ class Unbounded:
                 faults.append(replace(way, guards=add(way.guards, negation(defined))))
         return faults
 
-    def _good(self, prop: Property, where: Expressions) -> F:
+    def _good(self, prop: Property, where: UnboundedExpressions) -> F:
         """The property has a value, and is true."""
         try:
             return both(where.defined(prop.expr, {}), where.formula(prop.expr, {}))
-        except Refused as why:
+        except NotEncodable as why:
             why.node = why.node or prop
             raise
 
@@ -158,15 +158,15 @@ class Unbounded:
             try:
                 where = all_of(self.here.defined(expr, {}) for expr in exprs)
                 found |= {} if is_true(where) else {name: where}
-            except (Refused, NeedsNumbers):
+            except (NotEncodable, NeedsNumbers):
                 unread.append(name)
         return found, unread
 
-    def _initially(self) -> tuple[Expressions, list[F]]:
+    def _initially(self) -> tuple[UnboundedExpressions, list[F]]:
         """The initial state, and the conditions on its choices.  Also fills `start_faults`."""
         state: dict[str, Value] = {}
         rules: list[F] = []
-        nothing = Expressions(self.w, state, empty)  # an initial value sees only the earlier variables
+        nothing = UnboundedExpressions(self.w, state, empty)  # an initial value sees only the earlier variables
         for v in self.model.beginning:
             keyed = v.process is not None and self.model.processes[v.process].ident is not None
             defined = self._has_value_at_start(v, keyed, nothing)
@@ -178,12 +178,12 @@ class Unbounded:
             elif keyed:
                 assert isinstance(v.type, MapOf)
                 cell = lambda k, v=v: nothing.fit(v.cell, nothing.value(v.init, {"self": k}))  # noqa: E731
-                state[v.name] = Table(v.type.key, cell)
+                state[v.name] = SymbolicMap(v.type.key, cell)
             else:
                 state[v.name] = nothing.fit(v.cell, nothing.value(v.init, {}))
-        return Expressions(self.w, state, empty), rules
+        return UnboundedExpressions(self.w, state, empty), rules
 
-    def _has_value_at_start(self, v: VarDecl, keyed: bool, earlier: Expressions) -> F:
+    def _has_value_at_start(self, v: VarDecl, keyed: bool, earlier: UnboundedExpressions) -> F:
         """The initial value of a variable has no error, given the values of the earlier ones."""
         arbitrary = self.state[v.name]
         try:
@@ -197,11 +197,11 @@ class Unbounded:
                 return implies(self.w.fits(key, k), defined)
 
             return self.w.for_all(key, has_value)
-        except Refused:
+        except NotEncodable:
             self.unread.append(initial_value_name(v.name))
             return TRUE
 
-    def _chosen(self, name: str, keyed: bool, nothing: Expressions) -> F:
+    def _chosen(self, name: str, keyed: bool, nothing: UnboundedExpressions) -> F:
         v = self.model.vars[name]
         if not keyed:
             return nothing._inside(v.init, {})(self.state[name])  # type: ignore[no-any-return]
@@ -219,12 +219,12 @@ class Unbounded:
         ranges = (self.w.at_most(low, high) for low, high in ordered_pairs(self.model))
         yield from (known.pos for known in ranges if not is_true(known))
         for a in self.model.assumes:
-            with suppress(Refused):
+            with suppress(NotEncodable):
                 yield implies(self.here.defined(a.expr, {}), self.here.formula(a.expr, {})).pos
 
     def _unwritten_conditions(self) -> list[Any]:
         """The initial conditions of variables that no action writes, without those with alternating quantifiers."""
-        runner = Runner(self.w, self.model, self.decl, self.state, self.net)
+        runner = SymbolicExecutor(self.w, self.model, self.decl, self.state, self.net)
         crashing = {s.process for s in self.steps if s.kind == "crash"}
         bodies = [*(a.body for a in self.model.actions), *(p.on_restart for p in self.model.processes.values())]
         written = {s.var for body in bodies for s in statements(body) if isinstance(s, Assign)}
@@ -236,17 +236,17 @@ class Unbounded:
                 continue
             try:
                 rule = skolem(self._has_initial_value(v, start).pos)
-            except (Refused, NeedsNumbers):
+            except (NotEncodable, NeedsNumbers):
                 continue
             out += [] if alternates(rule) else [rule]
         return out
 
-    def _has_initial_value(self, v: VarDecl, start: Expressions) -> F:
+    def _has_initial_value(self, v: VarDecl, start: UnboundedExpressions) -> F:
         """The condition that the variable has one of its initial values."""
         if not v.choice:
             return self.w.equal(self.state[v.name], start.state[v.name])
         keyed = v.process is not None and self.model.processes[v.process].ident is not None
-        return self._chosen(v.name, keyed, Expressions(self.w, self.state, empty))
+        return self._chosen(v.name, keyed, UnboundedExpressions(self.w, self.state, empty))
 
     # formulas of queries
 
@@ -278,8 +278,8 @@ class Unbounded:
         found = self._afterwards_cache.get((name, id(way)))
         if found is None:
             prop = self.props[name]
-            step = Expressions(self.w, self.state, self.net, (way.state, way.net))
-            after = step if prop.kind == "step" else Expressions(self.w, way.state, way.net)
+            step = UnboundedExpressions(self.w, self.state, self.net, (way.state, way.net))
+            after = step if prop.kind == "step" else UnboundedExpressions(self.w, way.state, way.net)
             found = self._afterwards_cache[name, id(way)] = self._good(prop, after)
         return found
 
@@ -369,12 +369,12 @@ class Unbounded:
 
     def _is_unsat(self, formulas: list[Any]) -> bool:
         """Does the solver prove it unsatisfiable in the remaining time?"""
-        with suppress(Late):
+        with suppress(TimeLimitExceeded):
             return any(self._check(formulas, TIMEOUT, seed) == z3.unsat for seed in range(SEEDS))
         return False
 
     def _check(self, formulas: list[Any], timeout: float | None, seed: int) -> Any:
-        timeout = within(self.end, timeout)
+        timeout = cap_timeout(self.end, timeout)
         solver = z3.Solver()
         solver.set("random_seed", seed)
         solver.set("auto_config", seed % 2 == 0)  # selects another strategy, which may succeed
@@ -492,7 +492,7 @@ def _status_of(answer: Any) -> str:
 
 
 def encode(model: Model, decl: InstanceDecl, params: dict[str, Any]) -> Unbounded:
-    """The encoding: with ordered sorts if possible, else with whole numbers.  Raises Refused."""
+    """The encoding: with ordered sorts if possible, else with whole numbers.  Raises NotEncodable."""
     try:
         return Unbounded(model, decl, params)
     except NeedsNumbers:

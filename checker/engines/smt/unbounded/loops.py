@@ -12,7 +12,7 @@ from typing import Any
 from spectrace.checker.core import ir
 from spectrace.checker.core.traversal import reads, statements
 from spectrace.checker.core.types import MapOf, Seq, Set, Type
-from spectrace.checker.core.uses import used
+from spectrace.checker.core.uses import walk_with_definitions
 from spectrace.checker.engines.smt.unbounded.expr import Env
 from spectrace.checker.engines.smt.unbounded.formula import (
     F,
@@ -22,7 +22,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     implies,
     negation,
 )
-from spectrace.checker.engines.smt.unbounded.shapes import Members, Refused, Sequence, Table, Term, Value
+from spectrace.checker.engines.smt.unbounded.shapes import Members, NotEncodable, SymbolicMap, SymbolicSequence, Term, Value
 from spectrace.checker.engines.smt.unbounded.state import Pattern, empty
 from spectrace.checker.engines.smt.unbounded.ways import ActionPath
 from spectrace.checker.engines.smt.unbounded.writing import Writer, type_at
@@ -42,7 +42,7 @@ class Each:
         return replace(self, when=lambda k: both(self.when(k), also(k)))
 
 
-class Loops(Writer):
+class SymbolicLoops(Writer):
     """Runs `for` statements."""
 
     def _for_all(self, s: ir.ForAll, way: ActionPath) -> ActionPath:
@@ -57,15 +57,17 @@ class Loops(Writer):
     def _refuse_reading_sent(self, s: ir.ForAll) -> None:
         """Refuses bodies in which one element could see what another sends."""
         sent = {b.message for b in statements(s.body) if isinstance(b, ir.Send)}
-        for x in used(self.model, s):
+        for x in walk_with_definitions(self.model, s):
             if isinstance(x, ir.Sent) and x.message in sent:
-                raise Refused("a `for` that asks for what it sends", "ask before the `for`, and name the answer with `let`", x)
+                raise NotEncodable(
+                    "a `for` that asks for what it sends", "ask before the `for`, and name the answer with `let`", x
+                )
 
     def _each(self, body: tuple[ir.Stmt, ...], each: Each, way: ActionPath) -> ActionPath:
         for b in body:
             try:
                 way, each = self._for_each(b, each, way)
-            except Refused as why:
+            except NotEncodable as why:
                 why.node = why.node or b
                 raise
         return way
@@ -89,7 +91,7 @@ class Loops(Writer):
             case ir.LetStmt():
                 way = self._safe_all(each, way, lambda k: here.defined(b.value, env(k)))
                 return way, replace(each, env=lambda k: {**env(k), b.name: here.value(b.value, env(k))})
-        raise Refused("this statement in a `for`", "a `for` may send, add to sets, and assign to the cell of its element", b)
+        raise NotEncodable("this statement in a `for`", "a `for` may send, add to sets, and assign to the cell of its element", b)
 
     def _safe_all(self, each: Each, way: ActionPath, fine: Callable[[Value], F]) -> ActionPath:
         return self._unless_fault(way, self.w.for_all(each.type, lambda k: implies(each.when(k), fine(k))))
@@ -115,11 +117,11 @@ class Loops(Writer):
 
         after: Value
         if isinstance(t, MapOf):
-            after = Table(t.key, lambda k: cell(k, old.at(k)))
+            after = SymbolicMap(t.key, lambda k: cell(k, old.at(k)))
         elif old.items is None:  # the sequence is empty
             after = old
         else:
-            after = Sequence(t.elem, old.length, lambda i: cell(Term(i), old.at(i)))
+            after = SymbolicSequence(t.elem, old.length, lambda i: cell(Term(i), old.at(i)))
         return replace(way, state={**way.state, b.var: after})
 
     def _gather(self, each: Each, b: ir.Assign, way: ActionPath) -> ActionPath:

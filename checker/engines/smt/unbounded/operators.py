@@ -22,13 +22,13 @@ from spectrace.checker.engines.smt.unbounded.shapes import (
     Lit,
     Members,
     NeedsNumbers,
-    OneOf,
+    NotEncodable,
     Opt,
     Parts,
     Pick,
-    Refused,
-    Sequence,
-    Table,
+    SymbolicMap,
+    SymbolicSequence,
+    SymbolicUnion,
     Term,
     Value,
     case_of,
@@ -40,7 +40,7 @@ from spectrace.checker.fast_dataclass import dataclass
 
 
 @dataclass(frozen=True)
-class Operators:
+class UnboundedOperators:
     """Rules of operators, their arguments given as values."""
 
     w: Theory
@@ -56,20 +56,20 @@ class Operators:
             return Term(self.w.literal(v.n, self.w.sort(t)))
         if isinstance(v, Term | Cut) and isinstance(t, types.Int) and t.lo is not None and self.w.sort_of(v) != self.w.sort(t):
             raise NeedsNumbers
-        if isinstance(v, Parts | OneOf) and isinstance(t, types.Record):
+        if isinstance(v, Parts | SymbolicUnion) and isinstance(t, types.Record):
             r = case_of(v, t.name).value or self.junk(t)
             return Parts(tuple(self.fit(f, x) for (_, f), x in zip(t.fields, r.values, strict=True)), t.name)
-        if isinstance(v, Parts | OneOf) and isinstance(t, types.Union):
+        if isinstance(v, Parts | SymbolicUnion) and isinstance(t, types.Union):
             kept = {r.name: c for r in t.variants if (c := cases_of(v).get(r.name))}
-            return OneOf(kept) if kept else self.junk(t)
+            return SymbolicUnion(kept) if kept else self.junk(t)
         if isinstance(v, Parts) and isinstance(t, types.Tuple):
             return Parts(tuple(x if types.is_scalar(e) else self.fit(e, x) for e, x in zip(t.elems, v.values, strict=True)))
-        if isinstance(v, Table) and isinstance(t, types.MapOf):
-            return Table(t.key, lambda k: self.fit(t.val, v.at(k)))
+        if isinstance(v, SymbolicMap) and isinstance(t, types.MapOf):
+            return SymbolicMap(t.key, lambda k: self.fit(t.val, v.at(k)))
         if isinstance(v, Members) and isinstance(t, types.Set):
             return Members(t.elem, lambda x: self.w.contains(v, x))
-        if isinstance(v, Sequence) and isinstance(t, types.Seq):
-            return Sequence(t.elem, v.length, v.items and (lambda i: self.fit(t.elem, v.at(i))), v.term)
+        if isinstance(v, SymbolicSequence) and isinstance(t, types.Seq):
+            return SymbolicSequence(t.elem, v.length, v.items and (lambda i: self.fit(t.elem, v.at(i))), v.term)
         return v
 
     def junk(self, t: types.Type) -> Value:
@@ -77,7 +77,7 @@ class Operators:
         _, sorts, make = self.w.alternatives(t)[-1]
         return make([unknown(s, "junk") for s in sorts])
 
-    def _item(self, e: ir.Apply, s: Sequence, i: Value) -> Value:
+    def _item(self, e: ir.Apply, s: SymbolicSequence, i: Value) -> Value:
         return self.junk(e.type) if s.items is None else sequences.at(self.w, s, i)
 
     def _less(self, e: ir.Apply, a: Value, b: Value) -> F:
@@ -133,7 +133,7 @@ class Operators:
     def _op_only(self, e: ir.Apply, s: Members) -> Value:
         """The only element of a set, as a pick or cut."""
         if not types.is_scalar(e.type) or isinstance(e.type, types.Bool):
-            raise Refused(f"the only element of a set of {types.show(e.type)}")
+            raise NotEncodable(f"the only element of a set of {types.show(e.type)}")
         sort = self.w.sort(e.type)
         if not isinstance(e.type, types.Int):
             return Pick(sort, lambda x: self.w.contains(s, Term(x)))
@@ -162,42 +162,42 @@ class Operators:
         return Members(e.type.elem, lambda x: self._op_subset(e, x, s))  # type: ignore[attr-defined]
 
     def _op_index(self, e: ir.Apply, m: Value, k: Value) -> Value:
-        if isinstance(m, Sequence):
+        if isinstance(m, SymbolicSequence):
             return self._item(e, m, k)
         return m.at(self.fit(m.key, k))
 
     def _op_with_index(self, _: ir.Apply, m: Value, k: Value, v: Value) -> Value:
-        if isinstance(m, Sequence):
+        if isinstance(m, SymbolicSequence):
             return m if m.items is None else sequences.with_item(self.w, m, k, self.fit(m.elem, v))
         key = self.fit(m.key, k)
-        return Table(m.key, lambda x: self.w.merge(self.w.equal(x, key), v, m.at(x)))
+        return SymbolicMap(m.key, lambda x: self.w.merge(self.w.equal(x, key), v, m.at(x)))
 
-    def _op_len(self, _: ir.Apply, s: Sequence) -> Value:
+    def _op_len(self, _: ir.Apply, s: SymbolicSequence) -> Value:
         return s.length
 
-    def _op_last(self, e: ir.Apply, s: Sequence) -> Value:
+    def _op_last(self, e: ir.Apply, s: SymbolicSequence) -> Value:
         return self._item(e, s, self.w.plus(s.length, Lit(1), -1))
 
     def _op_seq(self, e: ir.Apply, *xs: Value) -> Value:
         t = e.type.elem  # type: ignore[attr-defined]
         return sequences.literal(self.w, t, tuple(self.fit(t, x) for x in xs))
 
-    def _op_concat(self, e: ir.Apply, a: Sequence, b: Sequence) -> Value:
+    def _op_concat(self, e: ir.Apply, a: SymbolicSequence, b: SymbolicSequence) -> Value:
         t = types.Seq(e.type.elem)  # type: ignore[attr-defined]
         return sequences.concat(self.w, t.elem, self.fit(t, a), self.fit(t, b))
 
-    def _op_slice(self, e: ir.Apply, s: Sequence, a: Value, b: Value) -> Value:
+    def _op_slice(self, e: ir.Apply, s: SymbolicSequence, a: Value, b: Value) -> Value:
         return sequences.part(self.w, e.type.elem, s, a, b)  # type: ignore[attr-defined]
 
-    def _op_sorted(self, _: ir.Apply, c: Sequence | Members) -> Value:
+    def _op_sorted(self, _: ir.Apply, c: SymbolicSequence | Members) -> Value:
         if not self.w.numbers:
             raise NeedsNumbers
-        return arranging.sorted_items(self.w, c) if isinstance(c, Sequence) else arranging.sorted_numbers(self.w, c)
+        return arranging.sorted_items(self.w, c) if isinstance(c, SymbolicSequence) else arranging.sorted_numbers(self.w, c)
 
-    def _op_elems(self, e: ir.Apply, s: Sequence) -> Value:
+    def _op_elems(self, e: ir.Apply, s: SymbolicSequence) -> Value:
         return Members(e.type.elem, lambda x: sequences.has(self.w, s, x))  # type: ignore[attr-defined]
 
-    def _op_indices(self, _: ir.Apply, s: Sequence) -> Value:
+    def _op_indices(self, _: ir.Apply, s: SymbolicSequence) -> Value:
         return sequences.indices(self.w, s)
 
     def _op_record(self, e: ir.Apply, *xs: Value) -> Value:
@@ -208,10 +208,10 @@ class Operators:
         assert isinstance(t, types.Record)
         return r.values[t.index(e.attr)]
 
-    def _op_is(self, e: ir.Apply, r: Parts | OneOf) -> F:
+    def _op_is(self, e: ir.Apply, r: Parts | SymbolicUnion) -> F:
         return case_of(r, e.attr).present
 
-    def _op_shape_field(self, e: ir.Apply, v: Parts | OneOf) -> Value:
+    def _op_shape_field(self, e: ir.Apply, v: Parts | SymbolicUnion) -> Value:
         found = None
         for r in variants(e.args[0].type):
             if e.attr in dict(r.fields) and (c := cases_of(v).get(r.name)):

@@ -12,9 +12,9 @@ from typing import Any
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.model import Def
-from spectrace.checker.core.uses import used
+from spectrace.checker.core.uses import walk_with_definitions
 from spectrace.checker.engines.smt.unbounded.formula import F, all_of, both, equivalent, every, implies, negation, unknown
-from spectrace.checker.engines.smt.unbounded.shapes import Parts, Refused, Value
+from spectrace.checker.engines.smt.unbounded.shapes import NotEncodable, Parts, Value
 from spectrace.checker.engines.smt.unbounded.sorts import Case
 from spectrace.checker.engines.smt.unbounded.state import Symbols
 
@@ -34,7 +34,7 @@ def called(here: Any, d: Def, args: list[Value]) -> tuple[F, Value]:
 
 def _results(here: Any, d: Def) -> dict[tuple[str, ...], Result]:
     """A function for each case of the arguments.  States share these functions if they agree on all that the definition reads."""
-    w, inside = here.w, list(used(here.w.model, d.body))
+    w, inside = here.w, list(walk_with_definitions(here.w.model, d.body))
     reads_all = any(isinstance(x, ir.Enabled) for x in inside)
     read = sorted(here.state if reads_all else {x.var for x in inside if isinstance(x, ir.Read)})
     net = here.net if reads_all or any(isinstance(x, ir.Sent) for x in inside) else None
@@ -42,8 +42,8 @@ def _results(here: Any, d: Def) -> dict[tuple[str, ...], Result]:
     if definition.made is None:
         try:
             cases = {tuple(tag for tag, _, _ in c): c for c in product(*(w.alternatives(t) for _, t in d.params))}
-        except Refused as why:
-            raise Refused(f"`{ir.base_name(d.name)}` calls itself, and {why.text}", "keep the result in a ghost") from None
+        except NotEncodable as why:
+            raise NotEncodable(f"`{ir.base_name(d.name)}` calls itself, and {why.text}", "keep the result in a ghost") from None
         symbols, pair = Symbols(w, definition.prefix, definition.axioms), types.Tuple((types.BOOL, d.body.type))
         sorts = {tags: tuple(s for _, some, _ in case for s in some) for tags, case in cases.items()}
         definition.made = {tags: symbols.value(" ".join((d.name, *tags)), pair, sorts[tags]) for tags in cases}

@@ -13,15 +13,15 @@ from typing import Any
 from spectrace.checker.core.ir import Assign, Read, Send, Sent
 from spectrace.checker.core.model import Action, Model
 from spectrace.checker.core.traversal import statements
-from spectrace.checker.core.uses import used
-from spectrace.checker.engines.smt.unbounded.expr import Expressions, Theory
+from spectrace.checker.core.uses import walk_with_definitions
+from spectrace.checker.engines.smt.unbounded.expr import Theory, UnboundedExpressions
 from spectrace.checker.engines.smt.unbounded.formula import F, all_of, any_of, both, implies, negation, some, unknown
-from spectrace.checker.engines.smt.unbounded.shapes import Refused, Value
+from spectrace.checker.engines.smt.unbounded.shapes import NotEncodable, Value
 from spectrace.checker.engines.smt.unbounded.state import Net, Pattern
-from spectrace.checker.engines.smt.unbounded.ways import Step
+from spectrace.checker.engines.smt.unbounded.ways import SymbolicStep
 
 
-class Kind:
+class MessageKind:
     """The messages of one kind."""
 
     def __init__(self, w: Theory, message: str) -> None:
@@ -84,14 +84,14 @@ class Discarded:
         }
         for a in self.handlers.values():
             assert a.receive and a.receive.discard
-            if any(isinstance(x, Sent) for x in used(self.model, a.receive.discard)):
-                raise Refused("`discard` that depends on what was sent", "say it with a variable of the process", a)
+            if any(isinstance(x, Sent) for x in walk_with_definitions(self.model, a.receive.discard)):
+                raise NotEncodable("`discard` that depends on what was sent", "say it with a variable of the process", a)
 
-    def useless(self, here: Expressions, step: Step) -> Iterator[Useless]:
+    def useless(self, here: UnboundedExpressions, step: SymbolicStep) -> Iterator[Useless]:
         """For each kind of message that a step can make useless, the useless ones in the state after it."""
         return (Useless(here, self.handlers[message], message) for message in self._concerned(step))
 
-    def _concerned(self, step: Step) -> list[str]:
+    def _concerned(self, step: SymbolicStep) -> list[str]:
         """The messages that a step may send, or make useless."""
         if not self.handlers:
             return []
@@ -105,13 +105,13 @@ class Discarded:
 
     def _reads(self, a: Action) -> set[str]:
         assert a.receive and a.receive.discard
-        return {x.var for x in used(self.model, a.receive.discard) if isinstance(x, Read)}
+        return {x.var for x in walk_with_definitions(self.model, a.receive.discard) if isinstance(x, Read)}
 
 
-class Useless(Kind):
+class Useless(MessageKind):
     """The messages of one kind that all possible receivers discard in a state."""
 
-    def __init__(self, here: Expressions, handler: Action, message: str) -> None:
+    def __init__(self, here: UnboundedExpressions, handler: Action, message: str) -> None:
         super().__init__(here.w, message)
         assert handler.receive and handler.receive.discard and handler.process
         self.here, self.what, self.names = here, handler.receive.discard, handler.receive

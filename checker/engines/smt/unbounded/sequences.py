@@ -28,7 +28,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     some,
     unknown,
 )
-from spectrace.checker.engines.smt.unbounded.shapes import Lit, Members, Sequence, Value
+from spectrace.checker.engines.smt.unbounded.shapes import Lit, Members, SymbolicSequence, Value
 from spectrace.checker.engines.smt.unbounded.values import World
 
 POSITION = z3.IntSort()
@@ -40,46 +40,46 @@ def position(w: World, v: Value) -> Value:
     return w.settle(v, POSITION)
 
 
-def at(w: World, s: Sequence, i: Value) -> Value:
+def at(w: World, s: SymbolicSequence, i: Value) -> Value:
     return w.within(position(w, i), s.at)
 
 
-def with_item(w: World, s: Sequence, i: Value, v: Value) -> Sequence:
+def with_item(w: World, s: SymbolicSequence, i: Value, v: Value) -> SymbolicSequence:
     k = position(w, i)
-    return Sequence(s.elem, s.length, lambda x: w.merge(w.is_(k, x), v, s.at(x)))
+    return SymbolicSequence(s.elem, s.length, lambda x: w.merge(w.is_(k, x), v, s.at(x)))
 
 
-def literal(w: World, elem: Type, xs: tuple[Value, ...]) -> Sequence:
+def literal(w: World, elem: Type, xs: tuple[Value, ...]) -> SymbolicSequence:
     def item(i: Any) -> Value:
         out = xs[-1]
         for n in reversed(range(len(xs) - 1)):
             out = w.merge(same(i == n), xs[n], out)
         return out
 
-    return Sequence(elem, Lit(len(xs)), item if xs else None)
+    return SymbolicSequence(elem, Lit(len(xs)), item if xs else None)
 
 
-def concat(w: World, elem: Type, a: Sequence, b: Sequence) -> Sequence:
+def concat(w: World, elem: Type, a: SymbolicSequence, b: SymbolicSequence) -> SymbolicSequence:
     if a.items is None or b.items is None:
         return b if a.items is None else a
     if isinstance(b.length, Lit) and b.length.n == 1:
         one = b.at(z3.IntVal(0))
-        return Sequence(elem, w.plus(a.length, b.length, 1), lambda i: w.merge(w.before(i, a), a.at(i), one))
+        return SymbolicSequence(elem, w.plus(a.length, b.length, 1), lambda i: w.merge(w.before(i, a), a.at(i), one))
 
     def item(i: Any) -> Value:
         return w.merge(w.before(i, a), a.at(i), w.within(position(w, a.length), lambda n: b.at(i - n)))
 
-    return Sequence(elem, w.plus(a.length, b.length, 1), item)
+    return SymbolicSequence(elem, w.plus(a.length, b.length, 1), item)
 
 
-def part(w: World, elem: Type, s: Sequence, a: Value, b: Value) -> Sequence:
+def part(w: World, elem: Type, s: SymbolicSequence, a: Value, b: Value) -> SymbolicSequence:
     """s[a:b]"""
     if isinstance(a, Lit) and a.n == 0:
-        return Sequence(elem, b, s.items)
-    return Sequence(elem, w.plus(b, a, -1), s.items and (lambda i: w.within(position(w, a), lambda n: s.at(i + n))))
+        return SymbolicSequence(elem, b, s.items)
+    return SymbolicSequence(elem, w.plus(b, a, -1), s.items and (lambda i: w.within(position(w, a), lambda n: s.at(i + n))))
 
 
-def sliceable(w: World, s: Sequence, a: Value, b: Value) -> F:
+def sliceable(w: World, s: SymbolicSequence, a: Value, b: Value) -> F:
     """0 <= a <= b <= len(s)"""
 
     def at_most(x: Value, y: Value) -> F:
@@ -88,11 +88,11 @@ def sliceable(w: World, s: Sequence, a: Value, b: Value) -> F:
     return all_of((at_most(Lit(0), a), at_most(a, b), at_most(b, s.length)))
 
 
-def indices(w: World, s: Sequence) -> Members:
+def indices(w: World, s: SymbolicSequence) -> Members:
     return Members(NUMBER, lambda x: w.within(position(w, x), lambda i: w.inside(i, s)))
 
 
-def all_items(w: World, s: Sequence, body: Callable[[Value], F]) -> F:
+def all_items(w: World, s: SymbolicSequence, body: Callable[[Value], F]) -> F:
     if s.items is None:
         return TRUE
     i = unknown(POSITION, "i")
@@ -100,7 +100,7 @@ def all_items(w: World, s: Sequence, body: Callable[[Value], F]) -> F:
     return TRUE if is_true(said) else every([i], implies(w.inside(i, s), said))
 
 
-def has(w: World, s: Sequence, x: Value) -> F:
+def has(w: World, s: SymbolicSequence, x: Value) -> F:
     """Is x one of the items?"""
     if s.items is None:
         return FALSE

@@ -12,7 +12,7 @@ from spectrace.checker.fast_dataclass import dataclass
 ELEMENTS_HINT = "tell what is in it one by one: a message, an element or a name for each"
 
 
-class Refused(Exception):
+class NotEncodable(Exception):
     """Something that cannot be encoded for any size.  hint: an alternative.  node: its place, once it is known."""
 
     def __init__(self, text: str, hint: str = "", node: Any = None) -> None:
@@ -72,7 +72,7 @@ class Parts:
 
 
 @dataclass(frozen=True, eq=False)
-class OneOf:
+class SymbolicUnion:
     """A union: for each possible record name, the condition that the value is that record, and the record."""
 
     cases: dict[str, Opt]
@@ -87,7 +87,7 @@ class Members:
 
 
 @dataclass(frozen=True, eq=False)
-class Table:
+class SymbolicMap:
     """A map."""
 
     key: Type
@@ -95,7 +95,7 @@ class Table:
 
 
 @dataclass(frozen=True, eq=False)
-class Sequence:
+class SymbolicSequence:
     """A sequence.  items: the item at a position; None if the sequence is empty.  term: its element in the sort of sequences, if
     it has one."""
 
@@ -116,10 +116,10 @@ def lifted(v: Value) -> Opt:
     return v if isinstance(v, Opt) else Opt(TRUE, v)
 
 
-def cases_of(v: Parts | OneOf) -> dict[str, Opt]:
-    return v.cases if isinstance(v, OneOf) else {v.name: Opt(TRUE, v)}
+def cases_of(v: Parts | SymbolicUnion) -> dict[str, Opt]:
+    return v.cases if isinstance(v, SymbolicUnion) else {v.name: Opt(TRUE, v)}
 
 
-def case_of(v: Parts | OneOf, name: str) -> Opt:
+def case_of(v: Parts | SymbolicUnion, name: str) -> Opt:
     """The value as the record of this name."""
     return cases_of(v).get(name, Opt(FALSE, None))

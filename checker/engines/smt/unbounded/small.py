@@ -16,7 +16,7 @@ from spectrace.checker.core.bind import bind
 from spectrace.checker.core.instance import Instance
 from spectrace.checker.core.subtyping import TypeMismatch
 from spectrace.checker.core.types import Infinite, Int
-from spectrace.checker.deadline import within
+from spectrace.checker.deadline import cap_timeout
 from spectrace.checker.engines.smt import plan as p
 from spectrace.checker.engines.smt.induction import Induction
 from spectrace.checker.engines.smt.plan import Query
@@ -64,7 +64,7 @@ class Small:
             q.kind != p.START
             and self.induction is not None
             and small is not None
-            and self.induction.ask(small, within(self.end, SECONDS)).status == "refuted"
+            and self.induction.ask(small, cap_timeout(self.end, SECONDS)).status == "refuted"
         )
 
     def needed(self, q: Query) -> tuple[str, ...] | None:
@@ -75,7 +75,7 @@ class Small:
             return None
         given = q.given or (*self.induction.plan.lemmas, *self.induction.plan.invariants)
         solver, use = self.induction.fresh(), {n: z3.Bool(f"use {n}") for n in given}
-        solver.set("timeout", int((within(self.end, SECONDS) or SECONDS) * 1000))
+        solver.set("timeout", int((cap_timeout(self.end, SECONDS) or SECONDS) * 1000))
         solver.add(self.induction.bare(small))
         solver.add([z3.Implies(use[n], self.induction.holds(n)) for n in given])
         return _minimal_core(solver, use, sorted(given, key=lambda n: -self.weight[n]))

@@ -12,7 +12,7 @@ from typing import Any
 import z3
 
 from spectrace.checker.core import types
-from spectrace.checker.core.rooms import Open
+from spectrace.checker.core.rooms import OpenSize
 from spectrace.checker.engines.smt.unbounded import names
 from spectrace.checker.engines.smt.unbounded.formula import (
     FALSE,
@@ -25,10 +25,10 @@ from spectrace.checker.engines.smt.unbounded.formula import (
 from spectrace.checker.engines.smt.unbounded.shapes import (
     ELEMENTS_HINT,
     NeedsNumbers,
+    NotEncodable,
     Opt,
     Parts,
-    Refused,
-    Sequence,
+    SymbolicSequence,
     Term,
     Value,
 )
@@ -72,13 +72,13 @@ class Sorts:
             case types.Int() if self.numbers:
                 return z3.IntSort()
             case types.Int(lo, hi):
-                if lo is None or hi is None or isinstance(lo, Open):
+                if lo is None or hi is None or isinstance(lo, OpenSize):
                     raise NeedsNumbers
                 if (lo, hi) not in self._ranges:
                     name = self._ranges[lo, hi] = names.ordered(t, self.ordered)
                     self.ordered[name] = t, z3.DeclareSort(name)
                 return self.ordered[self._ranges[lo, hi]][1]
-        raise Refused(f"a value of type {types.show(t)} cannot be looked up here", ELEMENTS_HINT)
+        raise NotEncodable(f"a value of type {types.show(t)} cannot be looked up here", ELEMENTS_HINT)
 
     def member(self, t: types.Enum, name: str) -> Any:
         self.sort(t)
@@ -147,19 +147,19 @@ class Sorts:
                 return self._product([f for _, f in fs], t)
             case types.Tuple(es):
                 return self._product(list(es), t)
-        raise Refused(
+        raise NotEncodable(
             f"a value of type {types.show(t)} cannot stand in a message, in a set, or under a quantifier", ELEMENTS_HINT
         )
 
-    def sequences(self, elem: types.Type) -> tuple[Any, Callable[[Any], Sequence]]:
+    def sequences(self, elem: types.Type) -> tuple[Any, Callable[[Any], SymbolicSequence]]:
         """The sort of sequences of such elements, and a function that turns its terms into Sequences."""
-        raise Refused(f"a sequence of {types.show(elem)} here")
+        raise NotEncodable(f"a sequence of {types.show(elem)} here")
 
     def _product(self, ts: list[types.Type], whole: types.Type) -> list[Case]:
         cases = [self.alternatives(x) for x in ts]
         if any(len(c) != 1 for c in cases):
             what = "an option" if any(isinstance(x, types.Option) for x in ts) else "one of several records"
-            raise Refused(f"{what} inside {types.show(whole)}", "make it a field of the message itself")
+            raise NotEncodable(f"{what} inside {types.show(whole)}", "make it a field of the message itself")
         parts = [c[0] for c in cases]
 
         def make(xs: list[Any]) -> Value:

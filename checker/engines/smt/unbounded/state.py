@@ -22,13 +22,13 @@ from spectrace.checker.engines.smt.unbounded.shapes import (
     Cut,
     Members,
     NeedsNumbers,
-    OneOf,
+    NotEncodable,
     Opt,
     Parts,
     Pick,
-    Refused,
-    Sequence,
-    Table,
+    SymbolicMap,
+    SymbolicSequence,
+    SymbolicUnion,
     Term,
     Value,
 )
@@ -40,7 +40,7 @@ Make = Callable[[list[Any]], Value]
 
 
 @dataclass(frozen=True)
-class Lookup:
+class SymbolLookup:
     """A total function encoded as a relation: the sorts of its keys, the sort of its value, and the relation `at`."""
 
     name: str
@@ -56,7 +56,7 @@ class Symbols:
     world: World
     prefix: str = ""
     axioms: list[Any] = field(default_factory=list)
-    lookups: list[Lookup] = field(default_factory=list)
+    lookups: list[SymbolLookup] = field(default_factory=list)
 
     def value(self, name: str, t: types.Type, keys: tuple[Any, ...] = ()) -> Make:
         """Declares symbols for a value of type t that depends on keys of the sorts `keys`.  Returns a function from the terms of
@@ -79,11 +79,13 @@ class Symbols:
             case types.MapOf(k, v):
                 return self._map(name, k, v, keys)
             case types.Set():
-                raise Refused(f"`{name}` is a set with a capacity", "leave the capacity away: any number of elements is meant")
+                raise NotEncodable(
+                    f"`{name}` is a set with a capacity", "leave the capacity away: any number of elements is meant"
+                )
             case types.Seq(e, _):
                 return self._sequence(name, t, keys)
             case types.BagOf():
-                raise Refused(f"`{name}` is of type {types.show(t)}: multiplicities cannot be counted here", HINT)
+                raise NotEncodable(f"`{name}` is of type {types.show(t)}: multiplicities cannot be counted here", HINT)
         return self._scalar(name, t, keys)
 
     def _function(self, name: str, keys: tuple[Any, ...], sort: Any) -> Any:
@@ -99,7 +101,7 @@ class Symbols:
             self.value(f"{name} is", tags, keys),
             {r.name: self.value(f"{name} as {r.name}", r, keys) for r in t.variants},
         )
-        return lambda ks: OneOf({n: Opt(w.is_(tag(ks), w.member(tags, n)), record(ks)) for n, record in records.items()})
+        return lambda ks: SymbolicUnion({n: Opt(w.is_(tag(ks), w.member(tags, n)), record(ks)) for n, record in records.items()})
 
     def _set(self, name: str, e: types.Type, keys: tuple[Any, ...]) -> Make:
         w = self.world
@@ -120,18 +122,20 @@ class Symbols:
         w = self.world
         cases = w.alternatives(k)
         if isinstance(k, types.Union):
-            raise Refused(f"the keys of `{name}` are of several records", "use a map for each")
+            raise NotEncodable(f"the keys of `{name}` are of several records", "use a map for each")
         if len(cases) != 1:
-            raise Refused(f"the keys of `{name}` may be none", "use a map of the keys that are there, and a variable for none")
+            raise NotEncodable(
+                f"the keys of `{name}` may be none", "use a map of the keys that are there, and a variable for none"
+            )
         inner = self.value(name, v, (*keys, *cases[0][1]))
-        return lambda ks: Table(k, lambda x: w.within_all(w.scalars(k, x)[0][2], lambda xs: inner([*ks, *xs])))
+        return lambda ks: SymbolicMap(k, lambda x: w.within_all(w.scalars(k, x)[0][2], lambda xs: inner([*ks, *xs])))
 
     def _sequence(self, name: str, t: types.Seq, keys: tuple[Any, ...]) -> Make:
         if not self.world.numbers:
             raise NeedsNumbers
         length = self._number(f"{name}#", types.Int(0, t.cap), keys)
         items = self.value(f"{name}[]", t.elem, (*keys, z3.IntSort()))
-        return lambda ks: Sequence(t.elem, length(ks), lambda i: items([*ks, i]))
+        return lambda ks: SymbolicSequence(t.elem, length(ks), lambda i: items([*ks, i]))
 
     def _scalar(self, name: str, t: types.Type, keys: tuple[Any, ...]) -> Make:
         sort = self.world.sort(t)
@@ -159,14 +163,14 @@ class Symbols:
             z3.ForAll([*ks, x, y], z3.Implies(z3.And(ge(*ks, x), z3.Not(gt(*ks, x)), ge(*ks, y), x != y), gt(*ks, y))),
             z3.ForAll([*ks], ge(*ks, w.least(sort))),
         ]
-        self.lookups.append(Lookup(name, keys, sort, lambda ks, x: z3.And(ge(*ks, x), z3.Not(gt(*ks, x)))))
+        self.lookups.append(SymbolLookup(name, keys, sort, lambda ks, x: z3.And(ge(*ks, x), z3.Not(gt(*ks, x)))))
         return lambda ks: Cut(sort, lambda x: same(ge(*ks, x)), lambda x: same(gt(*ks, x)))
 
     def _pick(self, name: str, keys: tuple[Any, ...], sort: Any) -> Make:
         f = z3.Function(self.prefix + name, *keys, sort, z3.BoolSort())
         ks, x, y = [unknown(k) for k in keys], unknown(sort), unknown(sort)
         self.axioms.append(z3.ForAll([*ks, x, y], z3.Implies(z3.And(f(*ks, x), f(*ks, y)), x == y)))
-        self.lookups.append(Lookup(name, keys, sort, lambda ks, x: f(*ks, x)))
+        self.lookups.append(SymbolLookup(name, keys, sort, lambda ks, x: f(*ks, x)))
         return lambda ks: Pick(sort, lambda x: same(f(*ks, x)))
 
 

@@ -22,20 +22,20 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     unknown,
 )
 from spectrace.checker.engines.smt.unbounded.initial import has_initial_value
-from spectrace.checker.engines.smt.unbounded.loops import Loops
-from spectrace.checker.engines.smt.unbounded.removal import Discarded, Kind
-from spectrace.checker.engines.smt.unbounded.shapes import Refused, Table, Value
-from spectrace.checker.engines.smt.unbounded.ways import ActionPath, Step, add
+from spectrace.checker.engines.smt.unbounded.loops import SymbolicLoops
+from spectrace.checker.engines.smt.unbounded.removal import Discarded, MessageKind
+from spectrace.checker.engines.smt.unbounded.shapes import NotEncodable, SymbolicMap, Value
+from spectrace.checker.engines.smt.unbounded.ways import ActionPath, SymbolicStep, add
 
 
-class Runner(Loops):
+class SymbolicExecutor(SymbolicLoops):
     """Runs actions and faults."""
 
     def __post_init__(self) -> None:
         super().__post_init__()
         self.discarded = Discarded(self.model)
 
-    def ways(self, step: Step) -> tuple[list[ActionPath], list[ActionPath]]:
+    def ways(self, step: SymbolicStep) -> tuple[list[ActionPath], list[ActionPath]]:
         """The paths through a step that complete it, and the paths that end in a spec fault."""
         self.faults: list[ActionPath] = []
         ends = (
@@ -47,7 +47,7 @@ class Runner(Loops):
         )
         return [self._discard(step, w) for w in ends], self.faults
 
-    def _discard(self, step: Step, way: ActionPath) -> ActionPath:
+    def _discard(self, step: SymbolicStep, way: ActionPath) -> ActionPath:
         """The path with useless messages removed.  An undefined `discard` condition is a spec fault."""
         for useless in self.discarded.useless(self._here(way), step):
             way = self._unless_fault(way, negation(useless.exists(way.net, useless.is_undefined)))
@@ -99,10 +99,10 @@ class Runner(Loops):
 
     def _without(self, message: str, vs: list[Value], way: ActionPath) -> ActionPath:
         """The path on which the last copy of this message leaves the network."""
-        kind = Kind(self.w, message)
+        kind = MessageKind(self.w, message)
         return replace(way, net=kind.without(way.net, kind.is_one(vs)))
 
-    def _fault_paths(self, step: Step) -> Iterator[ActionPath]:
+    def _fault_paths(self, step: SymbolicStep) -> Iterator[ActionPath]:
         """A message is lost or duplicated, or a process stops."""
         if step.kind == "stop":
             yield ActionPath((), self.state, self.net, {})
@@ -144,7 +144,7 @@ class Runner(Loops):
     def _step(self, s: ir.Stmt, way: ActionPath) -> Iterator[ActionPath]:
         try:
             yield from self._statement(s, way)
-        except Refused as why:
+        except NotEncodable as why:
             why.node = why.node or s
             raise
 
@@ -191,7 +191,7 @@ class Runner(Loops):
         got = self._safe(replace(way, env=env, guards=guards, chosen=(*way.chosen, q)), s.where)
         yield replace(got, guards=add(got.guards, self._here(got).formula(s.where, got.env)))
 
-    def _crash(self, step: Step) -> Iterator[ActionPath]:
+    def _crash(self, step: SymbolicStep) -> Iterator[ActionPath]:
         """Resets volatile variables, then restarts the process."""
         assert step.process
         ways = list(self._with_params(ActionPath((), self.state, self.net, {}), self._self(step.process)))
@@ -223,5 +223,5 @@ class Runner(Loops):
         if me is None:
             return replace(way, state={**way.state, v.name: value})
         old = way.state[v.name]
-        new = Table(old.key, lambda k: self.w.merge(self.w.equal(k, me), value, old.at(k)))
+        new = SymbolicMap(old.key, lambda k: self.w.merge(self.w.equal(k, me), value, old.at(k)))
         return replace(way, state={**way.state, v.name: new})

@@ -9,7 +9,7 @@ import z3
 
 from spectrace.checker.core import ir, types
 from spectrace.checker.core.model import Model
-from spectrace.checker.core.rooms import Open
+from spectrace.checker.core.rooms import OpenSize
 from spectrace.checker.core.subtyping import variants
 from spectrace.checker.engines.smt.unbounded import names, sequences
 from spectrace.checker.engines.smt.unbounded.arithmetic import LINEAR
@@ -34,8 +34,8 @@ from spectrace.checker.engines.smt.unbounded.shapes import (
     Lit,
     Members,
     NeedsNumbers,
+    NotEncodable,
     Parts,
-    Refused,
     Term,
     Value,
     cases_of,
@@ -106,7 +106,7 @@ class Theory(World):
         match b:
             case None | int():
                 return b
-            case Open():
+            case OpenSize():
                 return None
             case ir.Const(_, int(n)):
                 return n
@@ -146,7 +146,7 @@ class Theory(World):
             case types.Set(e, None):
                 return self.for_all(v.elem, lambda x: implies(v.has(x), self.fits(e, x)))
             case types.Set():
-                raise Refused(f"a value of type {types.show(t)}", "leave the capacity away: any number of elements is meant")
+                raise NotEncodable(f"a value of type {types.show(t)}", "leave the capacity away: any number of elements is meant")
             case types.Seq(e, cap):
                 most = self.in_range(
                     types.Int(None, cap), v.length if isinstance(v.length, Cut) else self.settle(v.length, z3.IntSort())

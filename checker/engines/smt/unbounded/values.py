@@ -35,12 +35,12 @@ from spectrace.checker.engines.smt.unbounded.shapes import (
     Lit,
     Members,
     NeedsNumbers,
-    OneOf,
     Opt,
     Parts,
     Pick,
-    Sequence,
-    Table,
+    SymbolicMap,
+    SymbolicSequence,
+    SymbolicUnion,
     Term,
     Value,
     case_of,
@@ -79,21 +79,23 @@ class World(Comparisons):
                 return Opt(choose(c, a.present, b.present), value)
             case Parts(), Parts() if a.name == b.name:
                 return Parts(tuple(self.merge(c, x, y) for x, y in zip(a.values, b.values, strict=True)), a.name)
-            case Parts() | OneOf(), _:
-                return OneOf({name: self.merge(c, case_of(a, name), case_of(b, name)) for name in cases_of(a) | cases_of(b)})
+            case Parts() | SymbolicUnion(), _:
+                return SymbolicUnion(
+                    {name: self.merge(c, case_of(a, name), case_of(b, name)) for name in cases_of(a) | cases_of(b)}
+                )
             case Members(), Members():
                 return Members(join(a.elem, b.elem), lambda x: choose(c, self.contains(a, x), self.contains(b, x)))
-            case Table(), Table():
-                return Table(a.key, lambda k: self.merge(c, a.at(k), b.at(k)))
-            case Sequence(), Sequence():
+            case SymbolicMap(), SymbolicMap():
+                return SymbolicMap(a.key, lambda k: self.merge(c, a.at(k), b.at(k)))
+            case SymbolicSequence(), SymbolicSequence():
                 return self._merged_sequences(c, a, b)
         return self._merged_scalars(c, a, b)
 
-    def _merged_sequences(self, c: F, a: Sequence, b: Sequence) -> Sequence:
+    def _merged_sequences(self, c: F, a: SymbolicSequence, b: SymbolicSequence) -> SymbolicSequence:
         items = a.items or b.items
         if a.items is not None and b.items is not None:
             items = lambda i: self.merge(c, a.at(i), b.at(i))  # noqa: E731
-        return Sequence(a.elem if a.items is not None else b.elem, self.merge(c, a.length, b.length), items)
+        return SymbolicSequence(a.elem if a.items is not None else b.elem, self.merge(c, a.length, b.length), items)
 
     def _merged_scalars(self, c: F, a: Value, b: Value) -> Value:
         sort = self.sort_of(a, b) if not (isinstance(a, Lit) and isinstance(b, Lit)) else z3.IntSort()
@@ -134,15 +136,15 @@ class World(Comparisons):
             case Parts():
                 every_part = enumerate(probe.values)
                 return Parts(tuple(self._over(v, partial(_part, body, i), p) for i, p in every_part), probe.name)
-            case OneOf():
-                return OneOf({name: self._over(v, partial(_case, body, name), c) for name, c in probe.cases.items()})
+            case SymbolicUnion():
+                return SymbolicUnion({name: self._over(v, partial(_case, body, name), c) for name, c in probe.cases.items()})
             case Members():
                 return Members(probe.elem, lambda y: self._over(v, lambda x: body(x).has(y), FALSE))
-            case Table():
-                return Table(probe.key, lambda k: self._over(v, lambda x: body(x).at(k), probe.at(k)))
-            case Sequence():
+            case SymbolicMap():
+                return SymbolicMap(probe.key, lambda k: self._over(v, lambda x: body(x).at(k), probe.at(k)))
+            case SymbolicSequence():
                 items = probe.items and (lambda i: self._over(v, lambda x: body(x).at(i), probe.at(i)))
-                return Sequence(probe.elem, self._over(v, lambda x: body(x).length, probe.length), items)
+                return SymbolicSequence(probe.elem, self._over(v, lambda x: body(x).length, probe.length), items)
             case Lit():
                 return probe
         sort = self.sort_of(probe)
@@ -172,7 +174,7 @@ class World(Comparisons):
         if isinstance(t, types.Record | types.Tuple):
             ts = [f for _, f in t.fields] if isinstance(t, types.Record) else list(t.elems)
             return [(TRUE, "", [s for u, x in zip(ts, v.values, strict=True) for s in self.scalars(u, x)[0][2]])]
-        if isinstance(v, Sequence):
+        if isinstance(v, SymbolicSequence):
             sort, make = self.sequences(t.elem)  # type: ignore[attr-defined]
             if v.term is not None and v.term.sort() == sort:
                 return [(TRUE, "", [Term(v.term)])]
@@ -184,5 +186,5 @@ def _part(body: Callable[[Any], Parts], i: int, x: Any) -> Value:
     return body(x).values[i]
 
 
-def _case(body: Callable[[Any], OneOf], name: str, x: Any) -> Value:
+def _case(body: Callable[[Any], SymbolicUnion], name: str, x: Any) -> Value:
     return body(x).cases[name]

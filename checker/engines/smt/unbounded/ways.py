@@ -11,7 +11,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     F,
     is_true,
 )
-from spectrace.checker.engines.smt.unbounded.shapes import Refused, Value
+from spectrace.checker.engines.smt.unbounded.shapes import NotEncodable, Value
 from spectrace.checker.engines.smt.unbounded.state import Net
 from spectrace.checker.fast_dataclass import dataclass
 
@@ -28,7 +28,7 @@ class ActionPath:
 
 
 @dataclass(frozen=True)
-class Step(ir.Node):
+class SymbolicStep(ir.Node):
     """An action of the model, or a fault of a process or of messages.  kind: "action", or the kind of the fault."""
 
     name: str
@@ -38,19 +38,19 @@ class Step(ir.Node):
     messages: tuple[str, ...] = ()
 
 
-def steps(model: Model, decl: InstanceDecl) -> list[Step]:
+def steps(model: Model, decl: InstanceDecl) -> list[SymbolicStep]:
     """All steps, with the names that they have in an instance (core/bind.py).  A process that stops changes no variable, but
     `step` properties are checked there, too."""
-    out = [Step(a.name, "action", a, a.process, span=a.span) for a in model.actions]
+    out = [SymbolicStep(a.name, "action", a, a.process, span=a.span) for a in model.actions]
     for f in decl.faults:
         if f.kind in ("crash", "stop"):
-            out.append(Step(f"{f.kind} {f.target}", f.kind, None, f.target, span=f.span))
+            out.append(SymbolicStep(f"{f.kind} {f.target}", f.kind, None, f.target, span=f.span))
         elif f.kind in ("loss", "duplication"):
             name = f"{f.kind} of {f.target}" if f.target else f.kind
             which = (f.target,) if f.target else tuple(model.messages)
-            out.append(Step(name, f.kind, None, None, which, span=f.span))
+            out.append(SymbolicStep(name, f.kind, None, None, which, span=f.span))
         else:
-            raise Refused(f"the fault {f.kind}", "it can be looked at in an instance only", f)
+            raise NotEncodable(f"the fault {f.kind}", "it can be looked at in an instance only", f)
     return out
 
 

@@ -12,7 +12,7 @@ from spectrace.checker.core import ir
 from spectrace.checker.core.model import InstanceDecl, Model
 from spectrace.checker.core.types import MapOf, Record, Seq, Type
 from spectrace.checker.engines.smt.unbounded import sequences
-from spectrace.checker.engines.smt.unbounded.expr import Env, Expressions, Theory
+from spectrace.checker.engines.smt.unbounded.expr import Env, Theory, UnboundedExpressions
 from spectrace.checker.engines.smt.unbounded.formula import (
     FALSE,
     TRUE,
@@ -24,7 +24,7 @@ from spectrace.checker.engines.smt.unbounded.formula import (
     negation,
     same,
 )
-from spectrace.checker.engines.smt.unbounded.shapes import Parts, Sequence, Table, Term, Value
+from spectrace.checker.engines.smt.unbounded.shapes import Parts, SymbolicMap, SymbolicSequence, Term, Value
 from spectrace.checker.engines.smt.unbounded.state import Net, Pattern
 from spectrace.checker.engines.smt.unbounded.ways import ActionPath, add
 
@@ -42,8 +42,8 @@ class Writer:
     def __post_init__(self) -> None:
         self.faults: list[ActionPath] = []
 
-    def _here(self, way: ActionPath) -> Expressions:
-        return Expressions(self.w, way.state, way.net)
+    def _here(self, way: ActionPath) -> UnboundedExpressions:
+        return UnboundedExpressions(self.w, way.state, way.net)
 
     def _safe(self, way: ActionPath, *es: ir.Expr) -> ActionPath:
         """The path on which these expressions are defined.  The opposite case is recorded as a fault."""
@@ -65,7 +65,9 @@ class Writer:
         new = self._put(way.state[s.var], self.model.vars[s.var].type, s.path, here.fit(t, value), here, way.env)
         return replace(way, state={**way.state, s.var: new})
 
-    def _put(self, old: Value, t: Type, path: tuple[ir.Expr | str, ...], value: Value, here: Expressions, env: Env) -> Value:
+    def _put(
+        self, old: Value, t: Type, path: tuple[ir.Expr | str, ...], value: Value, here: UnboundedExpressions, env: Env
+    ) -> Value:
         if not path:
             return value
         at = path[0]
@@ -81,12 +83,12 @@ class Writer:
         assert isinstance(t, MapOf)
         key = here.fit(t.key, here.value(at, env))
         new = self._put(old.at(key), t.val, path[1:], value, here, env)
-        return Table(t.key, lambda k: self.w.merge(self.w.equal(k, key), new, old.at(k)))
+        return SymbolicMap(t.key, lambda k: self.w.merge(self.w.equal(k, key), new, old.at(k)))
 
-    def _item(self, here: Expressions, s: Sequence, t: Seq, i: Value) -> Value:
+    def _item(self, here: UnboundedExpressions, s: SymbolicSequence, t: Seq, i: Value) -> Value:
         return here.junk(t.elem) if s.items is None else sequences.at(self.w, s, i)
 
-    def _indices_valid(self, old: Value, t: Type, path: tuple[ir.Expr | str, ...], here: Expressions, env: Env) -> F:
+    def _indices_valid(self, old: Value, t: Type, path: tuple[ir.Expr | str, ...], here: UnboundedExpressions, env: Env) -> F:
         """Every position in the path of an assignment is inside its sequence."""
         if not any(isinstance(u, Seq) for u in list(_types_on(t, path))[:-1]):
             return TRUE
