@@ -28,11 +28,11 @@ repos:
         name: generated docs
         entry: python tests/generate_docs.py
         language: system
-        files: ^(checker/commands|checker/core/operators|impl/commands|spectrace|specs)/
+        files: ^(checker|impl|specs)/
         pass_filenames: false
       - id: generated-kernels
         name: generated kernels
         entry: python tests/generate_kernels.py
         language: system
-        files: ^(checker/engines/native/kernels|tests/support)/
+        files: ^(checker/spectrace/engines/native/kernels|tests/support)/
         pass_filenames: false

@@ -17,14 +17,14 @@ import time
 from pathlib import Path
 
 from spectrace import load
-from spectrace.impl.runtime.cluster import Supervisor
-from spectrace.impl.runtime.folder import ClusterConfig, prepare_folder
-from spectrace.impl.runtime.plan import make_plan
-from spectrace.impl.runtime.records.record import Recorder
-from spectrace.impl.runtime.simulation.faults import parse_faults
-from spectrace.impl.runtime.simulation.shadow import Shadow
-from spectrace.impl.runtime.simulation.simulator import RunOutcome, Simulator
-from spectrace.impl.runtime.store.client import Session
+from spectrace_impl.runtime.cluster import Supervisor
+from spectrace_impl.runtime.folder import ClusterConfig, prepare_folder
+from spectrace_impl.runtime.plan import make_plan
+from spectrace_impl.runtime.records.record import Recorder
+from spectrace_impl.runtime.simulation.faults import parse_faults
+from spectrace_impl.runtime.simulation.shadow import Shadow
+from spectrace_impl.runtime.simulation.simulator import RunOutcome, Simulator
+from spectrace_impl.runtime.store.client import Session
 
 PROTOCOLS = ("raft", "zab", "multi_paxos", "paxos")
 FAULTS = "crash=3,partition=5,loss,duplicate,drift,delay"

@@ -233,7 +233,11 @@ RAFT = ["-i", "four_terms"]  # the shipped instance that is made larger here
 
 def spectrace() -> list[str]:
     script = Path(sys.executable).parent / "spectrace"
-    return [str(script)] if script.exists() else ["env", f"PYTHONPATH={HERE.parent}", sys.executable, "-m", "spectrace"]
+    return (
+        [str(script)]
+        if script.exists()
+        else ["env", f"PYTHONPATH={HERE.parent}/checker:{HERE.parent}/impl", sys.executable, "-m", "spectrace"]
+    )
 
 
 def build_spectrace(job: Job) -> list[str]:

@@ -10,11 +10,11 @@ import json
 from pathlib import Path
 from typing import Any
 
-from spectrace.checker.core.operators import CALLS
-from spectrace.checker.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.checker.language.lalr import parser
-from spectrace.checker.language.resolve import BUILT_IN, NETWORKS
-from spectrace.checker.language.syntax import DECLARATIONS, MEMBERS, RESERVED
+from spectrace.core.typed.operators import CALLS
+from spectrace.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.language.lalr import parser
+from spectrace.language.resolve import BUILT_IN, NETWORKS
+from spectrace.language.syntax import DECLARATIONS, MEMBERS, RESERVED
 
 FILE = Path(__file__).parent / "vscode" / "syntaxes" / "spectrace.tmLanguage.json"
 CONSTANTS = {"true", "false", "none"}

@@ -2,7 +2,6 @@
 
 import fcntl
 import gc
-import importlib
 import os
 import sys
 import zlib
@@ -16,10 +15,7 @@ from hypothesis import core
 from hypothesis.internal.conjecture import providers
 
 ROOT = Path(__file__).parent.parent
-os.environ["PYTHONPATH"] = str(ROOT)
-
-if "spectrace" in sys.modules:  # the spectrace.pth of an installed copy has imported it, before the checkout was on the path
-    importlib.reload(sys.modules["spectrace"])
+os.environ["PYTHONPATH"] = os.pathsep.join([str(ROOT / "checker"), str(ROOT / "impl")])
 
 if sys.dont_write_bytecode:  # each of the many processes would compile all modules again
     sys.dont_write_bytecode = False
@@ -51,7 +47,7 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_call(item: pytest.Item) -> None:
     """Tests have room for deep recursion, as the command line has."""
-    from spectrace.stack import call_with_stack
+    from spectrace.base.stack import call_with_stack
 
     item.runtest = partial(call_with_stack, item.runtest)
 

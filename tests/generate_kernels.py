@@ -8,7 +8,7 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
-from spectrace.checker.engines.native.kernels.kernel_code import (
+from spectrace.engines.native.kernels.kernel_code import (
     HERE,
     MADE_FROM,
     compile_with_numba,
@@ -16,7 +16,7 @@ from spectrace.checker.engines.native.kernels.kernel_code import (
     hash_sources,
     read_generated_ir,
 )
-from spectrace.checker.engines.native.kernels.kernel_compiler import versions
+from spectrace.engines.native.kernels.kernel_compiler import versions
 
 NAMES = ("bfs", "blocks", "canon", "cycles", "forget", "graph", "random_steps", "refinement", "table")
 SOURCES = [HERE / f"{name}.py" for name in NAMES]

@@ -10,12 +10,12 @@ from typing import Any
 import pytest
 import typer
 
-from spectrace.checker.commands.docs import read
-from spectrace.checker.core.bind import bind
-from spectrace.checker.exits import Exit
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.exits import Exit
+from spectrace.base.source import Source
 from spectrace.cli import COMMANDS, app
+from spectrace.core.instantiate.bind import bind
+from spectrace.language.load import load_model
+from spectrace.tools.manual import read
 
 ROOT = Path(__file__).parent.parent
 DOCS = ROOT / "docs"
@@ -94,7 +94,7 @@ def test_links_lead_somewhere(page: Path) -> None:
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda p: str(p.relative_to(ROOT)))
 def test_named_files_and_folders_exist(page: Path) -> None:
-    """Checks each path in backticks that begins with a top-level folder of this repository, such as `checker/core/`."""
+    """Checks each path in backticks that begins with a top-level folder of this repository, such as `checker/spectrace/core/`."""
     tops = "|".join(p.name for p in ROOT.iterdir() if p.is_dir() and not p.name.startswith("."))
     for name in re.findall(rf"`((?:{tops})/[\w./-]*)`", page.read_text(encoding="utf-8")):
         assert (ROOT / name).exists(), name

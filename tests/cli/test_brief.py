@@ -7,11 +7,11 @@ from pathlib import Path
 
 from called import REPO, Command
 
-from spectrace.checker.answer import BRIEF_LINES, shorten_lines
-from spectrace.checker.core.operators import CALLS
-from spectrace.checker.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.checker.language.lalr import parser
-from spectrace.checker.language.resolve import NETWORKS
+from spectrace.base.command_result import BRIEF_LINES, shorten_lines
+from spectrace.core.typed.operators import CALLS
+from spectrace.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.language.lalr import parser
+from spectrace.language.resolve import NETWORKS
 
 
 def test_a_brief_answer(cli: Command) -> None:

@@ -10,10 +10,10 @@ from xml.etree import ElementTree
 import pytest
 
 import spectrace
-from spectrace.checker.core.model import Count, Expect
-from spectrace.checker.report.expectations import find_mismatches
-from spectrace.checker.report.named_values import strip_names
-from spectrace.checker.verdict import Result, Verdict
+from spectrace.core.typed.model import Count, Expect
+from spectrace.engines.results import Result, Verdict
+from spectrace.report.expectations import find_mismatches
+from spectrace.report.named_values import strip_names
 
 
 def rows(found):
@@ -152,7 +152,7 @@ def test_the_same_seed_gives_the_same_walks(cli):
 def test_walks_are_behaviours(cli):
     instance = spectrace.bind("shapes.spec")
     simulation = spectrace.simulate(instance, traces=3, depth=12, seed=1)
-    from spectrace.checker.core.meaning import successors
+    from spectrace.core.semantics.interpreter import successors
 
     for trace in map(strip_names, simulation.traces):
         before = trace.initial
@@ -246,7 +246,7 @@ def test_the_starter_spec_works(cli, tmp_path, monkeypatch):
 
 
 def test_the_hint_in_the_starter_spec_is_true(cli, tmp_path):
-    from spectrace.checker.commands.new import TEXT
+    from spectrace.tools.templates import TEXT
 
     spec = tmp_path / "careless.spec"
     spec.write_text("".join(line for line in TEXT.splitlines(True) if "require owner == none" not in line))

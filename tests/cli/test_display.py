@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 import spectrace
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.meaning import successors
-from spectrace.checker.core.values import Bag, Id, Map, Rec
-from spectrace.checker.engines.python.explore import as_step, state_key
-from spectrace.checker.report.display import Display, natural_sort_key
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import successors
+from spectrace.core.typed.values import Bag, Id, Map, Rec
+from spectrace.engines.python.explore import as_step, state_key
+from spectrace.report.display import Display, natural_sort_key
 
 
 @pytest.fixture

@@ -92,12 +92,12 @@ def test_test(cli):
 
 
 def test_a_bug_is_reported_without_a_traceback(cli, monkeypatch):
-    import spectrace.checker.commands.check
+    import spectrace.commands.check
 
     def break_down(*_, **__):
         raise RuntimeError("out of cheese")
 
-    monkeypatch.setattr(spectrace.checker.commands.check, "check", break_down)
+    monkeypatch.setattr(spectrace.commands.check, "check", break_down)
     found = cli("check", "lock.spec")
     assert found.code == 70
     assert "out of cheese" in found.err and "report" in found.err and "Traceback" not in found.err

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 import spectrace
-from spectrace.checker.report.explain import Explainer
-from spectrace.checker.report.named_values import strip_names
-from spectrace.checker.report.stuck import StuckStateExplainer
-from spectrace.checker.verdict import Trace
+from spectrace.engines.results import Trace
+from spectrace.report.explain import Explainer
+from spectrace.report.named_values import strip_names
+from spectrace.report.stuck import StuckStateExplainer
 
 BUSY = (
     "busy(a)",
@@ -39,8 +39,8 @@ def why(cli):
     """The instance, and a trace of two steps."""
     instance = spectrace.bind("why.spec")
     found = strip_names(spectrace.simulate(instance, traces=1, depth=0, deadlock=False).traces[0])
-    from spectrace.checker.core.meaning import successors
-    from spectrace.checker.engines.python.explore import as_step
+    from spectrace.core.semantics.interpreter import successors
+    from spectrace.engines.python.explore import as_step
 
     turn = instance.actions[0]
     steps, state = [], found.initial

@@ -36,10 +36,10 @@ def test_the_verdict_is_unknown_as_in_check(cli, spec, command):
 
 @pytest.mark.parametrize(("module", "flags"), [("induction", []), ("unbounded.induction", ["--unbounded"])])
 def test_a_proof_goes_on_if_the_solver_cannot_tell(cli, spec, monkeypatch, module, flags):
-    from spectrace.checker.engines.smt.timeouts import check
+    from spectrace.engines.smt.timeouts import check
 
     first = [z3.unknown]  # the first call of the solver asks for an initial state
-    monkeypatch.setattr(f"spectrace.checker.engines.smt.{module}.check", lambda *a, **k: first.pop() if first else check(*a, **k))
+    monkeypatch.setattr(f"spectrace.engines.smt.{module}.check", lambda *a, **k: first.pop() if first else check(*a, **k))
     spec.write_text(SPEC.replace("x > 3", "x > 0"))
     assert cli("prove", spec, "--jobs", 1, *flags).code == 0 and not first
 

@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 from called import HERE, Command, command, environment
 
-from spectrace.checker.report import output
 from spectrace.cli import run
+from spectrace.report import output
 
 
 def test_letters_that_an_encoding_does_not_have(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

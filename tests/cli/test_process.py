@@ -91,7 +91,7 @@ def test_interrupt_during_imports(begin: str):
 
 
 def test_interrupt_before_a_verdict_is_an_error():
-    late = EARLY.replace("spectrace.cli", "spectrace.checker.engines.native.searching.search")
+    late = EARLY.replace("spectrace.cli", "spectrace.engines.native.searching.search")
     made = [sys.executable, "-c", late + "from spectrace.start import main; main()", "check", "lock.spec", "--json"]
     done = subprocess.run(made, capture_output=True, text=True, env=environment(), cwd=HERE / "specs", timeout=60)
     assert done.returncode == 130 and json.loads(done.stdout)["error"]["kind"] == "interrupted"
@@ -139,13 +139,13 @@ def test_help_imports_nothing_heavy():
     done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE)
     loaded = set(done.stderr.split())
     assert "typer" in loaded and "check" in done.stdout
-    assert not loaded & {"numba", "numpy", "llvmlite", "z3", "lark", "spectrace.checker.language"}
+    assert not loaded & {"numba", "numpy", "llvmlite", "z3", "lark", "spectrace.language"}
 
 
 def test_show_imports_no_engine():
     program = "import sys, spectrace.cli as c; c.run(['show', 'lock.spec']); print(*sys.modules, file=sys.stderr)"
     done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE / "specs")
-    assert not set(done.stderr.split()) & {"numba", "llvmlite", "z3", "spectrace.checker.engines.native.run"}
+    assert not set(done.stderr.split()) & {"numba", "llvmlite", "z3", "spectrace.engines.native.run"}
 
 
 def test_a_cached_check_imports_no_compiler():
@@ -154,18 +154,16 @@ def test_a_cached_check_imports_no_compiler():
     for _ in range(2):
         done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE)
     assert "holds" in done.stdout
-    assert not set(done.stderr.split()) & {"lark", "pydantic", "rich.console", "spectrace.checker.engines.native.codegen.compile"}
+    assert not set(done.stderr.split()) & {"lark", "pydantic", "rich.console", "spectrace.engines.native.codegen.compile"}
 
 
 def test_a_search_needs_no_numba():
     """Numba is not installed for users.  The search from disk is loaded only when memory is full."""
-    program = (
-        "import sys, spectrace.cli as c; c.run(['check', 'peterson']); import spectrace.checker.engines.native.searching.external"
-    )
+    program = "import sys, spectrace.cli as c; c.run(['check', 'peterson']); import spectrace.engines.native.searching.external"
     program += "; print(*sys.modules, file=sys.stderr)"
     done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE)
     loaded = set(done.stderr.split())
-    assert "spectrace.checker.engines.native.searching.external" in loaded and "holds" in done.stdout
+    assert "spectrace.engines.native.searching.external" in loaded and "holds" in done.stdout
     assert not loaded & {"numba", "z3"}
 
 
@@ -207,8 +205,8 @@ class Terminal(io.StringIO):
 
 
 def test_the_first_run_says_what_takes_time(monkeypatch, tmp_path):
-    from spectrace.checker.caching import cache
-    from spectrace.checker.report.text import ProgressLine
+    from spectrace.base import cache
+    from spectrace.report.text import ProgressLine
 
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     monkeypatch.setenv("TMPDIR", str(tmp_path))
@@ -222,8 +220,8 @@ def test_the_first_run_says_what_takes_time(monkeypatch, tmp_path):
 
 
 def test_progress_is_for_terminals(monkeypatch):
-    from spectrace.checker.report.text import ProgressLine
-    from spectrace.checker.verdict import Progress
+    from spectrace.engines.results import Progress
+    from spectrace.report.text import ProgressLine
 
     seen = Terminal()
     monkeypatch.setattr(sys, "stderr", seen)

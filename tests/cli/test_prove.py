@@ -7,10 +7,10 @@ import signal
 import pytest
 import z3
 
-from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded, interruptible
-from spectrace.checker.engines.smt.induction import Induction
-from spectrace.checker.engines.smt.unbounded.induction import Unbounded
-from spectrace.checker.verdict import Limits
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, interruptible
+from spectrace.engines.results import Limits
+from spectrace.engines.smt.induction import Induction
+from spectrace.engines.smt.unbounded.induction import Unbounded
 
 
 @pytest.fixture
@@ -240,7 +240,7 @@ def test_a_search_that_stops_early_does_not_say_unreachable(prove):
 
 
 def test_a_limit_before_the_first_state_leaves_reachability_unknown(prove, monkeypatch):
-    monkeypatch.setattr("spectrace.checker.proving.induction._limits", lambda _: Limits(time_limit=1e-9))
+    monkeypatch.setattr("spectrace.proving.induction._limits", lambda _: Limits(time_limit=1e-9))
     found = prove("lock.spec")
     assert found.code == 15 and "whether the first state is reachable was not looked at" in found.out
 
@@ -284,7 +284,7 @@ def test_the_first_proof_is_shown_if_no_lemmas_are_found(prove, monkeypatch):
     def late(_):
         raise TimeLimitExceeded
 
-    monkeypatch.setattr("spectrace.checker.proving.lemmas.find.Finder._search", late)
+    monkeypatch.setattr("spectrace.proving.lemmas.find.Finder._search", late)
     found = prove("tokens.spec", "--find-lemmas")
     assert found.code == 15 and "not inductive: " in found.out
     assert "no proof found: the time was over" in found.out and "tried: " in found.out
@@ -328,7 +328,7 @@ def test_an_interrupt_is_reported(cli, monkeypatch):
     def interrupted(*_, **__):
         raise KeyboardInterrupt
 
-    monkeypatch.setattr("spectrace.checker.commands.prove.prove", interrupted)
+    monkeypatch.setattr("spectrace.proving.api.prove", interrupted)
     found = cli("prove", "two_phase_commit")
     assert (found.code, found.out, found.err) == (130, "", "error: interrupted\n")
 

@@ -10,12 +10,11 @@ from xml.etree import ElementTree
 
 import pytest
 
-from spectrace.checker import library
-from spectrace.checker.checking import ci_reports
-from spectrace.checker.checking.testing import Case
-from spectrace.checker.errors import Diagnostic
-from spectrace.checker.settings import UsageError
-from spectrace.checker.source import Source, Span
+from spectrace.base import spec_files
+from spectrace.base.errors import Diagnostic, UsageError
+from spectrace.base.source import Source, Span
+from spectrace.checking import ci_reports
+from spectrace.checking.testing import Case
 
 SPEC = "protocol p\nvar x: 0..1 = 0\naction Up\n    x := 1\nterminal: true\ninstance one:\n    expect holds\n"
 SPEC_FILES = {
@@ -49,23 +48,26 @@ def tree(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_specs_of_a_folder(tree: Path) -> None:
-    found = library.specs_to_test(["."])
+    found = spec_files.specs_to_test(["."])
     assert {*found.specs} == {*SPEC_FILES, "gone.spec"}
     assert {*found.others} == {*OTHER_FILES}
 
 
 def test_each_spec_once(tree: Path) -> None:
-    assert library.specs_to_test(["sub", "./plain.spec", str(tree / "plain.spec"), "sub/commented.spec"]).specs == [
+    assert spec_files.specs_to_test(["sub", "./plain.spec", str(tree / "plain.spec"), "sub/commented.spec"]).specs == [
         "sub/commented.spec",
         "./plain.spec",
     ]
-    assert library.specs_to_test(["raft", str(library.shipped_specs()["raft"]), "./venv"]).specs == ["raft", "venv/lib/a.spec"]
+    assert spec_files.specs_to_test(["raft", str(spec_files.shipped_specs()["raft"]), "./venv"]).specs == [
+        "raft",
+        "venv/lib/a.spec",
+    ]
 
 
 def test_a_folder_without_specs(tree: Path) -> None:
     (tree / "sub" / "commented.spec").write_text("a = 1")
     with pytest.raises(UsageError, match="no specs in it") as why:
-        library.specs_to_test(["sub"])
+        spec_files.specs_to_test(["sub"])
     assert "commented.spec does not begin with `protocol`" in str(why.value.hint)
 
 

@@ -6,8 +6,9 @@ import re
 
 import pytest
 
-from spectrace.checker import library
-from spectrace.checker.settings import UsageError, parse_duration, parse_memory
+from spectrace.base import spec_files
+from spectrace.base.errors import UsageError
+from spectrace.language.settings import parse_duration, parse_memory
 
 
 @pytest.mark.parametrize(
@@ -42,22 +43,22 @@ def test_shipped_specs_go_by_the_name_of_their_folder(tmp_path, monkeypatch):
         file = tmp_path / "specs" / f"{name}.spec"
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text("protocol p\n")
-    monkeypatch.setattr(library, "HERE", tmp_path)  # as inside a wheel
-    assert set(library.shipped_specs()) == {"paxos", "paxos/naive", "lock"}
-    assert library.read("paxos/naive").text == "protocol p\n"
+    monkeypatch.setattr(spec_files, "HERE", tmp_path)  # as inside a wheel
+    assert set(spec_files.shipped_specs()) == {"paxos", "paxos/naive", "lock"}
+    assert spec_files.read("paxos/naive").text == "protocol p\n"
     with pytest.raises(UsageError) as found:
-        library.find("naiv")
+        spec_files.find("naiv")
     assert found.value.hint == "did you mean `naive`?"
 
 
 def test_a_checkout_ships_its_specs():
-    assert "two_phase_commit" in library.shipped_specs()
+    assert "two_phase_commit" in spec_files.shipped_specs()
 
 
 def test_a_file_takes_precedence_over_a_shipped_name(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "two_phase_commit").write_text("protocol mine\n")
-    assert library.read("two_phase_commit").text == "protocol mine\n"
+    assert spec_files.read("two_phase_commit").text == "protocol mine\n"
 
 
 def test_load_check_and_errors_of_the_library(tmp_path):

@@ -8,9 +8,9 @@ import json
 import pytest
 
 import spectrace
-from spectrace.checker.core.types import BagOf, Bool, Enum, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Union, values
-from spectrace.checker.report.trace import ItfCodec, itf_text, read_frames, states_from_itf, to_itf
-from spectrace.checker.settings import UsageError
+from spectrace.base.errors import UsageError
+from spectrace.core.typed.types import BagOf, Bool, Enum, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Union, values
+from spectrace.report.trace import ItfCodec, itf_text, read_frames, states_from_itf, to_itf
 
 NODE, COLOUR, SMALL = Sort("Node", 2), Enum("Colour", ("red", "green")), Int(-1, 2)
 MARK = Record("Mark", (("at", NODE), ("n", Int(0, 3))))

@@ -10,16 +10,16 @@ import pytest
 from shipped import load
 
 import spectrace
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.sizes import find_declaration
-from spectrace.checker.engines.python.explore import ReferenceSearch
-from spectrace.checker.language import load_model
-from spectrace.checker.sizing.widening import has_overflowed
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Limits, Result
-from spectrace.checker.weakening.changes import KINDS, generate_mutants
-from spectrace.checker.weakening.trials import MutantRunner
+from spectrace.base.source import Source
+from spectrace.checking.mutants.changes import KINDS, generate_mutants
+from spectrace.checking.mutants.trials import MutantRunner
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.instantiate.sizes import find_declaration
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.python.explore import ReferenceSearch
+from spectrace.engines.results import Limits, Result
+from spectrace.language.load import load_model
+from spectrace.sizing.widening import has_overflowed
 
 ROOT = Path(__file__).parents[2]
 GATE = """protocol gate

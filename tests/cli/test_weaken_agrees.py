@@ -3,8 +3,8 @@
 import pytest
 
 import spectrace
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.language.load import load_model
 
 PUMP = """protocol pump
 var level: 0..2 = 0

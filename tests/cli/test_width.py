@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from spectrace.checker.failures import wrap_for_terminal
+from spectrace.report.failures import wrap_for_terminal
 
 TEXT = """error[E103]: a line cannot begin with `Init` here, whatever stands behind it
  --> other.spec:7:1

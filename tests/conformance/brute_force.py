@@ -11,9 +11,9 @@ from dataclasses import dataclass, field
 from itertools import permutations
 from typing import Any, NamedTuple
 
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import ActionOutcome, EvaluationScope, State, evaluate, messages_in_network
-from spectrace.checker.core.values import Rec
+from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationScope, State, evaluate, messages_in_network
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.values import Rec
 
 from .drawn_logs import HANDLERS, Line, Setup, actor, as_json, identity, outcomes, start_states
 

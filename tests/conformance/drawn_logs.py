@@ -11,13 +11,13 @@ from dataclasses import dataclass, field
 from random import Random
 from typing import Any
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import ActionOutcome, State, successors
-from spectrace.checker.core.values import Id, Rec
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import ActionOutcome, State, successors
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.values import Id, Rec
+from spectrace.language.load import load_model
 
 Line = dict[str, Any]
 ACTIONS = ["A", "B", "C", "D"]

@@ -17,9 +17,9 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.commands.validate import validate
-from spectrace.checker.conformance.events.binding import parse_binding
-from spectrace.checker.core.meaning import EvaluationScope, deliverable_messages, messages_in_network
+from spectrace.conformance.api.validate import validate
+from spectrace.conformance.events.binding import parse_binding
+from spectrace.core.semantics.interpreter import EvaluationScope, deliverable_messages, messages_in_network
 
 from .brute_force import BruteForce, order_of
 from .drawn_logs import Line, Setup, draw_files, draw_setup, draw_spec, identity

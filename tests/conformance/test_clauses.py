@@ -10,14 +10,14 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.checker.conformance.following.clauses import common_prefix_length, is_cheap, split_into_clauses
-from spectrace.checker.conformance.following.properties import PropertyChecker
-from spectrace.checker.conformance.following.steps import Valuations
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, State, evaluate
-from spectrace.checker.core.values import Id, Map
+from spectrace.conformance.monitor.clauses import common_prefix_length, is_cheap, split_into_clauses
+from spectrace.conformance.monitor.properties import PropertyChecker
+from spectrace.conformance.monitor.steps import Valuations
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, State, evaluate
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.values import Id, Map
 
 SPEC = """
 protocol logs

@@ -8,13 +8,13 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.commands.validate import validate
-from spectrace.checker.conformance.events import order
-from spectrace.checker.conformance.events.binding import parse_binding
-from spectrace.checker.conformance.explaining.validate import Validation
-from spectrace.checker.conformance.logs import lines as log_lines
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.conformance.api.validate import validate
+from spectrace.conformance.events import order
+from spectrace.conformance.events.binding import parse_binding
+from spectrace.conformance.logs import lines as log_lines
+from spectrace.conformance.validation.validate import Validation
+from spectrace.language.load import load_model
 
 SPEC = """protocol desks
 sort Desk

@@ -9,10 +9,10 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.conformance.events import regex
-from spectrace.checker.conformance.events.extract import extract_events, read_rules
-from spectrace.checker.settings import UsageError
+from spectrace.base.errors import UsageError
 from spectrace.cli import run
+from spectrace.conformance.events import regex
+from spectrace.conformance.events.extract import extract_events, read_rules
 
 ROOT = Path(__file__).parents[2]
 RULES = r"""

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.settings import UsageError
+from spectrace.base.errors import UsageError
 from spectrace.cli import run
 
 RULES = r"""line = '^(?P<time>\d+) (?P<text>.*)$'

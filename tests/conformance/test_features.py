@@ -10,9 +10,10 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.commands.validate import CommandResult, validate
-from spectrace.checker.conformance.events.binding import parse_binding
-from spectrace.checker.settings import UsageError
+from spectrace.base.errors import UsageError
+from spectrace.commands.validate import CommandResult
+from spectrace.conformance.api.validate import validate
+from spectrace.conformance.events.binding import parse_binding
 
 SPEC = """
 protocol counters
@@ -512,8 +513,8 @@ def test_a_crash_or_a_loss_is_guessed(run: Any) -> None:
 
 
 def test_in_flight_behaves_like_a_dict() -> None:
-    from spectrace.checker.conformance.explaining.in_flight import MessagesInFlight
-    from spectrace.checker.core.values import Rec
+    from spectrace.conformance.validation.in_flight import MessagesInFlight
+    from spectrace.core.typed.values import Rec
 
     pairs, plain = MessagesInFlight(), {}
     for i in range(3000):

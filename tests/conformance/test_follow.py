@@ -13,10 +13,10 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.commands.validate import validate
-from spectrace.checker.conformance.events.binding import load_binding
-from spectrace.checker.conformance.logs.lines import Log
 from spectrace.cli import run
+from spectrace.conformance.api.validate import validate
+from spectrace.conformance.events.binding import load_binding
+from spectrace.conformance.logs.lines import Log
 
 from .test_traces import TRACES
 

@@ -8,12 +8,12 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.commands.linearizable import linearizable
-from spectrace.checker.conformance.logs.edn import NotEdn, parse_forms, to_json
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.objects.histories import read_history
-from spectrace.checker.settings import UsageError
+from spectrace.base.errors import UsageError
 from spectrace.cli import run
+from spectrace.conformance.api.linearizable import linearizable
+from spectrace.conformance.logs.edn import NotEdn, parse_forms, to_json
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.objects.histories import read_history
 
 
 @pytest.fixture

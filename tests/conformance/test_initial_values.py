@@ -8,8 +8,9 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.commands.linearizable import initials, linearizable
 from spectrace.cli import run
+from spectrace.commands.linearizable import initials
+from spectrace.conformance.api.linearizable import linearizable
 
 
 @pytest.fixture

@@ -6,12 +6,12 @@ import random
 from collections import deque
 from typing import Any
 
-from spectrace.checker.conformance.events.causality import CausalOrder
-from spectrace.checker.conformance.events.event import LogEvent
-from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.following.layered import MIN_LAYERED_KEYS, LayeredMap, layer_large_maps
-from spectrace.checker.conformance.logs.lines import LogLine
-from spectrace.checker.core.values import Map
+from spectrace.conformance.events.causality import CausalOrder
+from spectrace.conformance.events.event import LogEvent
+from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.logs.lines import LogLine
+from spectrace.conformance.monitor.layered import MIN_LAYERED_KEYS, LayeredMap, layer_large_maps
+from spectrace.core.typed.values import Map
 
 
 def test_layered_maps_are_maps() -> None:

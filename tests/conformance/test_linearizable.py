@@ -15,14 +15,14 @@ from hypothesis import strategies as st
 from shipped import load
 from tried import tried
 
-from spectrace.checker.commands import linearizable as command
-from spectrace.checker.commands.linearizable import linearizable
-from spectrace.checker.conformance.events.expressions import MISSING
-from spectrace.checker.conformance.logs.lines import LogLine
-from spectrace.checker.conformance.objects.histories import NEVER, ClientOperation
-from spectrace.checker.conformance.objects.linearize import LinearizationResult, Subhistory, steps
-from spectrace.checker.conformance.objects.spec_object import SpecObject
 from spectrace.cli import run
+from spectrace.commands import linearizable as command
+from spectrace.conformance.api.linearizable import linearizable
+from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.logs.lines import LogLine
+from spectrace.conformance.objects.histories import NEVER, ClientOperation
+from spectrace.conformance.objects.linearize import LinearizationResult, Subhistory, steps
+from spectrace.conformance.objects.spec_object import SpecObject
 
 TRACES = Path(__file__).parents[2] / "traces" / "register"
 REGISTER, TEXT = load("register"), load("append_register")

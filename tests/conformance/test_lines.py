@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.commands.validate import validate
-from spectrace.checker.conformance.events.binding import load_binding, parse_binding
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.settings import UsageError
+from spectrace.base.errors import UsageError
+from spectrace.conformance.api.validate import validate
+from spectrace.conformance.events.binding import load_binding, parse_binding
+from spectrace.conformance.logs.lines import Log
 
 ROWS = [{"ev": "up", "n": 1, "ok": True}, {"ev": "up", "n": -2.5, "who": "Müller, A."}, {"ev": "down", "more": [1, {"a": 2}]}]
 NDJSON = """{"ev": "up", "n": 1, "ok": true}

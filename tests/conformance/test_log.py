@@ -13,9 +13,10 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.commands.validate import CommandResult, validate
-from spectrace.checker.conformance import EventLog
-from spectrace.checker.conformance.events.binding import load_binding
+from spectrace.commands.validate import CommandResult
+from spectrace.conformance import EventLog
+from spectrace.conformance.api.validate import validate
+from spectrace.conformance.events.binding import load_binding
 
 ROOT = Path(__file__).parents[2]
 
@@ -82,7 +83,7 @@ def recorded(folder: Path, version: str, *options: str) -> CommandResult:
         pytest.skip("the package index does not answer")
     if done.returncode:
         pytest.skip(f"no pysyncobj {version} from the package index: {done.stderr[-200:]}")
-    environment = {**os.environ, "PYTHONPATH": f"{target}{os.pathsep}{ROOT}"}
+    environment = {**os.environ, "PYTHONPATH": f"{target}{os.pathsep}{os.environ['PYTHONPATH']}"}
     recorder = ROOT / "traces/recorders/record_pysyncobj.py"
     subprocess.run([sys.executable, str(recorder), str(out), *options], env=environment, check=True, timeout=120)
     return validate(spectrace.load("pysyncobj"), [str(out)], load_binding(ROOT / "traces/pysyncobj/binding.toml"))

@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.commands.linearizable import linearizable
-from spectrace.checker.conformance.events.extract import extract_events, read_rules
-from spectrace.checker.settings import UsageError
+from spectrace.base.errors import UsageError
+from spectrace.conformance.api.linearizable import linearizable
+from spectrace.conformance.events.extract import extract_events, read_rules
 
 EVENT = """
 [[event]]

@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.commands.validate import validate
-from spectrace.checker.conformance.events.binding import parse_binding
-from spectrace.checker.settings import UsageError
+from spectrace.base.errors import UsageError
+from spectrace.conformance.api.validate import validate
+from spectrace.conformance.events.binding import parse_binding
 
 GOOD = """
 [sizes]

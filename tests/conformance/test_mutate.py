@@ -9,12 +9,12 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.commands.mutate import Scores, mutate
-from spectrace.checker.commands.validate import validate
-from spectrace.checker.conformance.logs.lines import Log, LogLine
-from spectrace.checker.conformance.mutation.mutants import Sampler, format_path, mutable_fields
-from spectrace.checker.settings import UsageError
+from spectrace.base.errors import UsageError
 from spectrace.cli import run
+from spectrace.conformance.api.mutate import Scores, mutate
+from spectrace.conformance.api.validate import validate
+from spectrace.conformance.logs.lines import Log, LogLine
+from spectrace.conformance.mutation.mutants import Sampler, format_path, mutable_fields
 
 TRACES = Path(__file__).parents[2] / "traces"
 LOGS = {

@@ -9,12 +9,12 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.conformance.events.binding import parse_binding
-from spectrace.checker.conformance.explaining.search import LogSearch
-from spectrace.checker.conformance.explaining.validate import Validation
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.conformance.events.binding import parse_binding
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.validation.search import LogSearch
+from spectrace.conformance.validation.validate import Validation
+from spectrace.language.load import load_model
 
 SPEC = """protocol steps
 sort Node

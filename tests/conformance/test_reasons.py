@@ -9,8 +9,9 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.commands.validate import CommandResult, validate
-from spectrace.checker.conformance.events.binding import parse_binding
+from spectrace.commands.validate import CommandResult
+from spectrace.conformance.api.validate import validate
+from spectrace.conformance.events.binding import parse_binding
 
 SPEC = """
 protocol votes

@@ -10,12 +10,12 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.conformance.events import functions, regex
-from spectrace.checker.conformance.events.compiler import FieldDefinitions, Formula, parse_expression
-from spectrace.checker.conformance.events.expressions import MISSING, FieldCompiler, Round
-from spectrace.checker.conformance.events.regex import limit_search_time
-from spectrace.checker.settings import UsageError
+from spectrace.base.errors import UsageError
 from spectrace.cli import run
+from spectrace.conformance.events import functions, regex
+from spectrace.conformance.events.compiler import FieldDefinitions, Formula, parse_expression
+from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Round
+from spectrace.conformance.events.regex import limit_search_time
 
 LINE: dict[str, Any] = {"ev": "go", "text": "a" * 60 + "!", "n": 7, "xs": list(range(1000)), "deep": {"er": [1, {"est": 2}]}}
 OPEN = "open('MARKER', 'w').write('x')"

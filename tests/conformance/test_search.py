@@ -11,13 +11,13 @@ from hypothesis import strategies as st
 from tried import tried
 
 import spectrace
-from spectrace.checker.conformance.events.binding import parse_binding
-from spectrace.checker.conformance.explaining.validate import Validation
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import successors
-from spectrace.checker.report.trace import JsonEncoder
+from spectrace.conformance.events.binding import parse_binding
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.validation.validate import Validation
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import successors
+from spectrace.core.typed.instance import Instance
+from spectrace.report.trace import JsonEncoder
 
 from .walks import Lines, walk, write
 
@@ -68,7 +68,7 @@ def naive(case: str, instance: Instance, lines: Lines) -> tuple[int, set[Any]]:
                     yield a.name, dict(o.choices), o.state
 
     def holds(state: Any) -> bool:
-        from spectrace.checker.core.meaning import EvaluationScope, evaluate
+        from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
 
         kinds = ("invariant", "lemma")
         return all(evaluate(p.expr, {}, EvaluationScope(instance, state)) for p in instance.properties if p.kind in kinds)

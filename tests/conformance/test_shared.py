@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.conformance.following.clauses import common_prefix_length
-from spectrace.checker.conformance.following.shared import SharedSequence, new_root
-from spectrace.checker.core.sequences import _common
+from spectrace.conformance.monitor.clauses import common_prefix_length
+from spectrace.conformance.monitor.shared import SharedSequence, new_root
+from spectrace.core.typed.sequences import _common
 
 
 def grown(rng: random.Random, n: int) -> list[tuple[Any, tuple[Any, ...]]]:

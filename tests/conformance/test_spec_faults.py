@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.conformance.events.binding import parse_binding
+from spectrace.conformance.events.binding import parse_binding
 
 SPEC = """protocol p
 record R(v: int)

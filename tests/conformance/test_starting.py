@@ -7,9 +7,9 @@ import tomllib
 from pathlib import Path
 from typing import Any
 
-from spectrace.checker.conformance import EventLog
-from spectrace.checker.conformance.events.binding import parse_binding
 from spectrace.cli import run
+from spectrace.conformance import EventLog
+from spectrace.conformance.events.binding import parse_binding
 
 TRACES = Path(__file__).parents[2] / "traces"
 

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.conformance.logs.times import AnyTimeReader, TimeReader
-from spectrace.checker.settings import UsageError
+from spectrace.base.errors import UsageError
+from spectrace.conformance.logs.times import AnyTimeReader, TimeReader
 
 AT = 1795613711.729
 

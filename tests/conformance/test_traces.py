@@ -12,11 +12,12 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.commands.validate import CommandResult, RecordAnswer, validate
-from spectrace.checker.conformance.events.binding import load_binding
-from spectrace.checker.conformance.explaining.validate import find_binding
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import is_record
+from spectrace.commands.validate import CommandResult
+from spectrace.conformance.api.validate import RecordAnswer, validate
+from spectrace.conformance.events.binding import load_binding
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.records.record import is_record
+from spectrace.conformance.validation.validate import find_binding
 
 TRACES = Path(__file__).parents[2] / "traces"
 INSTANCES = {"hasty": "hasty"}

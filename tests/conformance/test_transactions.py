@@ -13,13 +13,13 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from spectrace.checker.commands.linearizable import linearizable
-from spectrace.checker.conformance.logs.lines import LogLine
-from spectrace.checker.conformance.objects.histories import ClientOperation
-from spectrace.checker.conformance.objects.linearize import Subhistory
-from spectrace.checker.conformance.objects.store import StoreObject, components
-from spectrace.checker.conformance.objects.transactions import execute
-from spectrace.checker.settings import UsageError
+from spectrace.base.errors import UsageError
+from spectrace.conformance.api.linearizable import linearizable
+from spectrace.conformance.logs.lines import LogLine
+from spectrace.conformance.objects.histories import ClientOperation
+from spectrace.conformance.objects.linearize import Subhistory
+from spectrace.conformance.objects.store import StoreObject, components
+from spectrace.conformance.objects.transactions import execute
 
 # ── against the definition ──
 

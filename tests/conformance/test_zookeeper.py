@@ -13,9 +13,10 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.commands.validate import CommandResult, validate
-from spectrace.checker.conformance.events.binding import load_binding
-from spectrace.checker.conformance.events.extract import encode_events, extract_events, read_rules
+from spectrace.commands.validate import CommandResult
+from spectrace.conformance.api.validate import validate
+from spectrace.conformance.events.binding import load_binding
+from spectrace.conformance.events.extract import encode_events, extract_events, read_rules
 
 ROOT = Path(__file__).parents[2]
 FOLDER = ROOT / "traces/zookeeper"

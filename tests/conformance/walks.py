@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Any
 
 import spectrace
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.report.trace import JsonEncoder
+from spectrace.core.typed.instance import Instance
+from spectrace.report.trace import JsonEncoder
 
 Lines = list[dict[str, Any]]
 

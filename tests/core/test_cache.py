@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.checker.caching import cache
+from spectrace.base import cache
 
 
 @pytest.fixture

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.checker.core import ir, types
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.binder import Binder
-from spectrace.checker.core.rooms import Capacity, has_capacities
-from spectrace.checker.errors import BindError
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.errors import BindError
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.instantiate.binder import Binder
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.capacities import Capacity, has_capacities
+from spectrace.language.load import load_model
 
 
 def test_each_call_has_the_types_of_its_arguments() -> None:

@@ -7,16 +7,16 @@ from random import Random
 
 import pytest
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.certain import KnownFacts
-from spectrace.checker.core.ir import Apply, Check, Const, Expr, If, Let, Local, Quant, SetOf
-from spectrace.checker.core.lower import lower
-from spectrace.checker.core.meaning import evaluate
-from spectrace.checker.core.operators.table import apply
-from spectrace.checker.core.traversal import statements
-from spectrace.checker.core.types import BOOL, Int, Set
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.lower.check_elimination import KnownFacts
+from spectrace.core.lower.lowering import lower
+from spectrace.core.semantics.interpreter import evaluate
+from spectrace.core.typed.ir import Apply, Check, Const, Expr, If, Let, Local, Quant, SetOf
+from spectrace.core.typed.operators.table import apply
+from spectrace.core.typed.traversal import statements
+from spectrace.core.typed.types import BOOL, Int, Set
+from spectrace.language.load import load_model
 
 RANGES = {"a": Int(0, 3), "b": Int(-1, 2), "c": Int(2, 2), "d": Int(0, 2)}
 

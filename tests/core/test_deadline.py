@@ -12,9 +12,8 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.checker import deadline
-from spectrace.checker.core.types import Int, values
-from spectrace.checker.deadline import (
+from spectrace.base import deadline
+from spectrace.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
     cap_timeout,
@@ -23,6 +22,7 @@ from spectrace.checker.deadline import (
     memory_in_use,
     suspend_limits,
 )
+from spectrace.core.typed.types import Int, values
 
 
 def expire_in(seconds: float) -> None:
@@ -193,7 +193,7 @@ def test_the_timer_of_the_caller_is_restored() -> None:
 
 EXPIRING_MODULE = """
 import signal
-from spectrace.checker import deadline
+from spectrace import deadline
 
 deadline.ACTIVE_LIMITS[-1].end = 0.0
 signal.raise_signal(signal.SIGALRM)
@@ -201,7 +201,7 @@ complete = True
 """
 LIMITED_MODULE = """
 import time
-from spectrace.checker.deadline import until
+from spectrace.base.deadline import until
 
 with until(time.perf_counter() + 0.01):
     while True:

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.meaning import render
-from spectrace.checker.engines.native.run import explore as native
-from spectrace.checker.engines.python.explore import ReferenceSearch
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Limits
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics.interpreter import render
+from spectrace.engines.native.run import explore as native
+from spectrace.engines.python.explore import ReferenceSearch
+from spectrace.engines.results import Limits
+from spectrace.language.load import load_model
 
 SPEC = """
 protocol terms

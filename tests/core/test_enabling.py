@@ -10,15 +10,15 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.core import ir
-from spectrace.checker.core.bind import bind, bind_expression
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, State, evaluate, successors
-from spectrace.checker.core.types import BOOL
-from spectrace.checker.errors import BindError
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.errors import BindError
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind, bind_expression
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, State, evaluate, successors
+from spectrace.core.typed import ir
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.types import BOOL
+from spectrace.language.load import load_model
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from models import Dice, Impossible, write

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.checker.files import open_replacement, replace
+from spectrace.base.files import open_replacement, replace
 
 
 def test_replaces_and_keeps_mode_and_link(tmp_path):
@@ -45,9 +45,7 @@ def test_a_full_disk_leaves_the_old_file(tmp_path):
     """A limit on the size of files simulates the full disk."""
     file = tmp_path / "a"
     file.write_text("old")
-    program = (
-        "import sys, pathlib; from spectrace.checker.files import replace as r; r(pathlib.Path(sys.argv[1]), b'x' * 100_000)"
-    )
+    program = "import sys, pathlib; from spectrace.base.files import replace as r; r(pathlib.Path(sys.argv[1]), b'x' * 100_000)"
 
     def limit_file_size():
         signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
@@ -72,7 +70,7 @@ def test_a_file_in_a_read_only_folder_is_overwritten(tmp_path, monkeypatch):
     def refused(*_):
         raise PermissionError(13, "Permission denied")
 
-    monkeypatch.setattr("spectrace.checker.files._create_beside", refused)
+    monkeypatch.setattr("spectrace.base.files._create_beside", refused)
     replace(file, "new")
     assert file.read_text() == "new"
     with pytest.raises(PermissionError):
@@ -81,7 +79,7 @@ def test_a_file_in_a_read_only_folder_is_overwritten(tmp_path, monkeypatch):
 
 def test_dash_is_standard_output(tmp_path, capfdbinary, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    program = "import pathlib; from spectrace.checker.files import replace; print('a'); replace(pathlib.Path('-'), 'b')"
+    program = "import pathlib; from spectrace.base.files import replace; print('a'); replace(pathlib.Path('-'), 'b')"
     done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
     assert done.stdout == "a\nb"
     assert not list(tmp_path.iterdir())

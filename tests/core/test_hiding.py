@@ -3,9 +3,9 @@
 import pytest
 
 import spectrace
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.engines.native.run import Exploration
+from spectrace.language.load import load_model
 
 SPEC = """protocol turns
 sort Node

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native.run import explore as native
-from spectrace.checker.engines.python.explore import explore as oracle
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.engines.native.run import explore as native
+from spectrace.engines.python.explore import explore as oracle
+from spectrace.language.load import load_model
 
 SPEC = """
 protocol chatter
@@ -44,7 +44,7 @@ def test_the_bound_counts_messages(network: str, most: int) -> None:
 
 
 def test_a_process_cannot_read_in_flight() -> None:
-    from spectrace.checker.errors import SpecErrors
+    from spectrace.base.errors import SpecErrors
 
     text = SPEC.format(network="set", most=2).replace("require to != self", "require in_flight < 2")
     with pytest.raises(SpecErrors, match="in flight"):

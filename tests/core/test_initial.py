@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import spectrace
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics.initial import initial_states
+from spectrace.language.load import load_model
 
 MANY_INITIAL_STATES = "protocol many\n" + "".join(f"var v{i}: 0..9 in range(0, 10)\n" for i in range(50)) + "terminal: true\n"
 

@@ -12,14 +12,15 @@ import pytest
 from shipped import NAMES
 
 import spectrace
-from spectrace.checker import language, model_cache
-from spectrace.checker.caching import origin
-from spectrace.checker.core.model import Model
-from spectrace.checker.core.recent import RecentCache
-from spectrace.checker.engines.native import run
-from spectrace.checker.engines.native.codegen import compile
-from spectrace.checker.library import read
-from spectrace.checker.source import unpack_source
+from spectrace import language
+from spectrace.base.source import unpack_source
+from spectrace.base.spec_files import read
+from spectrace.core.typed import cache_keys
+from spectrace.core.typed.model import Model
+from spectrace.core.typed.recent import RecentCache
+from spectrace.engines.native import run
+from spectrace.engines.native.codegen import compile
+from spectrace.language import model_cache
 
 SPEC = "protocol p\nvar n: 0..{most} = 0\naction Add\n    n := n + 1\ninstance one:\n"
 
@@ -112,25 +113,25 @@ def test_the_key_of_a_program_includes_the_abstract_spec(tmp_path: Path) -> None
 
 def test_a_changed_instance_has_no_name_in_the_cache() -> None:
     bound = spectrace.bind("two_phase_commit")
-    assert origin.get_cache_key(bound) == origin.get_cache_key(spectrace.bind("two_phase_commit")) is not None
-    assert origin.get_cache_key(replace(bound)) is None and origin.get_cache_key(bound.without("Consistent")) is None
+    assert cache_keys.get_cache_key(bound) == cache_keys.get_cache_key(spectrace.bind("two_phase_commit")) is not None
+    assert cache_keys.get_cache_key(replace(bound)) is None and cache_keys.get_cache_key(bound.without("Consistent")) is None
     bound.sizes["wait_for_all"] = False
-    assert origin.get_cache_key(bound) is None
+    assert cache_keys.get_cache_key(bound) is None
     bound = spectrace.bind("two_phase_commit")
     bound.actions = bound.actions[1:]  # type: ignore[misc]
-    assert origin.get_cache_key(bound) is None
+    assert cache_keys.get_cache_key(bound) is None
 
 
 def test_changed_code_has_another_version(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    for folder in origin.FOLDERS:
+    for folder in cache_keys.FOLDERS:
         (tmp_path / folder).mkdir(parents=True, exist_ok=True)
-    monkeypatch.setattr(origin, "CHECKER_FOLDER", str(tmp_path))
+    monkeypatch.setattr(cache_keys, "CHECKER_FOLDER", str(tmp_path))
     versions = set()
-    for folder in (None, *origin.FOLDERS):
+    for folder in (None, *cache_keys.FOLDERS):
         if folder is not None:
             (tmp_path / folder / "code.py").write_text("changed")
-        versions.add(origin.code_version.__wrapped__())
-    assert len(versions) == 1 + len(origin.FOLDERS)
+        versions.add(cache_keys.code_version.__wrapped__())
+    assert len(versions) == 1 + len(cache_keys.FOLDERS)
 
 
 def test_a_stored_text_is_read_once_for_each_text_of_its_modules(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -154,7 +155,7 @@ def test_recent_results_are_told_apart_by_model_and_arguments() -> None:
 
 def test_fresh_names_differ_from_those_of_a_cached_instance(tmp_path, monkeypatch):
     """Each process counts its fresh names from 0.  A repeated name could capture a binder of the cached instance."""
-    from spectrace.checker.core.operators import table
+    from spectrace.core.typed.operators import table
 
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     spectrace.bind("raft")

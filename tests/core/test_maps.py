@@ -7,11 +7,11 @@ from random import Random
 
 import pytest
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.values import MIN_TRACKED_KEYS, Id, Map
-from spectrace.checker.errors import BindError, SpecErrors
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.errors import BindError, SpecErrors
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed.values import MIN_TRACKED_KEYS, Id, Map
+from spectrace.language.load import load_model
 
 
 def test_new_items_agree_with_a_full_comparison() -> None:
@@ -43,7 +43,7 @@ def test_identities_are_found_by_their_printed_names() -> None:
 
 
 def test_identities_in_pairs_by_their_names() -> None:
-    from spectrace.checker.core.values import Id
+    from spectrace.core.typed.values import Id
 
     one, two = Id("Node", 0), Id("Node", 1)
     found = Map({(a, c): (a.index, c) for a in (one, two) for c in ("red", "blue")})

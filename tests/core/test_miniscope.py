@@ -6,10 +6,10 @@ import pytest
 from hypothesis import given, settings
 from worlds import formulas, lowered, states
 
-from spectrace.checker.core.ir import Expr, Quant
-from spectrace.checker.core.meaning import EvaluationScope, evaluate
-from spectrace.checker.core.miniscope import miniscope
-from spectrace.checker.core.traversal import parts
+from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.core.typed.ir import Expr, Quant
+from spectrace.core.typed.miniscope import miniscope
+from spectrace.core.typed.traversal import parts
 
 
 @pytest.mark.parametrize("examples", [50, pytest.param(500, marks=pytest.mark.slow)])

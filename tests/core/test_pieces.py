@@ -8,16 +8,16 @@ from hypothesis import strategies as st
 from worlds import formulas, lowered, numbered, states
 
 import spectrace
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.ir import Let
-from spectrace.checker.core.lower import lower
-from spectrace.checker.core.meaning import EvaluationScope, evaluate
-from spectrace.checker.core.miniscope import miniscope
-from spectrace.checker.core.packing import state_layout
-from spectrace.checker.core.pieces import footprint, split_disjunction
-from spectrace.checker.core.traversal import reads, rewrite, subst
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.lower.footprints import footprint, split_disjunction
+from spectrace.core.lower.lowering import lower
+from spectrace.core.lower.packing import state_layout
+from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.core.typed.ir import Let
+from spectrace.core.typed.miniscope import miniscope
+from spectrace.core.typed.traversal import reads, rewrite, subst
+from spectrace.language.load import load_model
 
 
 @pytest.mark.parametrize("examples", [15, pytest.param(150, marks=pytest.mark.slow)])

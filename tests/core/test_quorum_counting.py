@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 import spectrace
-from spectrace.checker.core import quorums
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.traversal import parts
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate import quorums
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed.traversal import parts
+from spectrace.language.load import load_model
 
 JURY = """
 protocol jury

@@ -10,17 +10,17 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.commands import export
-from spectrace.checker.core import types
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.depth import limit_call_depth
-from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, evaluate
-from spectrace.checker.core.rooms import UNLIMITED_CAPACITIES
-from spectrace.checker.core.values import Id
-from spectrace.checker.errors import BindError
-from spectrace.checker.language import load_model
-from spectrace.checker.sizing import trial
-from spectrace.checker.source import Source
+from spectrace.base.errors import BindError
+from spectrace.base.source import Source
+from spectrace.commands import export
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
+from spectrace.core.typed import types
+from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.core.typed.depth import limit_call_depth
+from spectrace.core.typed.values import Id
+from spectrace.language.load import load_model
+from spectrace.sizing import trial
 
 SPEC = """protocol t
 sort Node

@@ -8,9 +8,9 @@ import pytest
 from written import check_both, write
 
 import spectrace
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.local import bind_local
-from spectrace.checker.core.meaning import successors
+from spectrace.core.instantiate.local import bind_local
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import successors
 
 NODES = """
 sort Node

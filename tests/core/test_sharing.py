@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import spectrace
-from spectrace.checker.core.recursion import find_calls
-from spectrace.checker.core.sharing import share_calls
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.recursion import find_calls
+from spectrace.core.instantiate.sharing import share_calls
+from spectrace.language.load import load_model
 
 SPEC = """var q: seq[0..2] = []
 action Put(x: 0..2)

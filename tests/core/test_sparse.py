@@ -15,21 +15,21 @@ from hypothesis import strategies as st
 from shipped import load
 
 from spectrace import bind
-from spectrace.checker.conformance.records.values import NotAValue, PlainReader
-from spectrace.checker.core import types
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.ir import Const, Local
-from spectrace.checker.core.ir import Mapping as IrMapping
-from spectrace.checker.core.meaning import evaluate, successors
-from spectrace.checker.core.types import Int, MapOf, Option, is_member
-from spectrace.checker.core.values import Map, Rec, Sparse, Value
-from spectrace.checker.engines.python.compiled import CompiledInstance
-from spectrace.checker.report.display import Display
-from spectrace.checker.report.trace import ItfCodec, JsonEncoder
-from spectrace.impl.runtime.node.disk import Disk, WriteBatch
-from spectrace.impl.runtime.records.encode import Encode, Encoders
-from spectrace.impl.runtime.wire import pack, unpack
+from spectrace.conformance.records.values import NotAValue, PlainReader
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import evaluate, successors
+from spectrace.core.typed import types
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.ir import Const, Local
+from spectrace.core.typed.ir import Mapping as IrMapping
+from spectrace.core.typed.types import Int, MapOf, Option, is_member
+from spectrace.core.typed.values import Map, Rec, Sparse, Value
+from spectrace.engines.python.compiled import CompiledInstance
+from spectrace.report.display import Display
+from spectrace.report.trace import ItfCodec, JsonEncoder
+from spectrace_impl.runtime.node.disk import Disk, WriteBatch
+from spectrace_impl.runtime.records.encode import Encode, Encoders
+from spectrace_impl.runtime.wire import pack, unpack
 
 VAST = MapOf(Int(0, 1 << 40), Option(Int(0, 9)))
 

@@ -7,10 +7,10 @@ from math import comb
 import pytest
 
 import spectrace
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.ir import Apply, Choose, Const
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed.ir import Apply, Choose, Const
+from spectrace.language.load import load_model
 
 PAIRS = """protocol pairs
 type K = 0..39

@@ -3,10 +3,10 @@
 from itertools import product
 
 import spectrace
-from spectrace.checker.core import symmetry
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.renaming import rename_identities
-from spectrace.checker.core.values import Id
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.typed import symmetry
+from spectrace.core.typed.renaming import rename_identities
+from spectrace.core.typed.values import Id
 
 SPEC = """protocol chain
 sort Server, Client

@@ -6,10 +6,10 @@ import copy
 import pickle
 from dataclasses import replace
 
-from spectrace.checker.core import ir, types
-from spectrace.checker.core.operators.table import apply, number
-from spectrace.checker.core.rooms import Capacity, has_capacities
-from spectrace.checker.core.traversal import free_names
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.capacities import Capacity, has_capacities
+from spectrace.core.typed.operators.table import apply, number
+from spectrace.core.typed.traversal import free_names
 
 X, Y = ir.Local(types.BOOL, "x"), ir.Local(types.BOOL, "y")
 

@@ -6,16 +6,16 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from verify import Malformed, verify
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.ir import Apply, Assign, Const, Expr, Local, Param, Read, Require, Send
-from spectrace.checker.core.lower import lower
-from spectrace.checker.core.program import Program, ProgramAction
-from spectrace.checker.core.types import BOOL, Int, Set
-from spectrace.checker.core.verify import Malformed, verify
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.lower.lowering import lower
+from spectrace.core.lower.program import Program, ProgramAction
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.ir import Apply, Assign, Const, Expr, Local, Param, Read, Require, Send
+from spectrace.core.typed.types import BOOL, Int, Set
+from spectrace.language.load import load_model
 
 SPEC = """
 protocol counters

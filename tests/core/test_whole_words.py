@@ -2,10 +2,10 @@
 
 import pytest
 
-from spectrace.checker.core import types
-from spectrace.checker.core.layout import layout
-from spectrace.checker.core.rooms import Capacity, enlarge_capacities
-from spectrace.checker.core.whole_words import round_capacities
+from spectrace.core.lower.layout import layout
+from spectrace.core.lower.whole_words import round_capacities
+from spectrace.core.typed import types
+from spectrace.core.typed.capacities import Capacity, enlarge_capacities
 
 
 def list_type(bits, room):

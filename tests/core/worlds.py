@@ -6,14 +6,14 @@ from random import Random
 
 from hypothesis import strategies as st
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.ir import Expr
-from spectrace.checker.core.lower import lower
-from spectrace.checker.core.meaning import State
-from spectrace.checker.core.types import values
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.lower.lowering import lower
+from spectrace.core.semantics.interpreter import State
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.ir import Expr
+from spectrace.core.typed.types import values
+from spectrace.language.load import load_model
 
 WORLD = """protocol world
 sort A

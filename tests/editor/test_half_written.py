@@ -7,12 +7,12 @@ import re
 from hypothesis import strategies as st
 from tried import tried
 
-from spectrace.checker.editor.completion import complete, signature
-from spectrace.checker.editor.hover import hover
-from spectrace.checker.editor.renaming import rename
-from spectrace.checker.editor.specs import Specs
-from spectrace.checker.errors import UsageError
-from spectrace.checker.library import shipped_specs
+from spectrace.base.errors import UsageError
+from spectrace.base.spec_files import shipped_specs
+from spectrace.tools.lsp.completion import complete, signature
+from spectrace.tools.lsp.hover import hover
+from spectrace.tools.lsp.renaming import rename
+from spectrace.tools.lsp.specs import Specs
 
 SPECS = [
     shipped_specs()[name].read_text(encoding="utf-8")

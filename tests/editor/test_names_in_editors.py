@@ -7,17 +7,17 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.checker import library
-from spectrace.checker.editor.document import Document
-from spectrace.checker.editor.renaming import applied, rename
-from spectrace.checker.editor.specs import Specs
-from spectrace.checker.errors import UsageError
-from spectrace.checker.language import load_model
-from spectrace.checker.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.checker.language.lalr import parser
-from spectrace.checker.language.recover import code
-from spectrace.checker.language.resolve import BUILT_IN, NETWORKS
-from spectrace.checker.source import Source
+from spectrace.base import spec_files
+from spectrace.base.errors import UsageError
+from spectrace.base.source import Source
+from spectrace.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.language.lalr import parser
+from spectrace.language.load import load_model
+from spectrace.language.recover import code
+from spectrace.language.resolve import BUILT_IN, NETWORKS
+from spectrace.tools.lsp.document import Document
+from spectrace.tools.lsp.renaming import applied, rename
+from spectrace.tools.lsp.specs import Specs
 
 WORDS = {t.pattern.value for t in parser().terminals} | {
     "steps",
@@ -84,10 +84,10 @@ def unknown(document: Document) -> list[str]:
 
 
 @pytest.mark.parametrize(
-    "name", [pytest.param(n, marks=[] if n in QUICK_SPECS else pytest.mark.slow) for n in library.shipped_specs()]
+    "name", [pytest.param(n, marks=[] if n in QUICK_SPECS else pytest.mark.slow) for n in spec_files.shipped_specs()]
 )
 def test_every_name_of_a_spec_is_known(name: str) -> None:
-    path = library.shipped_specs()[name]
+    path = spec_files.shipped_specs()[name]
     assert unknown(Document(str(path), path.read_text(encoding="utf-8"))) == []
 
 

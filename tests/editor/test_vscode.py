@@ -13,10 +13,10 @@ from typing import Any
 import pytest
 from called import REPO, command, environment
 
-from spectrace.checker.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.checker.language.lalr import parser
-from spectrace.checker.language.resolve import NETWORKS
-from spectrace.checker.library import shipped_specs
+from spectrace.base.spec_files import shipped_specs
+from spectrace.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.language.lalr import parser
+from spectrace.language.resolve import NETWORKS
 
 FOLDER = REPO / "editors" / "vscode"
 NAMED = {"bool", "int", *NETWORKS, *COUNTS, *FAULTS, *VERDICTS}  # names to the parser, but highlighted as keywords by context

@@ -11,16 +11,16 @@ from dataclasses import dataclass
 from itertools import permutations, product
 from typing import Any
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance, Transition
-from spectrace.checker.core.meaning import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
-from spectrace.checker.core.values import Bag, Id, Map, Rec
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.python.explore import ReferenceSearch, state_key
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Finding, Limits, Result, Trace, Verdict
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
+from spectrace.core.typed.instance import Instance, Transition
+from spectrace.core.typed.values import Bag, Id, Map, Rec
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.python.explore import ReferenceSearch, state_key
+from spectrace.engines.results import Finding, Limits, Result, Trace, Verdict
+from spectrace.language.load import load_model
 
 MAX_STATES = 300
 MAX_STEPS = 30_000  # of 800 random specs, two take more (one of them millions in its first level), the others up to 15,000

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from spectrace.checker.core.forgetting import Reduction
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, State, evaluate
-from spectrace.checker.engines.replay import is_deadlock, outcomes
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, State, evaluate
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.reduction import Reduction
+from spectrace.engines.replay import is_deadlock, outcomes
 
 MAX_STATES, MAX_STEPS = 400, 4000
 

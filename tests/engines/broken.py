@@ -15,49 +15,30 @@ from typing import Any
 
 import z3
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.binder import Binder
-from spectrace.checker.core.bounds import BEYOND
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance, Transition
-from spectrace.checker.core.ir import ErrorKind, Expr
-from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, State, evaluate, messages_in_network, successors
-from spectrace.checker.core.model import Model
-from spectrace.checker.core.subtyping import TypeMismatch
-from spectrace.checker.core.types import (
-    Bool,
-    Enum,
-    Infinite,
-    Int,
-    MapOf,
-    Option,
-    Record,
-    Seq,
-    Set,
-    Sort,
-    Tuple,
-    Type,
-    Union,
-    card,
+from spectrace.base.errors import BindError
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.instantiate.binder import Binder
+from spectrace.core.semantics.bounds import BEYOND
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import (
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+    messages_in_network,
+    successors,
 )
-from spectrace.checker.engines.python.explore import state_key
-from spectrace.checker.engines.smt.unbounded import names, sequences
-from spectrace.checker.engines.smt.unbounded.formula import (
-    FALSE,
-    TRUE,
-    F,
-    all_of,
-    any_of,
-    equivalent,
-    every,
-    negation,
-    skolem,
-    unknown,
-)
-from spectrace.checker.engines.smt.unbounded.induction import Unbounded
-from spectrace.checker.engines.smt.unbounded.shapes import Members, Opt, Parts, SymbolicMap, Term, Value
-from spectrace.checker.engines.smt.unbounded.state import Net
-from spectrace.checker.errors import BindError
+from spectrace.core.typed.instance import Instance, Transition
+from spectrace.core.typed.ir import ErrorKind, Expr
+from spectrace.core.typed.model import Model
+from spectrace.core.typed.subtyping import TypeMismatch
+from spectrace.core.typed.types import Bool, Enum, Infinite, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, Union, card
+from spectrace.engines.python.explore import state_key
+from spectrace.engines.smt.unbounded import names, sequences
+from spectrace.engines.smt.unbounded.formula import FALSE, TRUE, F, all_of, any_of, equivalent, every, negation, skolem, unknown
+from spectrace.engines.smt.unbounded.induction import Unbounded
+from spectrace.engines.smt.unbounded.shapes import Members, Opt, Parts, SymbolicMap, Term, Value
+from spectrace.engines.smt.unbounded.state import Net
 
 MAX_STATES, MAX_STEPS = 40, 600  # most states and steps that are visited in an instance
 QUERY_SECONDS = 0.5  # time limit of a query

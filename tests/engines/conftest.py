@@ -5,8 +5,8 @@ from __future__ import annotations
 import llvmlite.binding as llvm
 import pytest
 
-from spectrace.checker.engines.native.codegen import lanes
-from spectrace.checker.engines.native.jit import compiled, machine
+from spectrace.engines.native.codegen import lanes
+from spectrace.engines.native.jit import compiled, machine
 
 OPTIMISED = {"test_constructs", "test_limits", "test_random_models"}
 DRAFTS = {"test_reduction"}  # drafts even in slow tests: most shipped specs take less time to explore than to optimise

@@ -11,15 +11,15 @@ from typing import Any
 
 import z3
 
-from spectrace.checker.core.types import Int, Type
-from spectrace.checker.engines.smt import always
-from spectrace.checker.engines.smt.cells import Row
-from spectrace.checker.engines.smt.unbounded import arithmetic, comparisons, induction, names, values
-from spectrace.checker.engines.smt.unbounded.expr import Theory, UnboundedExpressions
-from spectrace.checker.engines.smt.unbounded.formula import TRUE
-from spectrace.checker.engines.smt.unbounded.steps import SymbolicExecutor
-from spectrace.checker.engines.smt.unbounded.values import World
-from spectrace.checker.engines.smt.unbounded.ways import steps
+from spectrace.core.typed.types import Int, Type
+from spectrace.engines.smt import always
+from spectrace.engines.smt.cells import Row
+from spectrace.engines.smt.unbounded import arithmetic, comparisons, induction, names, values
+from spectrace.engines.smt.unbounded.expr import Theory, UnboundedExpressions
+from spectrace.engines.smt.unbounded.formula import TRUE
+from spectrace.engines.smt.unbounded.paths import steps
+from spectrace.engines.smt.unbounded.steps import SymbolicExecutor
+from spectrace.engines.smt.unbounded.values import World
 
 
 @dataclass(frozen=True)

@@ -18,7 +18,7 @@ from hypothesis import reject
 from hypothesis import strategies as st
 from phrases import BOUNDARIES, Dice, Impossible, Phrases, Place, Types, World
 
-from spectrace.checker.core.types import BOOL, BagOf, Enum, Int, MapOf, Record, Seq, Set, Sort, Type, card
+from spectrace.core.typed.types import BOOL, BagOf, Enum, Int, MapOf, Record, Seq, Set, Sort, Type, card
 
 ANY = Int(-9, 9)  # the range of arguments for a parameter of type `int`
 

@@ -13,8 +13,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.checker.core.subtyping import is_ordered
-from spectrace.checker.core.types import (
+from spectrace.core.typed.subtyping import is_ordered
+from spectrace.core.typed.types import (
     BOOL,
     BagOf,
     Bool,

@@ -8,13 +8,13 @@ import numpy as np
 import pytest
 
 import spectrace
-from spectrace.checker.auditing import search as audit_search
-from spectrace.checker.auditing.budget import Budget, parse_budget
-from spectrace.checker.engines.native import run
-from spectrace.checker.engines.native.liveness import abstract_fairness, endless
-from spectrace.checker.engines.native.searching.sampling import sample_rows
-from spectrace.checker.reduction import effects, graph
+from spectrace.auditing import search as audit_search
+from spectrace.auditing.budget import Budget, parse_budget
 from spectrace.cli import run as run_command
+from spectrace.engines.native import run
+from spectrace.engines.native.liveness import abstract_fairness, properties
+from spectrace.engines.native.searching.sampling import sample_rows
+from spectrace.engines.reduction import effects, graph
 
 
 @pytest.fixture
@@ -72,7 +72,7 @@ def test_a_large_instance_is_audited_in_three_ways():
 
 
 def test_the_audit_is_the_same_for_threads_and_disk(monkeypatch, tmp_path):
-    monkeypatch.setattr("spectrace.checker.engines.native.searching.search.PARALLEL_LEVEL", 6)
+    monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 6)
     request = {"spec": "two_phase_commit", "sizes": {"RM": 6}, "symmetry": False}
     expected = spectrace.check(**request).audit
     assert spectrace.check(**request, threads=3).audit == expected
@@ -314,7 +314,7 @@ def home_only(write, claim):
 def test_liveness_that_is_checked_for_the_parameter_only(write, monkeypatch):
     spec = home_only(write, "liveness Everywhere: forall t: Town. eventually t in visited")
     assert spectrace.check(spec, symmetry=False).verdict == "violated"
-    monkeypatch.setattr(endless, "skip_symmetric", first_only)
+    monkeypatch.setattr(properties, "skip_symmetric", first_only)
     assert_stopped(spec, "Everywhere is violated", symmetry=False)
 
 
@@ -329,7 +329,5 @@ def test_abstract_fairness_that_is_checked_for_the_parameter_only(write, monkeyp
 def test_a_refinement_that_is_not_checked(write, monkeypatch):
     write(VISITS.format(name="tour", parameter="", visit="\n        visited := Town", claim="").replace("fair ", ""))
     spec = home_only(write, "refines tour")
-    monkeypatch.setattr(
-        "spectrace.checker.engines.native.refinement.check_refinements", lambda _exploration, result, *_, **__: result
-    )
+    monkeypatch.setattr("spectrace.engines.native.refinement.check_refinements", lambda _exploration, result, *_, **__: result)
     assert_stopped(spec, "tour does not allow the last step")

@@ -9,15 +9,15 @@ from hypothesis import HealthCheck, Phase, event, given, reject, seed, settings
 from models import specs
 
 import spectrace
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.values import Id
-from spectrace.checker.engines.python.explore import ReferenceSearch
-from spectrace.checker.engines.smt.bmc import check
-from spectrace.checker.engines.smt.order import demand
-from spectrace.checker.engines.smt.terms import TooLarge
-from spectrace.checker.errors import BindError
-from spectrace.checker.sizing.trial import with_trial_capacities
-from spectrace.checker.verdict import Limits, Result, Verdict
+from spectrace.base.errors import BindError
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.values import Id
+from spectrace.engines.python.explore import ReferenceSearch
+from spectrace.engines.results import Limits, Result, Verdict
+from spectrace.engines.smt.bmc import check
+from spectrace.engines.smt.order import demand
+from spectrace.engines.smt.terms import TooLarge
+from spectrace.sizing.trial import with_trial_capacities
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 DEPTH = 3

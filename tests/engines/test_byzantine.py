@@ -7,14 +7,14 @@ from typing import Any
 import pytest
 from agreement import instance_of
 
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.meaning import successors
-from spectrace.checker.engines.python.explore import as_step, explore
-from spectrace.checker.errors import BindError
-from spectrace.checker.report.display import Display
-from spectrace.checker.report.stuck import StuckStateExplainer
-from spectrace.checker.verdict import Step
+from spectrace.base.errors import BindError
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import successors
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.python.explore import as_step, explore
+from spectrace.engines.results import Step
+from spectrace.report.display import Display
+from spectrace.report.stuck import StuckStateExplainer
 
 SPEC = """
 protocol gossip

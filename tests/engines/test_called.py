@@ -6,14 +6,14 @@ from dataclasses import replace
 
 import pytest
 
-from spectrace.checker.core import functions
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.meaning import successors
-from spectrace.checker.core.rooms import UNLIMITED_CAPACITIES
-from spectrace.checker.engines.python import called
-from spectrace.checker.engines.python.compiled import CompiledInstance
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics import functions
+from spectrace.core.semantics.interpreter import successors
+from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.engines.python import recursion
+from spectrace.engines.python.compiled import CompiledInstance
+from spectrace.language.load import load_model
 
 SPEC = """
 sort Node
@@ -43,13 +43,13 @@ instance i: Node = 2
 
 
 def test_compiled_calls_have_the_same_values_and_faults(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(called, "MAX_DIRECT_DEPTH", 3)
-    monkeypatch.setattr(called, "CACHED_CALLS", 4)
-    for module in (called, functions):
+    monkeypatch.setattr(recursion, "MAX_DIRECT_DEPTH", 3)
+    monkeypatch.setattr(recursion, "CACHED_CALLS", 4)
+    for module in (recursion, functions):
         monkeypatch.setattr(module, "MAX_NESTED", 50)
     instance = bind(replace(load_model(Source("called.spec", SPEC)), capacities=UNLIMITED_CAPACITIES))
     compiled, faults = CompiledInstance(instance), set()
-    assert any(isinstance(x, called.CompiledFunction) for x in compiled.module.space.values())
+    assert any(isinstance(x, recursion.CompiledFunction) for x in compiled.module.space.values())
     (state,) = compiled.initial()
     for step in range(24):
         for action in instance.actions:

@@ -9,19 +9,19 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native import carry
-from spectrace.checker.engines.native.searching import finished, search
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Limits, Result
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.engines.native import carry
+from spectrace.engines.native.searching import finished, search
+from spectrace.engines.results import Limits, Result
+from spectrace.language.load import load_model
 
 
 @pytest.fixture
 def carried(monkeypatch: pytest.MonkeyPatch) -> list[int]:
     """Records how many states each search takes over.  Makes the first rooms tiny, and small searches act like large ones."""
-    monkeypatch.setattr("spectrace.checker.core.rooms.FIRST_ELEMENTS", 1)
-    monkeypatch.setattr("spectrace.checker.core.rooms.FIRST_MAGNITUDE", 2)
+    monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_ELEMENTS", 1)
+    monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_MAGNITUDE", 2)
     monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 8)
     monkeypatch.setattr(finished, "PIECE_BYTES", 400)

@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.distributed import copies
-from spectrace.checker.engines.native.searching import checkpoint, levels, search
+from spectrace.checking.distributed import copies
+from spectrace.engines.native.searching import checkpoint, levels, search
 
 FIELDS = ("verdict", "property", "distinct_states", "transitions", "depth", "fired", "witnesses", "cut", "exhaustive")
 
@@ -215,7 +215,7 @@ def test_a_behaviour_that_was_found_on_disk(tmp_path: Path, whole: spectrace.Res
 
 
 def test_only_one_search_can_use_a_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checker.engines.native.searching.search.PROGRESS_SECONDS", 0.0)
+    monkeypatch.setattr("spectrace.engines.native.searching.search.PROGRESS_SECONDS", 0.0)
     seen = []
 
     def progress(_: object) -> None:
@@ -229,7 +229,7 @@ def test_only_one_search_can_use_a_folder(tmp_path: Path, monkeypatch: pytest.Mo
 
 def test_reduction_on_disk(tmp_path: Path, whole: spectrace.Result, monkeypatch: pytest.MonkeyPatch) -> None:
     """The reduction merges no states of this spec, but still looks each one up.  A stopped search leaves no files."""
-    monkeypatch.setattr("spectrace.checker.reduction.explore.memory_limit", lambda _: None)
+    monkeypatch.setattr("spectrace.engines.reduction.explore.memory_limit", lambda _: None)
     given = {**LARGE, "reduce": True}
     spectrace.check(**given, max_depth=1)  # compiling takes more memory than the limit below
     given |= {"max_memory": LITTLE_MEMORY, "disk": tmp_path / "levels"}

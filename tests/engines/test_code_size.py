@@ -6,10 +6,10 @@ import math
 
 import pytest
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.engines.native.run import Exploration
+from spectrace.language.load import load_model
 
 WIDE = """protocol wide
 sort Node

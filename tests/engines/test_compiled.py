@@ -14,21 +14,21 @@ from models import specs
 from shipped import load
 
 from spectrace import bind
-from spectrace.checker.conformance.following.follow import MessageLog
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.ir import Assign, base_name
-from spectrace.checker.core.local import NotRunnable, bind_local, find_obstacles
-from spectrace.checker.core.meaning import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
-from spectrace.checker.core.traversal import statements
-from spectrace.checker.core.types import values
-from spectrace.checker.core.values import Map, Rec
-from spectrace.checker.engines.python.compiled import CompiledInstance
-from spectrace.checker.engines.python.node import BlockedStep, CompiledProcesses, LocalAction, LocalStep, SentMessage
-from spectrace.checker.errors import BindError
-from spectrace.checker.language import load_model
-from spectrace.checker.library import shipped_specs
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Limits
+from spectrace.base.errors import BindError
+from spectrace.base.source import Source
+from spectrace.base.spec_files import shipped_specs
+from spectrace.conformance.monitor.follower import MessageLog
+from spectrace.core.instantiate.local import NotRunnable, bind_local, find_obstacles
+from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.ir import Assign, base_name
+from spectrace.core.typed.traversal import statements
+from spectrace.core.typed.types import values
+from spectrace.core.typed.values import Map, Rec
+from spectrace.engines.python.compiled import CompiledInstance
+from spectrace.engines.python.node import BlockedStep, CompiledProcesses, LocalAction, LocalStep, SentMessage
+from spectrace.engines.results import Limits
+from spectrace.language.load import load_model
 
 STEPS = 2_000  # most steps in a random spec
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
@@ -322,7 +322,7 @@ def test_loop_invariants_are_hoisted() -> None:
 @pytest.mark.parametrize("name", ["paxos", "multi_paxos"])
 def test_properties_over_an_indexed_message_log(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """Properties over a message log visit only the messages that matter, with the same results for arbitrary messages."""
-    monkeypatch.setattr("spectrace.checker.engines.python.loops.MAX_TRIED", 0)
+    monkeypatch.setattr("spectrace.engines.python.loops.MAX_TRIED", 0)
     instance, rng = bind(load(name)), Random(1)
     compiled, says = CompiledInstance(instance, log=True), set[Any]()
     assert "LOG.having(" in compiled.module.source

@@ -14,14 +14,14 @@ from models import specs
 from typer.testing import CliRunner
 
 import spectrace
-from spectrace.checker.deadline import TimeLimitExceeded
-from spectrace.checker.engines.smt.bits import negation
-from spectrace.checker.engines.smt.template import Template
-from spectrace.checker.errors import BindError
-from spectrace.checker.proving.crosscheck import crosscheck
-from spectrace.checker.proving.induction import Settings
-from spectrace.checker.proving.lemmas.find import explored
+from spectrace.auditing.crosscheck import crosscheck
+from spectrace.base.deadline import TimeLimitExceeded
+from spectrace.base.errors import BindError
 from spectrace.cli import app
+from spectrace.engines.smt.bits import negation
+from spectrace.engines.smt.template import Template
+from spectrace.proving.induction import Settings
+from spectrace.proving.lemmas.find import explored
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 
@@ -76,11 +76,11 @@ def test_skipped_parts_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     assert (found.left_out, found.properties, found.actions, found.disagreements) == (True, 7, 0, [])
     assert "0 actions (the others take too long to write) in 80 reachable states" in str(found.lines(instance)[0])
     monkeypatch.setattr(Template, "_rules_and_faults", rules)
-    monkeypatch.setattr("spectrace.checker.engines.smt.judge.seconds_left", lambda end: 1.0 if next(asked) < 20 else late(end))
+    monkeypatch.setattr("spectrace.engines.smt.evaluator.seconds_left", lambda end: 1.0 if next(asked) < 20 else late(end))
     asked = count()
     found = crosscheck(instance)
     assert (found.states, found.chosen) == (20, 80) and "in 20 of 80 reachable states" in str(found.lines(instance)[0])
-    monkeypatch.setattr("spectrace.checker.proving.crosscheck.SECONDS", 0.0)
+    monkeypatch.setattr("spectrace.auditing.crosscheck.SECONDS", 0.0)
     assert "not cross-checked: " in str(crosscheck(instance).lines(instance)[0])
 
 
@@ -90,7 +90,7 @@ def test_no_time_for_machine_code(monkeypatch: pytest.MonkeyPatch) -> None:
     def late(*_: Any, **__: Any) -> Any:
         raise TimeLimitExceeded
 
-    monkeypatch.setattr("spectrace.checker.engines.native.codegen.compile.generate_ir", late)
+    monkeypatch.setattr("spectrace.engines.native.codegen.compile.generate_ir", late)
     instance = replace(spectrace.bind("two_phase_commit", "three"))  # a copy has nothing cached
     found = crosscheck(instance)
     assert (found.states, found.chosen) == (0, 0)

@@ -7,9 +7,9 @@ import numpy as np
 import pytest
 
 import spectrace
-from spectrace.checker.engines.native.searching.blockfile import BlockFile
-from spectrace.checker.engines.native.searching.checksums import CheckpointError
-from spectrace.checker.engines.native.searching.external import DiskSearch
+from spectrace.engines.native.searching.blockfile import BlockFile
+from spectrace.engines.native.searching.checksums import CheckpointError
+from spectrace.engines.native.searching.external import DiskSearch
 
 REQUEST = {"spec": "two_phase_commit", "sizes": {"RM": 6}, "symmetry": False}
 SAVES = {

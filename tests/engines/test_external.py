@@ -13,12 +13,12 @@ import numpy as np
 import pytest
 from test_search import LATTICE, lattice, successors, summary, two_phase, two_phase_kernel
 
-from spectrace.checker.engines.native.searching import blockfile, external, partition
-from spectrace.checker.engines.native.searching.checkpoint import SearchFolder
-from spectrace.checker.engines.native.searching.external import DiskSearch, SearchClock
-from spectrace.checker.engines.native.searching.levels import DiskLevels
-from spectrace.checker.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
-from spectrace.checker.engines.native.searching.temporary import make_temporary_folder
+from spectrace.engines.native.searching import blockfile, external, partition
+from spectrace.engines.native.searching.checkpoint import SearchFolder
+from spectrace.engines.native.searching.external import DiskSearch, SearchClock
+from spectrace.engines.native.searching.levels import DiskLevels
+from spectrace.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
+from spectrace.engines.native.searching.temporary import make_temporary_folder
 
 
 @pytest.fixture(params=[1, 3])
@@ -28,7 +28,7 @@ def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setattr(external, "CHUNK", 64)
     monkeypatch.setattr(external, "MERGE_STATES", 100)
     monkeypatch.setattr(external, "PARALLEL_LEVEL", 2)
-    monkeypatch.setattr("spectrace.checker.engines.native.searching.search.PARALLEL_LEVEL", 6)
+    monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 6)
     monkeypatch.setattr(partition, "FIRST_CAP", 64)
     return int(request.param)
 

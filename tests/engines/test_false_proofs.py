@@ -16,23 +16,23 @@ from defects import ANY_SIZE, ONE_SIZE
 from open_specs import write
 from rich_specs import write_rich
 
-from spectrace.checker.checking.api import explore
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.ir import ErrorKind
-from spectrace.checker.core.model import Model
-from spectrace.checker.core.rooms import UNLIMITED_CAPACITIES
-from spectrace.checker.engines.python.explore import ReferenceSearch
-from spectrace.checker.engines.replay import Disagreement
-from spectrace.checker.engines.smt.bmc import check as bmc
-from spectrace.checker.engines.smt.terms import TooLarge
-from spectrace.checker.engines.smt.unbounded.induction import encode
-from spectrace.checker.engines.smt.unbounded.shapes import NotEncodable
-from spectrace.checker.errors import BindError, SpecErrors, UnsupportedError
-from spectrace.checker.language import load_model
-from spectrace.checker.proving.induction import Attempt, Settings
-from spectrace.checker.sizing.widening import with_unlimited_capacities
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Limits, Result, Verdict
+from spectrace.base.errors import BindError, SpecErrors, UnsupportedError
+from spectrace.base.source import Source
+from spectrace.checking.api import explore
+from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.ir import ErrorKind
+from spectrace.core.typed.model import Model
+from spectrace.engines.python.explore import ReferenceSearch
+from spectrace.engines.replay import Disagreement
+from spectrace.engines.results import Limits, Result, Verdict
+from spectrace.engines.smt.bmc import check as bmc
+from spectrace.engines.smt.terms import TooLarge
+from spectrace.engines.smt.unbounded.induction import encode
+from spectrace.engines.smt.unbounded.shapes import NotEncodable
+from spectrace.language.load import load_model
+from spectrace.proving.induction import Attempt, Settings
+from spectrace.sizing.widening import with_unlimited_capacities
 
 MAX_EVENTS = 3  # events that are checked in an instance
 MAX_STATES = 60  # most states that are searched for a violation

@@ -15,8 +15,8 @@ from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 from machine import compile_search
 
-from spectrace.checker.core.lower import lower
-from spectrace.checker.engines.native.codegen.filters import find_redundant_filters, is_filter
+from spectrace.core.lower.lowering import lower
+from spectrace.engines.native.codegen.filters import find_redundant_filters, is_filter
 
 COMMON = settings(
     deadline=None, database=None, derandomize=True, phases=[Phase.generate], suppress_health_check=list(HealthCheck)

@@ -3,8 +3,8 @@
 import pytest
 
 import spectrace
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.engines.native import run
+from spectrace.core.semantics.initial import initial_states
+from spectrace.engines.native import run
 
 RELAY = """protocol relay
 sort Host

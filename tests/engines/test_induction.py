@@ -16,23 +16,23 @@ from hypothesis import HealthCheck, Phase, event, given, reject, seed, settings
 from models import specs
 
 import spectrace
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.ir import Assign, Send
-from spectrace.checker.core.meaning import EvaluationScope, evaluate, successors
-from spectrace.checker.core.traversal import statements
-from spectrace.checker.core.types import card, values
-from spectrace.checker.engines.replay import evaluate_property
-from spectrace.checker.engines.smt import plan as p
-from spectrace.checker.engines.smt.cti import find
-from spectrace.checker.engines.smt.direct import variable
-from spectrace.checker.engines.smt.induction import Induction
-from spectrace.checker.engines.smt.plan import Answered, Query, distinct
-from spectrace.checker.engines.smt.solve import answers
-from spectrace.checker.engines.smt.terms import TooLarge
-from spectrace.checker.errors import BindError
-from spectrace.checker.proving.induction import Proof, Settings, ask_all, prove
-from spectrace.checker.verdict import Verdict
+from spectrace.base.errors import BindError
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import EvaluationScope, evaluate, successors
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.ir import Assign, Send
+from spectrace.core.typed.traversal import statements
+from spectrace.core.typed.types import card, values
+from spectrace.engines.replay import evaluate_property
+from spectrace.engines.results import Verdict
+from spectrace.engines.smt import plan as p
+from spectrace.engines.smt.cti import find
+from spectrace.engines.smt.direct import variable
+from spectrace.engines.smt.induction import Induction
+from spectrace.engines.smt.plan import Answered, Query, distinct
+from spectrace.engines.smt.solve import answers
+from spectrace.engines.smt.terms import TooLarge
+from spectrace.proving.induction import Proof, Settings, ask_all, prove
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 MAX_STATES = 1200  # most states of a tiny model

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.checker.engines.native.kernels import kernel_code
-from spectrace.checker.engines.native.kernels.kernel_code import generated_file, hash_sources, read_generated_ir
+from spectrace.engines.native.kernels import kernel_code
+from spectrace.engines.native.kernels.kernel_code import generated_file, hash_sources, read_generated_ir
 
 WRITER = runpy.run_path(str(Path(__file__).parent.parent / "generate_kernels.py"))
 SOURCES: list[Path] = WRITER["SOURCES"]

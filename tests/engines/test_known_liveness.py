@@ -6,10 +6,10 @@ import pytest
 from endless import is_counterexample
 
 from spectrace import Verdict, explore
-from spectrace.checker.core.bind import bind
-from spectrace.checker.language import load_model
-from spectrace.checker.library import read
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.base.spec_files import read
+from spectrace.core.instantiate.bind import bind
+from spectrace.language.load import load_model
 
 LOCK = """protocol lock
 sort Client

@@ -16,13 +16,13 @@ from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 from machine import compile_search
 
-from spectrace.checker.core.meaning import EvaluationScope, evaluate
-from spectrace.checker.core.packing import unrank
-from spectrace.checker.core.types import MapOf, Set, Type, card
-from spectrace.checker.core.values import Map, Value
-from spectrace.checker.engines.native.codegen import expressions
-from spectrace.checker.engines.native.judge import NativeEvaluator
-from spectrace.checker.engines.native.run import Exploration
+from spectrace.core.lower.packing import unrank
+from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.core.typed.types import MapOf, Set, Type, card
+from spectrace.core.typed.values import Map, Value
+from spectrace.engines.native.codegen import expressions
+from spectrace.engines.native.evaluator import NativeEvaluator
+from spectrace.engines.native.run import Exploration
 
 COMMON = settings(
     deadline=None, database=None, derandomize=True, phases=[Phase.generate], suppress_health_check=list(HealthCheck)

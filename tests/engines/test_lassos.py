@@ -5,13 +5,13 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native.kernels import graph_fields as g
-from spectrace.checker.engines.native.liveness.edges import LivenessGraph
-from spectrace.checker.engines.native.liveness.lassos import LassoFinder
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.engines.native.kernels import graph_fields as g
+from spectrace.engines.native.liveness.edges import LivenessGraph
+from spectrace.engines.native.liveness.lassos import LassoFinder
+from spectrace.engines.native.run import Exploration
+from spectrace.language.load import load_model
 
 CLOCK = """protocol clock
 var hour: 0..3 = 0

@@ -9,18 +9,18 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.language.load import load_model
-from spectrace.checker.language.parse import parse
-from spectrace.checker.language.syntax import PropertyDecl
-from spectrace.checker.library import read
-from spectrace.checker.proving.any_size import prove_any
-from spectrace.checker.proving.induction import Settings, prove
-from spectrace.checker.proving.lemmas.covers import Covers, Rows
-from spectrace.checker.proving.lemmas.find import Finder, FoundLemmas
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Verdict
+from spectrace.base.source import Source
+from spectrace.base.spec_files import read
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.results import Verdict
+from spectrace.language.load import load_model
+from spectrace.language.parse import parse
+from spectrace.language.syntax import PropertyDecl
+from spectrace.proving.any_size import prove_any
+from spectrace.proving.induction import Settings, prove
+from spectrace.proving.lemmas.covers import Covers, Rows
+from spectrace.proving.lemmas.find import Finder, FoundLemmas
 
 
 def without_lemmas(spec: str) -> Source:

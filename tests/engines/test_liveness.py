@@ -14,27 +14,27 @@ from models import write
 from phrases import Dice, Impossible
 
 from spectrace import Limits, Verdict
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.liveness import build_graph, find_unrecoverable_states, find_violation, quantifier_cases
-from spectrace.checker.engines.native.liveness import edges, endless, lassos, survey
-from spectrace.checker.engines.native.liveness.endless import LivenessChecker
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.native.searching import search
-from spectrace.checker.engines.python.explore import ReferenceSearch
-from spectrace.checker.errors import BindError
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.errors import BindError
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics.liveness import build_graph, find_unrecoverable_states, find_violation, quantifier_cases
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.native.liveness import edge_collector, edges, lassos, properties
+from spectrace.engines.native.liveness.properties import LivenessChecker
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching import search
+from spectrace.engines.python.explore import ReferenceSearch
+from spectrace.language.load import load_model
 
 
 @pytest.fixture(autouse=True)
 def strict_kernels(monkeypatch: pytest.MonkeyPatch) -> None:
     """Checks the item types of the arrays passed to kernels, and makes buffers tiny so that they have to grow."""
-    monkeypatch.setattr(survey, "FIRST_CAP", 1)
-    monkeypatch.setattr(survey, "FIRST_ROOM", 1)
-    for module in (survey, edges, endless):
+    monkeypatch.setattr(edge_collector, "FIRST_CAP", 1)
+    monkeypatch.setattr(edge_collector, "FIRST_ROOM", 1)
+    for module in (edge_collector, edges, properties):
         monkeypatch.setattr(module, "GRAPH_KERNELS", TypedKernels("graph"))
-    for module in (endless, lassos):
+    for module in (properties, lassos):
         monkeypatch.setattr(module, "CYCLE_KERNELS", TypedKernels("cycles"))
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 2)  # so that threads share small levels, too
 

@@ -8,8 +8,8 @@ import pytest
 from endless import is_counterexample
 
 from spectrace import Limits, Result, Verdict, bind, explore
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.language.load import load_model
 
 CLIMB = (
     "var x: 0..9 = 0\n{}action Up\n    require x < 9\n    x += 1\nliveness L: eventually x == 9\ninstance main:\n    bound x < 5"

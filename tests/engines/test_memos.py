@@ -13,11 +13,11 @@ from machine import compile_search
 from models import Dice, Impossible, write
 from test_filters import COMMON, discards, in_a_row, specs
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native.codegen import actions, compile, filter_memos, filter_tables, memos, receivers
-from spectrace.checker.engines.native.jit import objects
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.errors import BindError
+from spectrace.base.errors import BindError
+from spectrace.core.instantiate.bind import bind
+from spectrace.engines.native.codegen import actions, compile, filter_memos, filter_tables, memos, receivers
+from spectrace.engines.native.jit import objects
+from spectrace.engines.native.run import Exploration
 
 EAGER = {"MIN_COST": 0, "SCREEN_LINES": 0, "TABLE_WORDS": 32, "SCREEN_WORDS": 128, "MAX_KEY_SHARE": 1}
 

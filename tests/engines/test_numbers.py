@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from agreement import agree, instance_of
 
-from spectrace.checker.core.layout import TooWide
-from spectrace.checker.engines.native.run import Exploration
+from spectrace.core.lower.layout import TooWide
+from spectrace.engines.native.run import Exploration
 
 # name: (spec, verdict, distinct states)
 CASES: dict[str, tuple[str, str, int]] = {

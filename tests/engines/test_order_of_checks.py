@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.sizing import widening
+from spectrace.sizing import widening
 
 LAMP = """protocol lamp
 var lit: bool = false

@@ -6,9 +6,9 @@ import sys
 import pytest
 
 import spectrace
-from spectrace.checker.core.lower import lower
-from spectrace.checker.engines.native.codegen import compile
-from spectrace.checker.engines.native.kernels import kernel_code
+from spectrace.core.lower.lowering import lower
+from spectrace.engines.native.codegen import compile
+from spectrace.engines.native.kernels import kernel_code
 
 pytestmark = pytest.mark.slow
 

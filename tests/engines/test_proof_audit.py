@@ -11,15 +11,15 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.engines.smt import bmc, initial, order
-from spectrace.checker.engines.smt.template import Template
-from spectrace.checker.engines.smt.unbounded import induction, steps
-from spectrace.checker.engines.smt.unbounded.formula import TRUE, all_of
-from spectrace.checker.engines.smt.unbounded.writing import Writer
-from spectrace.checker.errors import AuditError, BindError, UsageError
-from spectrace.checker.language.load import load_model
-from spectrace.checker.proving.lemmas import find
-from spectrace.checker.source import Source
+from spectrace.base.errors import AuditError, BindError, UsageError
+from spectrace.base.source import Source
+from spectrace.engines.smt import bmc, initial, order
+from spectrace.engines.smt.template import Template
+from spectrace.engines.smt.unbounded import induction, steps
+from spectrace.engines.smt.unbounded.formula import TRUE, all_of
+from spectrace.engines.smt.unbounded.writing import Writer
+from spectrace.language.load import load_model
+from spectrace.proving.lemmas import find
 
 Patch = Callable[[pytest.MonkeyPatch], None]
 

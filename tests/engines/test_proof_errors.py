@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.errors import BindError
+from spectrace.base.errors import BindError
 
 METHODS: dict[str, dict[str, Any]] = {
     "induction": {},

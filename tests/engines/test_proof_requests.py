@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.deadline import TimeLimitExceeded
-from spectrace.checker.proving import induction
-from spectrace.checker.proving.any_size import AttemptAny
+from spectrace.base.deadline import TimeLimitExceeded
+from spectrace.proving import induction
+from spectrace.proving.any_size import AttemptAny
 
 
 def write(folder: Path, text: str) -> Path:

@@ -15,8 +15,8 @@ from hypothesis import HealthCheck, Phase, event, given, reject, seed, settings
 from machine import compile_search
 from models import shrinking_specs, specs
 
-from spectrace.checker.engines.native.jit import compiled
-from spectrace.checker.errors import BindError
+from spectrace.base.errors import BindError
+from spectrace.engines.native.jit import compiled
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 

@@ -12,12 +12,12 @@ from hypothesis import HealthCheck, Phase, given, reject, seed, settings
 from models import specs
 
 import spectrace
-from spectrace.checker.core.meaning import successors
-from spectrace.checker.engines.native.jit import compiled
-from spectrace.checker.engines.python.explore import ReferenceSearch, state_key
-from spectrace.checker.errors import BindError
-from spectrace.checker.report.named_values import strip_names
-from spectrace.checker.verdict import Limits, Verdict
+from spectrace.base.errors import BindError
+from spectrace.core.semantics.interpreter import successors
+from spectrace.engines.native.jit import compiled
+from spectrace.engines.python.explore import ReferenceSearch, state_key
+from spectrace.engines.results import Limits, Verdict
+from spectrace.report.named_values import strip_names
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck), phases=[Phase.generate])
 SEED, SPECS = (int(os.environ.get(f"SPECTRACE_{name}", default)) for name, default in (("SEED", 0), ("SPECS", 50)))

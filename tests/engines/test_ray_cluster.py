@@ -9,12 +9,12 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.distributed import exploration
-from spectrace.checker.distributed.cluster import connect
-from spectrace.checker.distributed.search import DistributedSearch
-from spectrace.checker.distributed.worker import Workers
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.verdict import Limits
+from spectrace.checking.distributed import exploration
+from spectrace.checking.distributed.cluster import connect
+from spectrace.checking.distributed.search import DistributedSearch
+from spectrace.checking.distributed.worker import Workers
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.results import Limits
 
 KILL_LEVEL = 5  # level in which a worker is killed
 
@@ -23,7 +23,7 @@ KILL_LEVEL = 5  # level in which a worker is killed
 def test_one_process_and_several_find_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
     ray: Any = pytest.importorskip("ray")
     monkeypatch.setattr(exploration, "LOCAL_STATES", 300)
-    monkeypatch.setattr("spectrace.checker.engines.native.searching.search.PARALLEL_LEVEL", 6)
+    monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 6)
     steps, step = list[str](), Workers.all
 
     def all_of(workers: Workers, name: str, *args: Any, **settings: Any) -> list[Any]:

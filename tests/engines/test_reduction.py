@@ -17,20 +17,20 @@ from shipped import NAMES, load
 from small_protocols import protocol
 
 import spectrace
-from spectrace.checker.checking.testing import run_case
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.forgetting import Reduction
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.types import Set
-from spectrace.checker.core.values import Id, Sparse
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.errors import BindError, SpecErrors
-from spectrace.checker.language import load_model
-from spectrace.checker.reduction.build import build_reduction
-from spectrace.checker.reduction.explore import explore_reduced
-from spectrace.checker.reduction.renaming import exchange
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Limits
+from spectrace.base.errors import BindError, SpecErrors
+from spectrace.base.source import Source
+from spectrace.checking.testing import run_case
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.reduction import Reduction
+from spectrace.core.typed.types import Set
+from spectrace.core.typed.values import Id, Sparse
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.reduction.build import build_reduction
+from spectrace.engines.reduction.explore import explore_reduced
+from spectrace.engines.reduction.renaming import exchange
+from spectrace.engines.results import Limits
+from spectrace.language.load import load_model
 
 SEED = int(os.environ.get("SPECTRACE_SEED", "0")) * 1_000_000
 SPECS = int(os.environ.get("SPECTRACE_SPECS", "8"))  # random specs in each chunk of the slow run
@@ -224,7 +224,7 @@ def test_obstacles_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     result = spectrace.check(load("lease_clock"), "margin", reduce=True)
     assert result.obstacles == ["ServiceTick changes variables of Service", "ClientTick changes variables of Client"]
     assert "  not reduced further: ServiceTick changes variables of Service" in result.lines()
-    monkeypatch.setattr("spectrace.checker.reduction.graph.MAX_STEPS", 100)
+    monkeypatch.setattr("spectrace.engines.reduction.graph.MAX_STEPS", 100)
     result = spectrace.check(load("paxos"), "small", reduce=True)
     assert result.verdict == "holds" and "Proposer has more than 100 steps" in result.obstacles
 
@@ -247,8 +247,8 @@ terminal: true
 
 
 def test_a_list_that_only_others_keep_short_is_given_up_early(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checker.reduction.graph.MAX_STEPS", 3000)
-    monkeypatch.setattr("spectrace.checker.reduction.graph.MAX_LOCAL", 1000)  # reached first if all steps counted alike
+    monkeypatch.setattr("spectrace.engines.reduction.graph.MAX_STEPS", 3000)
+    monkeypatch.setattr("spectrace.engines.reduction.graph.MAX_LOCAL", 1000)  # reached first if all steps counted alike
     _, obstacles = build_reduction(instance_of(GROWING))
     assert obstacles == ["too much can get into `jobs` if Worker receives messages in any order and again"]
 
@@ -259,14 +259,14 @@ def test_liveness_disables_the_reduction() -> None:
 
 
 def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checker.checking.search.ADVICE_AFTER_SECONDS", 0.0)
-    monkeypatch.setattr("spectrace.checker.reduction.explore.ADVICE_SECONDS", 300.0)
+    monkeypatch.setattr("spectrace.checking.search.ADVICE_AFTER_SECONDS", 0.0)
+    monkeypatch.setattr("spectrace.engines.reduction.explore.ADVICE_SECONDS", 300.0)
     assert "--reduce would look at 4 times fewer states" in spectrace.check(load("paxos"), "four_acceptors").advice
     assert spectrace.check(load("two_phase_commit"), "three").advice == ""
 
 
 def test_large_instances_are_merged_if_no_counts_are_expected(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checker.checking.testing.MIN_STATES_TO_REDUCE", 100)
+    monkeypatch.setattr("spectrace.checking.testing.MIN_STATES_TO_REDUCE", 100)
     model = load("paxos")
     found = {d: run_case(model, replace(model.instances[d], expect=None)) for d in ("small",)}
     assert (found["small"].status, found["small"].orbits) == ("ok", None)

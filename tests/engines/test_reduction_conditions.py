@@ -10,11 +10,11 @@ import pytest
 from agreement import instance_of
 from bisimilar import check
 
-from spectrace.checker.core import ir
-from spectrace.checker.core.operators.table import TRUE
-from spectrace.checker.reduction import build, local
-from spectrace.checker.reduction.build import build_reduction
-from spectrace.checker.reduction.classes import BisimulationClasses
+from spectrace.core.typed import ir
+from spectrace.core.typed.operators.table import TRUE
+from spectrace.engines.reduction import build, local
+from spectrace.engines.reduction.build import build_reduction
+from spectrace.engines.reduction.classes import BisimulationClasses
 
 HEAD = "protocol one\nnetwork set\n"
 END = "terminal: true\ninstance one:"

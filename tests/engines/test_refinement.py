@@ -11,18 +11,18 @@ from endless import is_fair
 from shipped import load as shipped
 
 from spectrace import Verdict, explore
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.refinement import (
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics.refinement import (
     find_broken_fairness,
     find_fairness_violation,
     find_violation,
     is_abstract_step,
     map_state,
 )
-from spectrace.checker.language import load_model
-from spectrace.checker.report.named_values import strip_names
-from spectrace.checker.source import Source
+from spectrace.core.typed.instance import Instance
+from spectrace.language.load import load_model
+from spectrace.report.named_values import strip_names
 
 VARIABLES = {
     "x": "0..2 = 0",

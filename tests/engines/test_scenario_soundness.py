@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.stepping import scenarios
+from spectrace.checking import scenarios
 
 
 def write(folder: Path, text: str) -> Path:

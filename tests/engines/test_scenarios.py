@@ -8,15 +8,15 @@ from functools import cache
 import pytest
 
 import spectrace
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.engines.python.explore import state_key
-from spectrace.checker.engines.replay import as_step, outcomes
-from spectrace.checker.language import load_model
-from spectrace.checker.report.display import Display
-from spectrace.checker.source import Source
-from spectrace.checker.stepping import scenarios
-from spectrace.checker.verdict import State
+from spectrace.base.source import Source
+from spectrace.checking import scenarios
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.python.explore import state_key
+from spectrace.engines.replay import as_step, outcomes
+from spectrace.engines.results import State
+from spectrace.language.load import load_model
+from spectrace.report.display import Display
 
 SPEC = """
 protocol t

@@ -20,10 +20,10 @@ import pytest
 from machine import System
 from system_fields import ABORTED, LATTICE_SETTINGS, MANAGERS
 
-from spectrace.checker.engines.native.searching import partition
-from spectrace.checker.engines.native.searching import search as native
-from spectrace.checker.engines.native.searching.memory import address_of
-from spectrace.checker.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
+from spectrace.engines.native.searching import partition
+from spectrace.engines.native.searching import search as native
+from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
 
 # -- two-phase commit ----------------------------------------------------------------------------------------------------------
 
@@ -151,7 +151,7 @@ def test_tables_grow_from_almost_nothing(monkeypatch: pytest.MonkeyPatch, thread
 
 
 def test_without_reserved_memory_arrays_are_copied(monkeypatch: pytest.MonkeyPatch, threads: int) -> None:
-    monkeypatch.setattr("spectrace.checker.engines.native.searching.memory._reserve", lambda size, huge_pages: None)
+    monkeypatch.setattr("spectrace.engines.native.searching.memory._reserve", lambda size, huge_pages: None)
     search = MemorySearch(two_phase_kernel(6), Limits(), threads)
     assert search.run().distinct == 50816
     assert search.find(np.zeros(1, np.uint64)) is not None

@@ -11,13 +11,13 @@ import pytest
 from agreement import instance_of, numbers
 from models import Dice, Impossible, write
 
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.lower import lower
-from spectrace.checker.engines.native.codegen.compile import ProgramCompiler
-from spectrace.checker.engines.native.codegen.shortcuts import ALL, Shortcuts
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.errors import BindError
-from spectrace.checker.verdict import Limits
+from spectrace.base.errors import BindError
+from spectrace.core.lower.lowering import lower
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.native.codegen.compile import ProgramCompiler
+from spectrace.engines.native.codegen.shortcuts import ALL, Shortcuts
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.results import Limits
 
 WITHOUT = {f.name: replace(ALL, **{f.name: False}) for f in fields(Shortcuts)}
 NONE = Shortcuts(*(False for _ in fields(Shortcuts)))

@@ -10,10 +10,10 @@ from endless import is_counterexample, is_false
 from test_liveness import circling_text, passing_text, small
 
 import spectrace
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.liveness import build_graph
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics.liveness import build_graph
+from spectrace.language.load import load_model
 
 CLAIMS = ["eventually {p}", "always eventually {p}", "eventually always {p}", "{p} leads_to {q}", "{p} leads_to always {q}"]
 

@@ -7,11 +7,11 @@ import pytest
 from agreement import instance_of, renamed, renamings
 
 import spectrace
-from spectrace.checker.core import types
-from spectrace.checker.core.lower import lower
-from spectrace.checker.core.values import Bag, Map, Rec
-from spectrace.checker.engines.native.codegen.compile import compile_program
-from spectrace.checker.engines.native.searching.plan import CanonicalPlan
+from spectrace.core.lower.lowering import lower
+from spectrace.core.typed import types
+from spectrace.core.typed.values import Bag, Map, Rec
+from spectrace.engines.native.codegen.compile import compile_program
+from spectrace.engines.native.searching.plan import CanonicalPlan
 
 SPEC = """
 sort A, B, One
@@ -77,6 +77,6 @@ def test_an_orbit_has_one_form(shapes, optimised):
 def test_a_search_that_was_saved_with_other_forms_is_not_resumed(tmp_path, monkeypatch):
     assert spectrace.check("raft", max_depth=3, save=tmp_path).verdict == "unknown"
     assert spectrace.check("raft", max_depth=4, resume=tmp_path).depth == 4
-    monkeypatch.setattr("spectrace.checker.engines.native.run.CANONICAL_VERSION", 0)
+    monkeypatch.setattr("spectrace.engines.native.run.CANONICAL_VERSION", 0)
     with pytest.raises(spectrace.Error, match="has changed since"):
         spectrace.check("raft", resume=tmp_path)

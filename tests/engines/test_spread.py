@@ -13,16 +13,16 @@ import numpy as np
 import pytest
 from test_search import lattice, successors, two_phase_kernel
 
-from spectrace.checker.distributed import search as distributed
-from spectrace.checker.distributed.copies import ShareCopy, repartition
-from spectrace.checker.distributed.search import DistributedSearch, ShareLost
-from spectrace.checker.distributed.share import Share, reopen_levels, split_by_owner
-from spectrace.checker.engines.native.searching import blockfile, external, partition
-from spectrace.checker.engines.native.searching.checkpoint import SearchFolder
-from spectrace.checker.engines.native.searching.external import SearchClock
-from spectrace.checker.engines.native.searching.findings import SearchCounters
-from spectrace.checker.engines.native.searching.levels import DiskLevels
-from spectrace.checker.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
+from spectrace.checking.distributed import search as distributed
+from spectrace.checking.distributed.copies import ShareCopy, repartition
+from spectrace.checking.distributed.search import DistributedSearch, ShareLost
+from spectrace.checking.distributed.share import Share, reopen_levels, split_by_owner
+from spectrace.engines.native.searching import blockfile, external, partition
+from spectrace.engines.native.searching.checkpoint import SearchFolder
+from spectrace.engines.native.searching.external import SearchClock
+from spectrace.engines.native.searching.findings import SearchCounters
+from spectrace.engines.native.searching.levels import DiskLevels
+from spectrace.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
 
 MEMORY = 16 << 20
 exchange = Share.exchange
@@ -30,7 +30,7 @@ exchange = Share.exchange
 
 @pytest.fixture(autouse=True)
 def few_narrow_levels(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checker.engines.native.searching.search.PARALLEL_LEVEL", 6)
+    monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 6)
 
 
 class LocalShares:

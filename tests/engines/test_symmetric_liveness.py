@@ -9,12 +9,12 @@ import numpy as np
 import pytest
 
 from spectrace import Verdict, explore
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.engines.native.liveness.endless import LivenessChecker
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.native.liveness.properties import LivenessChecker
+from spectrace.engines.native.run import Exploration
+from spectrace.language.load import load_model
 
 # The holder of the token can stop, but may pass it on instead: no process has Stop enabled all the time.
 PASSED_ON = """protocol passed_on

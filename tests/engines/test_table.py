@@ -4,9 +4,9 @@ import numpy as np
 import pytest
 from machine import compile_search
 
-from spectrace.checker.engines.native.kernels import fields
-from spectrace.checker.engines.native.searching.memory import address_of
-from spectrace.checker.engines.native.searching.partition import TABLE_KERNELS, Kernel, Partition
+from spectrace.engines.native.kernels import fields
+from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.partition import TABLE_KERNELS, Kernel, Partition
 
 
 def partition_with(rows):

@@ -7,11 +7,11 @@ from itertools import product
 import pytest
 from agreement import instance_of
 
-from spectrace.checker.core.lower import lower
-from spectrace.checker.core.meaning import EvaluationScope, evaluate
-from spectrace.checker.core.traversal import assigned_variables
-from spectrace.checker.core.types import values
-from spectrace.checker.engines.native.codegen.unaffected import is_unaffected
+from spectrace.core.lower.lowering import lower
+from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.core.typed.traversal import assigned_variables
+from spectrace.core.typed.types import values
+from spectrace.engines.native.codegen.unaffected import is_unaffected
 
 SPEC = """
 sort Node

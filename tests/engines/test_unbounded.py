@@ -12,20 +12,20 @@ from hypothesis import HealthCheck, Phase, event, given, seed, settings
 from models import specs
 
 import spectrace
-from spectrace.checker.commands.prove import Inductive, ProveArguments
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.engines.smt import plan as p
-from spectrace.checker.engines.smt.induction import Induction
-from spectrace.checker.engines.smt.terms import TooLarge
-from spectrace.checker.engines.smt.unbounded.induction import Unbounded, encode
-from spectrace.checker.engines.smt.unbounded.shapes import NotEncodable
-from spectrace.checker.errors import BindError
-from spectrace.checker.language.load import load_model
-from spectrace.checker.proving.any_size import prove_any
-from spectrace.checker.proving.induction import Proof, Settings
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Verdict
+from spectrace.base.errors import BindError
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.results import Verdict
+from spectrace.engines.smt import plan as p
+from spectrace.engines.smt.induction import Induction
+from spectrace.engines.smt.terms import TooLarge
+from spectrace.engines.smt.unbounded.induction import Unbounded, encode
+from spectrace.engines.smt.unbounded.shapes import NotEncodable
+from spectrace.language.load import load_model
+from spectrace.proving.any_size import prove_any
+from spectrace.proving.api import Inductive, ProveArguments
+from spectrace.proving.induction import Proof, Settings
 
 
 def encoded(instance: Instance) -> Unbounded:

@@ -7,7 +7,7 @@ import pytest
 from test_unbounded_collections import disagreements, model_of
 
 import spectrace
-from spectrace.checker.errors import SpecErrors
+from spectrace.base.errors import SpecErrors
 
 RECORDS = """record Req(n: Node)
 record Nak(n: Node)

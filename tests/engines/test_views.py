@@ -10,15 +10,15 @@ import pytest
 from rich_specs import write_rich
 
 import spectrace
-from spectrace.checker.core import ir
-from spectrace.checker.core.bind import bind
-from spectrace.checker.engines.native import carry, viewed
-from spectrace.checker.engines.native.jit import compiled
-from spectrace.checker.engines.replay import outcomes
-from spectrace.checker.errors import BindError, SpecErrors, UsageError
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Limits, Result
+from spectrace.base.errors import BindError, SpecErrors, UsageError
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed import ir
+from spectrace.engines.native import carry, viewed
+from spectrace.engines.native.jit import compiled
+from spectrace.engines.replay import outcomes
+from spectrace.engines.results import Limits, Result
+from spectrace.language.load import load_model
 
 CLOCKS = (Path(__file__).parents[1] / "exports" / "features" / "view.spec").read_text(encoding="utf-8")
 ENGINES = "native", "python"
@@ -39,7 +39,7 @@ def test_the_same_with_optimised_code_and_levels_that_are_carried_over(monkeypat
     monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)
     monkeypatch.setattr(viewed, "IMPROVED_AFTER", 0.0)
     monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
-    monkeypatch.setattr("spectrace.checker.core.rooms.FIRST_MAGNITUDE", 2)
+    monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_MAGNITUDE", 2)
     text = "sort N\nvar c: map N -> int = {n: 0 for n in N}\nvar all: int = 0\naction Up(n: N)\n    all += 1\n    c[n] += 1\n"
     found = check(text + "instance i: N = 2\n    view {n: c[n] % 4 for n in N}\n")
     assert (found.distinct_states, found.depth) == (10, 6)
@@ -126,7 +126,7 @@ def test_a_view_of_everything_changes_nothing(seeds: range) -> None:
 
 
 def test_calls_are_exported_as_deep_as_the_view_needs() -> None:
-    from spectrace.checker.commands.export import _deep_enough
+    from spectrace.tools.export import _deep_enough
 
     text = COUNTED + "def f(n: int): int = 0 if n == 0 else 1 + f(n - 1)\ninstance i: view f(4 * x + laps % 1), q\n"
     instance, enough = _deep_enough(bind(load_model(Source("view.spec", text))))

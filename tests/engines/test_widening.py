@@ -9,15 +9,15 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.errors import BindError, SpecErrors
-from spectrace.checker.language import load_model
-from spectrace.checker.sizing import trial, widening
-from spectrace.checker.sizing.exploring import explore_with
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Limits, Result
+from spectrace.base.errors import BindError, SpecErrors
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.results import Limits, Result
+from spectrace.language.load import load_model
+from spectrace.sizing import trial, widening
+from spectrace.sizing.exploring import explore_with
 
 OPEN = """
 protocol everything
@@ -63,8 +63,8 @@ def with_sizes(text: str) -> str:
 @pytest.fixture
 def narrow(monkeypatch: pytest.MonkeyPatch) -> None:
     """Begins with so little room that every size has to grow."""
-    monkeypatch.setattr("spectrace.checker.core.rooms.FIRST_ELEMENTS", 1)
-    monkeypatch.setattr("spectrace.checker.core.rooms.FIRST_MAGNITUDE", 1)
+    monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_ELEMENTS", 1)
+    monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_MAGNITUDE", 1)
 
 
 def counts(r: Result) -> tuple[object, ...]:

@@ -11,14 +11,14 @@ from roles import ROLES, rotated, spec
 from test_tla import agree, native_result, run_tlc
 from tlc import jar
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.language import load_model
-from spectrace.checker.report.tla import export, identifier
-from spectrace.checker.report.tla.helpers import NAMES
-from spectrace.checker.report.tla.names import module_name
-from spectrace.checker.report.tla.words import BUILT_IN, CONFIGURATION, MODULES, OPERATORS, OWN, SANY
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed.instance import Instance
+from spectrace.language.load import load_model
+from spectrace.report.tla import export, identifier
+from spectrace.report.tla.helpers import NAMES
+from spectrace.report.tla.names import module_name
+from spectrace.report.tla.words import BUILT_IN, CONFIGURATION, MODULES, OPERATORS, OWN, SANY
 
 SIMILAR = """WF SF WF_ SF_ WF_x SF_vars xWF_x W S a_1 b_ x_1 _1 _1x __ _a STATE_ State TLC Bags Sequences message"""
 SPEC_KEYWORDS = {"none", "fault"}  # reserved in specs, in some of the roles

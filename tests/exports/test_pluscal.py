@@ -10,9 +10,9 @@ import pytest
 from tlc import JAVA, SHORT, jar, printed
 
 import spectrace
-from spectrace.checker.core.bind import bind
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.language.load import load_model
 
 PETERSON = (
     """

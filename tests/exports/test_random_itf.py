@@ -14,11 +14,11 @@ import pytest
 from hypothesis.errors import UnsatisfiedAssumption
 
 import spectrace
-from spectrace.checker.core.bind import bind
-from spectrace.checker.errors import BindError
-from spectrace.checker.language import load_model
-from spectrace.checker.report.trace import read_frames, states_from_itf, to_itf
-from spectrace.checker.source import Source
+from spectrace.base.errors import BindError
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.language.load import load_model
+from spectrace.report.trace import read_frames, states_from_itf, to_itf
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from models import attempted

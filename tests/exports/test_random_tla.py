@@ -16,14 +16,14 @@ from hypothesis import strategies as st
 from test_tla import Tlc, agree, read_back, run_tlc
 from tlc import jar
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.errors import BindError
-from spectrace.checker.language import load_model
-from spectrace.checker.report.tla import Exporter, ExportError
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Limits, Result, Verdict
+from spectrace.base.errors import BindError
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.results import Limits, Result, Verdict
+from spectrace.language.load import load_model
+from spectrace.report.tla import Exporter, ExportError
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from models import attempted

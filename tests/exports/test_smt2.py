@@ -7,11 +7,11 @@ import re
 import pytest
 import z3
 
-from spectrace.checker.commands.export import command, export_smt2
-from spectrace.checker.commands.prove import prove
-from spectrace.checker.deadline import TimeLimitExceeded
-from spectrace.checker.errors import UnsupportedError
-from spectrace.checker.settings import UsageError
+from spectrace.base.deadline import TimeLimitExceeded
+from spectrace.base.errors import UnsupportedError, UsageError
+from spectrace.commands.export import command
+from spectrace.proving.api import prove
+from spectrace.tools.export import export_smt2
 
 
 def z3_answer(text: str) -> str:
@@ -53,8 +53,8 @@ def test_unanswered_queries_are_written_as_unknown(unbounded: bool, monkeypatch:
     def late(*_: object, **__: object) -> None:
         raise TimeLimitExceeded
 
-    monkeypatch.setattr("spectrace.checker.proving.induction.ask_all", late)
-    monkeypatch.setattr("spectrace.checker.engines.smt.unbounded.induction.Unbounded._check", late)
+    monkeypatch.setattr("spectrace.proving.induction.ask_all", late)
+    monkeypatch.setattr("spectrace.engines.smt.unbounded.induction.Unbounded._check", late)
     files = export_smt2("mutex", unbounded=unbounded)
     assert any("preserved" in n for n in files)
     assert {status(t) for t in files.values()} == {"unknown"}

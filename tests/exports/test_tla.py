@@ -22,16 +22,16 @@ from shipped import load
 from tlc import TIMEOUT_SECONDS, jar, printed
 
 import spectrace
-from spectrace.checker.conformance.explaining.itf import ItfValidation
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.language import load_model
-from spectrace.checker.library import shipped_specs
-from spectrace.checker.report.tla import Exporter, export
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Limits, Result, Verdict
+from spectrace.base.source import Source
+from spectrace.base.spec_files import shipped_specs
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.validation.itf import ItfValidation
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.results import Limits, Result, Verdict
+from spectrace.language.load import load_model
+from spectrace.report.tla import Exporter, export
 
 HERE = Path(__file__).parent
 MAX_TLC_COUNT = int(os.environ.get("SPECTRACE_WITNESS", "1000000"))  # the most states or orbits that TLC counts

@@ -15,13 +15,14 @@ from test_tla import agree, compare, run_tlc
 from tlc import jar
 
 import spectrace
-from spectrace.checker.core import ir
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.operators import TABLE
-from spectrace.checker.language import load_model, parse
-from spectrace.checker.language import syntax as s
-from spectrace.checker.report.tla import export
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed import ir
+from spectrace.core.typed.operators import TABLE
+from spectrace.language import syntax as s
+from spectrace.language.load import load_model
+from spectrace.language.parse import parse
+from spectrace.report.tla import export
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from test_constructs import SPECS

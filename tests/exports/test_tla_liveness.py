@@ -15,10 +15,10 @@ import pytest
 from test_tla import run_tlc
 from tlc import jar
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.operators.table import apply
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed.operators.table import apply
+from spectrace.language.load import load_model
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from test_liveness import agree, circling_text, passing_text

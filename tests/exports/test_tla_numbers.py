@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.language import load_model
-from spectrace.checker.report.tla import Exporter, ExportError, export
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.language.load import load_model
+from spectrace.report.tla import Exporter, ExportError, export
 
 SPEC = """protocol sizes
 param most: 0..10000000000 = 3

@@ -13,7 +13,7 @@ import pytest
 from test_tla import run_tlc
 from tlc import jar
 
-from spectrace.checker.core.refinement import find_fairness_violation, find_violation
+from spectrace.core.semantics.refinement import find_fairness_violation, find_violation
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from test_refinement import load, pair

@@ -16,7 +16,7 @@ import pytest
 from tlc import jar, printed
 
 import spectrace
-from spectrace.checker.core.instance import Instance
+from spectrace.core.typed.instance import Instance
 
 MODULES = Path(__file__).parent / "witnesses"
 DEADLOCK, OVERFULL = "NoDeadlock", "WithinCapacity"

@@ -13,9 +13,9 @@ from functools import cache
 
 from lark import Lark, Token
 
-from spectrace.checker.core import ir
-from spectrace.checker.language.lalr import GRAMMAR
-from spectrace.checker.language.layout import IndentationLayout
+from spectrace.core.typed import ir
+from spectrace.language.lalr import GRAMMAR
+from spectrace.language.layout import IndentationLayout
 
 # Rules of the grammar, its keywords and signs in quotes, and its other terminals.
 SYNTAX = """

@@ -4,8 +4,8 @@ import pytest
 
 from fuzz import constructs, pairs, thresholds
 from fuzz.trials import MODES
-from spectrace.checker.commands import check, prove
-from spectrace.checker.core.operators import TABLE
+from spectrace.commands import check, prove
+from spectrace.core.typed.operators import TABLE
 
 
 def test_every_construct_of_the_grammar_is_drawn_or_excused():

@@ -10,10 +10,10 @@ from importlib import import_module
 from unittest.mock import patch
 
 from spectrace import Limits
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.native.searching.search import MemorySearch
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.search import MemorySearch
 
-Values = dict[str, object]  # by module and name, below spectrace.checker
+Values = dict[str, object]  # by module and name, below spectrace
 
 SEARCH = "engines.native.searching"
 CODE = "engines.native.codegen"
@@ -79,7 +79,7 @@ def draw_thresholds(rng: random.Random) -> Values:
 
 def locate(name: str) -> tuple[object, str]:
     module, _, attribute = name.rpartition(".")
-    return import_module(f"spectrace.checker.{module}"), attribute
+    return import_module(f"spectrace.{module}"), attribute
 
 
 @contextmanager

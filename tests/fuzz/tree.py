@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 
 from engines.open_specs import WORDS
 
-from spectrace.checker.core.operators import CALLS
+from spectrace.core.typed.operators import CALLS
 
 Switches = frozenset[str]
 

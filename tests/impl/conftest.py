@@ -8,11 +8,11 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.impl.runtime.plan import make_plan
-from spectrace.impl.runtime.records.record import Recorder
-from spectrace.impl.runtime.simulation.faults import parse_faults
-from spectrace.impl.runtime.simulation.shadow import Shadow
-from spectrace.impl.runtime.simulation.simulator import Simulator
+from spectrace_impl.runtime.plan import make_plan
+from spectrace_impl.runtime.records.record import Recorder
+from spectrace_impl.runtime.simulation.faults import parse_faults
+from spectrace_impl.runtime.simulation.shadow import Shadow
+from spectrace_impl.runtime.simulation.simulator import Simulator
 
 # A background job of a shell ignores SIGINT, and its child processes inherit that.  The nodes of these tests need SIGINT.
 if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:

@@ -14,15 +14,15 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import validate_record
-from spectrace.checker.settings import UsageError
-from spectrace.impl.runtime.plan import ClusterPlan, make_plan
-from spectrace.impl.runtime.records.record import Recorder
-from spectrace.impl.runtime.simulation.bugs import BUGS, simulator_class
-from spectrace.impl.runtime.simulation.clients import WORKLOADS
-from spectrace.impl.runtime.simulation.faults import parse_faults
-from spectrace.impl.runtime.simulation.shadow import Shadow
+from spectrace.base.errors import UsageError
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.records.record import validate_record
+from spectrace_impl.runtime.plan import ClusterPlan, make_plan
+from spectrace_impl.runtime.records.record import Recorder
+from spectrace_impl.runtime.simulation.bugs import BUGS, simulator_class
+from spectrace_impl.runtime.simulation.clients import WORKLOADS
+from spectrace_impl.runtime.simulation.faults import parse_faults
+from spectrace_impl.runtime.simulation.shadow import Shadow
 
 
 @dataclass(frozen=True)

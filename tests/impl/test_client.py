@@ -11,13 +11,12 @@ from typing import Any
 import msgspec
 import pytest
 
-from spectrace.checker.conformance.records.clients import began
-from spectrace.checker.errors import NoReplyError
-from spectrace.checker.settings import UsageError
-from spectrace.impl.runtime.folder import ClusterConfig
-from spectrace.impl.runtime.store.client import Session
-from spectrace.impl.runtime.store.kv import EXPIRED
-from spectrace.impl.runtime.wire import CLIENT, DECODER, encode_frame
+from spectrace.base.errors import NoReplyError, UsageError
+from spectrace.conformance.records.clients import began
+from spectrace_impl.runtime.folder import ClusterConfig
+from spectrace_impl.runtime.store.client import Session
+from spectrace_impl.runtime.store.kv import EXPIRED
+from spectrace_impl.runtime.wire import CLIENT, DECODER, encode_frame
 
 ELSEWHERE, ACCEPTED, DONE = (False, None), (False, True), (True, "ok")  # replies of a node
 

@@ -15,13 +15,13 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import validate_record
-from spectrace.checker.library import shipped_specs
+from spectrace.base.spec_files import shipped_specs
 from spectrace.cli import run
-from spectrace.impl.runtime.protocol import protocol_of
-from spectrace.impl.runtime.store.client import Session
-from spectrace.impl.runtime.store.locks import acquire, fencing_condition, release
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.records.record import validate_record
+from spectrace_impl.runtime.protocol import protocol_of
+from spectrace_impl.runtime.store.client import Session
+from spectrace_impl.runtime.store.locks import acquire, fencing_condition, release
 
 ORDERED = [name for name in ("raft", "zab", "multi_paxos") if name in shipped_specs() and protocol_of(name).service]
 

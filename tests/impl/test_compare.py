@@ -13,11 +13,11 @@ from called import REPO
 from shipped import load
 
 import spectrace
-from spectrace.checker.sweeps import pool
-from spectrace.checker.sweeps.kind import SweepRun
-from spectrace.checker.sweeps.worker import measure_run
-from spectrace.impl.comparing.differences import find_significant, format_ranking
-from spectrace.impl.comparing.spec import count_spec_lines, decode_tolerances, measure
+from spectrace.tools.sweeps import pool
+from spectrace.tools.sweeps.kind import SweepRun
+from spectrace.tools.sweeps.worker import measure_run
+from spectrace_impl.compare.differences import find_significant, format_ranking
+from spectrace_impl.compare.spec import count_spec_lines, decode_tolerances, measure
 
 VOTES = """\
 protocol votes

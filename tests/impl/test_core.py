@@ -8,12 +8,12 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.checker.core.meaning import EvaluationError
-from spectrace.checker.core.values import Rec
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
-from spectrace.impl.runtime.core import ALWAYS_KEPT, KEPT_CHANGES, Core, SpecFault
-from spectrace.impl.runtime.plan import Envelope, make_plan
+from spectrace.base.source import Source
+from spectrace.core.semantics.interpreter import EvaluationError
+from spectrace.core.typed.values import Rec
+from spectrace.language.load import load_model
+from spectrace_impl.runtime.core import ALWAYS_KEPT, KEPT_CHANGES, Core, SpecFault
+from spectrace_impl.runtime.plan import Envelope, make_plan
 
 
 def core_of(spec: str, name: str, **sizes: Any) -> Core:

@@ -6,16 +6,16 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from cluster_driver import DeviationError, Driver, make_instance_and_plan
+from covering import Cover, find_cover
 from shipped import load
 
-from spectrace.checker.engines.python.covering import Cover, find_cover
-from spectrace.checker.language import load_model
-from spectrace.checker.library import shipped_specs
-from spectrace.checker.source import Source
-from spectrace.impl.runtime.core import Core
-from spectrace.impl.runtime.plan import plan_for
-from spectrace.impl.runtime.protocol import Protocol
-from spectrace.impl.runtime.simulation.driver import DeviationError, Driver, make_instance_and_plan
+from spectrace.base.source import Source
+from spectrace.base.spec_files import shipped_specs
+from spectrace.language.load import load_model
+from spectrace_impl.runtime.core import Core
+from spectrace_impl.runtime.plan import plan_for
+from spectrace_impl.runtime.protocol import Protocol
 
 
 def driven(

@@ -21,23 +21,23 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from shipped import load
 
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.clients import began
-from spectrace.checker.conformance.records.record import validate_record
-from spectrace.checker.core.types import BagOf, Enum, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, values
-from spectrace.checker.core.values import Map
-from spectrace.checker.language import load_model
-from spectrace.checker.settings import UsageError
-from spectrace.checker.source import Source
-from spectrace.impl.runtime.cluster import spawn_node, stop_node
-from spectrace.impl.runtime.folder import ClusterConfig, find_free_ports, prepare_folder
-from spectrace.impl.runtime.node.disk import Disk, DiskError, WriteBatch
-from spectrace.impl.runtime.node.host import Host
-from spectrace.impl.runtime.plan import ClusterPlan, make_plan
-from spectrace.impl.runtime.records.merge import merge_records
-from spectrace.impl.runtime.records.record import Recorder
-from spectrace.impl.runtime.store.client import Session
-from spectrace.impl.runtime.wire import DECODER, ENCODER, pack, unpack
+from spectrace.base.errors import UsageError
+from spectrace.base.source import Source
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.records.clients import began
+from spectrace.conformance.records.record import validate_record
+from spectrace.core.typed.types import BagOf, Enum, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, values
+from spectrace.core.typed.values import Map
+from spectrace.language.load import load_model
+from spectrace_impl.runtime.cluster import spawn_node, stop_node
+from spectrace_impl.runtime.folder import ClusterConfig, find_free_ports, prepare_folder
+from spectrace_impl.runtime.node.disk import Disk, DiskError, WriteBatch
+from spectrace_impl.runtime.node.host import Host
+from spectrace_impl.runtime.plan import ClusterPlan, make_plan
+from spectrace_impl.runtime.records.merge import merge_records
+from spectrace_impl.runtime.records.record import Recorder
+from spectrace_impl.runtime.store.client import Session
+from spectrace_impl.runtime.wire import DECODER, ENCODER, pack, unpack
 
 TIMEOUT = 60.0  # seconds
 
@@ -187,7 +187,7 @@ def test_a_node_ends_with_its_parent(tmp_path: Path) -> None:
     """Its standard input and output are closed.  It writes no error."""
     plan = make_plan(load("paxos"), None, None)
     prepare_folder(plan, tmp_path, ClusterConfig("paxos", None, [], None, {}))
-    command = [sys.executable, "-m", "spectrace.impl.runtime.node.process", str(tmp_path), "Acceptor1"]
+    command = [sys.executable, "-m", "spectrace_impl.runtime.node.process", str(tmp_path), "Acceptor1"]
     node = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     assert node.stdin and node.stdout and node.stderr
     node.stdout.close()

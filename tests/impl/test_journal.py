@@ -9,7 +9,7 @@ from typing import Any
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from spectrace.impl.runtime.records.journal import Journal, JournalChunk, list_segments, older_path
+from spectrace_impl.runtime.records.journal import Journal, JournalChunk, list_segments, older_path
 
 
 def line(n: int, **more: Any) -> bytes:

@@ -10,11 +10,11 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import validate_record
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
 from spectrace.cli import run
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.records.record import validate_record
+from spectrace.language.load import load_model
 
 # `flying` counts the messages in the network by hand.
 TEXT = """

@@ -14,17 +14,17 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from shipped import load
 
-from spectrace.checker.conformance.records.clients import Clients, began
-from spectrace.checker.library import shipped_specs
-from spectrace.impl.runtime.plan import make_plan
-from spectrace.impl.runtime.protocol import protocol_of
-from spectrace.impl.runtime.simulation.clients import ClientOperation, SimulatedClient, store_workload
-from spectrace.impl.runtime.simulation.faults import parse_faults
-from spectrace.impl.runtime.simulation.linearizable import find_nonlinearizable
-from spectrace.impl.runtime.simulation.shadow import Shadow
-from spectrace.impl.runtime.simulation.simulator import Simulator
-from spectrace.impl.runtime.store.kv import EXPIRED, Command, StateMachine, decode_command, encode_command, session_name
-from spectrace.impl.runtime.store.locks import Script
+from spectrace.base.spec_files import shipped_specs
+from spectrace.conformance.records.clients import Clients, began
+from spectrace_impl.runtime.plan import make_plan
+from spectrace_impl.runtime.protocol import protocol_of
+from spectrace_impl.runtime.simulation.clients import ClientOperation, SimulatedClient, store_workload
+from spectrace_impl.runtime.simulation.faults import parse_faults
+from spectrace_impl.runtime.simulation.linearizable import find_nonlinearizable
+from spectrace_impl.runtime.simulation.shadow import Shadow
+from spectrace_impl.runtime.simulation.simulator import Simulator
+from spectrace_impl.runtime.store.kv import EXPIRED, Command, StateMachine, decode_command, encode_command, session_name
+from spectrace_impl.runtime.store.locks import Script
 
 ORDERED = [name for name in ("raft", "zab", "multi_paxos") if name in shipped_specs() and protocol_of(name).service]
 

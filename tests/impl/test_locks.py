@@ -8,15 +8,15 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.checker.library import shipped_specs
-from spectrace.impl.runtime.plan import make_plan
-from spectrace.impl.runtime.protocol import protocol_of
-from spectrace.impl.runtime.simulation.clients import lock_workload
-from spectrace.impl.runtime.simulation.faults import parse_faults
-from spectrace.impl.runtime.simulation.shadow import Shadow
-from spectrace.impl.runtime.simulation.simulator import Simulator
-from spectrace.impl.runtime.store.kv import Command, StateMachine
-from spectrace.impl.runtime.store.locks import MARGIN, Lease, Script, acquire, fencing_condition, read_request, release, renew
+from spectrace.base.spec_files import shipped_specs
+from spectrace_impl.runtime.plan import make_plan
+from spectrace_impl.runtime.protocol import protocol_of
+from spectrace_impl.runtime.simulation.clients import lock_workload
+from spectrace_impl.runtime.simulation.faults import parse_faults
+from spectrace_impl.runtime.simulation.shadow import Shadow
+from spectrace_impl.runtime.simulation.simulator import Simulator
+from spectrace_impl.runtime.store.kv import Command, StateMachine
+from spectrace_impl.runtime.store.locks import MARGIN, Lease, Script, acquire, fencing_condition, read_request, release, renew
 
 ORDERED = [name for name in ("raft", "zab", "multi_paxos") if name in shipped_specs() and protocol_of(name).service]
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.commands.mutate import mutate
+from spectrace.conformance.api.mutate import mutate
 
 FAULTS = "crash=1,partition,loss,duplicate"
 

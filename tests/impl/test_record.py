@@ -12,19 +12,19 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.checker.commands.validate import RecordAnswer, validate
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import is_record, validate_record
-from spectrace.checker.language import load_model
-from spectrace.checker.library import shipped_specs
-from spectrace.checker.settings import UsageError
-from spectrace.checker.source import Source
-from spectrace.impl.runtime.cluster import launch
-from spectrace.impl.runtime.plan import make_plan
-from spectrace.impl.runtime.protocol import protocol_of
-from spectrace.impl.runtime.records.record import Recorder
-from spectrace.impl.runtime.simulation.faults import parse_faults
-from spectrace.impl.runtime.simulation.simulator import Simulator
+from spectrace.base.errors import UsageError
+from spectrace.base.source import Source
+from spectrace.base.spec_files import shipped_specs
+from spectrace.conformance.api.validate import RecordAnswer, validate
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.records.record import is_record, validate_record
+from spectrace.language.load import load_model
+from spectrace_impl.runtime.cluster import launch
+from spectrace_impl.runtime.plan import make_plan
+from spectrace_impl.runtime.protocol import protocol_of
+from spectrace_impl.runtime.records.record import Recorder
+from spectrace_impl.runtime.simulation.faults import parse_faults
+from spectrace_impl.runtime.simulation.simulator import Simulator
 
 ALL_FAULTS = "crash=1,partition=2,loss,duplicate,drift,delay"
 PROTOCOLS = [n for n in ("paxos", "multi_paxos", "zab", "raft", "two_phase_commit") if n in shipped_specs()]

@@ -6,14 +6,14 @@ import json
 
 import msgspec
 
-from spectrace.checker.conformance.records.values import PlainReader
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.types import card, values
-from spectrace.checker.language import load_model
-from spectrace.checker.report.trace import JsonEncoder
-from spectrace.checker.source import Source
-from spectrace.impl.runtime.records.encode import Encoders
-from spectrace.impl.runtime.wire import pack, packed_type, unpack
+from spectrace.base.source import Source
+from spectrace.conformance.records.values import PlainReader
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.typed.types import card, values
+from spectrace.language.load import load_model
+from spectrace.report.trace import JsonEncoder
+from spectrace_impl.runtime.records.encode import Encoders
+from spectrace_impl.runtime.wire import pack, packed_type, unpack
 
 SPEC = """protocol t
 sort Node

@@ -22,13 +22,13 @@ from shipped import load
 from test_cluster import Running, running
 from test_host import hosts, run_until
 
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import validate_record
 from spectrace.cli import run
-from spectrace.impl.runtime.cluster import launch
-from spectrace.impl.runtime.plan import make_plan
-from spectrace.impl.runtime.store.client import Session
-from spectrace.impl.runtime.wire import encode_frame
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.records.record import validate_record
+from spectrace_impl.runtime.cluster import launch
+from spectrace_impl.runtime.plan import make_plan
+from spectrace_impl.runtime.store.client import Session
+from spectrace_impl.runtime.wire import encode_frame
 
 ROOT = Path(__file__).parents[2]
 

@@ -13,12 +13,12 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.checker.core.local import find_obstacles
-from spectrace.checker.core.values import Rec, Sparse
-from spectrace.checker.library import shipped_specs
-from spectrace.impl.runtime.plan import Envelope, make_plan
-from spectrace.impl.runtime.simulation.faults import parse_faults
-from spectrace.impl.runtime.simulation.simulator import SimulatedNode, Simulator
+from spectrace.base.spec_files import shipped_specs
+from spectrace.core.instantiate.local import find_obstacles
+from spectrace.core.typed.values import Rec, Sparse
+from spectrace_impl.runtime.plan import Envelope, make_plan
+from spectrace_impl.runtime.simulation.faults import parse_faults
+from spectrace_impl.runtime.simulation.simulator import SimulatedNode, Simulator
 
 
 @pytest.mark.parametrize("seed", range(8))

@@ -11,10 +11,10 @@ import pytest
 from hypothesis import strategies as st
 from tried import tried
 
-from spectrace.checker.errors import SpecErrors
-from spectrace.checker.language import format_text, load_model
-from spectrace.checker.language.format import format_tree
-from spectrace.checker.source import Source
+from spectrace.base.errors import SpecErrors
+from spectrace.base.source import Source
+from spectrace.language.format import format_text, format_tree
+from spectrace.language.load import load_model
 
 from . import trees
 

@@ -14,14 +14,14 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.core import meaning
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.types import BagOf, MapOf, Set, Type, values
-from spectrace.checker.core.values import Bag, Map
-from spectrace.checker.errors import SpecErrors
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.errors import SpecErrors
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics import interpreter
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.types import BagOf, MapOf, Set, Type, values
+from spectrace.core.typed.values import Bag, Map
+from spectrace.language.load import load_model
 
 HEAD = """protocol loops
 sort Node
@@ -128,7 +128,7 @@ def outcomes(instance: Instance, state: dict[str, Any]) -> Counter[Any]:
     """The outcomes of action A: for each choice of parameters the state and the messages, or None for a fault."""
     (action,) = (a for a in instance.actions if a.name == "A")
     found: Counter[Any] = Counter()
-    for o in meaning.successors(instance, action, state):
+    for o in interpreter.successors(instance, action, state):
         after = None if o.state is None else frozenset(o.state.items())
         found[o.choices, after, None if o.fault else frozenset(Counter(o.sent).items())] += 1
     return found
@@ -139,16 +139,16 @@ def check_loops(seeds: range, monkeypatch: pytest.MonkeyPatch) -> int:
     orders = random.Random(0)
 
     def in_some_order(s: Any, env: Any, world: Any, so_far: Any) -> Any:
-        elements = list(meaning.sort_elements(meaning.evaluate(s.domain, env, world)))
+        elements = list(interpreter.sort_elements(interpreter.evaluate(s.domain, env, world)))
         orders.shuffle(elements)
         for x in elements:
-            (outcome,) = meaning._run(s.body, {**env, s.name: x}, world, so_far)
+            (outcome,) = interpreter._run(s.body, {**env, s.name: x}, world, so_far)
             if outcome.fault:
                 raise outcome.fault
-            world, so_far = meaning.EvaluationScope(world.instance, outcome.state), outcome  # type: ignore[arg-type]
+            world, so_far = interpreter.EvaluationScope(world.instance, outcome.state), outcome  # type: ignore[arg-type]
         return world, so_far
 
-    monkeypatch.setattr(meaning, "_for_all", in_some_order)
+    monkeypatch.setattr(interpreter, "_for_all", in_some_order)
     accepted = 0
     for seed in seeds:
         text = LoopWriter(seed).spec()

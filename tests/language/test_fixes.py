@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.checker.errors import SpecErrors
-from spectrace.checker.language import load_model
-from spectrace.checker.language.fixes import apply_replacement, suggest_fixes
-from spectrace.checker.source import Source
+from spectrace.base.errors import SpecErrors
+from spectrace.base.source import Source
+from spectrace.language.fixes import apply_replacement, suggest_fixes
+from spectrace.language.load import load_model
 
 SPEC = """protocol counter
 

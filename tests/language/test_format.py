@@ -8,12 +8,11 @@ import pytest
 from hypothesis import strategies as st
 from tried import tried
 
-from spectrace.checker.language import format_text, parse
-from spectrace.checker.language import syntax as s
-from spectrace.checker.language.format import format_tree
-from spectrace.checker.language.parse import parse_all
-from spectrace.checker.language.pretty import WIDTH
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.language import syntax as s
+from spectrace.language.format import format_text, format_tree
+from spectrace.language.parse import parse, parse_all
+from spectrace.language.pretty import WIDTH
 
 from . import trees
 

@@ -8,15 +8,15 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.conformance.records.versions import load_stored_model
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.editor.completion import complete
-from spectrace.checker.editor.document import Document
-from spectrace.checker.editor.renaming import rename
-from spectrace.checker.editor.specs import Specs
-from spectrace.checker.errors import SpecErrors
-from spectrace.checker.library import shipped_modules
-from spectrace.checker.source import Span
+from spectrace.base.errors import SpecErrors
+from spectrace.base.source import Span
+from spectrace.base.spec_files import shipped_modules
+from spectrace.conformance.records.versions import load_stored_model
+from spectrace.core.semantics.initial import initial_states
+from spectrace.tools.lsp.completion import complete
+from spectrace.tools.lsp.document import Document
+from spectrace.tools.lsp.renaming import rename
+from spectrace.tools.lsp.specs import Specs
 
 STACK = """protocol stack
 sort Item

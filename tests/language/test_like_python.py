@@ -4,10 +4,10 @@ from itertools import product
 
 import pytest
 
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.meaning import EvaluationScope, evaluate
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.language.load import load_model
 
 
 @pytest.mark.parametrize(

@@ -9,11 +9,11 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checker.core.bind import bind
-from spectrace.checker.errors import BindError, SpecErrors
-from spectrace.checker.language import load_model
-from spectrace.checker.language.format import format_text
-from spectrace.checker.source import Source
+from spectrace.base.errors import BindError, SpecErrors
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.language.format import format_text
+from spectrace.language.load import load_model
 
 HEAD = "protocol long\nvar x: 0..3 = 0\naction A\n    x := 1\nterminal: true\n"
 
@@ -47,14 +47,14 @@ def test_a_long_chain_of_definitions_is_refused() -> None:
 def test_a_text_that_is_not_a_spec(monkeypatch: pytest.MonkeyPatch) -> None:
     """A log that is given as a spec: the front end stops after a hundred errors, and calls the parser few times."""
     read = Counter[str]()
-    run = import_module("spectrace.checker.language.parse").run
+    run = import_module("spectrace.language.parse").run
 
     def counted(text: str, start: str = "start") -> Any:
         read["times"] += 1
         return run(text, start)
 
-    monkeypatch.setattr(import_module("spectrace.checker.language.parse"), "run", counted)
-    monkeypatch.setattr("spectrace.checker.language.recover.run", counted)
+    monkeypatch.setattr(import_module("spectrace.language.parse"), "run", counted)
+    monkeypatch.setattr("spectrace.language.recover.run", counted)
     lines = [f"2031-04-05 07:{i % 60:02} server {i % 5}: vote granted, term={i}" for i in range(20_000)]
     with pytest.raises(SpecErrors) as raised:
         load_model(Source("server.log", "\n".join(lines)))

@@ -12,9 +12,9 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.checker.errors import CODES, SpecErrors
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.errors import CODES, SpecErrors
+from spectrace.base.source import Source
+from spectrace.language.load import load_model
 
 MISTAKES = sorted((Path(__file__).parent / "mistakes").glob("*.spec"))
 

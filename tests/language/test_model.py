@@ -6,15 +6,15 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.core import ir
-from spectrace.checker.core.model import Model, Receive
-from spectrace.checker.core.operators import CALLS
-from spectrace.checker.core.types import BOOL, INT, BagOf, Enum, Int, MapOf, Option, Record, Seq, Set, Sort
-from spectrace.checker.core.values import Bag
-from spectrace.checker.errors import SpecErrors
-from spectrace.checker.language import load_model, parse_expr_in
-from spectrace.checker.language.resolve import RESERVED
-from spectrace.checker.source import Source
+from spectrace.base.errors import SpecErrors
+from spectrace.base.source import Source
+from spectrace.core.typed import ir
+from spectrace.core.typed.model import Model, Receive
+from spectrace.core.typed.operators import CALLS
+from spectrace.core.typed.types import BOOL, INT, BagOf, Enum, Int, MapOf, Option, Record, Seq, Set, Sort
+from spectrace.core.typed.values import Bag
+from spectrace.language.load import load_model, parse_expr_in
+from spectrace.language.resolve import RESERVED
 
 NODE, SELF = Sort("Node"), ir.Local(Sort("Node"), "self")
 HEAD = """

@@ -12,14 +12,14 @@ import pytest
 from lark import Lark
 from lark.exceptions import UnexpectedInput
 
-from spectrace.checker.errors import SpecErrors
-from spectrace.checker.language import load_model
-from spectrace.checker.language import syntax as s
-from spectrace.checker.language.building import Builder
-from spectrace.checker.language.lalr import parser, tables
-from spectrace.checker.language.layout import BadIndent, IndentationLayout
-from spectrace.checker.library import shipped_specs
-from spectrace.checker.source import Source
+from spectrace.base.errors import SpecErrors
+from spectrace.base.source import Source
+from spectrace.base.spec_files import shipped_specs
+from spectrace.language import syntax as s
+from spectrace.language.building import Builder
+from spectrace.language.lalr import parser, tables
+from spectrace.language.layout import BadIndent, IndentationLayout
+from spectrace.language.load import load_model
 
 TEXTS = [
     "assume a inb orc\n",  # where no name is expected, a keyword may be the start of a word

@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.language.parse import Parsed, parse_all
-from spectrace.checker.language.parts import parse_parts
-from spectrace.checker.language.syntax import Node
-from spectrace.checker.library import shipped_specs
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.base.spec_files import shipped_specs
+from spectrace.language.parse import Parsed, parse_all
+from spectrace.language.parts import parse_parts
+from spectrace.language.syntax import Node
 
 MISTAKES = sorted(Path(__file__).parent.glob("mistakes/*.spec"))
 LARGE = [shipped_specs()[name] for name in ("raft", "transaction", "zookeeper")]

@@ -7,11 +7,11 @@ from collections.abc import Callable
 
 import pytest
 
-from spectrace.checker.core.model import Model
-from spectrace.checker.errors import SpecErrors
-from spectrace.checker.language import load_model
-from spectrace.checker.language.format import format_text
-from spectrace.checker.source import Source, decode_text
+from spectrace.base.errors import SpecErrors
+from spectrace.base.source import Source, decode_text
+from spectrace.core.typed.model import Model
+from spectrace.language.format import format_text
+from spectrace.language.load import load_model
 
 TYPED = """protocol pump
     "A pump - with \\"words\\" in no quotes."

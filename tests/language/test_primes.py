@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 import spectrace
-from spectrace.checker.core.bind import bind
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.language.load import load_model
 
 SPEC = """protocol primes
 sort A

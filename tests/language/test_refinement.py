@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.checker.core import types
-from spectrace.checker.core.bind import bind
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import BoundRefinement
-from spectrace.checker.core.refinement import map_state
-from spectrace.checker.errors import SpecErrors
-from spectrace.checker.language import load_model
-from spectrace.checker.source import Source
+from spectrace.base.errors import SpecErrors
+from spectrace.base.source import Source
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.refinement import map_state
+from spectrace.core.typed import types
+from spectrace.core.typed.instance import BoundRefinement
+from spectrace.language.load import load_model
 
 SEAT = """
 protocol seat

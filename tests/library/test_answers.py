@@ -18,7 +18,7 @@ import pytest
 from called import HERE, REPO
 
 import spectrace
-from spectrace.checker.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.cli import run as command_line
 
 SPECS = HERE / "specs"
@@ -119,7 +119,7 @@ def test_proofs_have_pictures(copy_spec: Path) -> None:
 @pytest.mark.parametrize("limit", [TimeLimitExceeded, MemoryLimitExceeded])
 @pytest.mark.parametrize("where", ["reduction.explore.forgetting", "stepping.scenarios.judge"])
 def test_a_limit_outside_the_search_is_no_error(where: str, limit: Any, copy_spec: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(f"spectrace.checker.{where}", Mock(side_effect=limit))
+    monkeypatch.setattr(f"spectrace.{where}", Mock(side_effect=limit))
     options = {"reduce": True} if where.startswith("reduction") else {"engine": "python"}
     result = spectrace.check(copy_spec, **options)
     assert (result.verdict, result.exit, result.data()["stopped_by"]) == ("unknown", 20, limit.kind)

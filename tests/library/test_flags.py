@@ -10,11 +10,11 @@ import pytest
 from called import REPO
 
 import spectrace
-from spectrace.checker.commands.test import Tests
-from spectrace.checker.commands.validate import Validated
-from spectrace.checker.stepping.session import Explorer
-from spectrace.checker.sweeps.result import Sweep
+from spectrace.checking.test_results import Tests
 from spectrace.cli import COMMANDS, _command
+from spectrace.conformance.api.validate import Validated
+from spectrace.tools.explorer.session import Explorer
+from spectrace.tools.sweeps.result import Sweep
 
 FUNCTIONS = {"explore": "explorer", "list": "shipped"}  # functions with another name than their command
 NO_FUNCTION = {"lsp", "mcp", "completion"}

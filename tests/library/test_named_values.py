@@ -7,7 +7,7 @@ import pickle
 import pytest
 
 import spectrace
-from spectrace.checker.report import named_values
+from spectrace.report import named_values
 
 SPEC = """
 sort Node

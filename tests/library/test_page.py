@@ -11,7 +11,7 @@ from types import SimpleNamespace
 import pytest
 
 import spectrace
-from spectrace.impl.runtime.store import client
+from spectrace_impl.runtime.store import client
 
 PAGE = Path(__file__).parents[2] / "docs" / "library.md"
 FUNCTIONS = [name for name in spectrace.__all__ if inspect.isfunction(getattr(spectrace, name))]

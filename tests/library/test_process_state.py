@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker import deadline, thread_stack
+from spectrace.base import deadline, thread_stack
 
 
 def depth_left() -> int:

@@ -10,8 +10,8 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 import spectrace
-from spectrace.checker.deadline import TimeLimitExceeded
-from spectrace.checker.engines.smt.lock import using_z3
+from spectrace.base.deadline import TimeLimitExceeded
+from spectrace.engines.smt.lock import using_z3
 
 PROGRAM = """
 import gc

@@ -32,7 +32,7 @@ instance wrong: Client = 2, careful = false
 instance large: Client = 3, slow
 """
 CACHE = os.environ.get("XDG_CACHE_HOME") or str(Path.home() / ".cache")
-ON = "[pytest]\naddopts = -p spectrace.pytest_plugin --strict-markers\n"
+ON = "[pytest]\naddopts = -p spectrace.tools.pytest_plugin --strict-markers\n"
 
 
 @pytest.fixture(scope="module", autouse=True)

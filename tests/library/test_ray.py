@@ -15,13 +15,13 @@ import pytest
 
 import spectrace
 from spectrace import Mistake
-from spectrace.checker.distributed import calls
-from spectrace.checker.distributed.__main__ import main
-from spectrace.checker.distributed.calls import CallPool, RemoteCall
-from spectrace.checker.distributed.cluster import RayCluster, _short_folder
-from spectrace.checker.distributed.sent import deserialize
-from spectrace.checker.distributed.worker import WorkerTask
-from spectrace.checker.engines.native.run import Exploration
+from spectrace.checking.distributed import calls
+from spectrace.checking.distributed.__main__ import main
+from spectrace.checking.distributed.calls import CallPool, RemoteCall
+from spectrace.checking.distributed.cluster import RayCluster, _short_folder
+from spectrace.checking.distributed.serialization import deserialize
+from spectrace.checking.distributed.worker import WorkerTask
+from spectrace.engines.native.run import Exploration
 
 
 @pytest.mark.parametrize("address", ["", "here", "10.0.0.1", "ray://127.0.0.1:10001", ":6379", "127.0.0.1:x"])

@@ -14,12 +14,12 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checker.core.operators.table import advance_name_counter, fresh_name
-from spectrace.checker.core.sequences import common_prefix_length, record_prefix
-from spectrace.checker.engines.python.library import elements
-from spectrace.checker.files import replace
-from spectrace.checker.language.parse import parse
-from spectrace.checker.source import Source
+from spectrace.base.files import replace
+from spectrace.base.source import Source
+from spectrace.core.typed.operators.table import advance_name_counter, fresh_name
+from spectrace.core.typed.sequences import common_prefix_length, record_prefix
+from spectrace.engines.python.helpers import elements
+from spectrace.language.parse import parse
 
 COUNTER = """protocol counter
 var x: 0..{top} = 0

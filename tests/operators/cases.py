@@ -12,11 +12,11 @@ from itertools import islice, pairwise, product
 from random import Random
 from typing import Any
 
-from spectrace.checker.core.ir import Const, Expr, Read
-from spectrace.checker.core.operators import TABLE, OperatorRow
-from spectrace.checker.core.subtyping import TypeMismatch
-from spectrace.checker.core.typed import build, elem_type, fit
-from spectrace.checker.core.types import (
+from spectrace.core.typed.build import build, elem_type, fit
+from spectrace.core.typed.ir import Const, Expr, Read
+from spectrace.core.typed.operators import TABLE, OperatorRow
+from spectrace.core.typed.subtyping import TypeMismatch
+from spectrace.core.typed.types import (
     BOOL,
     BagOf,
     Infinite,

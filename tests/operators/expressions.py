@@ -9,11 +9,11 @@ from __future__ import annotations
 from random import Random
 from typing import Any
 
-from spectrace.checker.core.ir import Const, Expr, Fit, Fold, If, Let, Local, Mapping, Quant, Read, SetOf
-from spectrace.checker.core.operators.table import FALSE, TRUE, apply, fresh_name, number
-from spectrace.checker.core.subtyping import join, max_elements, result_set_type
-from spectrace.checker.core.typed import build, elem_type, fit
-from spectrace.checker.core.types import BOOL, BagOf, Int, MapOf, Option, Record, Seq, Set, Sort, Type, card, values
+from spectrace.core.typed.build import build, elem_type, fit
+from spectrace.core.typed.ir import Const, Expr, Fit, Fold, If, Let, Local, Mapping, Quant, Read, SetOf
+from spectrace.core.typed.operators.table import FALSE, TRUE, apply, fresh_name, number
+from spectrace.core.typed.subtyping import join, max_elements, result_set_type
+from spectrace.core.typed.types import BOOL, BagOf, Int, MapOf, Option, Record, Seq, Set, Sort, Type, card, values
 
 from .domains import COLOUR
 

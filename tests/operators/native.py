@@ -8,17 +8,17 @@ from typing import Any
 
 import numpy as np
 
-from spectrace.checker.core.ir import Expr
-from spectrace.checker.core.layout import layout
-from spectrace.checker.core.packing import state_layout
-from spectrace.checker.core.types import Type
-from spectrace.checker.engines.native.codegen.costs import CostModel
-from spectrace.checker.engines.native.codegen.emit import DECLARATIONS, FunctionBuilder
-from spectrace.checker.engines.native.codegen.expressions import ExpressionEmitter
-from spectrace.checker.engines.native.codegen.module import ModuleBuilder
-from spectrace.checker.engines.native.codegen.operands import Mem, Val
-from spectrace.checker.engines.native.jit.machine import compile_ir
-from spectrace.checker.engines.native.jit.machine import create_engine as engine
+from spectrace.core.lower.layout import layout
+from spectrace.core.lower.packing import state_layout
+from spectrace.core.typed.ir import Expr
+from spectrace.core.typed.types import Type
+from spectrace.engines.native.codegen.costs import CostModel
+from spectrace.engines.native.codegen.emit import DECLARATIONS, FunctionBuilder
+from spectrace.engines.native.codegen.expressions import ExpressionEmitter
+from spectrace.engines.native.codegen.module import ModuleBuilder
+from spectrace.engines.native.codegen.operands import Mem, Val
+from spectrace.engines.native.jit.machine import compile_ir
+from spectrace.engines.native.jit.machine import create_engine as engine
 
 Rows = list[dict[str, Any]]
 

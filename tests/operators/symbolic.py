@@ -14,11 +14,11 @@ from typing import Any
 
 import z3
 
-from spectrace.checker.core.types import BagOf, Bool, MapOf, Option, Record, Seq, Set, Tuple, Type, Union, card, children
-from spectrace.checker.core.values import Bag, Value
-from spectrace.checker.engines.smt import direct
-from spectrace.checker.engines.smt.bits import Bit
-from spectrace.checker.engines.smt.terms import Mask, is_flat, plain
+from spectrace.core.typed.types import BagOf, Bool, MapOf, Option, Record, Seq, Set, Tuple, Type, Union, card, children
+from spectrace.core.typed.values import Bag, Value
+from spectrace.engines.smt import direct
+from spectrace.engines.smt.bits import Bit
+from spectrace.engines.smt.terms import Mask, is_flat, plain
 
 from .domains import pool
 

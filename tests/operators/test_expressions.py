@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.checker.core.ir import Node
+from spectrace.core.typed.ir import Node
 
 from .cases import MORE, Case
 from .expressions import STATE, expression

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from spectrace.checker.core.ir import Fit, Read
-from spectrace.checker.core.types import show
+from spectrace.core.typed.ir import Fit, Read
+from spectrace.core.typed.types import show
 
 from .cases import FITS, Case
 from .test_rows import check_cases

@@ -13,14 +13,14 @@ from typing import Any
 
 import pytest
 
-from spectrace.checker.core.ir import Apply, Expr, If
-from spectrace.checker.core.lower import Lowering
-from spectrace.checker.core.meaning import EvaluationError, EvaluationScope, evaluate
-from spectrace.checker.core.operators import TABLE
-from spectrace.checker.core.operators.table import FALSE, TRUE
-from spectrace.checker.core.packing import pack
-from spectrace.checker.core.types import Type, is_member, show
-from spectrace.checker.engines.smt.expr import FiniteExpressions
+from spectrace.core.lower.lowering import Lowering
+from spectrace.core.lower.packing import pack
+from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
+from spectrace.core.typed.ir import Apply, Expr, If
+from spectrace.core.typed.operators import TABLE
+from spectrace.core.typed.operators.table import FALSE, TRUE
+from spectrace.core.typed.types import Type, is_member, show
+from spectrace.engines.smt.expr import FiniteExpressions
 
 from .cases import MORE, ROWS, Case, cases
 from .native import Batch, Rows

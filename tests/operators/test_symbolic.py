@@ -7,8 +7,8 @@ from random import Random
 import pytest
 import z3
 
-from spectrace.checker.core.types import BOOL, Type, card, show, values
-from spectrace.checker.engines.smt.values import SymbolicOperations
+from spectrace.core.typed.types import BOOL, Type, card, show, values
+from spectrace.engines.smt.values import SymbolicOperations
 
 from .domains import TYPES, pool
 from .symbolic import Columns, unknowns

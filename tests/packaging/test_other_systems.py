@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from called import REPO, environment
 
-from spectrace.checker.engines.native.kernels import kernel_code
+from spectrace.engines.native.kernels import kernel_code
 
 WITHOUT_POSIX = """
 import signal, sys

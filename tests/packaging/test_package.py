@@ -25,7 +25,7 @@ def python(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture
 def repository(tmp_path: Path) -> Path:
     """A user's repository whose modules have the names of ours or of the standard library's.  Importing one fails."""
-    for name in ("checker/__init__.py", "impl/__init__.py", "specs/__init__.py", "types.py", "typing.py"):
+    for name in ("checker/__init__.py", "impl/spectrace_impl/__init__.py", "specs/__init__.py", "types.py", "typing.py"):
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(THEIRS)
     (tmp_path / "lock.spec").write_text(SPEC)
@@ -38,22 +38,22 @@ def run_in(command: list[object], folder: Path, **variables: str) -> subprocess.
 
 
 def test_other_tests_run_the_checkout() -> None:
-    assert [Path(folder).resolve() for folder in spectrace.__path__] == [installed.ROOT / "spectrace"]
+    assert [Path(folder).resolve() for folder in spectrace.__path__] == [installed.ROOT / "checker" / "spectrace"]
 
 
 def test_one_package(python: Path) -> None:
-    """Whatever is installed lies in `spectrace`, except for the .pth file that makes `import checker` work."""
+    """Whatever is installed lies in our two packages, except for the .pth file that makes `import checker` work."""
     with zipfile.ZipFile(next(python.parents[2].glob("*.whl"))) as wheel:
         names = wheel.namelist()
     tops = {name.split("/")[0] for name in names}
-    assert {top for top in tops if not top.endswith(".dist-info")} == {"spectrace", "spectrace.pth"}
+    assert {top for top in tops if not top.endswith(".dist-info")} == {"spectrace", "spectrace_impl", "spectrace.pth"}
     assert not [name for name in names if name.endswith(".pyc")]
     for name in (
         "py.typed",
-        "checker/core/meaning.py",
+        "core/semantics/interpreter.py",
         "specs/raft/raft.spec",
         "traces/etcd_raft/binding.toml",
-        "checker/language/grammar/expressions.lark",
+        "language/grammar/expressions.lark",
         "docs/guides/prove.md",
     ):
         assert f"spectrace/{name}" in names
@@ -136,9 +136,36 @@ except AttributeError:
 
 
 def test_starting_python_imports_little(python: Path, tmp_path: Path) -> None:
-    """The .pth file runs whenever Python starts, so it may import only two modules of ours."""
+    """The .pth file runs whenever Python starts, so it may import nothing."""
     loaded = run_in([python, "-c", "import sys; print(*sys.modules)"], tmp_path).stdout.split()
     ours = {name for name in loaded if name.startswith("spectrace")}
     without = run_in([python, "-S", "-c", "import sys, site; print(*sys.modules)"], tmp_path).stdout.split()
-    assert ours == {"spectrace", "spectrace.old_name"}
+    assert not ours
     assert {*loaded} - {*without} - ours <= {"sitecustomize", "usercustomize"}
+
+
+def test_the_import_paths_of_earlier_releases(python: Path, tmp_path: Path) -> None:
+    program = """
+import spectrace, spectrace.checker.conformance, spectrace.pytest_plugin
+from spectrace.checker.conformance.records.clients import Entries
+from spectrace.checker.errors import BindError
+from spectrace.impl.raft import PROTOCOL
+from spectrace.impl.runtime.protocol import COMMANDS, Operation, Protocol, Service, Timer
+print(spectrace.checker.conformance.EventLog is spectrace.EventLog, BindError is spectrace.BindError, isinstance(PROTOCOL, Protocol))
+"""
+    done = run_in([python, "-W", "error", "-c", program], tmp_path)
+    assert done.stdout == "True True True\n", done.stderr
+    done = run_in([python, "-m", "spectrace.checker.distributed", "--help"], tmp_path)
+    assert "ray" in (done.stdout + done.stderr).lower() and "Traceback" not in done.stderr
+
+
+def test_a_users_protocol_in_the_old_place(python: Path, tmp_path: Path) -> None:
+    own = installed.fresh(tmp_path / "own")
+    packages = installed.packages(tmp_path / "own")
+    shutil.copytree(installed.packages(python.parents[1]), packages, dirs_exist_ok=True)
+    (packages / "spectrace" / "impl" / "mine").mkdir(parents=True)
+    module = "from spectrace.impl.runtime.protocol import Protocol\nPROTOCOL = Protocol(sizes={'n': 7})\n"
+    (packages / "spectrace" / "impl" / "mine" / "__init__.py").write_text(module)
+    program = "from spectrace_impl.runtime.protocol import protocol_of; print(protocol_of('mine').sizes)"
+    done = run_in([own, "-c", program], tmp_path)
+    assert done.stdout == "{'n': 7}\n", done.stderr

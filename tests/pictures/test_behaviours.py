@@ -13,11 +13,10 @@ from hypothesis import strategies as st
 from pictured import HOSTILE_TEXTS, Page, behaviour
 
 import spectrace
-from spectrace.checker.report.display import StateChange
-from spectrace.checker.report.pictures import mermaid, plantuml
-from spectrace.checker.report.pictures.formats import FORMATS, render_diagram
-from spectrace.checker.report.pictures.layout import MAX_LINES, DiagramLayout
-from spectrace.checker.report.pictures.text import (
+from spectrace.report.diagrams import mermaid, plantuml
+from spectrace.report.diagrams.formats import FORMATS, render_diagram
+from spectrace.report.diagrams.layout import MAX_LINES, DiagramLayout
+from spectrace.report.diagrams.text import (
     UNSEEN,
     display_width,
     escape_invisible,
@@ -26,6 +25,7 @@ from spectrace.checker.report.pictures.text import (
     truncate_middle,
     wrap_pieces,
 )
+from spectrace.report.display import StateChange
 
 SVG = "{http://www.w3.org/2000/svg}"
 

@@ -15,10 +15,10 @@ import pytest
 from browser import Browser
 from pictured import HOSTILE_TEXTS, behaviour
 
-from spectrace.checker.report.pictures import mermaid, plantuml
-from spectrace.checker.report.pictures.behaviour import Diagram
-from spectrace.checker.report.pictures.page import render_html as page
-from spectrace.checker.report.pictures.text import escape_invisible, isolate_rtl
+from spectrace.report.diagrams import mermaid, plantuml
+from spectrace.report.diagrams.diagram import Diagram
+from spectrace.report.diagrams.page import render_html as page
+from spectrace.report.diagrams.text import escape_invisible, isolate_rtl
 
 pytestmark = pytest.mark.slow
 

@@ -10,9 +10,9 @@ from browser import Browser
 from pictured import HOSTILE_TEXTS
 
 import spectrace
-from spectrace.checker.report.pictures.text import escape_invisible, isolate_rtl
-from spectrace.checker.stepping.server import ExplorerServer
-from spectrace.checker.stepping.session import Explorer
+from spectrace.report.diagrams.text import escape_invisible, isolate_rtl
+from spectrace.tools.explorer.server import ExplorerServer
+from spectrace.tools.explorer.session import Explorer
 
 pytestmark = pytest.mark.slow
 

@@ -15,11 +15,11 @@ from browser import Browser
 from pictured import HOSTILE_TEXTS, Page
 
 import spectrace
-from spectrace.checker.report.graph import GraphDrawing, GraphEdge, GraphNode, InstanceGraph
-from spectrace.checker.report.pictures import states
-from spectrace.checker.report.pictures.layout import LANE_CELL
-from spectrace.checker.report.pictures.states import ROW, GraphLayout
-from spectrace.checker.report.pictures.text import display_width
+from spectrace.report.diagrams import state_graph
+from spectrace.report.diagrams.layout import LANE_CELL
+from spectrace.report.diagrams.state_graph import ROW, GraphLayout
+from spectrace.report.diagrams.text import display_width
+from spectrace.report.graph import GraphDrawing, GraphEdge, GraphNode, InstanceGraph
 
 
 def drawing(n: int, seed: int = 1, texts: tuple[str, ...] = ("x = 1",)) -> GraphDrawing:
@@ -78,10 +78,10 @@ def test_labels_tell_states_apart() -> None:
 
 def test_texts_are_escaped() -> None:
     plain, nasty = drawing(20), drawing(20, texts=HOSTILE_TEXTS)
-    ElementTree.fromstring(states.render_graph_svg(nasty))
-    tags = [[t for t, _ in Page(states.render_graph_html(d)).tags if t not in ("text", "tspan")] for d in (plain, nasty)]
+    ElementTree.fromstring(state_graph.render_graph_svg(nasty))
+    tags = [[t for t, _ in Page(state_graph.render_graph_html(d)).tags if t not in ("text", "tspan")] for d in (plain, nasty)]
     assert tags[0] == tags[1]
-    json.loads(Page(states.render_graph_html(nasty)).scripts[0])
+    json.loads(Page(state_graph.render_graph_html(nasty)).scripts[0])
 
 
 def test_a_graph_of_the_library() -> None:

@@ -11,10 +11,10 @@ import re
 import pytest
 
 import spectrace
-from spectrace.checker.language import load_model
-from spectrace.checker.library import shipped_specs
-from spectrace.checker.source import Source
-from spectrace.checker.verdict import Verdict
+from spectrace.base.source import Source
+from spectrace.base.spec_files import shipped_specs
+from spectrace.engines.results import Verdict
+from spectrace.language.load import load_model
 
 MENTIONS_COMMITMENT = re.compile(r"^[^#\n]*\b(acknowledged|agreed|chosen|committed|decided|decision|delivered)\b", re.M)
 EXEMPT = {

@@ -17,14 +17,14 @@ from shipped import load as model
 
 import spectrace
 from spectrace import Result, Verdict
-from spectrace.checker.core.model import InstanceDecl
-from spectrace.checker.engines.native import refinement
-from spectrace.checker.engines.native.liveness import abstract_fairness
-from spectrace.checker.engines.native.liveness import endless as native
-from spectrace.checker.engines.native.run import Exploration
-from spectrace.checker.engines.python import endless as python
-from spectrace.checker.engines.python import refinement as steps
-from spectrace.checker.engines.python.explore import ReferenceSearch, state_key
+from spectrace.core.typed.model import InstanceDecl
+from spectrace.engines.native import refinement
+from spectrace.engines.native.liveness import abstract_fairness
+from spectrace.engines.native.liveness import properties as native
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.python import liveness as python
+from spectrace.engines.python import refinement as steps
+from spectrace.engines.python.explore import ReferenceSearch, state_key
 
 SPECS = Path(__file__).resolve().parents[2] / "specs"
 NAMES = sorted(p.name for p in SPECS.iterdir() if (p / f"{p.name}.spec").is_file())  # `modules` has parts of specs

@@ -12,11 +12,11 @@ import pytest
 from archives import DATA, unpack
 
 from spectrace import load
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import validate_record
-from spectrace.checker.conformance.records.versions import load_stored_model, texts_of_format_0
-from spectrace.impl.runtime.cluster import launch
-from spectrace.impl.runtime.plan import make_plan
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.records.record import validate_record
+from spectrace.conformance.records.versions import load_stored_model, texts_of_format_0
+from spectrace_impl.runtime.cluster import launch
+from spectrace_impl.runtime.plan import make_plan
 
 FORGET = ("lock_server", "two_phase_commit")  # their instances have no crashes, so what a restart forgets may violate a property
 QUICK_FOLDERS = ("killed_raft", "v1_raft")
@@ -69,6 +69,6 @@ def test_a_shipped_spec_may_change(tmp_path: Path, monkeypatch: pytest.MonkeyPat
     changed = tmp_path / "paxos" / "paxos.spec"
     changed.parent.mkdir()
     changed.write_text(text.replace("promised", "pledged"))
-    monkeypatch.setattr("spectrace.checker.library.shipped_folder", lambda: tmp_path)
+    monkeypatch.setattr("spectrace.base.spec_files.shipped_folder", lambda: tmp_path)
     test_records_are_accepted(DATA / "records" / "paxos.ndjson.gz")
     goes_on("killed_paxos", tmp_path)

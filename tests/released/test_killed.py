@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from spectrace import load
-from spectrace.checker.conformance.logs.lines import Log
-from spectrace.checker.conformance.records.record import RecordResult, validate_record
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.records.record import RecordResult, validate_record
 
 DATA = Path(__file__).parent / "data" / "killed"
 

@@ -9,7 +9,7 @@ import pytest
 from archives import unpack
 
 import spectrace
-from spectrace.checker.distributed.copies import repartition
+from spectrace.checking.distributed.copies import repartition
 
 SPECS = Path(__file__).parent / "specs"
 

@@ -11,9 +11,9 @@ import pytest
 
 import spectrace
 from spectrace import cli
-from spectrace.checker.engines.replay import outcomes
-from spectrace.checker.stepping.session import Explorer
-from spectrace.checker.stepping.terminal import run_terminal
+from spectrace.engines.replay import outcomes
+from spectrace.tools.explorer.session import Explorer
+from spectrace.tools.explorer.terminal import run_terminal
 
 TRACES = Path(__file__).parents[2] / "traces"
 

@@ -43,4 +43,4 @@ def command(*args: object) -> list[str]:
 
 
 def environment() -> dict[str, str]:
-    return {**os.environ, "PYTHONPATH": str(REPO)}
+    return {**os.environ, "PYTHONPATH": os.pathsep.join([str(REPO / "checker"), str(REPO / "impl")])}

@@ -5,13 +5,13 @@ It shares only the definitions of steps and of fairness conditions with the engi
 
 from __future__ import annotations
 
-from spectrace.checker.core.initial import initial_states
-from spectrace.checker.core.instance import Instance
-from spectrace.checker.core.liveness import conditions_met, quantifier_cases
-from spectrace.checker.core.meaning import EvaluationScope, State, evaluate, successors
-from spectrace.checker.core.model import Temporal
-from spectrace.checker.report.named_values import strip_names
-from spectrace.checker.verdict import Trace
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import EvaluationScope, State, evaluate, successors
+from spectrace.core.semantics.liveness import conditions_met, quantifier_cases
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.model import Temporal
+from spectrace.engines.results import Trace
+from spectrace.report.named_values import strip_names
 
 
 def is_counterexample(instance: Instance, t: Temporal, trace: Trace) -> bool:

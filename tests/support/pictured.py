@@ -5,8 +5,8 @@ from __future__ import annotations
 import random
 from html.parser import HTMLParser
 
-from spectrace.checker.report.display import StateChange
-from spectrace.checker.report.pictures.behaviour import Diagram, DrawnStep, TakenMessage, TraceEvent
+from spectrace.report.diagrams.diagram import Diagram, DrawnStep, TakenMessage, TraceEvent
+from spectrace.report.display import StateChange
 
 HOSTILE_TEXTS = (
     *(

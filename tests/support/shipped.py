@@ -5,9 +5,9 @@ from __future__ import annotations
 from functools import cache
 
 import spectrace
-from spectrace.checker.caching.cache import lock_entry
-from spectrace.checker.core.model import Model
-from spectrace.checker.library import shipped_specs
+from spectrace.base.cache import lock_entry
+from spectrace.base.spec_files import shipped_specs
+from spectrace.core.typed.model import Model
 
 NAMES = frozenset(shipped_specs())
 

@@ -12,9 +12,9 @@ import pytest
 import typer
 
 import spectrace
-from spectrace.checker.sweeps.plan import SweepPlan, kind_of, read_plan
 from spectrace.cli import app
-from spectrace.measured import MEASURED
+from spectrace.tools.sweeps.plan import SweepPlan, kind_of, read_plan
+from spectrace.tools.sweeps.registry import MEASURED
 
 MANY_MISTAKES = """\
 tim_limit = "3s"

@@ -17,12 +17,12 @@ from called import command, environment
 
 import spectrace
 from spectrace import cli
-from spectrace.checker.commands.sweep import command_line_of
-from spectrace.checker.sweeps import pool
-from spectrace.checker.sweeps.kind import SweepRun
-from spectrace.checker.sweeps.plan import read_plan
-from spectrace.checker.sweeps.store import RunStore, is_done
-from spectrace.checker.sweeps.worker import measure_run
+from spectrace.tools.sweeps import pool
+from spectrace.tools.sweeps.api import command_line_of
+from spectrace.tools.sweeps.kind import SweepRun
+from spectrace.tools.sweeps.plan import read_plan
+from spectrace.tools.sweeps.store import RunStore, is_done
+from spectrace.tools.sweeps.worker import measure_run
 
 PYTHON_RUN = {"spec": "two_phase_commit", "engine": "python"}  # compiles nothing
 
@@ -128,7 +128,7 @@ def test_a_higher_limit_repeats_runs_that_hit_the_old_one(in_process: None, tmp_
 def test_a_run_that_kills_its_process_is_a_row(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     """The first run kills its worker, the second hangs beyond its time limit, and the third still runs."""
     broken = """
-from spectrace.checker.sweeps import worker
+from spectrace.tools.sweeps import worker
 import os, signal, time
 def measured(model, run):
     if run.repetition == 1:

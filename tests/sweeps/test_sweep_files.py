@@ -12,9 +12,9 @@ from xml.etree import ElementTree
 import pytest
 
 import spectrace
-from spectrace.checker.sweeps.plan import read_plan
-from spectrace.checker.sweeps.plots import _power, collect_series, draw
-from spectrace.checker.sweeps.result import Sweep
+from spectrace.tools.sweeps.plan import read_plan
+from spectrace.tools.sweeps.plots import _power, collect_series, draw
+from spectrace.tools.sweeps.result import Sweep
 
 FORMULA = '=HYPERLINK("http://a")'
 MARKUP = "<script>alert(1)</script> & $x^2$"
@@ -116,7 +116,7 @@ def test_a_page(sweep: Sweep, tmp_path: Path) -> None:
 def test_files_that_cannot_be_written(sweep: Sweep, monkeypatch: pytest.MonkeyPatch) -> None:
     with pytest.raises(spectrace.Mistake, match=r"a\.xls: the ending says what to write"):
         sweep.save("a.xls")
-    monkeypatch.setattr("spectrace.checker.sweeps.plots.find_spec", lambda name: None)
+    monkeypatch.setattr("spectrace.tools.sweeps.plots.find_spec", lambda name: None)
     with pytest.raises(spectrace.Mistake, match="plots need matplotlib"):
         sweep.save("a.svg")
     sweep.plan.plots = []

@@ -6,8 +6,8 @@ import json
 from pathlib import Path
 
 import spectrace
-from spectrace.checker.commands.validate import validate
-from spectrace.checker.report.trace import read_itf, states_from_itf
+from spectrace.conformance.api.validate import validate
+from spectrace.report.trace import read_itf, states_from_itf
 
 HERE = Path(__file__).parent
 

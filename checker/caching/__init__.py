@@ -1,1 +1,0 @@
-"""What is kept between runs: the cache on disk, and the names under which engines store their code."""

@@ -1,0 +1,103 @@
+"""`check --crosscheck`: evaluates a sample of the reachable states with the solver's terms and with the machine code.
+
+Each operator has an implementation for both, so a bug in one shows as a disagreement.
+"""
+
+from __future__ import annotations
+
+import time
+
+from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline, seconds_left
+from spectrace.base.errors import UnsupportedError
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.renaming import rename_identities
+from spectrace.core.typed.symmetry import display_names, fixed_identities
+from spectrace.engines.results import Limits, State
+from spectrace.engines.smt.lock import using_z3
+from spectrace.report import text as report
+from spectrace.report.crosscheck import CrossCheck
+from spectrace.sizing.exploring import explore_with
+
+SAMPLE, EXPLORED = 200, 200_000  # how many states are compared; how many are explored to sample them from
+ENCODING_SECONDS = 5.0  # for building the solver's terms
+SECONDS = 10.0  # for the whole comparison
+
+
+def crosscheck(instance: Instance) -> CrossCheck:
+    """Compares the engines on a sample of the reachable states."""
+    with using_z3():
+        return _crosscheck(instance)
+
+
+def _crosscheck(instance: Instance) -> CrossCheck:
+    from spectrace.engines.smt.terms import TooLarge
+
+    started = time.perf_counter()
+    found = CrossCheck()
+    end = started + SECONDS
+    try:
+        with enforce_deadline(end):
+            _compare(instance, found, end)
+    except TimeLimitExceeded:
+        if not found.states:
+            found.why_not = f"{report.format_seconds(SECONDS)} were not enough to write it for the solver and to judge one state"
+    except TooLarge as why:
+        found.why_not = f"the solver cannot represent this instance: {why}"
+    except UnsupportedError as why:
+        found.why_not = str(why)
+    found.seconds = time.perf_counter() - started
+    return found
+
+
+def _compare(instance: Instance, found: CrossCheck, end: float) -> None:
+    from spectrace.engines.native.evaluator import NativeEvaluator as Native
+    from spectrace.engines.native.evaluator import sample_states
+    from spectrace.engines.smt.evaluator import NotAState
+    from spectrace.engines.smt.evaluator import SymbolicEvaluator as Solver
+
+    solver = Solver(instance, time.perf_counter() + ENCODING_SECONDS)
+    program, actions = solver.template.program, solver.actions
+    found.properties = len({p.name for p in program.predicates[: solver.predicates]})
+    found.actions, found.left_out = actions, solver.predicates < len(program.predicates) or actions < len(program.actions)
+    if found.left_out and not (found.properties or actions):
+        raise TimeLimitExceeded
+    with explore_with(instance, Limits(max_states=EXPLORED, time_limit=seconds_left(end)), False) as (exploration, result):
+        states = list(sample_states(exploration, result.distinct_states, SAMPLE))
+        found.chosen = len(states)
+        if not states and result.stopped_by:
+            found.why_not = "there was no time, or no memory, to explore it"
+            return
+        native = Native(exploration)
+        for state in states:
+            by_native = native(state)
+            try:
+                by_solver = solver(_with_fixed_parameters(instance, state), end)
+            except NotAState:
+                found.states += 1
+                found.disagreements.append(("a reachable state is none to the solver", state))
+                continue
+            found.states += 1
+            for p, a, b in zip(program.predicates, by_native.hits, by_solver.hits, strict=False):
+                what = f"{p.name} {'has no value' if p.kind == 'fault' else 'is hit'}"
+                _note(found, what, a, b, state)
+            if actions:
+                for action, a, b in zip(program.actions, by_native.enabled, by_solver.enabled, strict=True):
+                    _note(found, f"{action.name} is enabled", a, b, state)
+                _note(found, "some action runs into a spec fault", by_native.faulty, by_solver.faulty, state)
+
+
+def _with_fixed_parameters(instance: Instance, state: State) -> State:
+    """A stored state is canonical, so an identity parameter may have another identity there."""
+    if not fixed_identities(instance):
+        return state
+    names = display_names(instance, state)
+    return {variable: rename_identities(value, names) for variable, value in state.items()}
+
+
+def _note(found: CrossCheck, what: str, native: bool, solver: bool, state: State) -> None:
+    if native != solver:
+        said = ("the native code", "the solver") if native else ("the solver", "the native code")
+        found.disagreements.append((f"{what}, says {said[0]}; {said[1]} says no", state))
+
+
+__all__ = ["crosscheck"]

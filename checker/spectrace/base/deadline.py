@@ -1,0 +1,275 @@
+"""Limits on time and memory, for any code in a block.
+
+In the main thread an alarm signal raises `TimeLimitExceeded` or `MemoryLimitExceeded` in the running Python code.  Native searches and solvers have their own
+time-outs; in other threads only those apply.  Blocks can be nested: all limits hold, with one timer.
+
+Where an exception would do harm or be swallowed, it is deferred: the alarm comes again shortly, and
+the end of the block raises what is still deferred.
+"""
+
+from __future__ import annotations
+
+import gc
+import os
+import signal
+import sys
+import threading
+import time
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
+from dataclasses import dataclass
+from inspect import CO_GENERATOR
+from pathlib import Path
+from types import FrameType
+
+from spectrace.base.exits import Error, Exit
+
+RETRY_SECONDS = 0.02  # until the next alarm, if the block goes on after its limit
+DEFER_SECONDS = 0.0005  # until the next alarm, if this one could not raise its exception
+MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
+
+# Python ignores exceptions in these functions (`cb`: in importlib), or wraps them in another.
+SWALLOWING = ("__del__", "cb", "__set_name__")
+REFCOUNTING = ("z3", "llvmlite", "spectrace.engines.smt.direct")  # these do reference counting of C objects
+# Never raise inside these packages.  Python also ignores exceptions in the callbacks of weak references.
+# A module whose import has failed may be impossible to import again.
+PROTECTED = (
+    *REFCOUNTING,
+    *("threading", "multiprocessing", "concurrent", "contextlib", "weakref", "_weakrefset"),
+    *("importlib", "_frozen_importlib", "_frozen_importlib_external"),
+)
+
+
+class TimeLimitExceeded(Error):
+    """A time limit was reached."""
+
+    exit, kind = Exit.UNKNOWN, "time"
+
+    def __init__(self) -> None:
+        super().__init__("the time limit came before there was anything to look at")
+
+    def __reduce__(self) -> tuple[object, ...]:
+        return type(self), ()
+
+
+class MemoryLimitExceeded(Error):
+    """A memory limit was reached."""
+
+    exit, kind = Exit.UNKNOWN, "memory"
+
+    def __init__(self) -> None:
+        super().__init__("the limit on memory came before there was anything to look at")
+
+    def __reduce__(self) -> tuple[object, ...]:
+        return type(self), ()
+
+
+@dataclass(eq=False)
+class BlockLimits:
+    """The limits of one block: a time (of `time.perf_counter`), and a number of bytes."""
+
+    end: float | None
+    memory: int | None
+    owner: FrameType | None  # the function that the block is in
+    deferred: TimeLimitExceeded | MemoryLimitExceeded | None = None
+
+
+ACTIVE_LIMITS: list[BlockLimits] = []  # the limits that hold now, the outermost first
+DEFERRED_INTERRUPTS: list[KeyboardInterrupt] = []
+
+
+def seconds_left(end: float | None) -> float:
+    """Seconds until `end`.  Raises TimeLimitExceeded."""
+    if end is None:
+        return float("inf")
+    found = end - time.perf_counter()
+    if found <= 0:
+        raise TimeLimitExceeded
+    return found
+
+
+def cap_timeout(end: float | None, seconds: float | None) -> float | None:
+    """`seconds` (None: unlimited), capped at the time left until `end`.  Raises TimeLimitExceeded."""
+    rest = seconds_left(end)
+    return seconds if end is None else rest if seconds is None else min(rest, seconds)
+
+
+def enforce_deadline(end: float | None) -> AbstractContextManager[None]:
+    """Raises TimeLimitExceeded in the block at the time `end` (of `time.perf_counter`)."""
+    return enforce_limits(end, None)
+
+
+@contextmanager
+def enforce_limits(end: float | None, memory: int | None) -> Iterator[None]:
+    """Raises TimeLimitExceeded in the block at the time `end`, and Full when the process uses more than `memory` bytes."""
+    seconds_left(end)
+    if (end is None and memory is None) or not _can_set_alarms():
+        yield
+        return
+    watch = BlockLimits(end, memory, _owner_of_block())
+    with _handling_alarms():
+        ACTIVE_LIMITS.append(watch)
+        try:
+            _set_timer()
+            yield
+        finally:  # An alarm may come between any two lines.  It raises nothing here, because contextlib is protected.
+            ACTIVE_LIMITS.remove(watch)
+            _raise_deferred_interrupt()
+    if watch.deferred:
+        raise watch.deferred
+
+
+def _owner_of_block() -> FrameType | None:
+    """The innermost frame that stays on the stack while a block that is being entered runs."""
+    for frame in _callers(sys._getframe(1)):
+        is_generator = frame.f_code.co_flags & CO_GENERATOR
+        if not is_generator and frame.f_globals.get("__name__") != "contextlib":
+            return frame
+    return None
+
+
+@contextmanager
+def _handling_alarms() -> Iterator[None]:
+    """Borrows the alarm signal and its timer from the calling program."""
+    started = time.perf_counter()
+    borrowed = signal.getsignal(signal.SIGALRM) is _on_alarm
+    delay, interval = (0.0, 0.0) if borrowed else signal.getitimer(signal.ITIMER_REAL)
+    before = signal.signal(signal.SIGALRM, _on_alarm)
+    try:
+        yield
+    finally:
+        _set_timer()  # first cancel the timer if no limit is left: the previous handler might kill the process
+        signal.signal(signal.SIGALRM, before)
+        if delay:
+            rest = delay - (time.perf_counter() - started)
+            signal.setitimer(signal.ITIMER_REAL, max(rest, 0.001), interval)
+
+
+@contextmanager
+def suspend_limits() -> Iterator[None]:
+    """Suspends all limits, for a block that starts processes or threads and has its own timeouts."""
+    if not _can_set_alarms():
+        yield
+        return
+    suspended, ACTIVE_LIMITS[:] = ACTIVE_LIMITS[:], []
+    _set_timer()
+    try:
+        yield
+    finally:
+        ACTIVE_LIMITS[:] = suspended
+        _set_timer()
+
+
+def memory_in_use() -> int:
+    """The memory that the process uses, in bytes; on systems without /proc, the most that it ever used."""
+    with suppress(OSError, ValueError, IndexError):
+        return int(Path("/proc/self/statm").read_text(encoding="ascii").split()[1]) * os.sysconf("SC_PAGE_SIZE")
+    import resource
+
+    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * (1 if sys.platform == "darwin" else 1024)
+
+
+def memory_limit(memory: int | None) -> int | None:
+    """The limit for the process if it may use `memory` bytes more than now."""
+    return None if memory is None else memory + memory_in_use()
+
+
+def _can_set_alarms() -> bool:
+    """Is this the main thread of a system with timers?"""
+    return threading.current_thread() is threading.main_thread() and hasattr(signal, "setitimer")
+
+
+def _set_timer() -> None:
+    """Sets the alarm for the earliest limit, or cancels it if there is none."""
+    waits = [w.end - time.perf_counter() for w in ACTIVE_LIMITS if w.end is not None]
+    waits = [max(x, 0.0001) if x > 0 else RETRY_SECONDS for x in waits]
+    waits += [MEMORY_INTERVAL for w in ACTIVE_LIMITS if w.memory is not None]
+    if DEFERRED_INTERRUPTS or any(w.deferred for w in ACTIVE_LIMITS):
+        waits.append(DEFER_SECONDS)
+    signal.setitimer(signal.ITIMER_REAL, min(waits, default=0), RETRY_SECONDS)
+
+
+@contextmanager
+def interruptible() -> Iterator[None]:
+    """Ctrl-C ends the block even while Python runs a function that would swallow the KeyboardInterrupt."""
+    main = threading.current_thread() is threading.main_thread()
+    if not main or signal.getsignal(signal.SIGINT) is not signal.default_int_handler:
+        yield
+        return
+
+    def interrupt(_: int, frame: FrameType | None) -> None:
+        if not _is_protected(frame, REFCOUNTING):
+            raise KeyboardInterrupt
+        if signal.getsignal(signal.SIGALRM) is not _on_alarm:
+            alarms.enter_context(_handling_alarms())
+        DEFERRED_INTERRUPTS.append(KeyboardInterrupt())
+        _set_timer()
+
+    with ExitStack() as alarms:
+        signal.signal(signal.SIGINT, interrupt)
+        try:
+            yield
+        finally:
+            signal.signal(signal.SIGINT, signal.default_int_handler)
+            _raise_deferred_interrupt()
+
+
+def _raise_deferred_interrupt() -> None:
+    if DEFERRED_INTERRUPTS:
+        DEFERRED_INTERRUPTS.clear()
+        raise KeyboardInterrupt
+
+
+def _on_alarm(_: int, frame: FrameType | None) -> None:
+    if frame is not None and _is_in_handler(frame):
+        return
+    try:
+        if DEFERRED_INTERRUPTS and not _is_protected(frame, REFCOUNTING):
+            _raise_deferred_interrupt()
+        for limits in ACTIVE_LIMITS:
+            error = limits.deferred or _exceeded(limits)
+            limits.deferred = None
+            if error and not _is_protected(frame, PROTECTED, limits.owner):
+                raise error
+            limits.deferred = error
+    finally:
+        _set_timer()
+
+
+def _exceeded(limits: BlockLimits) -> TimeLimitExceeded | MemoryLimitExceeded | None:
+    if limits.end is not None and limits.end <= time.perf_counter():
+        return TimeLimitExceeded()
+    if limits.memory is not None and memory_in_use() > limits.memory:
+        return MemoryLimitExceeded()
+    return None
+
+
+def _is_in_handler(frame: FrameType) -> bool:
+    """Has this alarm interrupted the handler of the one before?"""
+    return any(caller.f_code is _on_alarm.__code__ for caller in _callers(frame))
+
+
+def _is_protected(frame: FrameType | None, packages: tuple[str, ...], owner: FrameType | None = None) -> bool:
+    """Could an exception here leave broken data in one of these packages, or be swallowed?
+
+    The callers of `owner` do not count: the program may call the library during an import."""
+    for caller in _callers(frame):
+        if caller is owner:
+            break
+        module = str(caller.f_globals.get("__name__"))
+        if module in packages or module.partition(".")[0] in packages or _swallows(caller):
+            return True
+    return False
+
+
+def _callers(frame: FrameType | None) -> Iterator[FrameType]:
+    """A frame and all frames that called it."""
+    while frame is not None:
+        yield frame
+        frame = frame.f_back
+
+
+def _swallows(frame: FrameType) -> bool:
+    """Would Python print and ignore an exception of this function?  It also does so for callbacks of the garbage collector."""
+    code = frame.f_code
+    return code.co_name in SWALLOWING or any(getattr(callback, "__code__", None) is code for callback in gc.callbacks)

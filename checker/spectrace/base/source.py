@@ -1,0 +1,112 @@
+"""Source text, and places in it."""
+
+from __future__ import annotations
+
+import codecs
+from dataclasses import field
+from functools import cached_property
+
+from spectrace.base.fast_dataclass import dataclass
+
+MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF32_LE: "utf-32", codecs.BOM_UTF32_BE: "utf-32",
+         codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}  # fmt: skip
+
+
+def decode_text(data: bytes, errors: str = "strict") -> str:
+    """The text of a file: UTF-8, or the encoding that its first bytes show.  errors: as for `bytes.decode`."""
+    known = next((name for mark, name in MARKS.items() if data.startswith(mark)), None)
+    if known is None and b"\0" in data[:64]:  # UTF-16 without a byte order mark: every other byte of Latin text is 0
+        known = "utf-16-le" if data[1:64:2].count(0) > data[:64:2].count(0) else "utf-16-be"
+    return data.decode(known or "utf-8", errors)
+
+
+@dataclass(frozen=True, slots=True)
+class Span:
+    """A part of a file.  Lines and columns count from 1; `end_column` is one past the last character."""
+
+    line: int
+    column: int
+    end_line: int
+    end_column: int
+
+    def __reduce__(self) -> tuple[type[Span], tuple[int, int, int, int]]:
+        """Models hold thousands of spans, and the default for classes with slots is slow."""
+        return Span, (self.line, self.column, self.end_line, self.end_column)
+
+    @property
+    def empty(self) -> bool:
+        """Is it the place of something that is not in the text?"""
+        return (self.line, self.column) == (self.end_line, self.end_column)
+
+    def to(self, other: Span) -> Span:
+        """From the start of this to the end of the other."""
+        return Span(self.line, self.column, other.end_line, other.end_column)
+
+
+MODULE_MARKER = "#| imported module "
+LINES_PER_MODULE = 10_000_000  # the lines of the n-th imported module are numbered from n * LINES_PER_MODULE
+
+
+def unpack_source(name: str, text: str) -> Source:
+    """The inverse of `Source.packed`."""
+    own, *modules = text.split(f"\n{MODULE_MARKER}")
+    found = []
+    for module in modules:
+        path, *lines = module.split("\n")
+        found.append(Source(path, "\n".join(line.removeprefix("#|") for line in lines)))
+    return Source(name, own, tuple(found))
+
+
+def line_name(number: int) -> str:
+    """A line number for messages that name no file."""
+    return str(number) if number < LINES_PER_MODULE else f"{number % LINES_PER_MODULE} of an imported module"
+
+
+@dataclass(frozen=True)
+class Source:
+    """The name and the text of a file.  imported: the modules from which it imports declarations."""
+
+    name: str
+    text: str
+    imported: tuple[Source, ...] = field(default=(), compare=False, repr=False)
+
+    def __getstate__(self) -> dict[str, object]:
+        return vars(self).copy()  # another thread may add `lines` while this one pickles
+
+    @cached_property
+    def lines(self) -> list[str]:
+        """The lines as the parser counts them."""
+        return self.text.split("\n")
+
+    def line(self, number: int) -> str:
+        """The text of a line (from 1), without its end; empty past the end."""
+        if number > LINES_PER_MODULE:
+            there = number // LINES_PER_MODULE - 1
+            return self.imported[there].line(number % LINES_PER_MODULE) if there < len(self.imported) else ""
+        return self.lines[number - 1].rstrip("\r") if 0 < number <= len(self.lines) else ""
+
+    @property
+    def whole(self) -> str:
+        """The text, followed by the texts of all imported modules."""
+        return "\n".join([self.text, *(module.text for module in self.imported)])
+
+    @property
+    def packed(self) -> str:
+        """The text with all imported modules appended as comments: a self-contained form for storing a spec."""
+        found = [self.text]
+        for module in self.imported:
+            found += [MODULE_MARKER + module.name, *(f"#|{line}" for line in module.lines)]
+        return "\n".join(found)
+
+    def place(self, span: Span) -> tuple[Source, Span]:
+        """The file that a span lies in, and the span with that file's own line numbers."""
+        if span.line < LINES_PER_MODULE:
+            return self, span
+        there, up = span.line // LINES_PER_MODULE, span.line // LINES_PER_MODULE * LINES_PER_MODULE
+        return self.imported[there - 1], Span(span.line - up, span.column, span.end_line - up, span.end_column)
+
+    def snippet(self, span: Span) -> str:
+        """The text at a span.  If the span has several lines, only the first, followed by " …"."""
+        if span.line == span.end_line:
+            return self.line(span.line)[span.column - 1 : span.end_column - 1]
+        return self.line(span.line)[span.column - 1 :].rstrip() + " …"

@@ -1,0 +1,276 @@
+"""Reads specs, and writes the files of commands.
+
+SPEC is `-` (standard input), the path of a file, or the name of a shipped protocol.  The shipped file `specs/PROTOCOL/NAME.spec`
+is called PROTOCOL if both names are the same, else PROTOCOL/NAME.
+
+Specs end in `.spec` or `.spectrace`.  Files of PyInstaller and RPM end in `.spec`, too, so in a folder only those that begin with
+`protocol` are specs.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import shlex
+import sys
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import cache
+from pathlib import Path
+
+from spectrace.base.arguments import suggest_name
+from spectrace.base.errors import UsageError
+from spectrace.base.exits import not_a_file, system_error
+from spectrace.base.files import replace
+from spectrace.base.source import Source, decode_text
+
+PACKAGE = Path(__file__).resolve().parent.parent
+# The folder with specs/, docs/ and traces/: the package, or the root of a checkout.
+HERE = PACKAGE if (PACKAGE / "specs").is_dir() else PACKAGE.parent.parent
+ENDINGS = (".spec", ".spectrace")
+SPEC_BEGINNING = re.compile(r"(?:[\s\u200b-\u200f\u2060\ufeff]|#[^\r\n\x0b\x0c\x85\u2028\u2029]*+)*+protocol\b(?!\s*[=(.])")
+MODULES = "modules"  # the folder of shipped specs that others import
+RUN_FILE = ".run.toml"  # the ending of the file beside a spec that says how to run it
+SKIPPED_FOLDERS = ("node_modules", "site-packages", "__pycache__")  # folders of third-party or generated files
+ENVIRONMENT_MARKERS = ("pyvenv.cfg", "conda-meta")  # a folder with one of these is a virtual or conda environment
+TEXT_FOR_PATH = "this is the text of a spec, not the name of its file", "write the text to a file, and pass its path"
+
+
+def shipped_folder() -> Path | None:
+    """The folder of the shipped specs, if there is one."""
+    return HERE / "specs" if (HERE / "specs").is_dir() else None
+
+
+def shipped_specs() -> dict[str, Path]:
+    """All shipped specs by name, sorted."""
+    return dict(_shipped_in(shipped_folder()))
+
+
+@cache
+def _shipped_in(here: Path | None) -> dict[str, Path]:
+    found: dict[str, Path] = {}
+    for path in sorted(here.glob("*/*.spec")) if here else []:
+        folder = path.parent.name
+        if folder == MODULES:
+            continue
+        found[folder if path.stem == folder else f"{folder}/{path.stem}"] = path
+    return found
+
+
+def run_file(spec: str) -> Path | None:
+    """The file beside a spec that says how to run it: timers and sizes, as `spectrace run` and `compare` read them."""
+    path = Path(spec)
+    beside = path.with_name(path.stem + RUN_FILE) if path.name else path
+    return beside if is_named_spec(path) and beside.is_file() else None
+
+
+def shipped_binding(name: str) -> Path | None:
+    """The shipped binding for the logs of a protocol's implementation, if there is one."""
+    path = HERE / "traces" / name / "binding.toml"
+    return path if path.is_file() else None
+
+
+def is_named_spec(path: Path) -> bool:
+    """Does the file have one of the endings of specs?"""
+    return path.suffix.lower() in ENDINGS
+
+
+def find(spec: str) -> Path:
+    """The file of SPEC.  Raises UsageError."""
+    path = Path(spec)
+    try:
+        if path.is_file() or (path.exists() and not path.is_dir()):
+            return path
+    except OSError as why:
+        raise (system_error(why, *TEXT_FOR_PATH) if _is_text(spec) else system_error(why)) from None
+    if _is_text(spec):
+        raise UsageError(*TEXT_FOR_PATH)
+    if path.is_symlink() and not path.exists():
+        raise UsageError(f"{spec} is a link to {path.readlink()}, which is not there") from not_a_file(spec)
+    known = shipped_specs()
+    if found := known.get(spec) or shipped_modules().get(spec):
+        return found
+    if path.is_dir():
+        inside = specs_in(path)
+        hint = f"it has {', '.join(p.name for p in inside)}" if inside else None
+        raise UsageError(f"{spec} is a directory", hint) from not_a_file(spec)
+    raise UsageError(f"no file and no shipped protocol is called `{spec}`", _hint(spec, path, known)) from not_a_file(spec)
+
+
+def _is_text(spec: str) -> bool:
+    """Is this the text of a spec rather than a name?"""
+    return "\n" in spec and SPEC_BEGINNING.match(spec) is not None
+
+
+def find_abstract_spec(of: str, name: str) -> Path | None:
+    """The file of the abstract spec that the spec `of` calls `name`: a path relative to its folder, a spec in that folder, or a
+    shipped one."""
+    folder = Path(of).parent
+    if is_named_spec(Path(name)):
+        return folder / name if (folder / name).is_file() else None
+    return next((p for p in specs_in(folder) if p.stem == name), None) or shipped_specs().get(name) or shipped_modules().get(name)
+
+
+def shipped_modules() -> dict[str, Path]:
+    """The shipped modules by name, sorted."""
+    here = shipped_folder()
+    return {path.stem: path for path in sorted((here / MODULES).glob("*.spec"))} if here else {}
+
+
+def find_module(of: str, name: str) -> Path | None:
+    """The file of the module that the spec `of` imports as `name`: a path relative to its folder, a spec in that folder, or a
+    shipped one."""
+    folder = Path(of).parent
+    if is_named_spec(Path(name)):
+        return folder / name if (folder / name).is_file() else None
+    return next((p for p in specs_in(folder) if p.stem == name), None) or shipped_modules().get(name)
+
+
+def specs_in(folder: Path) -> list[Path]:
+    """The files of a folder that are named like specs, sorted."""
+    try:
+        return sorted(p for p in folder.iterdir() if is_named_spec(p)) if folder.is_dir() else []
+    except OSError:
+        return []
+
+
+def _hint(spec: str, path: Path, known: dict[str, Path]) -> str | None:
+    beside = [str(p) for p in specs_in(path.parent)]
+    for ending in ENDINGS:
+        if f"{spec}{ending}" in beside:
+            return f"did you mean `{spec}{ending}`?"
+    names = [*known, *(n.rsplit("/", 1)[1] for n in known if "/" in n), *beside]
+    shown = ", ".join(known)
+    return suggest_name(spec, names) or (f"shipped are {shown}" if shown else None)
+
+
+@dataclass
+class SpecSelection:
+    """The specs for `test`, and the `.spec` files in the given folders that are not specs."""
+
+    specs: list[str] = field(default_factory=list)
+    others: list[str] = field(default_factory=list)
+
+
+def specs_to_test(specs: list[str]) -> SpecSelection:
+    """The given specs and those below given folders, each once; without any, the shipped ones.  Raises UsageError."""
+    found, known = SpecSelection(), shipped_specs()
+    for spec in specs:
+        if os.path.isdir(spec or os.curdir) and spec not in known:  # unlike Path.is_dir, this never raises
+            inside = list(_below(Path(spec)))
+            ours = [path for path in inside if is_spec(path)]
+            others = [str(path) for path in inside if path not in ours]
+            if not ours:
+                hint = f"{others[0]} does not begin with `protocol`" if others else None
+                raise UsageError(f"{spec} has no specs in it", hint)
+            found.specs += map(str, ours)
+            found.others += others
+        else:
+            if spec != "-":
+                find(spec)
+            found.specs.append(spec)
+    once: dict[str, str] = {}
+    for spec in found.specs or known:
+        once.setdefault(_identity(spec, known), spec)
+    found.specs = list(once.values())
+    if not found.specs:
+        raise UsageError("no specs are shipped with this installation", "name the specs to test")
+    return found
+
+
+def _identity(spec: str, known: dict[str, Path]) -> str:
+    """A key that is equal for two names of the same file."""
+    return spec if spec == "-" else os.path.realpath(known[spec] if spec in known and not os.path.isfile(spec) else spec)
+
+
+def _below(folder: Path) -> Iterator[Path]:
+    """The files below a folder that are named like specs, sorted; without hidden ones and those in environments."""
+    try:
+        inside = sorted(folder.iterdir())
+    except OSError:  # e.g. no permission
+        return
+    for path in inside:
+        if path.name.startswith(".") or path.name in SKIPPED_FOLDERS:
+            continue
+        if path.is_dir():
+            if not path.is_symlink() and not any((path / name).exists() for name in ENVIRONMENT_MARKERS):
+                yield from _below(path)
+        elif is_named_spec(path):
+            yield path
+
+
+def is_spec(path: Path) -> bool:
+    """Is a file that is named like a spec really one?  A `.spec` file must begin with `protocol`, after comments and blank lines.
+    An unreadable file counts as a spec, so that the error is reported."""
+    if path.suffix.lower() != ENDINGS[0] or not path.is_file():
+        return path.is_file() or path.is_symlink()
+    try:
+        return SPEC_BEGINNING.match(decode_text(path.read_bytes(), errors="replace")) is not None
+    except OSError:
+        return True
+
+
+def read(spec: str) -> Source:
+    """The text of SPEC.  Raises UsageError."""
+    if spec == "-":
+        return Source("<stdin>", _text(sys.stdin.buffer.read(), "standard input"))
+    path = find(spec)
+    return Source(_shown(path), _text(load_bytes(path), str(path)))
+
+
+def as_argument(source: Source) -> str:
+    """The SPEC argument that names this source on the command line."""
+    path = Path(source.name)
+    known = shipped_specs().get(path.stem)
+    return path.stem if known and known.resolve() == path.resolve() else shlex.quote(source.name)
+
+
+def _shown(path: Path) -> str:
+    """The path, relative if the file is below the current folder."""
+    try:
+        return str(path.relative_to(Path.cwd()))
+    except (ValueError, OSError):
+        return str(path)
+
+
+def load_bytes(path: Path) -> bytes:
+    """The content of a file.  Raises UsageError."""
+    try:
+        return path.read_bytes()
+    except OSError as why:
+        raise UsageError(f"cannot read {path}: {(why.strerror or str(why)).lower()}") from None
+
+
+def _text(data: bytes, name: str) -> str:
+    try:
+        text = decode_text(data)
+    except UnicodeDecodeError as why:
+        line = data[: why.start].count(b"\n") + 1
+        encoding = why.encoding.upper()
+        raise UsageError(f"{name} is not {encoding} text (line {line}, byte {data[why.start]:#04x})") from None
+    if not text.strip():
+        raise UsageError(f"{name} is empty", "`spectrace new NAME` writes a spec to start from")
+    return text
+
+
+def write(path: Path, text: str | bytes) -> None:
+    """Writes a file, of text or of bytes.  Raises UsageError."""
+    try:
+        replace(path, text)
+    except OSError as why:
+        name = "to standard output" if str(path) == "-" else path
+        raise UsageError(f"cannot write {name}: {(why.strerror or str(why)).lower()}") from None
+
+
+def write_all(files: dict[str, str], output: Path) -> list[str]:
+    """Writes one file to `output`, or several files into the folder `output`.  Returns their paths.  Raises UsageError."""
+    if len(files) == 1 and not output.is_dir():
+        write(output, next(iter(files.values())))
+        return [str(output)]
+    try:
+        output.mkdir(parents=True, exist_ok=True)
+    except OSError as why:
+        raise UsageError(f"cannot write into {output}: {(why.strerror or str(why)).lower()}") from None
+    for name, text in files.items():
+        write(output / name, text)
+    return [str(output / name) for name in files]

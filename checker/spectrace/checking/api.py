@@ -1,0 +1,278 @@
+"""The functions of the library that load, bind and check a spec.  The command line calls them, too."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Literal
+
+from spectrace.auditing.budget import parse_budget
+from spectrace.base import arguments
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit, seconds_left
+from spectrace.base.errors import AuditError, UsageError
+from spectrace.checking.options import SearchOptions
+from spectrace.loading.api import bind_within
+
+if TYPE_CHECKING:
+    from spectrace.base.command_result import CommandResult
+    from spectrace.core.typed.instance import Instance
+    from spectrace.core.typed.model import Model
+    from spectrace.engines.results import Limits, Progress, Result
+    from spectrace.report.crosscheck import CrossCheck
+    from spectrace.report.diagrams.state_graph import StateGraph
+    from spectrace.report.watch import WatchedExpressions
+
+
+@arguments.validate_arguments
+def check(
+    spec: str | Path | Model,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    symmetry: bool = True,
+    reduce: bool = False,
+    deadlock: bool = True,
+    threads: int = 1,
+    engine: Literal["native", "python"] = "native",
+    max_states: int | None = None,
+    max_depth: int | None = None,
+    max_memory: int | None = None,
+    time_limit: float | None = None,
+    witnesses: Iterable[str] = (),
+    crosscheck: bool = False,
+    faults: str | Sequence[str] = "",
+    every: bool = False,
+    watch: Iterable[str] = (),
+    save: str | Path | None = None,
+    resume: str | Path | None = None,
+    disk: str | Path | bool = False,
+    ray: str | None = None,
+    audit: bool | float | str = True,
+    progress: Callable[[Progress], None] | None = None,
+) -> Result:
+    """Explores every reachable state of an instance.
+
+        result = spectrace.check("two_phase_commit", sizes={"RM": 4})
+        assert result.verdict == "holds" and result.exhaustive
+
+    max_memory is in bytes, time_limit in seconds; at a limit the verdict is "unknown".  reduce: merge states that differ only
+    in what can no longer matter, so the counts differ from TLC's.  witnesses: names of `reachable` properties whose traces are
+    wanted, in `result.witness_traces`.  faults: in addition to those of the instance, such as "crash(P) <= 1, loss" or a list.
+    every: go on after the first violation; `result.others` has a result for each other property that is false.  watch:
+    expressions whose values the report shows along behaviours.  save: a folder for finished levels.  resume: such a folder, to
+    continue its search.  disk: where the search continues when memory is full: a folder, or True for the cache.  ray: the address
+    of a Ray cluster whose machines share the states, or "local" for several processes on this machine.  audit: how long the
+    reference interpreter tries to refute `holds`: seconds, "full", or False.
+
+    Raises what `bind` does, Unable if the engine cannot represent the instance, and AuditError if the audit refutes `holds`."""
+    from spectrace.core.instantiate.sizes import removed_sizes
+    from spectrace.engines.results import Limits, Result, Verdict
+
+    started = time.perf_counter()
+    arguments.check_numbers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
+    limits = Limits(max_states, max_depth, max_memory, time_limit)
+    budget = parse_budget(audit)
+    try:
+        bound, left = bind_within(spec, instance, sizes, limits, faults)
+    except (TimeLimitExceeded, MemoryLimitExceeded) as why:
+        return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=why.kind, engine=engine, reporter=_LimitReporter(why))
+    from spectrace.report.watch import parse_watched
+
+    shown = parse_watched(bound, watch) if watch else None  # before the search, so that errors show early
+    options = SearchOptions(
+        limits=left,
+        symmetry=symmetry,
+        reduce=reduce,
+        deadlock=deadlock,
+        threads=threads,
+        engine=engine,
+        witnesses=tuple(witnesses),
+        save=save,
+        resume=resume,
+        disk=disk,
+        ray=ray,
+        audit=budget,
+        progress=progress,
+    )
+    end = None if left.time_limit is None else time.perf_counter() + left.time_limit
+    try:
+        result = _explore(bound, options)
+        assert isinstance(result.reporter, _Reporter)
+        reporter = replace(result.reporter, limits=limits, watched=shown)
+        result.reporter = reporter
+        if every:
+            result.others = tuple(_further_violations(result, replace(reporter, witnesses=()), options, end))
+    except AuditError as error:
+        from spectrace.auditing.disagreement import add_reproducer, instance_flags
+
+        flags = [*options.flags(), "--all"] if every else options.flags()
+        add_reproducer(error, ["check", *instance_flags(bound, sizes, faults), *flags])
+        raise
+    bound = reporter.instance  # the search may have widened it
+    if crosscheck:
+        from spectrace.auditing.crosscheck import crosscheck as compare
+
+        result.reporter = replace(reporter, cross=compare(bound))
+    former = [name for name in sizes or () if name in removed_sizes(bound.model)]
+    result.warnings += [
+        f"{bound.model.name} has no `{name}` any more: the checker makes the room that is needed" for name in former
+    ]
+    result.total = time.perf_counter() - started
+    return result
+
+
+def _further_violations(first: Result, reporter: _Reporter, options: SearchOptions, end: float | None) -> Iterator[Result]:
+    """Explores again without the properties known to be false, until nothing is found."""
+    instance = reporter.instance
+    disk = options.disk is not False  # the given folder may be in use by the first search
+    options = replace(options, witnesses=(), save=None, resume=None, disk=disk)
+    result = first
+    while result.verdict in ("violated", "deadlock"):
+        if result.verdict == "deadlock":
+            options = replace(options, deadlock=False)
+        else:
+            instance = instance.without(str(result.property))
+        if end is not None:
+            options = replace(options, limits=replace(options.limits, time_limit=max(0.001, end - time.perf_counter())))
+        result = _explore(instance, options)
+        if result.verdict != "holds":
+            yield result.with_(reporter=replace(reporter, instance=instance, deadlock=options.deadlock))
+
+
+@arguments.validate_arguments
+def graph(
+    spec: str | Path | Model | Instance,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    every: bool = False,
+) -> StateGraph:
+    """The state graph of a small instance, which a notebook shows.
+
+        page = spectrace.graph("die_hard").html()
+
+    every: each state is a node; by default, those of a large graph that look alike to the properties are merged.  Raises what
+    `bind` does, and Mistake if there are too many states to draw."""
+    from spectrace.engines.results import Limits
+    from spectrace.report.diagrams.state_graph import StateGraph
+
+    return StateGraph(bind_within(spec, instance, sizes, Limits())[0], every)
+
+
+@arguments.validate_arguments
+def explore(
+    instance: Instance,
+    limits: Limits | None = None,
+    *,
+    symmetry: bool = True,
+    reduce: bool = False,
+    deadlock: bool = True,
+    threads: int = 1,
+    engine: Literal["native", "python"] = "native",
+    witnesses: Iterable[str] = (),
+    deepest: bool = False,
+    save: str | Path | None = None,
+    resume: str | Path | None = None,
+    disk: str | Path | bool = False,
+    ray: str | None = None,
+    audit: bool | float | str = True,
+    progress: Callable[[Progress], None] | None = None,
+) -> Result:
+    """Explores an instance that `bind` made, as `check` does.
+
+        spectrace.explore(spectrace.bind("paxos"), spectrace.Limits(max_states=1000))
+
+    deepest: without a counterexample, `trace` is a shortest path to one of the farthest states (with one thread)."""
+    from spectrace.engines.results import Limits
+
+    options = SearchOptions(
+        limits=limits or Limits(),
+        symmetry=symmetry,
+        reduce=reduce,
+        deadlock=deadlock,
+        threads=threads,
+        engine=engine,
+        witnesses=tuple(witnesses),
+        deepest=deepest,
+        save=save,
+        resume=resume,
+        disk=disk,
+        ray=ray,
+        audit=parse_budget(audit),
+        progress=progress,
+    )
+    return _explore(instance, options)
+
+
+def _explore(instance: Instance, options: SearchOptions) -> Result:
+    """Searches, checks the scenarios, and prepares the report."""
+    from spectrace.checking.hidden_ghosts import search_and_confirm
+    from spectrace.engines.order import nothing_failed
+    from spectrace.engines.results import Verdict
+    from spectrace.report.names import TraceNamer
+
+    limits = options.limits
+    end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+    arguments.check_numbers(1, threads=options.threads)
+    for name in options.witnesses:
+        _check_witness(instance, name)
+    instance, result = search_and_confirm(instance, options, end)
+    threads = 1 if instance.view else options.threads
+    reporter = _Reporter(instance, options.deadlock, threads, limits, options.witnesses, end)
+    if instance.scenarios and nothing_failed(result):
+        from spectrace.checking.scenarios import check_scenarios
+
+        try:
+            with enforce_limits(end, memory_limit(limits.max_memory)):
+                result = check_scenarios(
+                    instance, result, limits if end is None else replace(limits, time_limit=seconds_left(end))
+                )
+        except (TimeLimitExceeded, MemoryLimitExceeded) as why:
+            result = result.with_(verdict=Verdict.UNKNOWN, stopped_by=why.kind)
+    namer = TraceNamer(instance)
+    witnessed = {name: namer.trace(t) for name, t in result.witness_traces.items()}
+    audit = result.audit if result.verdict == "holds" else None
+    return result.with_(trace=namer.trace(result.trace), witness_traces=witnessed, reporter=reporter, audit=audit)
+
+
+def _check_witness(instance: Instance, name: str) -> None:
+    """Raises UsageError if there is no `reachable` property of this name."""
+    from spectrace.base.arguments import suggest_name
+
+    known = [p.name for p in instance.properties if p.kind == "reachable"]
+    if name not in known:
+        has = f"it has {', '.join(known)}" if known else "it has none"
+        raise UsageError(f"{instance.model.name} has no `reachable {name}`", suggest_name(name, known) or has)
+
+
+@dataclass(frozen=True)
+class _Reporter:
+    """Makes the report of a result when it is first read: the explanation may take a while."""
+
+    instance: Instance
+    deadlock: bool
+    threads: int
+    limits: Limits
+    witnesses: tuple[str, ...]
+    end: float | None
+    cross: CrossCheck | None = None
+    watched: WatchedExpressions | None = None
+
+    def __call__(self, result: Result) -> CommandResult:
+        from spectrace.report.check import CheckReport
+
+        return CheckReport(result=result, **{n: getattr(self, n) for n in self.__dataclass_fields__})
+
+
+@dataclass(frozen=True)
+class _LimitReporter:
+    """The report of a check that a limit ended before there was an instance."""
+
+    why: TimeLimitExceeded | MemoryLimitExceeded
+
+    def __call__(self, result: Result) -> CommandResult:
+        from spectrace.report.failures import failure_from
+
+        return failure_from(self.why)

@@ -1,0 +1,25 @@
+"""Ray's own command, without its dashboard and its usage reports: `python -m spectrace.checking.distributed start --head`."""
+
+from __future__ import annotations
+
+import os
+import sys
+from importlib import import_module
+
+from spectrace.base.errors import UsageError
+from spectrace.checking.distributed.cluster import RAY_MISSING, without_reports
+
+
+def main() -> None:
+    os.environ["RAY_USAGE_STATS_ENABLED"] = "0"
+    try:
+        with without_reports(import_module("ray._private.node").Node):
+            import_module("ray.scripts.scripts").main()
+    except ImportError:
+        sys.exit(f"error: {RAY_MISSING.text}\n  hint: {RAY_MISSING.hint}")
+    except UsageError as why:
+        sys.exit(f"error: {why.text}\n  hint: {why.hint}")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,91 @@
+"""Copies of the checkpoints of all shares (see share.py), in a folder that every machine can access.
+
+Each share works on its machine's local disk and copies the new data after each checkpoint.  So the search survives the loss of a
+machine, and can be resumed later, even with a different number of machines.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+
+from spectrace.base.files import flush, replace
+from spectrace.checking.distributed.share import reopen_levels, split_by_owner
+from spectrace.engines.native.searching.checkpoint import SearchFolder
+from spectrace.engines.native.searching.levels import DiskLevels
+from spectrace.engines.native.searching.partition import Rows
+
+APPEND_ONLY = ("sorted", "index")
+MANIFEST = "checkpoint.json"  # records how much of the append-only files is valid
+BLOCKS_PER_READ = 512  # blocks that are read at once
+
+
+class ShareCopy:
+    """The copy of share `me` out of `owners`, in a subfolder of `folder`."""
+
+    def __init__(self, folder: Path, me: int, owners: int) -> None:
+        self.path = folder / f"{me}-of-{owners}"
+        self._copied = dict.fromkeys(APPEND_ONLY, 0)
+
+    def update(self, source: Path) -> None:
+        """Copies what was added since the last call.  Raises OSError."""
+        self.path.mkdir(parents=True, exist_ok=True)
+        for name, done in self._copied.items():
+            target = os.open(self.path / name, os.O_WRONLY | os.O_CREAT, 0o666)
+            with open(source / name, "rb") as old, open(target, "wb") as new:
+                old.seek(done)
+                new.seek(done)
+                shutil.copyfileobj(old, new, 1 << 20)
+                self._copied[name] = new.tell()
+                new.flush()
+                flush(new.fileno())
+        replace(self.path / MANIFEST, (source / MANIFEST).read_bytes())
+
+    def verify(self, words: int, places: str, count: int) -> None:
+        """Raises Unusable, naming the file of the copy, if its first `count` levels are damaged."""
+        reopen_levels(_folder(self.path), words, places, count).close()
+
+    def fetch(self, target: Path) -> None:
+        """Copies all files to `target`.  Raises OSError."""
+        for name in (*APPEND_ONLY, MANIFEST):
+            shutil.copyfile(self.path / name, target / name)
+
+
+def repartition(folder: Path, before: int, words: int, places: str, count: int, me: int, owners: int) -> Iterator[Iterator[Rows]]:
+    """Repartitions copies saved by `before` shares: for each of the first `count` levels, the states that now belong to share
+    `me` out of `owners`.  `words`, `places`: the size of a state, and the hash of its layout.  Raises Unusable, OSError."""
+    old = [reopen_levels(_folder(folder / f"{k}-of-{before}"), words, places, count) for k in range(before)]
+    try:
+        for level in range(count):
+            yield _owned_rows(old, level, me, owners)
+    finally:
+        for levels in old:
+            levels.close()
+
+
+def _folder(path: Path) -> SearchFolder:
+    return SearchFolder(path, True, {}, {}, "")
+
+
+def _owned_rows(old: list[DiskLevels], level: int, me: int, owners: int) -> Iterator[Rows]:
+    for levels in old:
+        index = levels.level(level)
+        for i in range(0, len(index), BLOCKS_PER_READ):
+            yield split_by_owner(levels.file.rows(index[i : i + BLOCKS_PER_READ]), owners)[me].copy()
+
+
+def remove_stale_copies(folder: Path, owners: int | None = None) -> None:
+    """Removes all copies except those made for `owners` shares."""
+    for path in folder.glob("*-of-*"):
+        if (found := re.fullmatch(r"\d+-of-(\d+)", path.name)) and int(found[1]) != owners:
+            with suppress(OSError):  # a folder that also holds the user's files stays
+                for name in (MANIFEST, *APPEND_ONLY):
+                    (path / name).unlink(missing_ok=True)
+                path.rmdir()
+
+
+__all__ = ["ShareCopy", "remove_stale_copies", "repartition"]

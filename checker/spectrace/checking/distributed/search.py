@@ -1,0 +1,315 @@
+"""Coordinates a search whose states are partitioned among machines.  It is independent of the transport and of specs.
+
+It starts from the levels of an in-memory search.  If a share is lost, all roll back to the last level that all had saved.
+Invariant: counts, events and path lengths equal those of a search on one machine.
+"""
+
+from __future__ import annotations
+
+import copy
+import time
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Any, Protocol
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.base.limits import Limits, Progress
+from spectrace.checking.distributed.share import LevelFindings, ShareLoad, split_by_owner
+from spectrace.engines.native.kernels import fields as k
+from spectrace.engines.native.searching.blockfile import pack_rows, sort
+from spectrace.engines.native.searching.external import SearchClock
+from spectrace.engines.native.searching.findings import Findings, SearchCounters
+from spectrace.engines.native.searching.partition import Cells, Kernel, Rows
+from spectrace.engines.native.searching.sampling import sample_rows
+from spectrace.engines.native.searching.search import PROGRESS_SECONDS, SearchOutcome, memory_budget, path_backwards
+from spectrace.engines.native.searching.states import StateStore
+
+OWN_MEMORY = 64 << 20  # bytes for the kernels that the coordinator calls; it stores no states
+ATTEMPTS = 3  # retries of a level in which shares are lost
+CHECKPOINT_SHARE = 0.08  # fraction of the time that may be spent on checkpoints
+
+
+class ShareLost(Exception):
+    """A share has died, and its unsaved states are lost."""
+
+
+class DistributedLimitReached(Exception):
+    """A limit was reached."""
+
+
+class Shares(Protocol):
+    """The shares of all machines (share.py)."""
+
+    @property
+    def count(self) -> int: ...
+
+    def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
+        """Calls a method on all shares in parallel, and returns the results.  Raises ShareLost."""
+
+    def one(self, owner: int, step: str, *args: Any) -> Any:
+        """Calls a method on one share.  Raises ShareLost."""
+
+    def restore(self, levels: int) -> None:
+        """Replaces the lost shares, and rolls all back to their first `levels` levels."""
+
+    def close(self) -> None: ...
+
+
+@dataclass
+class Rollback:
+    """The coordinator's state at the end of a level, kept for rollback."""
+
+    sizes: list[int] = field(default_factory=list)
+    transitions: int = 0
+    cut: int = 0
+    outside: int = 0
+    stats: Cells = field(default_factory=lambda: np.zeros(0, np.int64))
+    witnesses: dict[int, tuple[int, int]] = field(default_factory=dict)
+
+
+class DistributedSearch(StateStore):
+    """The search.  Call `run` once; then the states can be read until `close`."""
+
+    def __init__(
+        self,
+        kernel: Kernel,
+        limits: Limits,
+        shares: Shares,
+        known: SearchCounters,
+        clock: SearchClock,
+        progress: Callable[[Progress], None] | None = None,
+        sizes: Iterable[int] = (),
+        record: Callable[[list[int], SearchCounters], None] | None = None,
+    ) -> None:
+        """sizes: the sizes of the levels that the shares already have.  record: called after a checkpoint with the level sizes
+        and counters, to store what is needed to resume."""
+        super().__init__(kernel, OWN_MEMORY)
+        self.limits, self.shares, self.clock, self.progress = limits, shares, clock, progress
+        self._end = clock.end
+        self._found = Findings(kernel.stop, kernel.watch)
+        self._rows_by_id: list[tuple[Rows, int]] = []  # states that have an id, with their depths
+        witnesses = {which: (self._new_id(row, depth), depth) for which, (row, depth) in known.witnesses.items()}
+        self._found.restore(witnesses)
+        self._now = Rollback(list(sizes), known.transitions, known.cut, known.outside, np.array(known.stats, np.int64), witnesses)
+        self._saved = copy.deepcopy(self._now)
+        self._exhausted = False
+        self._loads: list[ShareLoad] = []
+        self._reported = self._last_saved = time.perf_counter()
+        self._save_interval = 0.0
+        self.record, self.recorded = record, False
+        self.lost = 0  # how often the search had to roll back because a share was lost
+        self._losses: list[int] = []  # the levels of the most recent losses
+
+    # -- running
+
+    def run(self, first: Iterable[Iterable[Rows]]) -> SearchOutcome:
+        """Explores.  first: levels to begin with; their rows may be sorted in place."""
+        try:
+            for level in first:
+                self._distribute(level)
+            self._save()
+            stopped = self._levels()
+        except DistributedLimitReached as limit:
+            stopped = str(limit)
+            with suppress(ShareLost, OSError):  # what was saved before is still valid
+                if self._now.sizes:
+                    self._collect_events(self.shares.all("noted"), len(self._now.sizes) - 1)
+                self._save()
+        except KeyboardInterrupt:
+            stopped = "interrupt"
+        except OSError:
+            stopped = "disk"
+        return self._outcome(stopped)
+
+    def _distribute(self, level: Iterable[Rows]) -> None:
+        """Distributes an already explored level to the owners of its states."""
+        for rows in level:
+            sort(rows)
+            for owner, owned in enumerate(split_by_owner(rows, self.shares.count)):
+                if len(owned):
+                    self.shares.one(owner, "receive", pack_rows(owned))
+        self._now.sizes.append(sum(found.new for found in self._each("end_level")))
+
+    def _levels(self) -> str:
+        while True:
+            try:
+                stopped = self._limit() or self._level()
+                if stopped or time.perf_counter() - self._last_saved > self._save_interval:
+                    self._save()
+            except ShareLost:
+                self._roll_back()
+            else:
+                if stopped:
+                    return stopped
+
+    def _limit(self) -> str | None:
+        if len(self._now.sizes) - 1 == self.limits.max_depth:
+            return "depth"
+        return "states" if self.limits.max_states is not None and self._distinct > self.limits.max_states else None
+
+    def _level(self) -> str | None:
+        """Explores a level.  Returns the reason to stop, or None."""
+        self._each("expand", self._found.want)
+        self._each("exchange")
+        found: list[LevelFindings] = self._each("end_level")
+        now, level = self._now, len(self._now.sizes) - 1
+        now.transitions += sum(one.transitions for one in found)
+        now.cut += sum(one.cut for one in found)
+        now.stats = now.stats + np.sum([one.stats for one in found], axis=0)
+        self._collect_events(found, level)
+        now.witnesses = dict(self._found.witnesses)
+        new = sum(one.new for one in found)
+        self._exhausted = not new
+        if new:
+            now.sizes.append(new)
+        return "event" if self._found.events else "done" if self._exhausted else None
+
+    def _each(self, step: str, *args: Any) -> list[Any]:
+        """Calls a method of all shares, with the seconds left as its last argument.  Raises DistributedLimitReached if a limit ends any call."""
+        left = None if self._end is None else self._end - time.perf_counter()
+        if left is not None and left <= 0:
+            raise DistributedLimitReached("time")
+        found = self.shares.all(step, *args, left, meanwhile=self._report)
+        whys = [one.stopped if isinstance(one, LevelFindings) else one for one in found]
+        if any(whys):
+            raise DistributedLimitReached(next(filter(None, whys)))
+        return found
+
+    def _collect_events(self, found: list[LevelFindings], level: int) -> None:
+        """Turns what the shares recorded in this level into events and witnesses."""
+        for place in sorted({place for one in found for place in one.events}):
+            row = min(one.events[place] for one in found if place in one.events)
+            new = place < k.STEPS  # a predicate of a state that was found in this level
+            self._found.add(place, self._new_id(row, level + int(new)), level)
+
+    def _new_id(self, row: Iterable[int], depth: int) -> int:
+        self._rows_by_id.append((np.array(tuple(row), np.uint64), depth))
+        return len(self._rows_by_id) - 1
+
+    # -- checkpoints and recovery
+
+    def _save(self) -> None:
+        began = time.perf_counter()
+        self.shares.all("save")
+        self._saved = copy.deepcopy(self._now)
+        if self.record and not self._found.events and not self._exhausted:
+            self.record(list(self._now.sizes), self._known())
+            self.recorded = True
+        self._last_saved = time.perf_counter()
+        self._save_interval = (self._last_saved - began) / CHECKPOINT_SHARE
+
+    def _known(self) -> SearchCounters:
+        now = self._now
+        witnesses = {which: ([int(w) for w in self._rows_by_id[i][0]], depth) for which, (i, depth) in now.witnesses.items()}
+        return SearchCounters(now.transitions, [int(n) for n in now.stats], now.cut, now.outside, witnesses)
+
+    def _roll_back(self) -> None:
+        """Rolls back to the last saved level.  Raises ShareLost if this level has failed too often."""
+        self.lost += 1
+        level = len(self._now.sizes)
+        self._losses = [*self._losses[-ATTEMPTS:], level]
+        if self._losses.count(level) > ATTEMPTS:
+            raise ShareLost(f"workers end again and again in level {level}")
+        self._now = copy.deepcopy(self._saved)
+        self._found, self._exhausted = Findings(self.kernel.stop, self.kernel.watch), False
+        self._found.restore(self._now.witnesses)
+        self.shares.restore(len(self._now.sizes))
+
+    # -- what was found
+
+    def _outcome(self, stopped: str) -> SearchOutcome:
+        now, distinct, most = self._now, self._distinct, self.limits.max_states
+        if stopped != "interrupt":
+            self._loads = self._query("load")
+        return SearchOutcome(
+            distinct=distinct if most is None else min(distinct, most),
+            transitions=now.transitions,
+            cut=now.cut,
+            outside=now.outside,
+            depth=max(0, len(now.sizes) - 1),
+            stats=now.stats,
+            exhausted=self._exhausted,
+            stopped_by=None if stopped == "done" else stopped,
+            events=self._found.events,
+            witnesses=self._found.witnesses,
+            seconds=time.perf_counter() - self.clock.began,
+            cpu_seconds=time.process_time() - self.clock.cpu + sum(load.cpu_seconds for load in self._loads),
+            peak_memory_bytes=sum(load.memory for load in self._loads),
+            bytes_per_state=sum(load.disk for load in self._loads) / max(1, distinct),
+        )
+
+    def _report(self) -> None:
+        now = time.perf_counter()
+        if now - self._reported < PROGRESS_SECONDS:
+            return
+        self._reported, self._loads = now, self.shares.all("load")
+        if self.progress:
+            left, new, transitions, memory = (
+                sum(getattr(load, name) for load in self._loads) for name in ("left", "new", "transitions", "memory")
+            )
+            sizes, seconds = self._now.sizes, now - self.clock.began
+            depth, levels = max(0, len(sizes) - 1), tuple(sizes[-3:])
+            self.progress(
+                Progress(self._distinct + new, self._now.transitions + transitions, left, depth, seconds, memory, levels)
+            )
+
+    # -- the states
+
+    @property
+    def _distinct(self) -> int:
+        return sum(self._now.sizes)
+
+    @property
+    def level_sizes(self) -> list[int]:
+        return list(self._now.sizes)
+
+    @property
+    def finished_levels(self) -> list[int]:
+        return list(self._now.sizes)
+
+    def path(self, state_id: int) -> Rows:
+        def least(level: int, row: Rows) -> Rows:
+            found: list[Rows] = [one for one in self._query("source", level, row) if one is not None]
+            return min(found, key=tuple)
+
+        self._halt.clear()
+        return path_backwards(self.kernel, memory_budget(self.limits), self.level_sizes, *self._rows_by_id[state_id], least)
+
+    def row(self, state_id: int) -> Rows:
+        return self._rows_by_id[state_id][0]
+
+    def _query(self, question: str, *args: Any) -> list[Any]:
+        """Queries all shares.  All levels are saved by now, so a lost share can be restored and asked again."""
+        while True:
+            try:
+                return self.shares.all(question, *args)
+            except ShareLost:
+                self.shares.restore(len(self._now.sizes))
+
+    def find(self, row: Rows) -> int | None:
+        wanted = self._canonical(np.array(row, np.uint64).reshape(1, -1))[0]
+        depths = [depth for depth in self._query("depth", wanted) if depth is not None]
+        return self._new_id(wanted, depths[0]) if depths else None
+
+    def contains(self, rows: Rows) -> NDArray[np.bool_]:
+        return np.asarray(np.logical_or.reduce(self._query("contains", rows)))
+
+    def sample(self, count: int) -> Rows:
+        return sample_rows(self._query("sample", count), self.kernel.words, count)
+
+    def states(self) -> Iterator[Rows]:
+        for owner in range(self.shares.count):
+            number = 0
+            while (rows := self.shares.one(owner, "piece", number)) is not None:
+                yield rows
+                number += 1
+
+    def close(self) -> None:
+        self.shares.close()
+        super().close()
+
+
+__all__ = ["DistributedSearch", "ShareLost", "Shares"]

@@ -1,0 +1,297 @@
+"""Runs the shares of a search as Ray actors.
+
+A worker is an actor with one share.  It sends states to the workers that own them, which receive them on separate threads.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from spectrace.base.errors import Error, UsageError
+from spectrace.base.thread_stack import with_deep_stack
+from spectrace.checking.distributed.cluster import READY_SECONDS, RayCluster, WorkerPlacement
+from spectrace.checking.distributed.copies import ShareCopy, repartition
+from spectrace.checking.distributed.search import ShareLost
+from spectrace.checking.distributed.serialization import deserialize, serialize
+from spectrace.checking.distributed.share import Packet, Send, Share, reopen_levels
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
+from spectrace.engines.native.searching.levels import DiskLevels
+from spectrace.engines.native.searching.memory import available_memory
+from spectrace.engines.native.searching.partition import Rows
+from spectrace.engines.native.searching.temporary import make_temporary_folder
+
+MEMORY_SHARE = 0.85  # the fraction of a machine's available memory that its workers use, if no limit is given
+MIN_MEMORY = 256 << 20
+MAX_IN_FLIGHT = 8  # most packets that a worker may have in flight
+POLL_SECONDS = 0.2  # between polls of a running step
+CLEANUP_SECONDS = 10.0  # timeout for the workers' clean-up
+SAVE_HINT = "--save FOLDER, on a disk that all machines reach, keeps copies"
+ATTEMPTS = 3  # how often replacing a dead worker is tried
+POST, WATCH = "post", "watch"  # concurrency groups for calls that must not wait for the running step
+
+
+@dataclass(frozen=True)
+class WorkerTask:
+    """The configuration of the workers.  instance: the pickled Instance.  known: one state that was found already (see Share).
+    owners: the number of shares.  name: of the spec.  copies: the shared folder for copies of checkpoints."""
+
+    instance: bytes
+    symmetry: bool
+    deadlock: bool
+    known: Rows
+    owners: int
+    name: str
+    max_memory: int | None
+    copies: Path | None
+
+    @staticmethod
+    def of(
+        exploration: Exploration, known: Rows, owners: int, max_memory: int | None = None, copies: Path | None = None
+    ) -> WorkerTask:
+        instance = serialize(exploration.instance)
+        name = exploration.instance.model.name
+        return WorkerTask(instance, exploration.symmetry, exploration.deadlock, known, owners, name, max_memory, copies)
+
+
+class ShareExploration(Exploration):
+    """An exploration whose states are one share."""
+
+    @property
+    def places(self) -> str:
+        """A hash of the state layout."""
+        return self._layout_hash()
+
+    def share(self, folder: SearchFolder, levels: int, worker: ShareWorker, send: Send) -> Share:
+        """Opens the share with the first `levels` levels in the folder.  Raises CheckpointError, OSError."""
+        words, places, better = self.compiled.layout.words, self.places, (self.compiled.break_even_seconds, self._improved)
+        found = reopen_levels(folder, words, places, levels) if levels else DiskLevels(folder, words, places)
+        task = worker.task
+        settings = worker.threads, worker.memory, found, worker.me, task.owners, task.known, send, better
+        self.search = search = Share(self._kernel(), *settings)
+        return search
+
+
+class ShareWorker:
+    """An actor.  `open` makes its share."""
+
+    @with_deep_stack
+    def __init__(self, task: WorkerTask, me: int, place: WorkerPlacement) -> None:
+        import ray
+
+        self.ray: Any = ray
+        self.task, self.me = task, me
+        instance: Instance = deserialize(task.instance)
+        self.exploration = ShareExploration(instance, task.symmetry, task.deadlock)
+        self.threads = place.threads
+        free = available_memory() - place.store
+        self.memory = task.max_memory or max(MIN_MEMORY, int(free * MEMORY_SHARE / place.sharing))
+        self.share: Share | None = None
+        self.folder: SearchFolder | None = None
+        self.copy: ShareCopy | None = None
+        self.held = ExitStack()
+        self.peers: list[Any] = []
+        self.epoch = 0
+        self.sent: deque[Any] = deque()
+
+    @with_deep_stack
+    def open(self, path: str | None, levels: int, before: int) -> str:
+        """Opens the share with the first `levels` levels in `path` or, if that is gone, in the copies saved by `before`
+        shares.  Returns the path of its folder.  Raises CheckpointError, OSError."""
+        if self.share:
+            self.share.close()
+        task, there = self.task, path is not None and Path(path).exists()
+        self.copy = ShareCopy(task.copies, self.me, task.owners) if task.copies else None
+        if self.folder is None:
+            known = SearchFolder(Path(path or ""), False, {}, {}, "", made=True)
+            self.folder = known if there else make_temporary_folder(task.name, {}, {}, "")
+            self.held.callback(self.folder.hold())
+            if levels and not there:
+                return self._fetch(self.folder, path, levels, before)
+        self.share = self.exploration.share(self.folder, levels, self, self._send)
+        return str(self.folder.path)
+
+    def _fetch(self, folder: SearchFolder, path: str | None, levels: int, before: int) -> str:
+        """Takes the levels from the copies."""
+        if not self.copy or not self.task.copies:
+            raise CheckpointError(f"there is no folder {path}")
+        words, places = self.exploration.compiled.layout.words, self.exploration.places
+        if before == self.task.owners:
+            self.copy.verify(words, places, levels)
+            self.copy.fetch(folder.path)
+            self.share = self.exploration.share(folder, levels, self, self._send)
+            return str(folder.path)
+        self.share = self.exploration.share(folder, 0, self, self._send)
+        if stopped := self.share.take(repartition(self.task.copies, before, words, places, levels, self.me, self.task.owners)):
+            raise CheckpointError(f"the levels in {self.task.copies} could not be read: {stopped}")
+        return str(folder.path)
+
+    def set_peers(self, peers: list[Any], epoch: int) -> None:
+        """Sets the peers and starts a new epoch.  Packets from earlier epochs are dropped."""
+        self.peers, self.epoch, self.sent = peers, epoch, deque()
+
+    @with_deep_stack
+    def step(self, name: str, *args: Any) -> Any:
+        """Calls a method of the share."""
+        found = getattr(self.share, name)(*args)
+        self._wait(0)
+        if name == "save" and self.copy and self.folder:
+            self.copy.update(self.folder.path)
+        return found
+
+    def _send(self, owner: int, packet: Packet) -> None:
+        if owner == self.me:
+            self.receive(packet, self.epoch)
+            return
+        self.sent.append(self.peers[owner].receive.options(concurrency_group=POST).remote(packet, self.epoch))
+        self._wait(MAX_IN_FLIGHT)
+
+    def _wait(self, most: int) -> None:
+        """Waits until at most `most` packets are in flight.  Thread-safe."""
+        while len(self.sent) > most:
+            with suppress(IndexError):
+                self.ray.get(self.sent.popleft())
+
+    def receive(self, packet: Packet, epoch: int) -> None:
+        assert self.share
+        if epoch == self.epoch:
+            self.share.receive(packet)
+
+    def load(self) -> Any:
+        return self.share.load() if self.share else None
+
+    def halt(self) -> None:
+        """Ends the step that is running."""
+        if self.share:
+            self.share.halt()
+
+    @with_deep_stack
+    def ask(self, question: str, *args: Any) -> Any:
+        """Calls a method of the exploration."""
+        return getattr(self.exploration, question)(*args)
+
+    def end(self) -> None:
+        """Closes the share and removes its folder."""
+        if self.share:
+            self.share.close()
+        if self.folder:
+            self.folder.remove()
+        self.held.close()
+
+
+class StatesLost(Error):
+    """A worker's states were lost together with its machine."""
+
+
+@dataclass
+class Workers:
+    """All workers of a search, as `search.Shares`."""
+
+    cluster: RayCluster
+    task: WorkerTask
+    levels: int = 0  # levels to resume from, in copies saved by `before` shares
+    before: int = 0
+    actors: list[Any] = field(default_factory=list)
+    paths: list[str] = field(default_factory=list)
+    epochs: int = 0
+
+    def __post_init__(self) -> None:
+        self.actors = [self._start_actor(me, place.threads) for me, place in enumerate(self.cluster.places)]
+        self._check_started()
+        self.paths = self._answers([actor.open.remote(None, self.levels, self.before) for actor in self.actors])
+        self._start_epoch()
+
+    @property
+    def count(self) -> int:
+        return len(self.cluster.places)
+
+    def _start_actor(self, me: int, cores: int) -> Any:
+        """Starts worker `me` on its machine, or elsewhere if that machine is lost."""
+        place = self.cluster.places[me]
+        settings = {"num_cpus": cores, "max_restarts": 0, "concurrency_groups": {POST: 4, WATCH: 1}}
+        made = self.cluster.ray.remote(**settings, **self.cluster.at(place, soft=True))(ShareWorker)
+        return made.remote(self.task, me, place)
+
+    def _check_started(self) -> None:
+        """Raises UsageError if a machine is busy with other work."""
+        ray, asked = self.cluster.ray, {actor.load.remote(): n for n, actor in enumerate(self.actors)}
+        _, waiting = ray.wait(list(asked), num_returns=len(asked), timeout=READY_SECONDS)
+        if waiting:
+            name = self.cluster.places[asked[waiting[0]]].name
+            raise UsageError(f"{name} has not started a worker within a minute", "`ray status` shows what uses its processors")
+
+    def _start_epoch(self) -> None:
+        self.epochs += 1
+        self._answers([actor.set_peers.remote(self.actors, self.epochs) for actor in self.actors])
+
+    def _answers(self, asked: list[Any], meanwhile: Callable[[], None] | None = None) -> list[Any]:
+        """Waits for the results of remote calls.  Raises ShareLost as soon as a worker has died."""
+        ray, waiting = self.cluster.ray, list(asked)
+        try:
+            while waiting:
+                done, waiting = ray.wait(waiting, num_returns=len(waiting), timeout=POLL_SECONDS)
+                ray.get(done)
+                if waiting and meanwhile:
+                    meanwhile()
+            return list(ray.get(asked))
+        except ray.exceptions.RayTaskError as why:
+            if isinstance(why.cause, _loss_errors(ray)):
+                raise ShareLost from None
+            raise why.cause from None
+        except _loss_errors(ray):
+            raise ShareLost from None
+
+    def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
+        if step == "load":
+            return self._answers([actor.load.options(concurrency_group=WATCH).remote() for actor in self.actors])
+        return self._answers([actor.step.remote(step, *args) for actor in self.actors], meanwhile)
+
+    def one(self, owner: int, step: str, *args: Any) -> Any:
+        return self._answers([self.actors[owner].step.remote(step, *args)])[0]
+
+    def ask(self, question: str, *args: Any) -> list[Any]:
+        """Calls a method of each worker's exploration, and returns the results."""
+        return self._answers([actor.ask.remote(question, *args) for actor in self.actors])
+
+    def restore(self, levels: int) -> None:
+        """Replaces dead workers, and rolls all back to their first `levels` levels.  Raises StatesLost if a folder is gone."""
+        for actor in self.actors:
+            actor.halt.options(concurrency_group=WATCH).remote()
+        for me, path in enumerate(self.paths):
+            self.paths[me] = self._reopened(me, path, levels)
+        self._start_epoch()
+
+    def _reopened(self, me: int, path: str, levels: int) -> str:
+        name = self.cluster.places[me].name
+        for _ in range(ATTEMPTS):
+            try:
+                return str(self._answers([self.actors[me].open.remote(path, levels, self.count)])[0])
+            except ShareLost:
+                self.cluster.ray.kill(self.actors[me])
+                self.actors[me] = self._start_actor(me, 0)
+            except (CheckpointError, OSError) as why:
+                raise StatesLost(f"the states that {name} had are lost: {why}", SAVE_HINT) from None
+        raise StatesLost(f"no worker stays alive in place of the one on {name}")
+
+    def close(self) -> None:
+        ray = self.cluster.ray
+        for actor in self.actors:
+            actor.halt.options(concurrency_group=WATCH).remote()
+        with suppress(Exception):  # an unresponsive worker leaves its folder; the next search on that machine removes it
+            ray.get([actor.end.remote() for actor in self.actors], timeout=CLEANUP_SECONDS)
+        for actor in self.actors:
+            ray.kill(actor)
+
+
+def _loss_errors(ray: Any) -> tuple[type[Exception], ...]:
+    """What Ray raises when a worker or its machine has ended."""
+    return ray.exceptions.RayActorError, ray.exceptions.ObjectLostError, ray.exceptions.NodeDiedError
+
+
+__all__ = ["ShareWorker", "StatesLost", "WorkerTask", "Workers"]

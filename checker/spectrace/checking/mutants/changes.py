@@ -1,0 +1,210 @@
+"""Small changes (mutants) of a spec.  They are made in the Model, so each is typed and bound like any other spec.
+
+Only the protocol is changed: actions, and the definitions and quorums that they use.  Properties keep the original definitions.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from spectrace.base.source import LINES_PER_MODULE
+from spectrace.checking.mutants.edits import Block, Edit, EditEnumerator, map_expressions
+from spectrace.core.instantiate.enabling import actions_named
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.build import build
+from spectrace.core.typed.model import Action, Def, InstanceDecl, Model
+from spectrace.core.typed.operators.table import apply, fresh_name
+from spectrace.core.typed.traversal import parts, rewrite
+from spectrace.core.typed.uses import walk_with_definitions
+
+KINDS = {  # the important ones first
+    "quorum": "quorums lack a member",
+    "durable": "a crash resets a durable variable",
+    "require": "a `require`, or a part of it, is left out",
+    "condition": "another condition, or a part of it, is left out",
+    "send": "a message is not sent",
+    "assignment": "an assignment is left out",
+    "comparison": "a comparison is moved: `<` is `<=`",
+}
+
+
+@dataclass(frozen=True)
+class SpecMutant:
+    """A changed spec.
+
+    where: the action, definition or process.  actions: the indices of the declared actions that may have changed.  faults: may
+    the crash actions have changed?  claims: the spec with the quorum changed everywhere, to check its claims that quorums
+    intersect.  conditions: may properties, the bound or other actions have changed, because they ask
+    whether a changed action is `enabled`?"""
+
+    edit: Edit
+    where: str
+    model: Model
+    actions: frozenset[int] = frozenset()
+    faults: bool = False
+    claims: Model | None = None
+    conditions: bool = False
+
+
+def generate_mutants(model: Model, instance: InstanceDecl) -> list[SpecMutant]:
+    """All changes of a spec, the important kinds first, each kind in the order of the text."""
+    spec = _Spec(model, instance)
+    found = [*spec.actions(), *spec.restarts(), *spec.definitions(), *spec.quorums(), *spec.durable()]
+    order = list(KINDS)
+    # Only the spec's own text, not imported or generated code.
+    found = [c for c in found if c.edit.span.line < LINES_PER_MODULE and not c.edit.span.empty]
+    asked = _asked_actions(model, instance)
+    found = [replace(c, conditions=True) if c.actions & asked else c for c in found]
+    return sorted(found, key=lambda c: (order.index(c.edit.kind), c.edit.span.line, c.edit.span.column))
+
+
+def _asked_actions(model: Model, instance: InstanceDecl) -> set[int]:
+    """The indices of the actions that some `enabled` refers to."""
+    nodes: list[ir.Node | None] = [model.terminal, instance.bound, instance.steps, *instance.view]
+    nodes += [d.body for d in model.defs.values()]
+    nodes += [v.init for v in model.vars.values()]
+    nodes += [p.expr for p in model.properties]
+    nodes += [e for t in model.temporal for e in (t.first, t.then)]
+    nodes += [e for r in model.refinements for e in r.mapping.values()]
+    nodes += [s for a in model.actions for s in a.body]
+    nodes += [s for p in model.processes.values() for s in p.on_restart]
+    questions = [x for x in walk_with_definitions(model, *filter(None, nodes)) if isinstance(x, ir.Enabled)]
+    named = {id(a) for question in questions for a in actions_named(model, question)}
+    return {i for i, a in enumerate(model.actions) if id(a) in named}
+
+
+def _with_body(action: Action, body: Block) -> Action:
+    """The action with another body.  A `discard` is both its first guard and a condition for the network."""
+    if action.receive is None or action.receive.discard is None:
+        return replace(action, body=body)
+    discard = None
+    if body and isinstance(body[0], ir.Require) and body[0].span == action.body[0].span:
+        assert isinstance(body[0].cond, ir.Apply)
+        (discard,) = body[0].cond.args
+    return replace(action, body=body, receive=replace(action.receive, discard=discard))
+
+
+class _Spec:
+    """Makes the changes of one spec."""
+
+    def __init__(self, model: Model, instance: InstanceDecl) -> None:
+        self.model, self.instance, self.editor = model, instance, EditEnumerator(model.source)
+
+    def actions(self) -> Iterator[SpecMutant]:
+        for i, a in enumerate(self.model.actions):
+            where = f"{a.process}: {a.name}" if a.process else a.name
+            for body, edit in self.editor.block(a.body):
+                changed = (*self.model.actions[:i], _with_body(a, body), *self.model.actions[i + 1 :])
+                if changed[i].receive == a.receive:
+                    yield SpecMutant(edit, where, replace(self.model, actions=changed), frozenset((i,)))
+                else:
+                    yield self._discarding(SpecMutant(edit, where, replace(self.model, actions=changed)))
+
+    def _discarding(self, change: SpecMutant) -> SpecMutant:
+        """A change of a `discard`, which any step may carry out."""
+        return replace(change, actions=frozenset(range(len(self.model.actions))), faults=True)
+
+    def restarts(self) -> Iterator[SpecMutant]:
+        """Changes of what a process does after a crash."""
+        for p in self.model.processes.values():
+            for body, edit in self.editor.block(p.on_restart):
+                changed = {**self.model.processes, p.name: replace(p, on_restart=body)}
+                yield SpecMutant(edit, f"{p.name}: on restart", replace(self.model, processes=changed), faults=True)
+
+    def durable(self) -> Iterator[SpecMutant]:
+        """Changes of what a crash resets."""
+        crashing = {f.target for f in self.instance.faults if f.kind == "crash"}
+        for v in self.model.vars.values():
+            kept = v.durable and v.name not in self.instance.volatile and v.name not in self.instance.durable
+            if v.process in crashing and kept and not v.ghost and v.span:
+                declared = replace(self.instance, volatile=(*self.instance.volatile, v.name))
+                model = replace(self.model, instances={**self.model.instances, declared.name: declared})
+                yield SpecMutant(Edit("durable", f"`{v.name}` is not durable", v.span), str(v.process), model, faults=True)
+
+    def definitions(self) -> Iterator[SpecMutant]:
+        for d in self.model.defs.values():
+            if d.name not in self.model.quorums and self._is_used(d):
+                for body, edit in self.editor.expression(d.body):
+                    yield self._redefined(edit, d, body)
+
+    def quorums(self) -> Iterator[SpecMutant]:
+        claimed = any(q.meets for q in self.model.quorums.values())
+        for q in self.model.quorums.values():
+            d = self.model.defs[q.name]
+            if q.span and self._is_used(d):
+                body = _with_smaller(d.body)
+                change = self._redefined(Edit("quorum", f"each `{q.name}` may lack a member", q.span), d, body)
+                claims = replace(self.model, defs={**self.model.defs, d.name: replace(d, body=body)})
+                yield replace(change, claims=claims) if claimed else change
+
+    # definitions that actions use
+
+    @cached_property
+    def _calls(self) -> list[set[str]]:
+        """The definitions that each action uses, directly or not."""
+        return [_used(a.body, self.model.defs) for a in self.model.actions]
+
+    @cached_property
+    def _restart_calls(self) -> set[str]:
+        """The definitions that `on restart` uses, if the instance has crashes."""
+        crashing = {f.target for f in self.instance.faults if f.kind == "crash"}
+        return _used(tuple(s for p in self.model.processes.values() if p.name in crashing for s in p.on_restart), self.model.defs)
+
+    def _is_used(self, d: Def) -> bool:
+        return bool(self._users(d)) or d.name in self._restart_calls
+
+    def _users(self, d: Def) -> frozenset[int]:
+        """The indices of the actions that use a definition."""
+        return frozenset(i for i, calls in enumerate(self._calls) if d.name in calls)
+
+    def _redefined(self, edit: Edit, d: Def, body: ir.Expr) -> SpecMutant:
+        """The spec whose actions use a changed definition.  Actions call copies of all definitions, since any of them may call
+        the changed one; properties keep the originals."""
+
+        def call(e: ir.Expr) -> ir.Expr:
+            return replace(e, name=f"{e.name}#changed") if isinstance(e, ir.Call) else e
+
+        m, changed = self.model, {**self.model.defs, d.name: replace(d, body=body)}
+        copies = {f"{n}#changed": replace(x, name=f"{n}#changed", body=rewrite(x.body, call)) for n, x in changed.items()}
+
+        def calling_copies(block: Block) -> Block:
+            return map_expressions(block, lambda e: rewrite(e, call))
+
+        actions = tuple(_with_body(a, calling_copies(a.body)) for a in m.actions)
+        processes = {name: replace(p, on_restart=calling_copies(p.on_restart)) for name, p in m.processes.items()}
+        model = replace(m, defs={**m.defs, **copies}, actions=actions, processes=processes)
+        change = SpecMutant(edit, d.name, model, self._users(d), faults=d.name in self._restart_calls)
+        guards = tuple(a.body[0] for a in m.actions if a.receive and a.receive.discard is not None)
+        return self._discarding(change) if d.name in _used(guards, m.defs) else change
+
+
+def _used(body: Block, defs: dict[str, Def]) -> set[str]:
+    """The definitions that a block uses, directly or not."""
+    found: set[str] = set()
+
+    def look(e: ir.Expr) -> ir.Expr:
+        if isinstance(e, ir.Call) and e.name not in found:
+            found.add(e.name)
+            look(defs[e.name].body)
+        for part in parts(e) if not isinstance(e, ir.Call) else e.args:
+            look(part)
+        return e
+
+    map_expressions(body, look)
+    return found
+
+
+def _with_smaller(family: ir.Expr) -> ir.Expr:
+    """The family plus its sets with one member removed: `{q for q in subsets(S) if exists a: S. q | {a} in family}`."""
+    assert isinstance(family.type, types.Set) and isinstance(family.type.elem, types.Set)
+    of, member = family.type.elem, family.type.elem.elem
+    everyone = ir.Apply(types.Set(member), "all", (), member)
+    q, a = ir.Local(of, fresh_name("q")), ir.Local(member, fresh_name("a"))
+    whole = build("union", (q, apply("set", a)))
+    near = ir.Quant(types.BOOL, "exists", a.name, everyone, build("member", (whole, family)))
+    return ir.SetOf(family.type, q.name, apply("subsets", everyone), near, q)
+
+
+__all__ = ["KINDS", "Edit", "SpecMutant", "generate_mutants"]

@@ -1,0 +1,178 @@
+"""Enumerates single edits of a block of statements or of an expression."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
+from itertools import count
+
+from spectrace.base.source import Source, Span
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.operators.table import FALSE, TRUE, apply, number
+from spectrace.core.typed.traversal import map_parts, parts, rewrite
+from spectrace.report.explain import snippet
+
+OTHER_COMPARISONS = {"lt": ("le",), "le": ("lt",), "gt": ("ge",), "ge": ("gt",), "eq": ("le", "ge")}
+SIGNS = {"lt": "<", "le": "<=", "gt": ">", "ge": ">=", "eq": "=="}
+
+Block = tuple[ir.Stmt, ...]
+
+
+@dataclass(frozen=True)
+class Edit:
+    """Describes a change.  kind: a key of `changes.KINDS`.  text: the description for the user."""
+
+    kind: str
+    text: str
+    span: Span
+
+
+class EditEnumerator:
+    """Enumerates the edits of a spec's statements and expressions."""
+
+    def __init__(self, source: Source) -> None:
+        self.source = source
+
+    def block(self, body: Block) -> Iterator[tuple[Block, Edit]]:
+        """The block with one statement changed or left out."""
+        for i, s in enumerate(body):
+            for new, edit in self._statement(s):
+                yield (*body[:i], *new, *body[i + 1 :]), edit
+
+    def _statement(self, s: ir.Stmt) -> Iterator[tuple[Block, Edit]]:
+        match s:
+            case ir.Require():
+                if not _is_and(s.cond):
+                    yield from self._left_out("require", s)
+                yield from (((replace(s, cond=e),), edit) for e, edit in self.expression(s.cond, "require"))
+            case ir.Assign():
+                yield from self._left_out("assignment", s)
+                yield from (((replace(s, value=e),), edit) for e, edit in self.expression(s.value))
+            case ir.Send():
+                yield from self._left_out("send", s)
+            case ir.LetStmt():
+                yield from (((replace(s, value=e),), edit) for e, edit in self.expression(s.value))
+            case ir.Choose():
+                yield from (((replace(s, where=e),), edit) for e, edit in self._condition(s.where))
+            case ir.IfStmt():
+                yield from (((replace(s, cond=e),), edit) for e, edit in self._condition(s.cond))
+                yield from (((replace(s, then=body),), edit) for body, edit in self.block(s.then))
+                yield from (((replace(s, orelse=body),), edit) for body, edit in self.block(s.orelse))
+            case ir.ForAll():
+                yield from (((replace(s, body=body),), edit) for body, edit in self.block(s.body))
+
+    def _left_out(self, kind: str, s: ir.Stmt) -> Iterator[tuple[Block, Edit]]:
+        if s.span:
+            yield (), Edit(kind, f"without `{snippet(self.source, s.span)}`", s.span)
+
+    def _condition(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
+        """Edits of the condition of an `if` or a `choose`, including its replacement by true."""
+        if e != TRUE and e.span and not _is_and(e):
+            yield TRUE, Edit("condition", f"without the condition `{snippet(self.source, e.span)}`", e.span)
+        yield from self.expression(e)
+
+    def expression(self, e: ir.Expr, kind: str = "condition") -> Iterator[tuple[ir.Expr, Edit]]:
+        """The expression with one comparison changed, or one conjunct removed."""
+        if _is_and(e):
+            for part in _conjuncts(e):
+                if part.span and (rest := _without(e, part)):
+                    yield rest, Edit(kind, f"without `{snippet(self.source, part.span)}`", part.span)
+        yield from self._inside(e)
+
+    def _inside(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
+        if isinstance(e, ir.Apply) and e.op in OTHER_COMPARISONS and e.span:
+            yield from self._smaller_quorum(e, e.span)
+            yield from self._other_comparisons(e, e.span)
+        for i, part in enumerate(parts(e)):
+            changes = self._inside if _is_and(e) and _is_and(part) else self.expression
+            yield from ((_with_part(e, i, new), edit) for new, edit in changes(part))
+
+    def _smaller_quorum(self, e: ir.Apply, span: Span) -> Iterator[tuple[ir.Expr, Edit]]:
+        """Weakens an ad hoc quorum such as `len(votes) > n` by counting one extra member."""
+        if e.op == "eq":
+            return
+        greater = 0 if e.op in ("gt", "ge") else 1
+        for size in _sizes(e.args[greater]):
+            args = tuple(_one_more(a, size) if i == greater else a for i, a in enumerate(e.args))
+            yield replace(e, args=args), Edit("quorum", f"`{snippet(self.source, span)}` with a member less", span)
+
+    def _other_comparisons(self, e: ir.Apply, span: Span) -> Iterator[tuple[ir.Expr, Edit]]:
+        left, right = (snippet(self.source, a.span) for a in e.args)
+        if not left or not right or (e.op == "eq" and not all(isinstance(a.type, types.Int) for a in e.args)):
+            return
+        for op in OTHER_COMPARISONS[e.op]:
+            text = f"`{left} {SIGNS[op]} {right}` instead of `{left} {SIGNS[e.op]} {right}`"
+            yield replace(e, op=op), Edit("comparison", text, span)
+
+
+def _sizes(e: ir.Expr) -> Iterator[ir.Expr]:
+    """The subexpressions `len(S)`, for a set S, in a sum or product."""
+    if isinstance(e, ir.Apply) and e.op == "len" and isinstance(e.args[0].type, types.Set):
+        yield e
+    elif isinstance(e, ir.Fit) or (isinstance(e, ir.Apply) and e.op in ("add", "mul")):
+        for part in parts(e):
+            yield from _sizes(part)
+
+
+def _one_more(e: ir.Expr, size: ir.Expr) -> ir.Expr:
+    """Replaces the subexpression `size` by `size + 1`."""
+    return rewrite(e, lambda x: apply("add", size, number(1)) if x is size else x)
+
+
+def _is_and(e: ir.Expr) -> bool:
+    return isinstance(e, ir.If) and e.orelse == FALSE
+
+
+def _conjuncts(e: ir.Expr) -> Iterator[ir.Expr]:
+    """The parts of `a and b and c`."""
+    if isinstance(e, ir.If) and _is_and(e):
+        yield from _conjuncts(e.cond)
+        yield from _conjuncts(e.then)
+    else:
+        yield e
+
+
+def _without(e: ir.Expr, part: ir.Expr) -> ir.Expr | None:
+    """A conjunction without this part of it; None if nothing is left."""
+    if e is part:
+        return None
+    if not (isinstance(e, ir.If) and _is_and(e)):
+        return e
+    a, b = _without(e.cond, part), _without(e.then, part)
+    return b if a is None else a if b is None else replace(e, cond=a, then=b)
+
+
+def _with_part(e: ir.Expr, at: int, new: ir.Expr) -> ir.Expr:
+    """Replaces the child with index `at` by `new`."""
+    number = count()
+    return map_parts(e, lambda part: new if next(number) == at else part)
+
+
+def map_expressions(body: Block, f: Callable[[ir.Expr], ir.Expr]) -> Block:
+    """A block with `f` applied to all its expressions."""
+    return tuple(_mapped(s, f) for s in body)
+
+
+def _mapped(s: ir.Stmt, f: Callable[[ir.Expr], ir.Expr]) -> ir.Stmt:
+    def optional(e: ir.Expr | None) -> ir.Expr | None:
+        return None if e is None else f(e)
+
+    match s:
+        case ir.Require():
+            return replace(s, cond=f(s.cond))
+        case ir.Assign():
+            return replace(s, path=tuple(p if isinstance(p, str) else f(p) for p in s.path), value=f(s.value))
+        case ir.LetStmt():
+            return replace(s, value=f(s.value))
+        case ir.Choose():
+            return replace(s, domain=f(s.domain), where=f(s.where))
+        case ir.IfStmt():
+            return replace(s, cond=f(s.cond), then=map_expressions(s.then, f), orelse=map_expressions(s.orelse, f))
+        case ir.ForAll():
+            return replace(s, domain=f(s.domain), body=map_expressions(s.body, f))
+        case ir.Send():
+            return replace(s, args=tuple(map(f, s.args)), to=optional(s.to), sender=optional(s.sender))
+    return s
+
+
+__all__ = ["Block", "Edit", "EditEnumerator", "map_expressions"]

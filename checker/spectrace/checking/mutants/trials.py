@@ -1,0 +1,148 @@
+"""Runs the changed specs: does a property notice the change, and if not, does the protocol behave differently?"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+
+from spectrace.base.deadline import seconds_left
+from spectrace.base.errors import AssumptionFails, BindError, UsageError
+from spectrace.checking.api import explore
+from spectrace.checking.mutants.changes import SpecMutant
+from spectrace.checking.scenarios import follow_scenario
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.instantiate.binder import Binder
+from spectrace.core.instantiate.sizes import check_assumptions
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.native.variants import Variant, VariantFindings, Variants
+from spectrace.engines.results import Limits, Result, Verdict
+from spectrace.language.settings import Size
+from spectrace.report.display import Display
+from spectrace.sizing.exploring import explore_with
+
+
+@dataclass
+class MutantOutcome:
+    """The outcome of a change.
+
+    verdict: "noticed", "unnoticed" (all properties hold, but the behaviour differs), "same" (the behaviour is unchanged) or
+    "undecided" (a limit was hit).  by: what noticed it.  more, less: does it reach new states, does it miss old ones?  steps: the
+    labels of a shortest behaviour to a new state.
+    """
+
+    change: SpecMutant
+    verdict: str
+    by: list[str] = field(default_factory=list)
+    more: bool = False
+    less: bool = False
+    steps: list[str] = field(default_factory=list)
+
+
+class MutantRunner:
+    """Tries changes of an instance.  max_states: the limit for each changed instance.  end: the deadline.  Raises Late,
+    KeyboardInterrupt, TooWide, and Mistake if there is no initial state."""
+
+    def __init__(
+        self, instance: Instance, sizes: Mapping[str, Size], deadlock: bool, max_states: int | None, end: float | None
+    ) -> None:
+        self.instance, self.sizes, self.deadlock, self.max_states, self.end = instance, dict(sizes), deadlock, max_states, end
+        self.variants = Variants(instance, deadlock)
+        self.original = self.variants.original.look(self._limits())
+        if self.original.stopped == "size":
+            self.variants.close()
+            with explore_with(instance, self._limits(), deadlock) as (exploration, _):
+                self.instance = instance = replace(exploration.instance, unhidden=instance.unhidden)
+            self.variants = Variants(instance, deadlock)
+            self.original = self.variants.original.look(self._limits())
+        if not self.original.false and not self.original.stopped:
+            if not self.original.states:
+                self.variants.close()
+                where = "" if instance.bound is None else " within its bound"
+                raise UsageError(
+                    f"{instance.model.name} · {instance.name} has no initial state{where}, so no change can be noticed"
+                )
+            self._check_other_properties(instance, self.original)
+        byzantine = [i for i, a in enumerate(instance.actions) if a.kind == "byzantine"]
+        self._always = frozenset(byzantine)  # derived from the process's other actions, so any change may affect them
+        self._faults = frozenset(range(len(instance.model.actions), len(instance.actions)))
+
+    def _limits(self) -> Limits:
+        return Limits(self.max_states, None, None, None if self.end is None else seconds_left(self.end))
+
+    def _check_other_properties(self, instance: Instance, seen: VariantFindings) -> None:
+        """Also checks liveness, refinements and scenarios, and adds their violations to `seen`."""
+        if not instance.temporal and not instance.refinements:
+            found = [follow_scenario(instance, s, self._limits()) for s in instance.scenarios]
+            seen.false += [f.scenario.name for f in found if f.status != "unknown" and not f.expected]
+            seen.stopped = next((f.stopped_by or "event" for f in found if f.status == "unknown"), None)
+        else:
+            result = explore(instance, self._limits(), deadlock=self.deadlock)
+            if result.verdict is Verdict.UNKNOWN:
+                seen.stopped = result.stopped_by
+            elif result.verdict is not Verdict.HOLDS:
+                seen.false.append(_failure_name(result))
+        if seen.stopped == "interrupt":
+            raise KeyboardInterrupt
+
+    def run(self, change: SpecMutant) -> MutantOutcome:
+        """Tries one change."""
+        try:
+            if change.claims:
+                check_assumptions(Binder(change.claims, self.instance.sizes))
+            instance = bind(replace(change.model, capacities=self.instance.model.capacities), self.instance.name, self.sizes)
+        except AssumptionFails:
+            return MutantOutcome(change, "noticed", ["assumption"])
+        except BindError:
+            return MutantOutcome(change, "noticed", ["no such instance"])
+        if not self.variants.fits(instance):
+            return self._from_scratch(change, instance)
+        if change.conditions:
+            variant = self.variants.recompiled(instance)
+        else:
+            changed = change.actions | self._always | (self._faults if change.faults else frozenset())
+            variant = self.variants.variant(instance, changed)
+        try:
+            return self._judged(change, variant)
+        finally:
+            variant.close()
+
+    def _judged(self, change: SpecMutant, variant: Variant) -> MutantOutcome:
+        seen = variant.look(self._limits())
+        if seen.false:
+            return MutantOutcome(change, "noticed", seen.false)
+        if seen.stopped:
+            return MutantOutcome(change, "undecided")
+        # Even with the same steps: fairness and scenarios also depend on which action takes them.
+        self._check_other_properties(variant.instance, seen)
+        if seen.false or seen.stopped:
+            return MutantOutcome(change, "noticed" if seen.false else "undecided", seen.false)
+        new, less = self.variants.first_new(variant), self.variants.misses(variant)
+        if new is None and not less and self.variants.same_steps(variant):
+            return MutantOutcome(change, "same")
+        return MutantOutcome(change, "unnoticed", [], new is not None, less, [] if new is None else _labels(variant, new))
+
+    def _from_scratch(self, change: SpecMutant, instance: Instance) -> MutantOutcome:
+        """Explores a change from scratch because it alters the state layout, as when a message is never sent any more."""
+        result = explore(replace(instance, view=()), self._limits(), deadlock=self.deadlock)
+        if result.verdict is Verdict.UNKNOWN:
+            return MutantOutcome(change, "undecided")
+        if result.verdict is Verdict.HOLDS:
+            return MutantOutcome(change, "unnoticed", less=True)
+        return MutantOutcome(change, "noticed", [_failure_name(result)])
+
+    def close(self) -> None:
+        self.variants.close()
+
+
+def _failure_name(result: Result) -> str:
+    names = {Verdict.DEADLOCK: "deadlock", Verdict.SPEC_FAULT: "spec fault"}
+    return names.get(result.verdict) or str(result.property)
+
+
+def _labels(variant: Variant, state: int) -> list[str]:
+    """The labels of the steps to the state with this index."""
+    trace, display = variant.trace(state), Display(variant.instance)
+    return [display.label(step, before) for step, before in zip(trace.steps, trace.states, strict=False)]
+
+
+__all__ = ["MutantOutcome", "MutantRunner"]

@@ -1,0 +1,59 @@
+"""The options of one search."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Literal
+
+from spectrace.auditing.budget import Budget
+from spectrace.base.limits import Limits, Progress
+
+
+@dataclass(frozen=True)
+class SearchOptions:
+    """How an instance is explored.  `spectrace.check` documents each option for users."""
+
+    limits: Limits = field(default_factory=Limits)
+    symmetry: bool = True
+    reduce: bool = False
+    deadlock: bool = True
+    threads: int = 1
+    engine: Literal["native", "python"] = "native"
+
+    witnesses: tuple[str, ...] = ()
+    """The `reachable` properties whose traces are wanted."""
+
+    deepest: bool = False
+    """Without a counterexample, return a trace to one of the farthest states."""
+
+    save: str | Path | None = None
+    resume: str | Path | None = None
+
+    disk: str | Path | bool = False
+    """Where the search continues when memory is full: a folder, or True for the cache."""
+
+    ray: str | None = None
+    """The address of a Ray cluster."""
+
+    audit: Budget | None = None
+    """The size of the audit of `holds`; None for no audit."""
+
+    progress: Callable[[Progress], None] | None = None
+
+    def flags(self) -> list[str]:
+        """The flags of `spectrace check` that repeat this search."""
+        switches = {"--no-symmetry": not self.symmetry, "--reduce": self.reduce, "--no-deadlock": not self.deadlock}
+        values = {
+            "--threads": self.threads if self.threads > 1 else None,
+            "--max-memory": self.limits.max_memory,
+            "--resume": self.resume,
+            "--ray": self.ray,
+            "--audit": self.audit and self.audit.text(),
+        }
+        words = [flag for flag, given in switches.items() if given]
+        for flag, value in values.items():
+            if value is not None:
+                words += [flag, str(value)]
+        return words

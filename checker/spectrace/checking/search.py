@@ -1,0 +1,201 @@
+"""Runs the search of an instance: chooses the engine, widens capacities as needed, and audits `holds`."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.base.errors import UsageError
+from spectrace.engines.results import Limits, Result, Verdict
+from spectrace.sizing import widening
+from spectrace.sizing.exploring import reporting_unsupported
+
+if TYPE_CHECKING:
+    from spectrace.checking.distributed.cluster import RayCluster
+    from spectrace.checking.options import SearchOptions
+    from spectrace.core.typed.instance import Instance
+    from spectrace.engines.native.carry import PreviousSearch
+    from spectrace.engines.native.run import Exploration
+    from spectrace.engines.native.searching.checkpoint import SearchFolder
+
+ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
+
+
+def run_search(instance: Instance, options: SearchOptions, end: float | None) -> tuple[Instance, Result]:
+    """The instance with the capacities that were needed, and the result.  `end` is the deadline."""
+    _reject_conflicts(instance, options)
+    warnings = []
+    if instance.view:
+        if options.threads > 1:
+            warnings.append("one thread was used: with a view, the counts would depend on the order of several")
+        options = replace(options, threads=1, disk=False)
+    if options.resume is not None:
+        from spectrace.engines.native.searching.checkpoint import lacks_checksums
+
+        instance = widening.with_saved_capacities(instance, Path(options.resume))
+        if lacks_checksums(Path(options.resume)):
+            warnings.append(f"{options.resume} was saved without checksums, so damage to its files could go unnoticed")
+    checkpoints = spill = None
+    if options.save is not None or options.resume is not None or options.disk is not False:
+        from spectrace.checking.saving import prepare_folders
+
+        checkpoints, spill = prepare_folders(instance, options)
+
+    with _connect(options) as cluster:
+        limits = options.limits
+        if cluster and end is not None:  # connecting may have taken a while
+            limits = replace(limits, time_limit=max(0.001, end - time.perf_counter()))
+        attempt: widening.Explore
+        if options.engine == "python":
+            instance = widening.with_unlimited_capacities(instance)
+            attempt = PythonSearch(options).attempt
+        else:
+            attempt = NativeSearch(options, cluster, checkpoints, spill).attempt
+        instance, result = widening.explore_with_widening(instance, limits, attempt, small=checkpoints is None)
+    result.warnings += warnings
+    return instance, result
+
+
+def _reject_conflicts(instance: Instance, options: SearchOptions) -> None:
+    """Raises UsageError for options that cannot be combined."""
+    names_disk = not isinstance(options.disk, bool)
+    if options.ray is not None and (options.engine != "native" or options.reduce or names_disk):
+        raise UsageError("--ray does not go with --reduce, --disk or --engine python")
+    if not instance.view:
+        return
+    flags = {"reduce": options.reduce, "ray": options.ray, "save": options.save, "resume": options.resume, "disk": names_disk}
+    for flag, given in flags.items():
+        if given:
+            hint = "a search with a view runs in memory, in one thread, and merges nothing else"
+            raise UsageError(f"--{flag} does not go with the `view` of the instance {instance.name}", hint)
+
+
+def _connect(options: SearchOptions) -> AbstractContextManager[RayCluster | None]:
+    if options.ray is None:
+        return nullcontext()
+    from spectrace.checking.distributed.cluster import connect
+
+    return connect(options.ray, options.threads)
+
+
+class PythonSearch:
+    """A search by the reference interpreter, which needs no audit."""
+
+    def __init__(self, options: SearchOptions) -> None:
+        self.options = options
+
+    def attempt(self, instance: Instance, limits: Limits, _restarted: bool) -> Result:
+        from spectrace.engines.python.explore import ReferenceSearch
+        from spectrace.engines.python.graph_checks import check_graph
+
+        explorer = ReferenceSearch(instance, limits, self.options.deadlock, viewed=True)
+        result = check_graph(instance, explorer.run(), limits)
+        if self.options.deepest and explorer.states and result.trace is None:
+            return result.with_(trace=explorer.trace(next(reversed(explorer.states))))
+        return result
+
+
+class NativeSearch:
+    """A search by machine code.  It makes another attempt whenever a capacity overflows."""
+
+    def __init__(
+        self,
+        options: SearchOptions,
+        cluster: RayCluster | None,
+        checkpoints: SearchFolder | None,
+        spill: Callable[[], SearchFolder] | None,
+    ) -> None:
+        """`spill` returns the folder in which the search continues when memory is full."""
+        self.options = options
+        self.cluster = cluster
+        self.checkpoints = checkpoints
+        self.spill = spill
+        self._earlier: PreviousSearch | None = None  # the finished levels of the attempt that overflowed
+
+    def attempt(self, instance: Instance, limits: Limits, restarted: bool) -> Result:
+        try:
+            with reporting_unsupported():
+                exploration, result = self._explore(instance, limits, restarted)
+                try:
+                    return self._conclude(instance, exploration, result, limits)
+                finally:
+                    exploration.close()
+        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:  # before the search began, as in the analysis for `reduce`
+            return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=limit.kind)
+
+    def _explore(self, instance: Instance, limits: Limits, restarted: bool) -> tuple[Exploration, Result]:
+        options = self.options
+        checkpoints, spill = self._folders(instance, restarted)
+        if instance.refinements:
+            from spectrace.engines.native import refinement
+
+            refinement.KERNELS.load()  # load now, outside the time limit
+        if options.reduce:
+            from spectrace.engines.reduction.explore import explore_reduced
+
+            return explore_reduced(instance, limits, options.symmetry, options.deadlock, options.threads, options.progress, spill)
+        exploration = self._new_exploration(instance)
+        exploration.earlier = self._earlier
+        self._earlier = None
+        return exploration, exploration.run(limits, options.threads, options.progress, checkpoints, spill)
+
+    def _folders(self, instance: Instance, restarted: bool) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
+        """The folders for an attempt with the capacities of this instance."""
+        capacities = dict(instance.model.capacities)
+        continues = self._earlier is not None
+        checkpoints = self.checkpoints
+        if checkpoints:
+            if restarted and not continues:  # the checkpoint has a narrower layout
+                checkpoints.remove()
+            checkpoints = replace(
+                checkpoints, resumes=checkpoints.resumes and not restarted, capacities=capacities, replaces=continues
+            )
+        spill = self.spill
+        if spill is None:
+            return checkpoints, None
+        return checkpoints, lambda: checkpoints or replace(spill(), capacities=capacities)
+
+    def _new_exploration(self, instance: Instance) -> Exploration:
+        from spectrace.engines.native.run import Exploration
+
+        symmetry = self.options.symmetry
+        deadlock = self.options.deadlock
+        if instance.view:
+            from spectrace.engines.native.viewed import ViewExploration
+
+            return ViewExploration(instance, symmetry, deadlock)
+        if self.cluster:
+            from spectrace.checking.distributed.exploration import DistributedExploration
+
+            return DistributedExploration(instance, self.cluster, symmetry, deadlock)
+        return Exploration(instance, symmetry, deadlock)
+
+    def _conclude(self, instance: Instance, exploration: Exploration, result: Result, limits: Limits) -> Result:
+        """Completes the result with everything that needs the stored states."""
+        from spectrace.engines.native.graph_checks import check_graph
+
+        options = self.options
+        if widening.has_overflowed(result) and result.trace is None:  # not even the initial states fit
+            return result
+        if exploration.in_memory:
+            result.needed, result.growing = widening.measure_usage(exploration, result)
+        if not options.reduce and not instance.view and result.seconds["explore"] > ADVICE_AFTER_SECONDS:
+            from spectrace.engines.reduction.explore import estimate_gain
+
+            result.advice = estimate_gain(exploration)
+        result.witness_traces = {name: exploration.witness(name) for name in options.witnesses if name in result.witnesses}
+        result = check_graph(exploration, result, limits)
+        if options.audit and result.verdict == "holds":
+            from spectrace.auditing.search import audit_search
+
+            result = audit_search(instance, exploration, result, options.audit, limits)
+        if options.deepest and result.trace is None and result.distinct_states and options.threads == 1:
+            result.trace = exploration.trace(result.distinct_states - 1)
+        if widening.has_overflowed(result) and not options.reduce and not self.cluster:
+            self._earlier = exploration.finished_levels()
+        return result

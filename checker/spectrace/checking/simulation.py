@@ -1,0 +1,283 @@
+"""`spectrace simulate`: random walks through an instance."""
+
+from __future__ import annotations
+
+import sys
+import time
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import partial
+from pathlib import Path
+from typing import Any, Literal, overload
+
+import msgspec
+from rich.text import Text
+
+from spectrace.base import arguments
+from spectrace.base.arguments import suggest_name
+from spectrace.base.command_result import CommandResult, to_lines
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
+from spectrace.base.errors import UnsupportedError, UsageError
+from spectrace.base.spec_files import write
+from spectrace.core.semantics.interpreter import State
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.model import Model
+from spectrace.engines.results import Limits, Result, Trace, Verdict
+from spectrace.loading.api import bind_within
+from spectrace.report import text as report
+from spectrace.report.check import CheckReport
+from spectrace.report.names import TraceNamer
+from spectrace.report.trace import to_itf
+from spectrace.sizing.exploring import reporting_unsupported
+from spectrace.sizing.widening import explore_with_widening
+
+SHARED_KEYS = ("spec", "file", "instance", "sizes", "property", "message", "place", "fired", "witnesses", "bound", "faults",
+               "trace", "reason", "stopped_by")  # fmt: skip  # as in the answer of `check`
+
+
+INITIAL_SAMPLE = 1_000  # random initial states, where there are too many to list
+
+
+class Walks(Sequence[Trace]):
+    """A lazy sequence of traces: each is built on access."""
+
+    def __init__(self, number: int, made: Callable[[int], Trace]) -> None:
+        self._number, self._made = number, made
+
+    def __len__(self) -> int:
+        return self._number
+
+    @overload
+    def __getitem__(self, at: int) -> Trace: ...
+    @overload
+    def __getitem__(self, at: slice) -> list[Trace]: ...
+    def __getitem__(self, at: int | slice) -> Trace | list[Trace]:
+        chosen = range(self._number)[at]
+        return self._made(chosen) if isinstance(chosen, int) else [self._made(n) for n in chosen]
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Sequence) and list(self) == list(other)
+
+    __hash__ = None  # type: ignore[assignment]
+
+    def __add__(self, other: Sequence[Trace]) -> list[Trace]:
+        return [*self, *other]
+
+    def __radd__(self, other: Sequence[Trace]) -> list[Trace]:
+        return [*other, *self]
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Copies and pickles as a plain list."""
+        return list, (list(self),)
+
+
+@dataclass
+class Simulation(CommandResult):
+    """Random walks.  If one shows something wrong, `result` has its trace; otherwise the verdict of `result` is "unknown".
+    `result` has the same text, data and exit code as the simulation.
+
+    traces: all walks, up to the one that found something.  Each is built on access."""
+
+    seed: int
+    result: Result
+    traces: Sequence[Trace] = field(repr=False)
+    report: CheckReport = field(kw_only=True, repr=False)
+    files: list[str] = field(default_factory=list)
+
+    @property
+    def trace(self) -> Trace | None:
+        """The walk that shows something wrong."""
+        return self.result.trace
+
+    @property
+    def steps(self) -> int:
+        """The steps of all walks."""
+        return self.result.transitions
+
+    @property
+    def verdict(self) -> str:  # type: ignore[override]
+        """What is wrong, or "nothing_found"."""
+        return self.result.verdict.value if self.wrong else "nothing_found"
+
+    @property
+    def wrong(self) -> bool:
+        return self.result.verdict is not Verdict.UNKNOWN
+
+    @property
+    def exit(self) -> int:
+        return self.report.exit if self.wrong or self.result.stopped_by or self.result.message else 0
+
+    def lines(self) -> list[str]:
+        instance, r, files = self.report.instance, self.result, self.files
+        seen = (
+            f"{report.format_count(len(self.traces), 'random walk')}, {report.format_count(self.steps, 'step')}, seed {self.seed}"
+        )
+        lines = [report.format_title(instance)]
+        lines += report.format_walk_failure(r, seen) if self.wrong else report.format_walk_success(seen, r, instance)
+        lines += [Text(f"  {r.message}")] if r.message and not self.wrong else []
+        lines += [Text(f"  wrote {files[0]}" + (f" … {files[-1]}" if len(files) > 1 else ""))] if files else []
+        if r.trace is not None:
+            lines += [Text(""), *report.format_trace(instance, r.trace)]
+        return to_lines(lines + self.report.explain().why())
+
+    def data(self) -> dict[str, Any]:
+        common = self.report.data()
+        return {
+            "verdict": self.verdict,
+            **{k: common[k] for k in SHARED_KEYS},
+            "seed": self.seed,
+            "traces": len(self.traces),
+            "steps": self.steps,
+            "depth": self.result.depth,
+            "files": self.files,
+            "seconds": self.total,
+        }
+
+    def draw(self, form: str = "html") -> str:
+        return self.report.draw(form)
+
+    def pictured(self) -> bool:
+        return self.report.pictured()
+
+    @arguments.validate_arguments
+    def save(self, output: str | Path) -> list[str]:
+        """Writes the walk with a violation, or else all walks, as ITF files.  Returns their names."""
+        output, trace = Path(output), self.result.trace
+        todo = [trace] if trace is not None else self.traces
+        one = len(todo) == 1 or str(output) == "-"
+        files = [output if one else _numbered(output, n) for n in range(1, len(todo) + 1)]
+        for file, t in zip(files, todo, strict=True):
+            write(file, self._itf(t))
+        return [str(f) for f in files]
+
+    def _itf(self, t: Trace) -> str:
+        data = to_itf(self.report.instance, t, f"a random walk, seed {self.seed}")
+        return msgspec.json.format(msgspec.json.encode(data), indent=1).decode() + "\n"
+
+
+def _numbered(path: Path, n: int) -> Path:
+    """`walk.itf.json` → `walk-3.itf.json`"""
+    stem, dot, end = path.name.partition(".")
+    return path.with_name(f"{stem}-{n}{dot}{end}") if path.name else path  # `write` reports that this is a folder
+
+
+@arguments.validate_arguments
+def simulate(
+    spec: str | Path | Model | Instance,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    traces: int = 100,
+    depth: int = 50,
+    seed: int | None = None,
+    deadlock: bool = True,
+    max_memory: int | None = None,
+    time_limit: float | None = None,
+    limits: Limits | None = None,
+    faults: str | Sequence[str] = "",
+    weights: Mapping[str, float] | None = None,
+    engine: Literal["native", "python"] = "native",
+) -> Simulation:
+    """Walks through an instance at random: `traces` walks of at most `depth` steps.
+
+        walks = spectrace.simulate("two_phase_commit", traces=5, seed=1)
+        assert walks.verdict == "nothing_found" and len(walks.traces) == 5
+
+    The same seed gives the same walks.  First an action is chosen among those that can change something, then one of its steps.
+    weights: how often actions are chosen, by their names; 1 for the others, so {"Timeout": 0.1} makes time-outs rare.
+    max_memory is in bytes, time_limit in seconds (or both in `limits`).  faults: as for `check`.  engine: "python" is the slow
+    reference engine; "native" falls back to it for instances that machine code cannot represent.  Raises what `bind` does; Late
+    or Full if a limit comes before the first step."""
+    arguments.check_numbers(0, traces=traces, depth=depth, max_memory=max_memory)
+    limits = limits or Limits()
+    limits = limits if max_memory is None else replace(limits, max_memory=max_memory)
+    limits = limits if time_limit is None else replace(limits, time_limit=time_limit)
+    bound, left = bind_within(spec, instance, sizes, limits, faults)
+    seed = arguments.choose_seed(seed)
+    given = _weights(bound, weights or {})
+    batches: list[WalkBatch] = []
+
+    def walk(instance: Instance, rest: Limits, _: bool) -> Result:
+        batches.append(_walk_batch(instance, traces, depth, seed, deadlock, rest, given, engine))
+        return batches[-1].result
+
+    bound, _ = explore_with_widening(bound, left, walk)
+    found = batches[-1]
+    namer = TraceNamer(bound)
+    result = found.result.with_(trace=namer.trace(found.result.trace), exhaustive=False)
+    if traces and not found.traces and result.verdict is Verdict.UNKNOWN and not result.stopped_by:
+        result.message = "there is no initial state to begin a walk in"
+    walks = Walks(len(found.traces), lambda n: namer.trace(found.traces[n]))
+    simulation = partial(Simulation, seed, traces=walks, report=CheckReport(bound, result, deadlock))
+    return simulation(result.with_(reporter=simulation))
+
+
+def _weights(instance: Instance, given: Mapping[str, float]) -> dict[str, float]:
+    """Validates the weights of actions.  Raises UsageError."""
+    known = {a.name for a in instance.actions}
+    for name, weight in given.items():
+        if name not in known:
+            raise UsageError(
+                f"{instance.model.name} has no action `{name}`", suggest_name(name, known) or f"it has {', '.join(sorted(known))}"
+            )
+        if not 0 <= weight <= sys.float_info.max:
+            raise UsageError(f"the weight of {name} is {weight!r}", "a number from 0 on; the other actions have 1")
+    return dict(given)
+
+
+@dataclass
+class WalkBatch:
+    """The result and the traces of a batch of walks."""
+
+    result: Result
+    traces: Sequence[Trace]
+
+
+def _walk_batch(
+    instance: Instance,
+    number: int,
+    depth: int,
+    seed: int,
+    deadlock: bool,
+    limits: Limits,
+    weights: dict[str, float],
+    engine: str,
+) -> WalkBatch:
+    """Walks with the given engine, or in Python if the native one cannot represent the instance."""
+    from spectrace.engines.python.walk import ReferenceWalker, run_walks
+
+    if engine == "native":
+        from spectrace.engines.native.random_walks import NativeWalker as Native
+
+        def sample_initial() -> list[State]:
+            return ReferenceWalker(instance, seed, deadlock).some_initial(INITIAL_SAMPLE)
+
+        with suppress(UnsupportedError), reporting_unsupported():
+            native = Native(instance, seed, depth, deadlock, weights, sample_initial)
+            result, walked = native.explore(number, limits)
+            return WalkBatch(result, Walks(walked, native.walk))
+    result = Result(Verdict.UNKNOWN, engine="python")
+    found: list[Trace] = []
+    end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+    try:
+        with enforce_limits(end, memory_limit(limits.max_memory)):
+            walker = ReferenceWalker(instance, seed, deadlock, weights)
+            found = run_walks(walker, number, depth, result)
+    except KeyboardInterrupt:
+        result.stopped_by = "interrupt"
+    except (TimeLimitExceeded, MemoryLimitExceeded) as why:
+        result.stopped_by = why.kind
+    return WalkBatch(result, found)
+
+
+def parse_weights(given: Iterable[str]) -> dict[str, float]:
+    """The values of --weight.  Raises UsageError."""
+    found = {}
+    for item in given:
+        name, _, text = item.rpartition("=")
+        try:
+            found[name.strip()] = float(text)
+        except ValueError:
+            raise UsageError(f"--weight {item}: it takes ACTION=W", "for example --weight Timeout=0.1") from None
+    return found

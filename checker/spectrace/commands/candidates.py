@@ -1,0 +1,96 @@
+"""Completes the last word of a command line, for the scripts of `spectrace completion`.
+
+Names in specs are found by regular expressions, not by parsing: completion must be fast, and work for a spec with errors.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from typing import Any
+
+from spectrace.base import spec_files
+from spectrace.base.errors import UsageError
+
+SCENARIO = r"(?:impossible +)?scenario +(\w+)"
+NAMES = {"--instance": r"instance +(\w+)", "--witness": r"reachable +(\w+)", "-D": r"(?:sort|param) +(\w+(?: *, *\w+)*)"}
+
+
+def find_candidates(words: list[str], commands: Iterable[str], command: Any) -> list[str]:
+    """The completions of the last word.  `command`: looks up a command by its name, and returns None if there is none."""
+    *before, word = words or [""]
+    if not before:
+        return _starting_with(word, [*commands, "--help", "--version"])
+    found = command(before[0])
+    return _starting_with(word, _Line(found, before[1:]).possible(word)) if found else []
+
+
+def _starting_with(word: str, names: Iterable[str]) -> list[str]:
+    return [name for name in dict.fromkeys(names) if name.startswith(word)]
+
+
+class _Line:
+    """A command with its arguments so far."""
+
+    def __init__(self, command: Any, words: list[str]) -> None:
+        self.flags = {name: p for p in command.params for name in p.opts if name.startswith("-")}
+        self.arguments = [p for p in command.params if not p.opts[0].startswith("-")]
+        self.open: Any = None  # the flag whose value comes next
+        self.given: list[tuple[Any, str]] = []
+        for word in words:
+            if word != "=":  # bash passes the `=` of `--flag=value` as a word
+                self._take(word)
+
+    def _take(self, word: str) -> None:
+        if self.open is not None:
+            self.given.append((self.open, word))
+            self.open = None
+        elif word.startswith("-") and word != "-":
+            flag = self.flags.get(word)
+            self.open = None if flag is None or flag.is_flag else flag
+        else:
+            self.given.append((self._argument(), word))
+
+    def _argument(self) -> Any:
+        """The argument that comes next; the last one may be repeated."""
+        taken = sum(p in self.arguments for p, _ in self.given)
+        return self.arguments[min(taken, len(self.arguments) - 1)] if self.arguments else None
+
+    def possible(self, word: str) -> Iterable[str]:
+        if self.open is None and word.startswith("-"):
+            return self.flags
+        parameter = self.open or self._argument()
+        if _is_spec(parameter):
+            return _specs(word)
+        if parameter is not None and "STEP" in str(parameter.metavar):
+            return self._names(SCENARIO, "")
+        pattern = next((NAMES[name] for name in getattr(parameter, "opts", ()) if name in NAMES), None)
+        return self._names(pattern, "=" if "-D" in parameter.opts else "") if pattern else ()
+
+    def _names(self, pattern: str, end: str) -> Iterator[str]:
+        """The names that match `pattern` in the spec on the command line, each followed by `end`."""
+        for parameter, spec in self.given:
+            if _is_spec(parameter) and spec != "-":
+                with suppress(UsageError):
+                    for names in re.findall(f"^{pattern}", spec_files.read(spec).text, flags=re.M):
+                        yield from (name.strip() + end for name in names.split(","))
+
+
+def _is_spec(parameter: Any) -> bool:
+    return parameter is not None and "SPEC" in str(parameter.metavar)
+
+
+def _specs(word: str) -> Iterator[str]:
+    """Shipped protocols, folders, and files that are named like specs."""
+    yield from spec_files.shipped_specs()
+    folder = os.path.dirname(word)
+    with suppress(OSError):
+        for entry in sorted(os.scandir(os.path.expanduser(folder) or "."), key=lambda e: e.name):
+            if entry.name.startswith("."):
+                continue
+            if entry.is_dir():
+                yield os.path.join(folder, entry.name, "")
+            elif entry.name.lower().endswith(spec_files.ENDINGS):
+                yield os.path.join(folder, entry.name)

@@ -1,0 +1,32 @@
+"""`spectrace extract`: text logs as input for `validate`."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from typer import Argument
+
+from spectrace.commands import options
+from spectrace.conformance.api.extract import extract
+from spectrace.report.document import print_document
+from spectrace.report.output import is_stdout, print_lines
+
+# ── on the command line ──
+
+
+def command(
+    rules: Annotated[str, Argument(metavar="RULES", help="How lines look and what they are: a TOML file.")],
+    logs: Annotated[list[str], Argument(metavar="LOG...", help="Text logs (.gz too), one for each node.")],
+    output: options.Output = None,
+    json: options.Json = False,
+) -> int:
+    """Make a log that `validate` can read from text logs, by regular expressions.
+
+    Without -o the events go to standard output, one JSON object a line.  The count for each rule, and warnings, go to
+    standard error."""
+    is_stdout(output, json)  # rejects `-o -` with --json before the work starts
+    extracted = extract(rules, logs, output=output)
+    code = print_document(extracted, json)
+    if not json:
+        print_lines(extracted.summary, aside=True)
+    return code

@@ -1,0 +1,28 @@
+"""`spectrace fmt`: formats specs."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Annotated
+
+from typer import Argument, Option
+
+from spectrace.commands import options
+from spectrace.report.document import print_document
+from spectrace.report.output import is_stdout
+from spectrace.tools.formatting import fmt
+
+# ── on the command line ──
+
+
+def command(
+    specs: Annotated[list[str], Argument(metavar="SPEC...", help="Files, or `-`.")],
+    check: Annotated[bool, Option("--check", help="Change nothing; exit code 1 if something would change.")] = False,
+    output: Annotated[
+        Path | None, Option("-o", "--output", metavar="FILE", help="Where to write (default: in place; `-`: to stdout).")
+    ] = None,
+    json: options.Json = False,
+) -> int:
+    """Bring specs into their one proper layout, in place."""
+    is_stdout(output or (Path("-") if "-" in specs and not check else None), json)  # rejects --json before the work starts
+    return print_document(fmt(specs, write=not check, output=None if check else output), json)

@@ -1,0 +1,27 @@
+"""`spectrace lsp`: the language server."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from typer import Option
+
+from spectrace.base.errors import UsageError
+from spectrace.language.settings import parse_duration
+
+
+def command(
+    time_limit: Annotated[
+        str, Option("--time-limit", metavar="TIME", help="Stop a check of an instance after this time.")
+    ] = "60s",
+    stdio: Annotated[bool, Option("--stdio", help="Speak on standard input and output; the only way there is.")] = False,
+) -> int:
+    """Answer an editor in the Language Server Protocol, on stdin and stdout."""
+    seconds = parse_duration(time_limit)
+    try:
+        from spectrace.tools.lsp.server import serve
+    except ImportError as why:
+        if why.name not in ("pygls", "lsprotocol"):
+            raise
+        raise UsageError("the language server needs pygls", "python -m pip install 'spectrace[lsp]'") from None
+    return serve(seconds)

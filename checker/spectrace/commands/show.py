@@ -1,0 +1,33 @@
+"""`spectrace show`: the declarations of a spec on one page, or the steps of a trace."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Annotated
+
+from typer import Argument, Option
+
+from spectrace.commands import options
+from spectrace.report.document import print_document
+from spectrace.tools.outline import show
+
+if TYPE_CHECKING:
+    pass
+
+
+# ── on the command line ──
+
+
+def command(
+    spec: Annotated[str, Argument(metavar="SPEC|TRACE", help="A spec, or a trace (ITF, TLC); with --as also a record of `run`.")],
+    form: Annotated[
+        str | None,
+        Option("--as", metavar="FORMAT", help="Draw the trace: html (a page), svg, mermaid, plantuml."),
+    ] = None,
+    unused: Annotated[
+        bool, Option("--unused", help="Show what the spec declares and no instance needs; at most a minute.")
+    ] = False,
+    output: options.Output = None,
+    json: options.Json = False,
+) -> int:
+    """Show the structure of a spec, or the steps of a trace."""
+    return print_document(show(spec, form=form, unused=unused, output=output), json)

@@ -1,0 +1,66 @@
+"""`spectrace test`: checks every instance of specs against what it expects."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+from typing import Annotated
+
+from typer import Argument, Option
+
+from spectrace.base import spec_files
+from spectrace.base.errors import UsageError
+from spectrace.checking.test_results import Tests, format_case
+from spectrace.checking.testing import Case, run_cases
+from spectrace.commands import options
+from spectrace.engines.results import Limits
+from spectrace.report.output import is_stdout, print_json, print_lines, process_seconds
+from spectrace.report.text import ProgressLine
+
+# ── on the command line ──
+
+
+def command(
+    specs: Annotated[
+        list[str] | None,
+        Argument(metavar="[SPEC]...", help="Specs, and folders of specs. Default: every shipped protocol."),
+    ] = None,
+    slow: Annotated[bool, Option("--slow", help="Also the instances that are marked slow.")] = False,
+    threads: options.Threads = 1,
+    max_memory: options.MaxMemory = None,
+    time_limit: options.TimeLimit = None,
+    ray: options.Ray = None,
+    junit: Annotated[Path | None, Option("--junit", metavar="FILE", help="Also write a JUnit report.")] = None,
+    sarif: Annotated[Path | None, Option("--sarif", metavar="FILE", help="Also write a SARIF log, for code scanning.")] = None,
+    github: Annotated[
+        bool, Option("--github", help="Also print annotations for GitHub (default: if GITHUB_ACTIONS is set).")
+    ] = False,
+    json: options.Json = False,
+) -> int:
+    """Check every instance against what it expects.
+
+    Of a folder, all specs below it are tested.  The limits apply to each instance separately.  Exit code 0: all as expected,
+    1: not, 20: a limit came before a verdict."""
+    aside = is_stdout(junit, json) or is_stdout(sarif, json)
+    if junit and sarif and is_stdout(junit) and is_stdout(sarif):
+        raise UsageError("--junit and --sarif both write to standard output", "name a file for one of them")
+    names = spec_files.specs_to_test(specs or [])
+    ticker, found, limits = ProgressLine(), list[Case](), Limits(None, None, *options.parse_limits(max_memory, time_limit))
+    for case in run_cases(names.specs, slow, threads, ticker, limits, ray):
+        ticker.done()
+        found.append(case)
+        if not json:
+            print_lines(format_case(case), aside)
+        if case.interrupted:
+            break
+    tests = Tests(found, names.others, process_seconds())
+    for file, text in ((junit, tests.junit), (sarif, tests.sarif)):
+        if file:
+            spec_files.write(file, text())
+    if github or os.environ.get("GITHUB_ACTIONS") == "true":
+        print_lines(tests.github().splitlines(), aside or json)
+    if json:
+        print_json(tests.data())
+    else:
+        print_lines(tests.summary(), aside)
+    return tests.exit

@@ -1,0 +1,1 @@
+"""The library functions that check logs and histories, with their results."""

@@ -1,0 +1,326 @@
+"""Compiles expressions over fields to Python code that can only read the fields of a line.
+
+People share bindings, so their expressions are untrusted.  Python parses the text, and a new syntax tree is built from the
+result: each allowed kind of node has a method that translates it, and all other kinds are refused.
+
+Invariant: no name, attribute or target of the text gets into the code.  Fields become constant keys, variables of comprehensions
+are renamed, functions come from the module `functions`, and there is no attribute access.
+"""
+
+from __future__ import annotations
+
+import ast
+import re
+from collections.abc import Callable, Iterable, Iterator
+from keyword import kwlist
+from typing import Any
+
+from spectrace.base.arguments import suggest_name
+from spectrace.base.errors import UsageError
+from spectrace.base.python_code import without_syntax_warnings
+from spectrace.conformance.events.regex import compile_pattern, shorten
+
+MAX_LENGTH, MAX_DEPTH = 20_000, 100  # characters of an expression; levels of nesting
+WORDS = {"null": None, "none": None, "true": True, "false": False}
+LINE, GET, NAMED, MISSING_NAME = "_line", "_get", "_named", "_missing"  # names in the generated code
+
+# A field may be named like a Python keyword, except for the keywords that expressions use.
+OPERATORS = {"and", "or", "not", "in", "is", "if", "else", "for"}
+MARK = "\N{MIDDLE DOT}"  # appended to such a name for parsing; Python accepts it in identifiers
+TOKENS = re.compile(
+    r"""'''.*?'''|\"\"\".*?\"\"\"|'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|(?P<dot>\.\s*)?\b(?P<word>[^\W\d]\w*)""", re.DOTALL
+)
+
+
+def _escaped(text: str) -> str:
+    """The text with MARK appended to each field that is named like a Python keyword."""
+
+    def marked(found: re.Match[str]) -> str:
+        word = found["word"]
+        reserved = word in kwlist and (found["dot"] or word not in {*OPERATORS, "True", "False", "None"})
+        return found[0] + MARK if reserved else found[0]
+
+    return TOKENS.sub(marked, text)
+
+
+def parse_expression(text: str) -> ast.expr:
+    """The syntax tree of an expression.  Raises UsageError."""
+    if len(text) > MAX_LENGTH:
+        raise UsageError(f"`{shorten(text)}` has {len(text):,} letters, which is too long for an expression over fields")
+    try:
+        with without_syntax_warnings():
+            tree = ast.parse(_escaped(text.strip()), mode="eval").body
+    except (SyntaxError, ValueError, RecursionError, MemoryError) as why:
+        said = getattr(why, "msg", None) or str(why) or "it is nested too deep"
+        raise UsageError(f"`{shorten(text)}` is no expression over fields: {said.replace(MARK, '')}") from None
+    level: list[ast.AST] = [tree]
+    for _ in range(MAX_DEPTH):
+        for x in level:
+            for part in ("id", "attr", "arg"):
+                name = getattr(x, part, None)
+                if isinstance(name, str) and name.endswith(MARK) and name[:-1] in kwlist:
+                    setattr(x, part, name[:-1])
+        level = [x for node in level for x in ast.iter_child_nodes(node)]
+        if not level:
+            return tree
+    raise UsageError(f"`{shorten(text)}` is no expression over fields: it is nested too deep")
+
+
+def free_names(e: ast.AST, bound: frozenset[str] = frozenset()) -> Iterator[str]:
+    """The free names of an expression."""
+    if isinstance(e, ast.Name) and e.id not in bound:
+        yield e.id
+    for g in getattr(e, "generators", ()):
+        yield from free_names(g.iter, bound)
+        bound |= {n.id for n in ast.walk(g.target) if isinstance(n, ast.Name)}
+        for condition in g.ifs:
+            yield from free_names(condition, bound)
+    for part in ast.iter_child_nodes(e):
+        if not isinstance(part, ast.comprehension):
+            yield from free_names(part, bound)
+
+
+class FieldDefinitions:
+    """Names for other expressions (the binding's `[fields]`).  Raises UsageError if a definition is circular."""
+
+    def __init__(self, trees: dict[str, ast.expr]) -> None:
+        self.trees = trees
+        direct = {name: set(free_names(tree)) for name, tree in trees.items()}
+        self.uses: dict[str, set[str]] = {}  # name → the names that it uses, transitively
+        for name in self.trees:
+            self._follow(name, direct, [])
+        self.keys: dict[str, Keys | None] = {}
+
+    def _follow(self, name: str, direct: dict[str, set[str]], path: list[str]) -> None:
+        if name in path or len(path) > MAX_DEPTH:
+            raise UsageError(f"the field `{name}` is defined " + ("by itself" if name in path else "by too many others"))
+        if name in self.uses:
+            return
+        for other in direct[name] & direct.keys():
+            self._follow(other, direct, [*path, name])
+        self.uses[name] = direct[name].union(*(self.uses[n] for n in direct[name] & direct.keys()))
+
+
+Keys = tuple[Any, ...]  # the keys that lead to a part of a line
+
+
+class Formula:
+    """One expression and the syntax tree built from it.  `functions`: the names of the functions it may call."""
+
+    def __init__(self, text: str, tree: ast.expr, names: FieldDefinitions, functions: Iterable[str]) -> None:
+        self.text, self.names, self.functions = text, names, list(functions)
+        self.bound: dict[str, str] = {}  # variables of the comprehensions around the current node → their new names
+        self.renamed_variables = 0
+        keys = keys_of(tree, names, self.bound)
+        self.body = _indexing(keys) if keys is not None else self.expr(tree)
+        calls = {n.func.id for n in ast.walk(self.body) if isinstance(n, ast.Call) and isinstance(n.func, ast.Name)}
+        self.is_costly = bool(calls - {GET, "has", "get", "len", "abs"})  # more than a lookup of fields
+
+    def code(self) -> Any:
+        """The code of a function of a line."""
+        made = ast.parse(f"lambda {LINE}: 0", mode="eval")
+        made.body.body = self.body  # type: ignore[attr-defined]
+        try:
+            with without_syntax_warnings():
+                return compile(ast.fix_missing_locations(made), "<binding>", "eval")
+        except (RecursionError, MemoryError, SyntaxError, ValueError):
+            raise UsageError(f"`{shorten(self.text)}` is too much for an expression over fields") from None
+
+    def refused(self, node: ast.AST) -> UsageError:
+        what = ast.unparse(node) if isinstance(node, ast.expr) else type(node).__name__.lower()
+        return UsageError(f"`{shorten(self.text)}`: `{shorten(what)}` is not possible in an expression over fields")
+
+    def expr(self, e: ast.expr) -> ast.expr:
+        """Translates a node."""
+        make = KINDS.get(type(e))
+        if make is None:
+            raise self.refused(e)
+        return make(self, e)
+
+    def exprs(self, es: Iterable[ast.expr]) -> list[ast.expr]:
+        return [self.expr(e) for e in es]
+
+    # ── constants and names ──
+
+    def constant(self, e: ast.Constant) -> ast.expr:
+        if type(e.value) not in (str, int, float, bool, type(None)):
+            raise self.refused(e)
+        return ast.Constant(e.value)
+
+    def name(self, e: ast.Name) -> ast.expr:
+        if e.id in self.bound:
+            return _name(self.bound[e.id])
+        if e.id == "missing":
+            return _name(MISSING_NAME)
+        if e.id in WORDS:
+            return ast.Constant(WORDS[e.id])
+        keys = keys_of(e, self.names, self.bound)
+        return _call(NAMED, _name(LINE), ast.Constant(e.id)) if keys is None else _lookup(keys)
+
+    def attribute(self, e: ast.Attribute) -> ast.expr:
+        return _call(GET, self.expr(e.value), ast.Constant(e.attr))
+
+    def subscript(self, e: ast.Subscript) -> ast.expr:
+        if isinstance(e.slice, ast.Slice):
+            ends = (e.slice.lower, e.slice.upper, e.slice.step)
+            return _call("_part", self.expr(e.value), *(ast.Constant(None) if x is None else self.expr(x) for x in ends))
+        return _call(GET, self.expr(e.value), self.expr(e.slice))
+
+    # ── operators ──
+
+    def bool_op(self, e: ast.BoolOp) -> ast.expr:
+        return ast.BoolOp(ast.And() if isinstance(e.op, ast.And) else ast.Or(), self.exprs(e.values))
+
+    def unary(self, e: ast.UnaryOp) -> ast.expr:
+        if not isinstance(e.op, ast.Not | ast.USub):
+            raise self.refused(e)
+        return ast.UnaryOp(ast.Not() if isinstance(e.op, ast.Not) else ast.USub(), self.expr(e.operand))
+
+    def binary(self, e: ast.BinOp) -> ast.expr:
+        a, b = self.expr(e.left), self.expr(e.right)
+        plain = _is_number(a) or _is_number(b)  # the result is not much longer than an operand
+        match e.op:
+            case ast.Add():
+                return ast.BinOp(a, ast.Add(), b) if plain else _call("_plus", a, b)
+            case ast.Sub():
+                return ast.BinOp(a, ast.Sub(), b)
+            case ast.Mult():
+                return _call("_times", a, b)
+            case ast.Div():
+                return ast.BinOp(a, ast.Div(), b)
+            case ast.FloorDiv():
+                return ast.BinOp(a, ast.FloorDiv(), b)
+            case ast.Mod():
+                return ast.BinOp(a, ast.Mod(), b) if _is_number(a) else _call("_rest", a, b)
+        raise self.refused(e)
+
+    def compare(self, e: ast.Compare) -> ast.expr:
+        known = (ast.Eq, ast.NotEq, ast.Lt, ast.LtE, ast.Gt, ast.GtE, ast.In, ast.NotIn, ast.Is, ast.IsNot)
+        if not all(type(op) in known for op in e.ops):
+            raise self.refused(e)
+        sides = self.exprs((e.left, *e.comparators))
+        if self.bound and len(sides) == 2 and isinstance(e.ops[0], ast.In | ast.NotIn) and not _is_literal(sides[1]):
+            found = _call("_among", *sides)
+            return found if isinstance(e.ops[0], ast.In) else ast.UnaryOp(ast.Not(), found)
+        return ast.Compare(sides[0], [type(op)() for op in e.ops], sides[1:])
+
+    def conditional(self, e: ast.IfExp) -> ast.expr:
+        return ast.IfExp(self.expr(e.test), self.expr(e.body), self.expr(e.orelse))
+
+    def call(self, e: ast.Call) -> ast.expr:
+        if not isinstance(e.func, ast.Name) or e.func.id not in self.functions:
+            name = shorten(ast.unparse(e.func))
+            hint = suggest_name(name, self.functions) or f"there are {', '.join(self.functions)}"
+            raise UsageError(f"`{shorten(self.text)}`: there is no function `{name}`", hint)
+        name = next(f for f in self.functions if f == e.func.id)
+        if e.keywords or any(isinstance(a, ast.Starred) for a in e.args):
+            raise UsageError(f"`{shorten(self.text)}`: `{name}` takes plain arguments")
+        if name == "matches" and len(e.args) == 2 and isinstance(e.args[1], ast.Constant):
+            compile_pattern(e.args[1].value)
+        if name in ("any", "all") and len(e.args) == 1 and isinstance(e.args[0], ast.GeneratorExp):
+            return _call(name, self.comprehension(e.args[0], ast.GeneratorExp))  # a generator, so that it stops early
+        return _call(name, *self.exprs(e.args))
+
+    # ── lists, sets and dictionaries ──
+
+    def collection(self, e: ast.List | ast.Tuple | ast.Set) -> ast.expr:
+        items = self.exprs(e.elts)
+        return ast.Set(items) if isinstance(e, ast.Set) else type(e)(items, ast.Load())
+
+    def dict_(self, e: ast.Dict) -> ast.expr:
+        made = ast.Dict([None if k is None else self.expr(k) for k in e.keys], self.exprs(e.values))
+        return _call("_each", made) if None in e.keys else made
+
+    def list_comp(self, e: ast.ListComp | ast.GeneratorExp) -> ast.expr:
+        return self.comprehension(e, ast.ListComp)
+
+    def set_comp(self, e: ast.SetComp) -> ast.expr:
+        return self.comprehension(e, ast.SetComp)
+
+    def dict_comp(self, e: ast.DictComp) -> ast.expr:
+        return self.comprehension(e, ast.DictComp)
+
+    def comprehension(self, e: Any, kind: Callable[..., ast.expr]) -> ast.expr:
+        around, self.bound = self.bound, dict(self.bound)
+        parts = []
+        for g in e.generators:
+            if g.is_async:
+                raise self.refused(e)
+            over = _call("_each", self.expr(g.iter))
+            parts.append(ast.comprehension(self.target(g.target), over, self.exprs(g.ifs), 0))
+        items = (e.key, e.value) if isinstance(e, ast.DictComp) else (e.elt,)
+        made = kind(*self.exprs(items), parts)
+        self.bound = around
+        return made
+
+    def target(self, e: ast.expr) -> ast.expr:
+        """The target of a comprehension: names only, each replaced by a new one."""
+        match e:
+            case ast.Name():
+                self.renamed_variables += 1
+                self.bound[e.id] = f"v{self.renamed_variables}"
+                return ast.Name(self.bound[e.id], ast.Store())
+            case ast.Tuple() | ast.List():
+                return ast.Tuple([self.target(x) for x in e.elts], ast.Store())
+            case ast.Starred(value=ast.Name()):
+                return ast.Starred(self.target(e.value), ast.Store())
+        raise self.refused(e)
+
+
+F = Formula
+KINDS: dict[type, Callable[[Formula, Any], ast.expr]] = {
+    ast.Constant: F.constant, ast.Name: F.name, ast.Attribute: F.attribute, ast.Subscript: F.subscript, ast.BoolOp: F.bool_op,
+    ast.UnaryOp: F.unary, ast.BinOp: F.binary, ast.Compare: F.compare, ast.IfExp: F.conditional, ast.Call: F.call,
+    ast.List: F.collection, ast.Tuple: F.collection, ast.Set: F.collection, ast.Dict: F.dict_, ast.ListComp: F.list_comp,
+    ast.GeneratorExp: F.list_comp, ast.SetComp: F.set_comp, ast.DictComp: F.dict_comp,
+}  # fmt: skip
+
+
+def keys_of(e: ast.expr, names: FieldDefinitions, bound: dict[str, str]) -> Keys | None:
+    """The keys of an expression that only selects a part of a line; None for any other."""
+    match e:
+        case ast.Name(id=name) if name not in bound and name != "missing" and name not in WORDS:
+            if name in names.trees:
+                if name not in names.keys:
+                    names.keys[name] = keys_of(names.trees[name], names, {})
+                return names.keys[name]
+            return () if name == "_" else (name,)
+        case ast.Attribute(value=base, attr=key) | ast.Subscript(value=base, slice=ast.Constant(value=str() | int() as key)):
+            inner = keys_of(base, names, bound)
+        case ast.Subscript(value=base, slice=ast.UnaryOp(op=ast.USub(), operand=ast.Constant(value=int(n)))):
+            inner, key = keys_of(base, names, bound), -n
+        case _:
+            return None
+    return None if inner is None else (*inner, key)
+
+
+def _indexing(keys: Keys) -> ast.expr:
+    """Plain indexing for these keys; a missing part raises, which gives MISSING."""
+    found: ast.expr = _name(LINE)
+    for key in keys:
+        found = ast.Subscript(found, ast.Constant(key), ast.Load())
+    return found
+
+
+def _lookup(keys: Keys) -> ast.expr:
+    """Like `_indexing`, but for use inside a larger expression: a missing part is MISSING and does not raise."""
+    found: ast.expr = _name(LINE)
+    for key in keys:
+        found = _call(GET, found, ast.Constant(key))
+    return found
+
+
+def _name(name: str) -> ast.Name:
+    return ast.Name(name, ast.Load())
+
+
+def _call(name: str, *args: ast.expr) -> ast.Call:
+    return ast.Call(_name(name), list(args), [])
+
+
+def _is_number(e: ast.expr) -> bool:
+    return isinstance(e, ast.Constant) and isinstance(e.value, int | float)
+
+
+def _is_literal(e: ast.expr) -> bool:
+    return isinstance(e, ast.Constant | ast.List | ast.Tuple | ast.Set | ast.Dict)

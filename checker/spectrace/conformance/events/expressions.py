@@ -1,0 +1,162 @@
+"""Expressions over the fields of a line, like `msg.entries[0][1]` or `ev == "recv" and src != node`.
+
+They are a subset of Python's.  Names are fields of the line (`_["in"]` for a field named like an operator), `.` and `[…]` select
+parts, `null`, `true` and `false` are as in JSON.  A missing field is `missing`; so is anything computed from it, except that
+comparisons with it are false (`!=` and `not in`: true).  `compiler` accepts this subset only, `functions` limits its cost.
+"""
+
+from __future__ import annotations
+
+import ast
+from collections.abc import Callable
+from functools import lru_cache
+from types import CodeType
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.conformance.events.compiler import GET, MISSING_NAME, NAMED, FieldDefinitions, Formula, parse_expression
+from spectrace.conformance.events.functions import MISSING, ExpressionBudget
+from spectrace.conformance.events.regex import TooCostly, shorten
+from spectrace.conformance.events.toml_file import TomlFile
+
+Fields = dict[str, Any]
+Getter = Callable[[Fields], Any]
+Code = tuple[CodeType, bool]  # a compiled expression, and whether it can be costly
+
+
+class ExpressionTooCostly(UsageError):
+    """An expression costs too much on one line.  The caller adds the place of the line."""
+
+
+class Round(dict[str, Any]):
+    """The fields of a line in one round of a repeated step.  `i`: the number of the round."""
+
+    def __init__(self, line: Fields, i: int) -> None:
+        super().__init__(line, i=i)
+        self.line = line
+
+
+def get(base: Any, key: Any) -> Any:
+    """A part of a JSON value, MISSING if there is none.  The common cases avoid exceptions, which are slow."""
+    if base is MISSING:
+        return MISSING
+    if type(base) is list and type(key) is int:
+        return base[key] if -len(base) <= key < len(base) else MISSING
+    if type(base) is dict and type(key) is str:
+        return base.get(key, MISSING)
+    try:
+        return base[key]
+    except (KeyError, IndexError, TypeError):
+        return MISSING
+
+
+def key_of(x: Any) -> Any:
+    """A value as a key, such as the id of a message: null counts as missing, lists and objects become text."""
+    return MISSING if x is None else str(x) if isinstance(x, list | dict) else x
+
+
+class FieldCompiler:
+    """Compiles expressions.  `defined`: names for other expressions (the binding's `[fields]`).  `file`: their source file.
+    Raises UsageError."""
+
+    def __init__(self, defined: dict[str, str] | None = None, file: TomlFile | None = None) -> None:
+        self.file, self.budget = file, ExpressionBudget()
+        trees = {name: self._parsed(text, None) for name, text in (defined or {}).items()}
+        try:
+            self.names = FieldDefinitions(trees)
+        except UsageError as why:
+            raise self._placed(why, "[fields]") from None
+        self.namespace = {
+            "__builtins__": {},
+            GET: get,
+            MISSING_NAME: MISSING,
+            NAMED: self.named,
+            **self.budget.functions,
+            **self.budget.operators,
+        }
+        self.codes = _codes(repr(defined or {}))
+        self.getters = {name: self._guarded(self._code(tree, (defined or {})[name], None)[0]) for name, tree in trees.items()}
+        self.by_round = {name for name, uses in self.names.uses.items() if "i" in uses}  # names that depend on the round
+        self.line: Fields | None = None
+        self.known: dict[str, Any] = {}
+
+    def named(self, fields: Fields, name: str) -> Any:
+        """The value of a defined name on a line, computed once."""
+        if isinstance(fields, Round):
+            if name in self.by_round:
+                self.budget.spend(1)
+                return self.getters[name](fields)
+            fields = fields.line
+        if self.line is not fields:
+            self.line, self.known = fields, {}
+        if name not in self.known:
+            self.known[name] = self.getters[name](fields)
+        return self.known[name]
+
+    def field(self, name: str) -> Getter:
+        """The field of this name, even if it is a keyword of Python."""
+        if name in self.names.trees:
+            return self.read(name)
+        return lambda fields: fields.get(name, MISSING)
+
+    def read(self, text: Any, near: Any = None) -> Getter:
+        """The expression as a function of the fields of a line; anything but a string is a constant.  `near`: what to search for
+        in the file to locate an error (default: `text`).  Raises UsageError."""
+        if not isinstance(text, str):
+            return lambda _: text
+        code, is_costly = self.codes.get(text) or self._code(self._parsed(text, near), text, near)
+        value = self._guarded(code)
+        if not is_costly:
+            return value
+        budget = self.budget
+
+        def limited(fields: Fields) -> Any:
+            budget.reset()
+            try:
+                return value(fields)
+            except TooCostly as why:
+                what = f"`{shorten(text)}` takes too much for this line: {why}"
+                raise ExpressionTooCostly(
+                    (self.file.mistake(what, near or text) if self.file else UsageError(what)).text
+                ) from None
+
+        return limited
+
+    def _placed(self, why: UsageError, near: Any) -> UsageError:
+        return self.file.mistake(why.text, near, why.hint) if self.file else why
+
+    def _parsed(self, text: Any, near: Any) -> ast.expr:
+        try:
+            return parse_expression(text)
+        except UsageError as why:
+            raise self._placed(why, near or text) from None
+
+    def _code(self, tree: ast.expr, text: str, near: Any) -> Code:
+        if text not in self.codes:
+            try:
+                made = Formula(text, tree, self.names, self.budget.functions)
+                self.codes[text] = made.code(), made.is_costly
+            except UsageError as why:
+                raise self._placed(why, near or text) from None
+        return self.codes[text]
+
+    def _guarded(self, code: CodeType) -> Getter:
+        """The compiled expression as a function that returns MISSING if evaluation fails."""
+        run = eval(code, self.namespace)  # `Formula` built this code from allowed nodes only
+
+        def value(fields: Fields) -> Any:
+            try:
+                return run(fields)
+            except (TypeError, ValueError, LookupError, ArithmeticError, AttributeError, RecursionError):
+                return MISSING
+
+        return value
+
+
+@lru_cache(maxsize=16)
+def _codes(defined: str) -> dict[str, Code]:
+    """The cache of compiled expressions, by text, for these definitions.  Every pass of a validation needs them again."""
+    return {}
+
+
+__all__ = ["MISSING", "ExpressionTooCostly", "FieldCompiler", "Fields", "Getter", "Round", "get", "key_of"]

@@ -1,0 +1,308 @@
+"""Extracts events from text logs, by the regular expressions in a TOML file (`extract_rules`); written as NDJSON for `validate`.
+
+Each log belongs to one node and is in order.  Between logs, messages come before their receipts; otherwise time decides.
+Invariant: the result is never empty; `mismatch` explains why no line is an event.  `ExtractionReport` counts whatever is left out.
+"""
+
+from __future__ import annotations
+
+import gzip
+import heapq
+import json
+import os
+import re
+from collections import defaultdict, deque
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from decimal import Decimal
+from functools import cached_property
+from itertools import pairwise
+from pathlib import Path
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.conformance.events.expressions import MISSING, ExpressionTooCostly, key_of
+from spectrace.conformance.events.extract_report import ExtractionReport
+from spectrace.conformance.events.extract_rules import ExtractionRule, ExtractionRules, read_rules
+from spectrace.conformance.events.line_groups import LineGroups, PlainLine, as_text, lookup
+from spectrace.conformance.events.mismatch import NoLineMatches
+from spectrace.conformance.events.regex import WATCHDOG, TooCostly, limit_search_time
+from spectrace.conformance.events.text_records import TextRecord, TextRecords
+from spectrace.conformance.logs.encodings import DAMAGED, open_text
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.logs.times import tiebreak
+
+ROTATED = re.compile(r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))(?:\.(?:gz|bz2|xz|zst))?")
+
+
+@dataclass
+class ExtractedEvent:
+    """An event with its fields and time.  `after`: the event that sent the message it receives.  `done`: it has its place in the
+    merged order.  `written_time`: its time with all digits, as the log has it."""
+
+    fields: dict[str, Any]
+    time: float
+    after: ExtractedEvent | None = None
+    done: bool = field(default=False)
+    written_time: Any = None
+
+    @cached_property
+    def moment(self) -> tuple[float, Decimal]:
+        """The key by which events are ordered in time."""
+        return self.time, tiebreak(self.written_time)
+
+
+def extract_events(rules: ExtractionRules, paths: list[Path], report: ExtractionReport | None = None) -> Iterator[dict[str, Any]]:
+    """The events of some logs in one order, after a header line.  `-` is standard input.  `report`: gets the counts and warnings.
+    Raises UsageError."""
+    report = report or ExtractionReport(rules)
+    names = _log_names(paths)
+    readers = [_LogReader(rules, path, name, report) for path, name in zip(paths, names, strict=True)]
+    with limit_search_time():
+        logs = [_events_of(pieces, report) for pieces in _rotated(readers)]
+        if not report.lines:
+            raise UsageError(f"there is nothing in {', '.join(names)}")
+        if not any(logs):
+            raise NoLineMatches(rules, [(r.name, r.sample) for r in readers]).mistake()
+        _pair_messages(rules, [e for events in logs for e in events])
+    nodes = sorted({key_of(e.fields.get("node")) for events in logs for e in events} - {MISSING}, key=str)
+    yield {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
+    for i, e in enumerate(_merged(logs), 2):
+        yield {"i": i, **e.fields}
+
+
+def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[ExtractedEvent]:
+    """The events of one log.  Those of `each` are sorted by time: batches have no order."""
+    events = [event for reader in pieces for event in reader.events()]
+    if not events:
+        report.empty_logs.append(pieces[-1].name)
+    if report.rules.each is not None and all(e.written_time is not None for e in events):
+        return sorted(events, key=lambda e: e.moment)
+    for before, event in pairwise(events):
+        if event.time < before.time:
+            report.note("events that are earlier than the one before, and stay after it", event.fields["at"])
+    return events
+
+
+def _log_names(paths: list[Path]) -> list[str]:
+    """The names of the logs in events: file names, with as many folders as are needed to tell them apart."""
+    known = [Path(os.path.abspath(p)).parts for p in paths]
+    most = max(map(len, known), default=1)
+    n = next((n for n in range(1, most) if len({x[-n:] for x in known}) == len(set(known))), most)
+    return ["/".join(x[-n:]) if len({y for y in known if y[-1] == x[-1]}) > 1 else x[-1] for x in known]
+
+
+def _rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
+    """Groups rotated files by log, oldest first: `app.log.2.gz`, `app.log.1`, `app.log`.  They share the tables of `learn`."""
+    given = {r.path.absolute(): r for r in readers}
+    pieces: dict[Path, list[tuple[tuple[int, str], _LogReader]]] = {path: [((1, ""), r)] for path, r in given.items()}
+    for path, reader in given.items():
+        found = ROTATED.fullmatch(path.name)
+        main_log = path.with_name(found["log"]) if found else path
+        if found and main_log in given:
+            age = (-int(found["n"]), "") if found["n"] else (0, found["date"])
+            pieces[main_log].append((age, reader))
+            del pieces[path]
+            reader.main_log = given[main_log].path
+            reader.known = given[main_log].known
+    return [[r for _, r in sorted(found, key=lambda x: x[0])] for found in pieces.values()]
+
+
+class _LogReader:
+    """One log while it is read."""
+
+    def __init__(self, rules: ExtractionRules, path: Path, name: str, report: ExtractionReport) -> None:
+        self.rules, self.path, self.name = rules, path, name
+        self.report = report
+        self.main_log = path  # for a rotated file: the log that it belongs to
+        self.groups = LineGroups(rules)
+        self.kinds = [(r, [(part, p.search, p.pattern) for part, p in r.match]) for r in rules.events]
+        self.known: dict[str, Any] = defaultdict(dict)  # tables filled by `learn`
+        self.time = 0.0
+        self.sample: list[tuple[int, str]] = []  # the first lines, for `mismatch`
+
+    def events(self) -> Iterator[ExtractedEvent]:
+        named = self._file_groups()
+        records = TextRecords(self.rules)
+        try:
+            for record in records.read(self._text()):
+                self.report.lines += record.lines
+                if len(self.sample) < 200:
+                    self.sample.append((record.number, record.text))
+                yield from self._record_events(record, {**self.known, **named})
+                WATCHDOG.pattern = ""
+        except (TooCostly, ExpressionTooCostly) as why:
+            raise UsageError(f"{self.name}:{records.number}: {self._pattern_place()}{why}") from None
+        finally:
+            WATCHDOG.pattern = ""
+
+    def _record_events(self, record: TextRecord, known: dict[str, Any]) -> Iterator[ExtractedEvent]:
+        """The events in a record.  What is left out is counted."""
+        place = f"{self.name}:{record.number}"
+        objects = [] if record.groups is None else self.groups.objects(known | record.groups)
+        if record.groups is not None and self.groups.has_broken_json:
+            self.report.note("lines with JSON that cannot be read", place)
+        if not objects:
+            self.report.unreadable.add(place, record.lines)
+        is_used = False
+        for groups in objects:
+            applicable = self._find_rule(groups, place)
+            if applicable is None:
+                self.report.unmatched.add(place)
+                continue
+            is_used = True
+            index, fields = applicable
+            self.report.matches[index] += 1
+            if event := self._apply_rule(self.rules.events[index], fields, groups, place):
+                yield event
+        if is_used or (trimmed := record.text.strip()) == record.text:
+            return
+        if any(self._find_rule(groups) for groups in self.groups.all(trimmed, known)):
+            self.report.note("lines that match only without the spaces around them", place)
+
+    def _find_rule(self, groups: dict[str, Any], place: str = "") -> tuple[int, dict[str, Any]] | None:
+        """The index of the first rule that applies, and the groups with those of its patterns.
+
+        `place`: the line, if conditions without a value are to be reported."""
+        is_text = type(groups) is PlainLine
+        for index, (rule, parts) in enumerate(self.kinds):
+            if is_text and not rule.reads_text:
+                continue
+            fields = dict(groups)
+            for part, search, pattern in parts:
+                WATCHDOG.pattern = pattern
+                if (found := search(as_text(lookup(groups, part)))) is None:
+                    break
+                fields.update({k: v for k, v in found.groupdict().items() if v is not None})
+            else:
+                holds = rule.when(fields)
+                if holds:
+                    return index, fields
+                if holds is MISSING and place:
+                    self.report.note(f"{self.rules.place_of(rule)}: lines for which `when` has no value", place)
+        return None
+
+    def _apply_rule(
+        self, rule: ExtractionRule, fields: dict[str, Any], groups: dict[str, Any], place: str
+    ) -> ExtractedEvent | None:
+        """Stores what the rule learns from a line, and returns the event; None if the rule gives no fields."""
+        given = {k: _copied(g(fields)) for k, g in (self.rules.give | rule.give).items()} if rule.give else {}
+        for table, key, value in [(t, key_of(k(fields)), _copied(v(fields))) for t, (k, v) in rule.learn.items()]:
+            self.known[table][key] = value
+        if not rule.give:
+            return None
+        if str(self.path) == "-" and "node" in given and given["node"] in (None, MISSING):
+            raise UsageError("standard input has no name, and `node` is made of it", "give the log as a file")
+        event = ExtractedEvent({}, self.time)
+        if self.rules.time is not None:
+            self._set_time(event, fields, groups, place)
+        for name, value in given.items():
+            if type(value) is not str and _has_missing(value):
+                self.report.note(f"{self.rules.place_of(rule)}: events in which `{name}` has no value", place)
+            elif name == "at":
+                self.report.note("events whose `at` is replaced by their file and line", place)
+            else:
+                event.fields[name] = value
+        event.fields["at"] = place
+        return event
+
+    def _set_time(self, event: ExtractedEvent, fields: dict[str, Any], groups: dict[str, Any], place: str) -> None:
+        """Gives an event the time of its line, or else that of the event before.  Raises UsageError."""
+        rules = self.rules
+        assert rules.time is not None
+        is_text = type(groups) is PlainLine
+        said = rules.time(groups)
+        if said is MISSING and (is_text or rules.line) and (rules.has_time_key or "time" in fields):
+            said = rules.time(fields)  # a group of the rule's own patterns
+        if said is MISSING and not rules.line:
+            if not is_text or rules.has_time_key:
+                event.fields["ts"] = self.time
+                self.report.note("events without a time, which get that of the event before", place)
+            return
+        seconds = rules.times.after(said, self.time)
+        if seconds is None:
+            how = f"as `time_format` says: {rules.times.format}" if rules.times.format else "of a kind that is known"
+            hint = "`time` is the group, or an expression over groups; `time_format` how it is written"
+            raise UsageError(f"{place}: `{said}` is no time {how}", hint)
+        self.time = event.time = event.fields["ts"] = seconds
+        event.written_time = said
+
+    def _file_groups(self) -> dict[str, Any]:
+        """The groups that `file` matches in the file's name, or else in its path with one folder, two folders, and so on."""
+        if str(self.path) == "-":
+            return dict.fromkeys(self.rules.file.groupindex)
+        parts = Path(os.path.abspath(self.main_log)).parts
+        for n in range(1, len(parts) + 1):
+            if found := self.rules.file.search("/".join(parts[-n:]).replace("//", "/")):
+                return found.groupdict()
+        raise UsageError(f"{self.path}: its name does not match `file` of {self.rules.name}: {self.rules.file.pattern}")
+
+    def _text(self) -> Iterator[str]:
+        source = Log("-") if str(self.path) == "-" else None  # a copy on disk
+        try:
+            with open_text(source.path if source else self.path, self.rules.encoding) as f:
+                for line in f:
+                    yield line.rstrip("\n")
+        except (*DAMAGED, UnicodeError) as why:
+            raise UsageError(f"{self.path}: {(getattr(why, 'strerror', None) or str(why)).lower()}") from None
+
+    def _pattern_place(self) -> str:
+        """The place of the current regular expression in the rules."""
+        return self.rules.source.mistake("", WATCHDOG.pattern).text if WATCHDOG.pattern else ""
+
+
+def _copied(x: Any) -> Any:
+    """A copy that later lines do not change."""
+    if type(x) in (str, int):
+        return x
+    if isinstance(x, set):
+        x = sorted(x, key=repr)
+    if isinstance(x, dict):
+        return {k: _copied(v) for k, v in x.items()}
+    return [_copied(y) for y in x] if isinstance(x, list | tuple) else x
+
+
+def _has_missing(x: Any) -> bool:
+    """Is a value missing, or a part of it, or is it no JSON?"""
+    if isinstance(x, dict):
+        return any(k is MISSING or isinstance(k, tuple) or _has_missing(v) for k, v in x.items())
+    return any(map(_has_missing, x)) if isinstance(x, list) else x is MISSING
+
+
+def _pair_messages(rules: ExtractionRules, events: list[ExtractedEvent]) -> None:
+    """Gives each message and its receipt the same `mid`."""
+    n = 0
+    for pair in rules.pairs:
+        sent: dict[Any, deque[ExtractedEvent]] = defaultdict(deque)
+        for e in sorted((e for e in events if pair.send(e.fields)), key=lambda e: e.moment):
+            sent[key_of(pair.sent(e.fields))].append(e)
+        for e in sorted((e for e in events if pair.receive(e.fields)), key=lambda e: e.moment):
+            queue = sent[key_of(pair.received(e.fields))]
+            if queue and queue[0].time <= e.time:
+                e.after = queue.popleft()
+                n += 1
+                e.fields["mid"] = e.after.fields["mid"] = f"m{n}"
+
+
+def _merged(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
+    """Merges the logs: each keeps its own order, sends come before their receives, and otherwise time decides."""
+    if len(logs) == 1:
+        yield from logs[0]
+        return
+    queues = [deque(events) for events in logs]
+    while any(queues):
+        heads = [(q[0].moment, n) for n, q in enumerate(queues) if q]
+        heapq.heapify(heads)
+        able = [n for _, n in sorted(heads) if (e := queues[n][0]).after is None or e.after.done]
+        e = queues[able[0] if able else sorted(heads)[0][1]].popleft()
+        e.done = True
+        yield e
+
+
+def encode_events(events: list[dict[str, Any]], name: str) -> bytes:
+    """The events as the content of a file: NDJSON, gzipped if the name ends in .gz."""
+    text = "".join(json.dumps(e, separators=(",", ":")) + "\n" for e in events).encode()
+    return gzip.compress(text, mtime=0) if name.endswith(".gz") else text
+
+
+__all__ = ["ExtractedEvent", "encode_events", "extract_events", "read_rules"]

@@ -1,0 +1,268 @@
+"""Rules for `spectrace extract`: the format of lines, which lines are events, and which fields the events get.
+
+`spectrace docs extract` explains the file format.  Errors give the line number.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+from typing import Any
+
+from spectrace.base.arguments import suggest_name
+from spectrace.base.errors import UsageError
+from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Getter
+from spectrace.conformance.events.extract_names import check_names, names_in, rule_expressions
+from spectrace.conformance.events.regex import compile_pattern
+from spectrace.conformance.events.toml_file import TomlFile, read_toml
+from spectrace.conformance.logs.times import AnyTimeReader
+
+KEYS = (
+    "line",
+    "json",
+    "logfmt",
+    "each",
+    "file",
+    "encoding",
+    "time",
+    "time_format",
+    "zone",
+    "meta",
+    "fields",
+    "event",
+    "pair",
+    "give",
+)
+Pattern = re.Pattern[str]
+TIMES = ("time", "ts", "timestamp", "@timestamp", "t", "asctime", "datetime", "eventTime", "__REALTIME_TIMESTAMP")
+PATTERN_PART = re.compile(r"\[\^\]?(?:\\.|[^\]\\])*\]|\\.|\n", re.DOTALL)  # a negated class, an escape, a line break
+GROUP = "group of any pattern"
+
+
+@dataclass
+class ExtractionRule:
+    """One kind of event.  `match`: groups of a line, each with a pattern that it must contain.  `give`: the fields of the event.
+    `learn`: what is stored for later lines, as table → (key, value).  `when`: a further condition.  `at`: its line in the
+    file.  `reads_text`: it also applies to whole lines that are not JSON."""
+
+    match: list[tuple[str, Pattern]]
+    give: dict[str, Getter]
+    learn: dict[str, tuple[Getter, Getter]]
+    when: Getter
+    at: int = 0
+    reads_text: bool = False
+
+
+@dataclass
+class MessagePairing:
+    """Matches messages with their receipts: those with equal keys, first in first out.  `send`, `receive`: whether an event sends
+    or receives a message.  `sent`, `received`: the key of that message."""
+
+    send: Getter
+    receive: Getter
+    sent: Getter
+    received: Getter
+
+
+@dataclass
+class ExtractionRules:
+    """A file of rules, compiled.
+
+    `line`: the patterns that split a line into groups; without any, the whole line is one group named "line".  `json`, `logfmt`:
+    the groups whose text is parsed in these notations, for more fields.  `each`: the list of objects in a line, if a line has
+    several.  `file`: a pattern for the name of a log, which gives more groups.  `time`: the time of a line as it is written (None
+    if lines have no time), which `times` parses.  `meta`: more fields for the header.  `give`: fields of every event."""
+
+    source: TomlFile
+    line: list[Pattern]
+    json: list[str]
+    logfmt: list[str]
+    each: Getter | None
+    file: Pattern
+    encoding: str | None
+    time: Getter | None
+    times: AnyTimeReader
+    meta: dict[str, Any]
+    give: dict[str, Getter]
+    events: list[ExtractionRule]
+    pairs: list[MessagePairing]
+
+    @property
+    def name(self) -> str:
+        return self.source.file
+
+    @cached_property
+    def has_time_key(self) -> bool:
+        return "time" in self.source.data()
+
+    def place_of(self, rule: ExtractionRule) -> str:
+        return f"{self.name}:{rule.at}" if rule.at else self.name
+
+
+def spans_lines(pattern: Pattern) -> bool:
+    """Does a pattern ask for a line break?  `[^\\n]` does not."""
+    parts = PATTERN_PART.findall(pattern.pattern)
+    return "\\n" in parts or ("\n" in parts and not pattern.flags & re.VERBOSE)
+
+
+class _File:
+    """The file while it is read."""
+
+    def __init__(self, path: str | Path) -> None:
+        self.source = TomlFile(str(path), read_toml(path))
+        self.data = self.source.data()
+        self.check_keys(self.data, KEYS, "the file", None)
+        self.heads = [n for n, x in enumerate(self.source.text.split("\n"), 1) if re.match(r"\s*\[\[\s*event\s*\]\]", x)]
+        self.reader = FieldCompiler(self.texts(self.data, "fields"), self.source)
+
+    def check_keys(self, data: Any, keys: tuple[str, ...], where: str, near: Any) -> None:
+        if not isinstance(data, dict):
+            raise self.source.mistake(f"{where} is a table", near)
+        for key in data:
+            if key not in keys:
+                raise self.source.mistake(f"{where} has no `{key}`", key, suggest_name(key, keys) or f"it has {', '.join(keys)}")
+
+    def table(self, data: dict[str, Any], key: str) -> dict[str, Any]:
+        found = data.get(key, {})
+        if not isinstance(found, dict):
+            raise self.source.mistake(f"`{key}` is a table", key)
+        return found
+
+    def texts(self, data: dict[str, Any], key: str) -> dict[str, str]:
+        found = self.table(data, key)
+        for name, text in found.items():
+            if not isinstance(text, str):
+                raise self.source.mistake(f"`{name}` of `{key}` is a text", name)
+        return found
+
+    def text(self, key: str, default: str) -> str:
+        found = self.data.get(key, default)
+        if not isinstance(found, str):
+            raise self.source.mistake(f"`{key}` is a text", key)
+        return found
+
+    def patterns(self, given: Any, near: Any) -> list[Pattern]:
+        """One regular expression, or a list of them."""
+        try:
+            return [compile_pattern(x) for x in (given if isinstance(given, list) else [given])]
+        except UsageError as why:
+            raise self.source.mistake(why.text, given if isinstance(given, str) else near, why.hint) from None
+
+    def names(self, key: str, default: list[str]) -> list[str]:
+        """A string, or a list of strings."""
+        found = self.data.get(key, default)
+        found = [found] if isinstance(found, str) else found
+        if not isinstance(found, list) or not all(isinstance(x, str) for x in found):
+            raise self.source.mistake(f"`{key}` is a text, or a list of texts", key)
+        return found
+
+    def getters(self, data: dict[str, Any], key: str) -> dict[str, Getter]:
+        return {name: self.reader.read(text) for name, text in self.table(data, key).items()}
+
+    def rule(self, r: Any, at: int) -> ExtractionRule:
+        self.check_keys(r, ("match", "give", "learn", "when"), "[[event]]", at)
+        learn = {}
+        for table, entry in self.table(r, "learn").items():
+            if not isinstance(entry, dict) or set(entry) != {"key", "value"}:
+                raise self.source.mistake(f"`{table}` of `learn` is {{ key = …, value = … }}", at)
+            learn[table] = self.reader.read(entry["key"]), self.reader.read(entry["value"])
+        match = [(part, p) for part, given in self.table(r, "match").items() for p in self.patterns(given, at)]
+        return ExtractionRule(match, self.getters(r, "give"), learn, self.reader.read(r.get("when", "true")), at)
+
+    def pair(self, p: Any) -> MessagePairing:
+        keys = ("send", "receive", "sent", "received")
+        self.check_keys(p, keys, "[[pair]]", "[[pair]]")
+        if lacking := [k for k in keys if k not in p]:
+            hint = "conditions `send` and `receive`, and their keys `sent`, `received`"
+            raise self.source.mistake(f"[[pair]] needs `{lacking[0]}`", "[[pair]]", hint)
+        reader = FieldCompiler(file=self.source)  # over the fields that events give, not over groups
+        return MessagePairing(*(reader.read(p[k]) for k in keys))
+
+    def rules(self) -> ExtractionRules:
+        events = self.data.get("event")
+        if not isinstance(events, list) or not events:
+            raise self.source.mistake(
+                "it needs an [[event]], which says which lines are events", None, "see `spectrace docs extract`"
+            )
+        line = self.patterns(self.data["line"], "line") if "line" in self.data else []
+        line = [re.compile(p.pattern, re.MULTILINE) if spans_lines(p) else p for p in line]
+        logfmt = self.names("logfmt", [])
+        json = self.names("json", [] if line or logfmt else ["line"])
+        timeless = "time" not in self.data and not json + logfmt and not any("time" in p.groupindex for p in line)
+        time = self.reader.read(self.text("time", "time")) if "time" in self.data or not json + logfmt else _usual_time
+        pairs = self.data.get("pair", [])
+        pairs = pairs if isinstance(pairs, list) else [pairs]
+        rules = ExtractionRules(
+            self.source,
+            line,
+            json,
+            logfmt,
+            self.reader.read(self.text("each", "")) if "each" in self.data else None,
+            self.patterns(self.text("file", "(?P<node>.*)"), "file")[0],
+            self.encoding(),
+            None if timeless else time,
+            self.times(),
+            self.table(self.data, "meta"),
+            self.getters(self.data, "give"),
+            [self.rule(r, self.heads[i] if i < len(self.heads) else 0) for i, r in enumerate(events)],
+            [self.pair(p) for p in pairs],
+        )
+        self.check_groups(rules)
+        self.check_pairs(rules, pairs)
+        return rules
+
+    def check_groups(self, rules: ExtractionRules) -> None:
+        """Raises UsageError for a name that is no group, and marks the rules that read whole lines."""
+        of_line = {name for p in (*rules.line, rules.file) for name in p.groupindex}
+        of_line |= {table for rule in rules.events for table in rule.learn}
+        if not rules.line:
+            of_line.add("line")
+        known = of_line | {name for rule in rules.events for _, p in rule.match for name in p.groupindex}
+        common = list(self.table(self.data, "give").values())
+        is_complete = not (rules.json or rules.logfmt or rules.each)  # no fields come from the log
+        is_whole_line = self.data.keys().isdisjoint(("line", "json", "logfmt", "each"))
+        for rule, data in zip(rules.events, self.data["event"], strict=True):
+            expressions = [*common, *rule_expressions(data), self.data.get("time")]
+            matched = {part.split(".")[0] for part, _ in rule.match}
+            if is_complete:
+                check_names(self.source, matched, of_line, rule.at, "group of `line` or `file`")
+                for expression in expressions:
+                    check_names(self.source, names_in(expression, self.reader), known, expression, GROUP)
+            elif is_whole_line:
+                used = matched if "line" in matched else matched.union(*(names_in(x, self.reader) for x in expressions))
+                rule.reads_text = "line" in used and used <= known
+
+    def check_pairs(self, rules: ExtractionRules, pairs: list[dict[str, Any]]) -> None:
+        """Raises UsageError if a [[pair]] reads a field that no event has."""
+        given = {"ts", "at", "mid", *rules.give, *(name for rule in rules.events for name in rule.give)}
+        reader = FieldCompiler()
+        for pair in pairs:
+            for expression in pair.values():
+                check_names(self.source, names_in(expression, reader), given, expression, "field of any event")
+
+    def encoding(self) -> str | None:
+        name = self.text("encoding", "")
+        try:
+            "".encode(name or "utf-8")
+        except (LookupError, UnicodeError, ValueError):
+            raise self.source.mistake(f"`{name}` is no encoding", "encoding", "for example latin-1 or cp1252") from None
+        return name or None
+
+    def times(self) -> AnyTimeReader:
+        try:
+            return AnyTimeReader(self.names("time_format", [""]), self.text("zone", ""))
+        except UsageError as why:
+            raise self.source.mistake(why.text, "zone", why.hint) from None
+
+
+def _usual_time(fields: dict[str, Any]) -> Any:
+    """The time of a line in JSON or logfmt, by its usual names."""
+    found = next((fields[n] for n in TIMES if fields.get(n) is not None), MISSING)
+    return found.get("$date", found) if isinstance(found, dict) else found
+
+
+def read_rules(path: str | Path) -> ExtractionRules:
+    """The rules in a file.  Raises UsageError."""
+    return _File(path).rules()

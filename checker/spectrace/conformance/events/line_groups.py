@@ -1,0 +1,113 @@
+"""Splits a line into named groups, as the rules specify: by a regular expression, and by parsing JSON or logfmt."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+import msgspec
+
+from spectrace.conformance.events.expressions import MISSING, Fields, get
+from spectrace.conformance.events.extract_rules import ExtractionRules
+from spectrace.conformance.events.regex import WATCHDOG
+from spectrace.conformance.logs.lines import decode_line
+
+PAIR = re.compile(r'([\w.@/-]+)=("(?:[^"\\]|\\.)*"|[^\s"]*)')
+COLOUR = re.compile(r"\x1b\[[0-9;]*m")
+
+
+class PlainLine(dict[str, Any]):
+    """The groups of a line that is not JSON, for rules that read the whole line."""
+
+
+class LineGroups:
+    """Reads the named groups of lines."""
+
+    def __init__(self, rules: ExtractionRules) -> None:
+        self.rules = rules
+        self.line_patterns = [(p.match, p.pattern) for p in rules.line]
+        self.reads_text = any(rule.reads_text for rule in rules.events)
+        self.has_broken_json = False  # in the last line
+
+    def all(self, text: str, known: Fields) -> Iterator[Fields]:
+        """The groups of each object in a line, merged over `known`; nothing if the line does not match."""
+        if (groups := self.split(text)) is not None:
+            yield from self.objects({**known, **groups})
+
+    def split(self, text: str) -> Fields | None:
+        """The groups of `line` in a text; None if no pattern matches."""
+        if not self.line_patterns:
+            return {"line": text}
+        for match, pattern in self.line_patterns:
+            WATCHDOG.pattern = pattern
+            if (found := match(text)) is not None:
+                WATCHDOG.pattern = ""
+                return found.groupdict()
+        WATCHDOG.pattern = ""
+        return None
+
+    def objects(self, groups: Fields) -> list[Fields]:
+        """The groups of a line with the fields of each object in it."""
+        if not self._add_fields(groups):
+            return [PlainLine(groups)] if self.reads_text else []
+        if self.rules.each is None:
+            return [groups]
+        items = self.rules.each(groups)
+        if not isinstance(items, list):
+            return []
+        return [{**groups, **x} if isinstance(x, dict) else {**groups, "item": x} for x in items]
+
+    def _add_fields(self, groups: Fields) -> bool:
+        """Parses the groups that hold JSON or logfmt and adds their fields.  False if the line needs such fields and has none."""
+        added = not self.rules.json and not self.rules.logfmt
+        self.has_broken_json = False
+        for name in self.rules.json:
+            fields = _object(lookup(groups, name))
+            if fields is None:
+                self.has_broken_json = True
+                continue
+            groups.update(fields)
+            added |= bool(fields)
+        for name in self.rules.logfmt:
+            pairs = {k: _value(v) for k, v in PAIR.findall(as_text(lookup(groups, name)))}
+            groups.update(pairs)
+            added |= bool(pairs)
+        return added or bool(self.line_patterns)
+
+
+def lookup(groups: Fields, name: str) -> Any:
+    """A group by its name, or a part of one: `attr.term`."""
+    if name in groups or "." not in name:
+        return groups.get(name)
+    found: Any = groups
+    for part in name.split("."):
+        found = get(found, part)
+    return found
+
+
+def as_text(x: Any) -> str:
+    """A value as a string for a regular expression to match."""
+    return x if isinstance(x, str) else "" if x is None or x is MISSING else msgspec.json.encode(x).decode()
+
+
+def _object(x: Any) -> Fields | None:
+    """The fields of a JSON object; None if a text only begins like one."""
+    if isinstance(x, dict):
+        return x
+    text = x.strip() if isinstance(x, str) else ""
+    if not text.startswith("{"):
+        return {}
+    try:
+        return dict(decode_line(text.encode()))
+    except (msgspec.DecodeError, RecursionError):
+        return None
+
+
+def _value(text: str) -> str:
+    if not text.startswith('"'):
+        return text
+    try:
+        return str(msgspec.json.decode(text))
+    except msgspec.DecodeError:
+        return text[1:-1]

@@ -1,0 +1,240 @@
+"""Puts the events of a log in one order that agrees with what is known of it: one linear extension of a partial order.
+
+`Ordering.events` streams such an order.  `may_wait(e, f)` says whether e, which came first, may also happen after f.  It
+defines the partial order: an order of the events is possible if it reverses only such pairs.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from math import inf, ulp
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.conformance.events.binding import Binding
+from spectrace.conformance.events.causality import CausalOrder, PairClocks
+from spectrace.conformance.events.event import Grouping, LogEvent, make_hashable
+from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
+from spectrace.conformance.logs.lines import Log, LogLine
+from spectrace.conformance.logs.times import TimeReader
+
+DECIMAL = re.compile(r"-?\d+(\.\d+)?", re.ASCII)
+MAX_READ_AHEAD = 20_000  # events read ahead to find the next one
+
+
+class Ordering:
+    """The order of events as the binding defines it, for a number of `files`."""
+
+    def __init__(self, binding: Binding, reader: FieldCompiler, files: int = 1) -> None:
+        self.binding, self.kind = binding, binding.order.by
+        if self.kind not in ("file", "clock", "time", "pairs"):
+            raise binding.mistake(f"the order is by file, clock, time or pairs, not by `{self.kind}`", self.kind)
+        self.node, self.clock, self.time = (reader.read(x) for x in (binding.order.node, binding.order.clock, binding.order.time))
+        self.loose, self.sent_id, self.received_id = (
+            reader.read(x) for x in (binding.order.loose, binding.order.sent, binding.order.received)
+        )
+        self.grouping, self.agreement = Grouping(binding, reader), Agreement(binding, reader)
+        self.times = TimeReader()
+        self.by_time = False  # timestamps order the events that clocks leave concurrent
+        self.ignore = [reader.read(x) for x in binding.ignore]
+        merges = binding.order.merge and (self.kind == "file" or (self.kind == "clock" and not binding.order.shuffled))
+        self.only_ties = merges  # the only open order is that of equal times in different files
+        self.reorders = files > 1 if merges else self.kind != "file"  # other orders may be possible
+        self.shared_ids: set[Any] = set()  # by pairs: ids that several nodes send, as far as is known
+        self.max_read_ahead: float = MAX_READ_AHEAD
+        self.gave_up_waiting = False  # an event was yielded without its cause, which may come later
+        self.misordered = False  # such a cause did come later
+        self.gaps: list[str] = []  # places where a node's clock skips a line
+        self.forgets = False  # a restarted node may have forgotten the clocks of others
+        self.sent: Callable[[Fields], list[Any]] | None = None
+        self.received: Getter | None = None
+        if self.kind == "pairs" and not (binding.send.id and binding.receive.id):
+            raise binding.mistake("an order by pairs needs the `id` of [send] and of [receive]", "pairs")
+        if self.kind in ("pairs", "clock") and binding.send.id and binding.receive.id:
+            self.sent, self.received = message_ids(binding, reader)
+
+    def events(self, logs: Sequence[Iterable[LogLine]]) -> Iterator[LogEvent]:
+        """All events in one linear extension of the order."""
+        merge = self.binding.order.merge and len(logs) > 1
+        timed = self.kind == "time" or (merge and self.kind == "file")
+        self.by_time = merge and self.kind == "clock" and not self.binding.order.shuffled
+        streams = [self._events_of(log, n, timed, len(logs) > 1) for n, log in enumerate(logs)]
+        ordered = self._merged(streams, timed) if timed or self.kind != "file" else (e for s in streams for e in s)
+        if self.kind == "time":
+            ordered = self._with_deadlines(ordered)
+        elif self.kind == "pairs" and self.sent and self.received:
+            ordered = map(PairClocks(self.sent, self.received, self.shared_ids).stamp, ordered)
+        statements: Statements = {}
+        for n, e in enumerate(ordered):
+            e.seq = n
+            e.conflict = self.agreement.conflict(e, statements)
+            if self.only_ties:
+                e.deadline = e.time
+            yield e
+
+    def _events_of(self, log: Iterable[LogLine], source: int, timed: bool, merged: bool) -> Iterator[LogEvent]:
+        """The events of one log, with their nodes, clocks and times.  An ignored event needs neither."""
+        last = -inf
+        for e in self.grouping.events(log):
+            e.node = make_hashable(self.node(e.data))
+            e.source = source
+            try:
+                if self.kind == "clock":
+                    e.clock = self._clock_of(e)
+                # The time of an ignored line must not hold back the lines after it in a merge.
+                if (timed or self.by_time) and not (merged and self.is_ignored(e)):
+                    last = self._time_of(e, last, log)
+            except UsageError:
+                if not self.is_ignored(e):
+                    raise
+            e.time = last if timed or self.by_time else 0.0
+            yield e
+
+    def is_ignored(self, e: LogEvent) -> bool:
+        return any(condition(e.data) for condition in self.ignore)
+
+    def _with_deadlines(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
+        """Sets how late each event may have happened.  One that is not `loose` may only be as late
+        as the last loose event of its node, which it has to follow."""
+        sent_ids: set[Any] = set()
+        deadlines: dict[Any, float] = {}
+        for e in events:
+            sent_ids.add(key_of(self.sent_id(e.data)))
+            received_id = key_of(self.received_id(e.data))
+            is_loose = self.loose(e.data) and (received_id is MISSING or received_id in sent_ids)
+            own_deadline = _add_uncertainty(e.time, self.binding.order.uncertainty)
+            if is_loose and not self.is_ignored(e):
+                deadlines[e.node] = own_deadline
+            e.deadline = min(own_deadline, deadlines.get(e.node, -inf))
+            yield e
+
+    def _clock_of(self, e: LogEvent) -> dict[str, int]:
+        clock = self.clock(e.lines[-1].data)
+        if clock is MISSING or e.node is None:
+            return {}
+        if not isinstance(clock, dict) or not all(isinstance(n, int) for n in clock.values()):
+            raise UsageError(
+                f"{e.place}: `{self.binding.order.clock}` is not a vector clock: an object with a number for each node"
+            )
+        if str(e.node) not in clock:
+            raise UsageError(f"{e.place}: the vector clock has nothing for `{e.node}` itself")
+        return clock
+
+    def _time_of(self, e: LogEvent, last: float, log: Iterable[LogLine]) -> float:
+        """The time of an event.  An event of no node, such as a header, may have none: then it has that of its predecessor."""
+        t = self._seconds(e, is_table=isinstance(log, Log) and bool(log.columns))
+        if t is None and (self.by_time or (e.node is None and self.time(e.data) is MISSING)):
+            return last
+        if t is None:
+            raise UsageError(
+                f"{e.place}: `{self.binding.order.time}` is neither a number nor a date", "dates are written as in ISO 8601"
+            )
+        return t
+
+    def _seconds(self, e: LogEvent, is_table: bool) -> float | None:
+        """The time of an event, if it has one: a number as it is, a date in seconds."""
+        t = self.time(e.data)
+        if is_table and isinstance(t, str) and DECIMAL.fullmatch(t):  # `1.50` beside `1.5`
+            return float(t)
+        if isinstance(t, str):
+            return self.times.read(t)
+        return t if isinstance(t, int | float) and t == t else None
+
+    def _merged(self, streams: list[Iterator[LogEvent]], timed: bool) -> Iterator[LogEvent]:
+        """Merges the queues of files or nodes, yielding each event as soon as it is ready."""
+        if timed:
+            yield from _by_time(streams)
+            return
+        causal, live = CausalOrder(self.kind, self.sent, self.received, self.forgets, self.gaps), list(enumerate(streams))
+        by_node = self.kind == "pairs" or self.binding.order.shuffled
+        while True:
+            if self.by_time:  # the next event of each file is needed to compare times
+                for n, s in live:
+                    if not causal.waits(n) and (found := next(s, None)) is not None:
+                        causal.add(found, n)
+            e = causal.first()
+            while e is None and live and causal.waiting < self.max_read_ahead:
+                for n, s in list(live):
+                    found = next(s, None)
+                    if found is None:
+                        live.remove((n, s))
+                    else:
+                        causal.add(found, found.node if by_node else n)
+                e = causal.first()
+            if e is None:
+                e = causal.forced()
+                if e is None:
+                    return
+                if live:
+                    self.gave_up_waiting = True
+                    causal.note_skipped_causes(e)
+            causal.take(e)
+            self.misordered = causal.misordered
+            yield e
+
+    def may_wait(self, e: LogEvent, f: LogEvent) -> bool:
+        """May e, which was yielded before f, happen after f?"""
+        if not self.reorders or f.time > e.deadline or e.unsent_id in f.sent_ids:
+            return False
+        if e.node is None or f.node is None:
+            if self.kind == "time" or e.source == f.source:
+                return False
+        elif e.node == f.node or (self.only_ties and e.source == f.source):
+            return False
+        return not e.clock or f.clock.get(str(e.node), -inf) < e.clock[str(e.node)]
+
+
+def _add_uncertainty(time: float, uncertainty: float) -> float:
+    """The sum, rounded up, so that 1.002 is within 0.002 of 1.0.  Whole numbers stay exact."""
+    if type(time) is int and float(uncertainty).is_integer():
+        return time + int(uncertainty)
+    latest = time + uncertainty
+    return latest + ulp(latest) if uncertainty and time != -inf else latest
+
+
+Statements = dict[tuple[int, Any], tuple[Any, str]]  # (rule, key) → field and place
+
+
+class Agreement:
+    """[[agree]], compiled: lines with the same key must have the same value."""
+
+    def __init__(self, binding: Binding, reader: FieldCompiler) -> None:
+        self.rules = [(a, reader.read(a.of), reader.read(a.field)) for a in binding.agree]
+        self.ignored = [reader.read(x) for x in binding.ignore] if self.rules else []
+
+    def content(self, data: Fields) -> list[tuple[Any, Any]]:
+        """The key and the value that each rule reads from a line."""
+        return [(key_of(of(data)), field_(data)) for _, of, field_ in self.rules]
+
+    def conflict(self, e: LogEvent, statements: Statements) -> str:
+        """How an event contradicts an earlier one, "" if it does not.  Adds what the event says to `statements`."""
+        if not self.rules or any(x(e.data) is True for x in self.ignored):
+            return ""
+        for n, (key, value) in enumerate(self.content(e.data)):
+            if key is MISSING or value is MISSING:
+                continue
+            before, place = statements.setdefault((n, key), (value, e.place))
+            if before != value:
+                rule = self.rules[n][0]
+                return f"`{rule.field}` is {value} here, but {before} at {place}, where `{rule.of}` is the same"
+        return ""
+
+
+def _by_time(streams: list[Iterator[LogEvent]]) -> Iterator[LogEvent]:
+    import heapq
+
+    yield from heapq.merge(*streams, key=lambda e: e.time)
+
+
+def message_ids(binding: Binding, reader: FieldCompiler) -> tuple[Callable[[Fields], list[Any]], Getter]:
+    """The ids that an event sends, and the one that it receives, as functions."""
+    s, r = binding.send, binding.receive
+    each, one, got, when = reader.read(s.each), reader.read(s.id), reader.read(r.id), reader.read(r.when)
+
+    def sent(data: Fields) -> list[Any]:
+        items = each(data)
+        ids = [key_of(one({**data, s.as_: x})) for x in items] if isinstance(items, list) else []
+        return [x for x in ids if x is not MISSING]
+
+    return sent, lambda data: key_of(got(data)) if when(data) else MISSING

@@ -1,0 +1,94 @@
+"""Regular expressions from users' files: errors in them become Mistakes, and a search that takes too long is stopped.
+
+`(a+)+b` needs exponential time on some lines.  Inside `limit_search_time`, a timer of CPU time stops a search after
+SEARCH_SECONDS.  That needs the main thread and a system with such timers; elsewhere nothing stops it.
+"""
+
+from __future__ import annotations
+
+import re
+import signal
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+from spectrace.base.errors import UsageError
+
+SEARCH_SECONDS = 5.0  # of CPU time, for one search
+TIMER_SECONDS = 0.25
+MAX_PATTERN = 20_000  # characters of a regular expression
+
+
+class TooCostly(Exception):
+    """An expression or a regular expression of a user's file costs too much on one line."""
+
+
+class Watchdog(threading.local):
+    """Stops a search that lasts for too many ticks of the timer.  Callers that search often set `number` and `pattern`
+    themselves.  Each thread has its own fields; the timer sees those of the main thread."""
+
+    def __init__(self) -> None:
+        self.number, self.pattern = 0, ""  # searches so far; the current pattern, empty between searches
+        self.number_at_last_tick, self.ticks, self.on = -1, 0, False
+
+    def tick(self, *_: object) -> None:
+        if not self.pattern or self.number != self.number_at_last_tick:
+            self.number_at_last_tick, self.ticks = self.number, 0
+            return
+        self.ticks += 1
+        if self.ticks * TIMER_SECONDS >= SEARCH_SECONDS:
+            self.number_at_last_tick = -1
+            raise TooCostly(f"the regular expression `{shorten(self.pattern)}` takes too long")
+
+
+WATCHDOG = Watchdog()
+
+
+@contextmanager
+def limit_search_time() -> Iterator[None]:
+    """Stops searches in the block that take too long."""
+    able = threading.current_thread() is threading.main_thread() and hasattr(signal, "setitimer")
+    if not able or WATCHDOG.on:
+        yield
+        return
+    before = signal.signal(signal.SIGVTALRM, WATCHDOG.tick)
+    WATCHDOG.on = True
+    try:
+        signal.setitimer(signal.ITIMER_VIRTUAL, TIMER_SECONDS, TIMER_SECONDS)
+        yield
+    finally:
+        signal.setitimer(signal.ITIMER_VIRTUAL, 0)
+        signal.signal(signal.SIGVTALRM, before)
+        WATCHDOG.on = False
+
+
+def search(pattern: re.Pattern[str], text: str, anchored: bool = False) -> re.Match[str] | None:
+    """`pattern.search(text)`, or `match` if `anchored`.  Raises TooCostly."""
+    WATCHDOG.number += 1
+    WATCHDOG.pattern = pattern.pattern
+    try:
+        return pattern.match(text) if anchored else pattern.search(text)
+    finally:
+        WATCHDOG.pattern = ""
+
+
+def compile_pattern(text: Any) -> re.Pattern[str]:
+    """The compiled regular expression.  Raises UsageError."""
+    if not isinstance(text, str):
+        raise UsageError(f"`{shorten(str(text))}` is not a regular expression, but should be a text")
+    if len(text) > MAX_PATTERN:
+        raise UsageError(f"`{shorten(text)}` has {len(text):,} letters, which is too long for a regular expression")
+    try:
+        return re.compile(text)
+    except re.error as why:
+        raise UsageError(f"`{shorten(text)}` is no regular expression: {why}") from None
+    except (OverflowError, RecursionError, MemoryError) as why:
+        raise UsageError(
+            f"`{shorten(text)}` is too much for a regular expression: {str(why) or 'it is nested too deep'}"
+        ) from None
+
+
+def shorten(text: str) -> str:
+    """Shortens a text for an error message."""
+    return text if len(text) <= 120 else text[:118] + " …"

@@ -1,0 +1,246 @@
+"""Tables (CSV) as programs, people and spreadsheets write them.
+
+A cell is text, unless it can be read as a number, a word of JSON or Python, a list or an object
+without loss: `1.10` and `12e3` are texts.
+"""
+
+from __future__ import annotations
+
+import math
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from itertools import islice
+from typing import Any
+
+import msgspec
+
+from spectrace.base.errors import UsageError
+from spectrace.conformance.logs.layouts import Row, parse_literal
+
+SEPARATORS = ",;\t"
+SEPARATOR_LINE = re.compile(r'"?sep=([^\r\n"])"?[,;\t]*(?=[\r\n])')  # a first line for Excel
+LINE = re.compile(r"([^\r\n]*)(?:\r\n|\r|\n|\Z)")
+LINE_END = re.compile(r"\r\n|\r|\n")
+NAME = re.compile(r'"[^"]+"|(?:[^\W\d]|[@#%])[^,;\t{}"=]*')
+INTEGER = re.compile(r"0|-?[1-9]\d{0,300}", re.ASCII)
+NUMBER = re.compile(r"-?(?:0|[1-9]\d{0,300})(?:\.(\d+))?(?:[eE]([+-]?)\d{1,3})?", re.ASCII)
+ROUNDED = re.compile(r"-?\d(?:[.,]\d{1,5})?E\+(?:1[1-9]|[2-9]\d)", re.ASCII)
+ROUNDED_HINT = "export the table again, or import this column into the spreadsheet as text"
+WORDS = {"null": None, "None": None}
+WORDS |= dict.fromkeys(("true", "True", "TRUE"), True)
+WORDS |= dict.fromkeys(("false", "False", "FALSE"), False)
+HEADER_ROWS = 20  # rows among which the header is searched
+SAMPLE_ROWS = 5  # rows below a possible header that are compared with it
+
+Cells = tuple[int, list[str]]  # a line number, and cells with their quotes and spaces
+
+
+@dataclass
+class CsvTable:
+    """A table whose cells are still text.  An empty cell is an empty text."""
+
+    name: str
+    separator: str
+    columns: list[str]
+    rows: list[tuple[int, dict[str, str]]]  # with their line numbers
+
+
+@dataclass
+class _Header:
+    """A row that may name the columns.  `fits`: the rows below it have these columns."""
+
+    separator: str
+    line: int
+    cells: list[str]
+    fits: bool
+
+
+def read_table(text: str, name: str) -> CsvTable | None:
+    """The table in a text; None if no row names columns.  Raises UsageError."""
+    header = _find_header(text, name)
+    if header is None:
+        return None
+    columns = [_unquote(cell.strip()).strip() for cell in header.cells]
+    columns[0] = columns[0].removeprefix("# ")
+    for column, count in Counter(columns).items():
+        if column and count > 1:
+            raise UsageError(f"{name}:{header.line}: {count} columns are called `{column}`")
+    is_padded = any(cell != cell.strip() for cell in header.cells)
+    rows = []
+    for line, cells in _split_rows(text, header.separator, name):
+        if line <= header.line or cells == header.cells:  # joined files repeat the header
+            continue
+        if len(cells) == 1 and cells[0].strip() == "```":  # the end of a code fence
+            continue
+        joined = "".join(cells)
+        if is_padded or (" " in joined and _has_space_after_separators(cells)):
+            cells = [cell.strip() for cell in cells]
+        texts = [_unquote(cell) for cell in cells] if '"' in joined else cells
+        if len(texts) == len(columns) and all(columns) and texts[0].strip():  # the usual row
+            rows.append((line, dict(zip(columns, texts, strict=True))))
+        elif _width(texts):
+            _check_named(texts, columns, f"{name}:{line}", header.line)
+            rows.append((line, {c: x for c, x in zip(columns, texts, strict=False) if c}))
+    return CsvTable(name, header.separator, [c for c in columns if c], rows)
+
+
+def _check_named(texts: list[str], columns: list[str], place: str, header_line: int) -> None:
+    """Raises UsageError if a column without a name has a value.  The first may hold row numbers."""
+    hint = "one row names all columns; a cell that contains the separator needs double quotes"
+    if len(texts) > len(columns) and _width(texts) > len(columns):
+        what = f"{_width(texts)} cells, but line {header_line} names {len(columns)} fields"
+        raise UsageError(f"{place}: {what}", hint)
+    for index in range(1, min(len(texts), len(columns))):
+        if not columns[index] and texts[index].strip():
+            what = f"column {index + 1} has a value, but no name in line {header_line}"
+            raise UsageError(f"{place}: {what}", hint)
+
+
+# ── rows and cells ──
+
+
+def _split_rows(text: str, separator: str, name: str) -> Iterator[Cells]:
+    """The rows of a text.  A quoted cell may span lines.  Raises UsageError."""
+    mark = re.escape(separator)
+    cell_pattern = re.compile(rf'( *"(?:[^"]|"")*+" *|(?! *")[^{mark}\r\n]*)({mark}|\r\n|\r|\n|\Z)')
+    position = 0
+    number = 1
+    while position < len(text):
+        line = LINE.match(text, position)
+        assert line is not None
+        if '"' not in line[1]:
+            yield number, line[1].split(separator)
+            position = line.end()
+            number += 1
+            continue
+        cells = []
+        end = separator
+        start = position
+        while end == separator:
+            cell = cell_pattern.match(text, position)
+            if cell is None:
+                what = f"the quotes of cell {len(cells) + 1} do not close at its end"
+                raise UsageError(f"{name}:{number}: {what}", 'inside of quotes, a quote is written ""')
+            cells.append(cell[1])
+            end = cell[2]
+            position = cell.end()
+        yield number, cells
+        number += len(LINE_END.findall(text, start, position))
+
+
+def _unquote(cell: str) -> str:
+    """The text of a cell."""
+    if '"' in cell and cell.lstrip(" ").startswith('"'):
+        return cell.strip(" ")[1:-1].replace('""', '"')
+    return cell
+
+
+def _width(texts: Sequence[str]) -> int:
+    """The number of cells up to the last one that is not blank."""
+    width = len(texts)
+    while width and texts[width - 1].strip() in ("", '""'):
+        width -= 1
+    return width
+
+
+def _has_space_after_separators(cells: list[str]) -> bool:
+    """Is the row typed as `a, b, c`?  Otherwise spaces belong to the cells."""
+    return all(cell.startswith(" ") for cell in cells[1:] if cell)
+
+
+# ── the header ──
+
+
+def _find_header(text: str, name: str) -> _Header | None:
+    """The widest header that fits the rows below it, or else the first row if it has names."""
+    declared = SEPARATOR_LINE.match(text)
+    headers = []
+    for separator in declared[1] if declared else SEPARATORS:
+        rows: list[Cells] = []
+        with suppress(UsageError):  # reported when the rows are read, if this is the separator
+            rows.extend(islice(_split_rows(text, separator, name), HEADER_ROWS + SAMPLE_ROWS))
+        headers += _possible_headers(rows[1:] if declared else rows, separator)
+    return max(headers, key=lambda h: (h.fits, _width(h.cells), -h.line), default=None)
+
+
+def _possible_headers(rows: list[Cells], separator: str) -> Iterator[_Header]:
+    """The rows of names that are first, or follow only titles and comments, or an empty row."""
+    filled = [(index, row) for index, row in enumerate(rows) if _width(row[1])]
+    only_titles = True
+    for rank, (index, (line, cells)) in enumerate(filled[:HEADER_ROWS]):
+        if _has_names(cells) and (only_titles or not _width(rows[index - 1][1])):
+            below = [row for _, (_, row) in filled[rank + 1 : rank + 1 + SAMPLE_ROWS]]
+            fits = all(_width(row) <= _width(cells) for row in below)
+            fits = fits and any(len(row) >= _width(cells) for row in below)
+            if fits or rank == 0:
+                yield _Header(separator, line, cells, fits)
+            if fits and not cells[0].startswith("#"):
+                return
+        is_title = sum(bool(cell.strip()) for cell in cells) == 1 or cells[0].startswith("#")
+        only_titles = only_titles and is_title
+
+
+def _has_names(cells: list[str]) -> bool:
+    names = [cell.strip() for cell in cells if cell.strip() not in ("", '""')]
+    return len(names) > 1 and all(map(NAME.fullmatch, names))
+
+
+# ── values ──
+
+
+def cell_value(text: str) -> Any:
+    """The value of a cell that is not empty."""
+    word = text.strip()
+    if INTEGER.fullmatch(word):
+        return int(word)
+    if NUMBER.fullmatch(word):
+        return float(word) if repr(float(word)) == word else text
+    if word[:1] in ("[", "{", "("):
+        try:
+            return msgspec.json.decode(word)
+        except (msgspec.DecodeError, RecursionError):
+            value = parse_literal(word)
+            return value if isinstance(value, list | dict) else text
+    return WORDS.get(word, text)
+
+
+def log_rows(table: CsvTable) -> Iterator[Row]:
+    """The rows as lines of a log.  An empty cell is a missing field."""
+    columns = [{row.get(column, "") for _, row in table.rows} for column in table.columns]
+    numbers = _formatted_numbers([set(map(str.strip, texts)) - {""} for texts in columns])
+    values: dict[str, Any] = {}
+    for text in set().union(*columns):
+        if word := text.strip():
+            values[text] = numbers[word] if word in numbers else cell_value(text)
+    for line, row in table.rows:
+        yield line, {column: values[text] for column, text in row.items() if text in values}
+
+
+def _formatted_numbers(columns: list[set[str]]) -> dict[str, float]:
+    """The cells of columns that are printed in one format, such as `%.3f`, as numbers.
+
+    That loses nothing, unless another cell of the table has the same number in other digits."""
+    formatted = [texts for texts in columns if _has_one_format(texts)]
+    if not formatted:
+        return {}
+    every = {text for texts in columns for text in texts if NUMBER.fullmatch(text)}
+    spellings = Counter(float(text) for text in every if not INTEGER.fullmatch(text))
+    numbers: dict[str, float] = {}
+    for texts in formatted:
+        if all(spellings[float(text)] == 1 and math.isfinite(float(text)) for text in texts):
+            numbers |= {text: float(text) for text in texts}
+    return numbers
+
+
+def _has_one_format(texts: set[str]) -> bool:
+    """Are these several numbers with equally many decimal places?"""
+    formats = set()
+    for text in texts:
+        number = NUMBER.fullmatch(text)
+        if number is None or not number[1] or ROUNDED.fullmatch(text):
+            return False
+        formats.add((len(number[1]), number[2] is None))
+    return len(texts) > 1 and len(formats) == 1

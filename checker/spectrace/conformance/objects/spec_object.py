@@ -1,0 +1,496 @@
+"""A sequential object defined by a spec: its global actions are the operations, tabulated as (state, operation) → states.
+
+The parameters of an action are the arguments; a parameter or choice called `result` is the answer.  Sorts contain the values of
+the history.  States and classes of operations are small numbers, so the search only compares numbers.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from itertools import pairwise
+from typing import Any
+
+import msgspec
+
+from spectrace.base.arguments import suggest_name
+from spectrace.base.errors import UsageError
+from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.events.values import Decoder, UnreadableValue
+from spectrace.conformance.monitor.clauses import reads_at
+from spectrace.conformance.monitor.properties import expressions
+from spectrace.conformance.monitor.start import start_states
+from spectrace.conformance.monitor.steps import TooManyOpenValues, fault_text, is_overflow
+from spectrace.conformance.objects import results
+from spectrace.conformance.objects.fields import action_key, old_and_new, possible_actions
+from spectrace.conformance.objects.histories import ClientOperation
+from spectrace.conformance.objects.json_values import canonical, objects_in, value_text
+from spectrace.conformance.objects.queue import Queue
+from spectrace.conformance.objects.single_value import OTHER, NamedValues, Overwriting, SingleValue
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics.interpreter import EvaluationError, State
+from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.core.typed.instance import Instance, Transition
+from spectrace.core.typed.ir import Assign, Choose, Node, Require, base_name
+from spectrace.core.typed.model import InstanceDecl, Model
+from spectrace.core.typed.types import Bool, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, card
+from spectrace.core.typed.values import REST, Id, Rec, Value
+from spectrace.engines.python.compiled import CompiledInstance
+from spectrace.report.trace import JsonEncoder
+
+OBJECTS = ("register", "mutex", "append_register", "counter", "element_set", "fifo_queue")  # in the order in which they are tried
+ARGUMENT_HINT = "`value`, `arg`, `args` or `input` would"
+NUMBER = re.compile(r"-?(0|[1-9]\d{0,17})", re.ASCII)
+MAX_SHOWN = 60  # characters of a text that are shown
+MAX_ANSWERS = 4096  # values to enumerate for an unknown answer
+
+
+class SpecObject:
+    """The object of a model, for the values in some operations.  Raises UsageError, BindError."""
+
+    def __init__(
+        self, model: Model, operations: list[ClientOperation], instance: str | None = None, initial: tuple[Any, ...] = ()
+    ) -> None:
+        self.model, self.name = model, model.name
+        if not model.actions or any(a.process for a in model.actions):
+            hint = "its operations are global actions; `register` is one, see `spectrace docs linearizable`"
+            raise UsageError(f"{model.name} is no sequential object", hint)
+        self.ids: dict[str, int] = {}  # a value of the history, as `identity_name` writes it → the index of its identity
+        written = [*(o.given for o in operations), *initial]
+        self.written = {value_text(x) for x in written}
+        self.written_texts = {str(x) for x in written if _is_text(x) and x != ""}
+        self.argument_objects = {value_text(x) for o in operations for x in objects_in([o.given, o.answer])}
+        self.result_fields = {k for o in operations if not results.is_echo(o) for x in objects_in(o.answer) for k in x}
+        # The operations whose lines have real results in the field of the argument.
+        self.answering = {o.f for o in operations if o.known and _has_implicit_result(o)}
+        self.has_sequences = any(isinstance(t, Seq) for a in model.actions for _, t in a.params)
+        self._pattern = self._splitter()
+        uses = any(base_name(n) == "process" for a in model.actions for n, _ in a.params)
+        parameters = {base_name(n) for a in model.actions for n, _ in a.params} - {"process", "result"}
+        has_structures = model.name not in OBJECTS
+        for o in operations:
+            for x in (o.given, o.answer, o.process if uses else MISSING):
+                self._collect(x)
+            if o.given is MISSING:
+                for name in parameters.intersection(o.at.data):
+                    self._collect(canonical(o.at.data[name]))
+            if o.envelope and has_structures:
+                self._collect(o.envelope)
+        for x in initial:
+            self._collect(x)
+        self.instance = self._bind_instance(instance)
+        self.compiled = CompiledInstance(replace(self.instance, properties=(), bound=None))
+        self.actions = {action_key(a.name): a for a in self.instance.actions}
+        self.plain, self.decoder = JsonEncoder(self.instance), Decoder(self.instance, {})
+        self.shown = [n for n, v in self.instance.vars.items() if not v.ghost and not v.hidden]
+        self.texts = False  # the history writes sequences as texts
+        self.overwriting: dict[str, bool] = {}
+        self.numbers: dict[Any, int] = {}  # the values of the variables → the number of the state
+        self.states: list[State] = []
+        self.classes: dict[Any, int] = {}
+        self.calls: list[tuple[Transition, dict[str, Value]]] = []
+        self.known: list[dict[int, tuple[int, ...]]] = []  # known[class][state]: the states after the operation
+        self.named: NamedValues | None = None
+        self.other = -1  # the state for all values that no operation names
+        self.is_queue = False  # first in, first out: see `Queue`
+        self.initial = [self._number(s) for s in start_states(self.instance)]
+        every = [x for o in operations for x in (o.given, o.answer)]
+        longest = 2 * sum(map(_length, (*every, *initial)))
+        self.single_value = SingleValue.of(self.instance, self.shown, longest)
+        if self.single_value:
+            calls = [self.calls[self.operation(o)] for o in operations]
+            self.named = NamedValues(self.single_value, calls, {a.name for a in self.instance.actions if self._overwrites(a)})
+
+    def _splitter(self) -> re.Pattern[str]:
+        """The pattern that splits texts: into the pieces that operations wrote or appended, if no piece is a prefix of another
+        (so the split is unique); otherwise into characters."""
+        every = sorted(self.written_texts)
+        if not self.has_sequences:
+            every = []
+        if any(b.startswith(a) for a, b in pairwise(every)):
+            self.written_texts = set()
+            return re.compile(".", re.DOTALL)
+        return re.compile("|".join(map(re.escape, every)) or r"\b\B")
+
+    def _bind_instance(self, name: str | None) -> Instance:
+        m = self.model
+        if name is not None and name not in m.instances:
+            raise UsageError(f"{m.name} has no instance `{name}`", suggest_name(name, m.instances))
+        base = m.instances[name] if name else next(iter(m.instances.values()), InstanceDecl("history"))
+        names = {s: tuple(self.ids) or ("null",) for s in m.sorts}
+        given = {k: v for k, v in base.sizes.items() if k not in m.sorts and (name or m.params[k].default is None)}
+        decl = replace(base, sizes=given, names=names, bound=None, expect=None)
+        return bind(
+            replace(m, instances={decl.name: decl}, capacities=UNLIMITED_CAPACITIES),
+            decl.name,
+            {s: len(n) for s, n in names.items()},
+        )
+
+    def _collect(self, x: Any) -> None:
+        if x is MISSING:
+            return
+        self.ids.setdefault(identity_name(x), len(self.ids))
+        if self.has_sequences and _is_text(x):
+            self.ids.setdefault(identity_name(str(x)), len(self.ids))
+        if _is_text(x) and self._pattern.flags & re.DOTALL:
+            for c in str(x):
+                self.ids.setdefault(identity_name(c), len(self.ids))
+        for y in x if isinstance(x, list) else x.values() if isinstance(x, dict) else ():
+            self._collect(y)
+
+    # ── operations ──
+
+    def operation(self, o: ClientOperation) -> int:
+        """The class of an operation: a number for its action, arguments and answer.  Raises UsageError."""
+        action = self._action(o)
+        wanted = [(base_name(n), t) for n, t in action.params if base_name(n) != "result"]
+        own = [(n, t) for n, t in wanted if n == "process"]
+        wanted = [x for x in wanted if x not in own]
+        known = {n: self._read(o, t, o.process) for n, t in own} | self._arguments(o, wanted)
+        result = self._result(action)
+        if result is not None and o.known:
+            answer = self._answered(o, action, bool(wanted), result)
+            if answer is not MISSING:
+                known["result"] = self._read(o, result, answer)
+        elif o.known:
+            results.check_acknowledged(o, self.written)
+        elif (
+            isinstance(result, Type)
+            and card(result) > MAX_ANSWERS
+            and not self.changes_nothing(action)
+            and self._is_parameter(action)
+        ):
+            raise UsageError(
+                f"{o.at.place}: {TooManyOpenValues(action, 'result', card(result))}", "let it be chosen: `choose result in {…}`"
+            )
+        key = (action.name, tuple(known.items()))
+        if key not in self.classes:
+            self.classes[key] = len(self.calls)
+            self.calls.append((action, known))
+            self.known.append({})
+        return self.classes[key]
+
+    def _action(self, o: ClientOperation) -> Transition:
+        """The action of an operation.  If several names match, prefers one that takes arguments exactly if the operation has
+        any."""
+        found = [self.actions[n] for n in possible_actions(o.f) if n in self.actions]
+        if not found:
+            names = [a.name for a in self.instance.actions]
+            hint = suggest_name(o.f, names) or f"it has {', '.join(names)}; --object takes another spec"
+            raise UsageError(f"{o.at.place}: {self.model.name} has no operation `{o.f}`", hint)
+        asks = o.given not in (None, MISSING)
+        return next((a for a in found if asks == any(base_name(n) not in ("result", "process") for n, _ in a.params)), found[0])
+
+    def _arguments(self, o: ClientOperation, wanted: list[tuple[str, Type]]) -> dict[str, Value]:
+        if not wanted:
+            return {}
+        given = o.given
+        if given is MISSING:  # parameters may be fields of the line
+            given = {n: canonical(o.at.data[n]) for n, _ in wanted if n in o.at.data}
+            if len(given) < len(wanted):
+                fields = ", ".join(f"`{k}`" for k in o.at.data)
+                asks = ", ".join(n for n, _ in wanted)
+                raise UsageError(
+                    f"{o.at.place}: no field says what `{o.f}` asks for ({asks})", f"{ARGUMENT_HINT}; there are {fields}"
+                )
+            given = list(given.values())
+        elif len(wanted) == 1:
+            given = [self._sole_argument(given, *wanted[0])]
+        elif isinstance(given, dict):
+            given = _by_position(o, [n for n, _ in wanted])
+        if not isinstance(given, list) or len(given) != len(wanted):
+            asks = ", ".join(n for n, _ in wanted)
+            raise UsageError(f"{o.at.place}: `{o.f}` asks for {len(wanted)} values ({asks}), not for {value_text(given)}")
+        return {n: self._read(o, t, x) for (n, t), x in zip(wanted, given, strict=True)}
+
+    def _sole_argument(self, given: Any, name: str, t: Type) -> Any:
+        """The argument of an action with one parameter: an object may be it, or name it."""
+        if not isinstance(given, dict) or self.model.name in OBJECTS:
+            return given
+        field = next((k for k in given if action_key(k) == action_key(name)), None)
+        if field is None or field in self.result_fields or self._is_structure(t, given):
+            return given
+        return given[field]
+
+    def _is_structure(self, t: Type, x: Any) -> bool:
+        """Is a value a record or a map of this type?"""
+        if not isinstance(t.elem if isinstance(t, Option) else t, Record | MapOf):
+            return False
+        try:
+            self._value(t, x)
+        except UnreadableValue:
+            return False
+        return True
+
+    def _result(self, action: Transition) -> Type | None:
+        """The type of an action's answer."""
+        for n, t in action.params:
+            if base_name(n) == "result":
+                return t
+        return next((s.type for s in _chooses(action.body) if base_name(s.name) == "result"), None)
+
+    def _is_parameter(self, action: Transition) -> bool:
+        return any(base_name(n) == "result" for n, _ in action.params)
+
+    def _answered(self, o: ClientOperation, action: Transition, asks: bool, t: Type) -> Any:
+        """The result of an operation that returned.  Raises UsageError.
+
+        It is MISSING only for an update that could return a number, and is merely acknowledged."""
+        if o.envelope is not None and self._is_structure(t, o.envelope):
+            return o.envelope
+        is_update = not self.changes_nothing(action)
+        is_echo = asks and results.is_echo(o)
+        is_absent = o.answer is MISSING or (is_echo and o.done is o.at)
+        if isinstance(t, Bool):
+            if is_absent and not is_update and o.changed is MISSING:
+                raise results.missing_result(o)
+            return results.succeeded(o)
+        if isinstance(t, Int) and is_update:
+            if is_absent or o.answer is None or results.is_acknowledgement(o.answer):
+                return MISSING
+            if is_echo and o.f not in self.answering:
+                return MISSING
+        if is_absent:
+            raise results.missing_result(o)
+        return o.answer
+
+    def _read(self, o: ClientOperation, t: Type, j: Any) -> Value:
+        try:
+            return self._value(t, j)
+        except UnreadableValue as why:
+            raise UsageError(f"{o.at.place}: `{o.f}`: {why}, which {self.model.name} wants", why.hint) from None
+
+    def _value(self, t: Type, j: Any) -> Value:
+        match t:
+            case Option(e):
+                return None if j is None else self._value(e, j)
+            case Sort(s, _):
+                return Id(s, self.ids[identity_name(j)])
+            case Set(e, _) if isinstance(j, list):
+                return frozenset(self._value(e, x) for x in j)
+            case Bool() if j in (0, 1):
+                return bool(j)
+            case Int() if isinstance(j, bool):
+                return int(j)
+            case Seq(Sort(), _) if _is_text(j) or j is None:  # in a table, 12 and null are texts, too
+                self.texts = True
+                return self._pieces(t.elem, "" if j is None else str(j))
+            case Seq(e, _) if isinstance(j, list):
+                return tuple(self._value(e, x) for x in j)
+            case Tuple(es) if isinstance(j, list) and len(j) == len(es):
+                return tuple(self._value(e, x) for e, x in zip(es, j, strict=True))
+            case Record(name, parts) if isinstance(j, dict) and all(n in j for n, _ in parts):
+                return Rec(name, tuple(self._value(e, j[n]) for n, e in parts))
+            case MapOf(Int(), _) if isinstance(j, dict) and not all(map(NUMBER.fullmatch, j.keys() - {REST})):
+                raise UnreadableValue(f"{value_text(j):.60} has keys that are no numbers")
+        return self.decoder.read(t, j)
+
+    def _pieces(self, t: Type, text: str) -> Value:
+        """A text as a sequence of known pieces; a text that cannot be split this way is a single piece."""
+        if not text:
+            return ()
+        if text in self.written_texts:
+            return (self._value(t, text),)
+        pieces = self._pattern.findall(text)
+        return tuple(self._value(t, x) for x in (pieces if "".join(pieces) == text else [text]))
+
+    def changes_nothing(self, action: Transition) -> bool:
+        """Does an action change nothing, whatever it answers?"""
+        return all(not s.writes for s in self.compiled.by_name[action.name])
+
+    def reads_only(self, c: int) -> bool:
+        return self.changes_nothing(self.calls[c][0])
+
+    def hides(self, c: int, before: int) -> bool:
+        """Is `before` unobservable right before `c`?  Yes, if both overwrite everything and read nothing."""
+        return self._overwrites(self.calls[c][0]) and self._overwrites(self.calls[before][0])
+
+    def _overwrites(self, action: Transition) -> bool:
+        """Does an action set every variable and read none?"""
+        if (known := self.overwriting.get(action.name)) is None:
+            sets = {s.var for s in action.body if isinstance(s, Assign) and not s.path}
+            reads_state = any(True for e in expressions(action.body) for _ in reads_at(self.instance, e, frozenset()))
+            plain = not any(isinstance(s, Require | Choose) for s in action.body)
+            known = self.overwriting[action.name] = plain and not reads_state and sets >= set(self.shown)
+        return known
+
+    # ── states ──
+
+    def starting(self, value: Any) -> list[int]:
+        """The initial states with this value.  Raises UsageError."""
+        given = value if isinstance(value, dict) and value.keys() == set(self.shown) else None
+        if len(self.shown) == 1 and value_text(value) in self.argument_objects:
+            given = None  # a value of the history, whose field has the name of the variable
+        if given is None and len(self.shown) != 1:
+            names = ", ".join(self.shown)
+            raise UsageError(
+                f"--initial: {self.name} has {len(self.shown)} variables", f"an object gives each its value: {names}"
+            )
+        given = given or {self.shown[0]: value}
+        found = dict[str, Value]()
+        for n in self.shown:
+            try:
+                found[n] = self._value(self.instance.vars[n].type, given[n])
+            except UnreadableValue as why:
+                raise UsageError(f"--initial: {why}, which `{n}` of {self.name} wants", why.hint) from None
+        return list(dict.fromkeys(self._number({**self.states[s], **found}) for s in self.initial))
+
+    def anything(self, operations: list[ClientOperation]) -> list[int]:
+        """The initial states, plus one for each value that occurs in these operations.  Raises UsageError."""
+        if self.single_value is None or self.single_value.text:
+            raise UsageError(f"--any-initial is for registers and locks, not for {self.name}", "--initial says what there was")
+        held = self.instance.vars[self.single_value.name].type
+        found = [self.initial, *(self._holding(held, x) for o in operations for x in _values_of(o))]
+        return list(dict.fromkeys(s for states in found for s in states))
+
+    def _holding(self, t: Type, x: Any) -> list[int]:
+        with suppress(UnreadableValue, LookupError):
+            return [self._number_or_other({**self.states[self.initial[0]], self.shown[0]: self._value(t, x)})]
+        return []
+
+    def _number(self, s: State) -> int:
+        key = tuple(s[n] for n in self.shown)
+        if key not in self.numbers:
+            self.numbers[key] = len(self.states)
+            self.states.append(s)
+        return self.numbers[key]
+
+    def _number_or_other(self, s: State) -> int:
+        """The number of a state; `other` for all states whose value no operation names."""
+        if self.single_value is None or self.named is None or s[self.single_value.name] in self.named:
+            return self._number(s)
+        if self.other < 0:
+            self.other = len(self.states)
+            self.states.append(s)
+        return self.other
+
+    def successor_levels(
+        self, classes: Sequence[int], since: Sequence[int], answered: Sequence[int | None], first: Sequence[int]
+    ) -> Callable[[int, int], int] | None:
+        """The first level at which one state may follow another; see `LookAhead`."""
+        calls, name = [self.calls[c] for c in classes], self.shown[0]
+        held = [self.states[s][name] for s in first]
+        if self.is_queue:
+            puts = [known["x"] for _, known in calls if "x" in known]
+            times = zip(calls, since, answered, strict=True)
+            taken = [(known["result"], a, b) for (_, known), a, b in times if known.get("result") is not None and b is not None]
+            queue = Queue(puts, taken, [x for items in held for x in items])
+            return lambda s, after: queue.earliest(self.states[s][name], self.states[after][name])
+        if self.single_value is None:
+            return None
+        rule = Overwriting(self.single_value, calls, since, held)
+
+        def earliest(s: int, after: int) -> int:
+            return (
+                0
+                if s == self.other
+                else rule.earliest(self.states[s][name], OTHER if after == self.other else self.states[after][name])
+            )
+
+        return earliest
+
+    def after(self, s: int, c: int) -> tuple[int, ...]:
+        """The states after an operation, none if it does not fit.  Raises UsageError for a fault of the spec."""
+        known = self.known[c]
+        if s not in known:
+            same = known and self._overwrites(self.calls[c][0])
+            known[s] = next(iter(known.values())) if same else tuple(dict.fromkeys(self._outcomes(s, c)))
+        return known[s]
+
+    def _outcomes(self, s: int, c: int) -> Iterator[int]:
+        action, given = self.calls[c]
+        for out in self.compiled.successors(action, self.states[s], given):
+            if out.state is None:
+                assert isinstance(out.fault, EvaluationError)
+                what = f"{self.model.name}: `{action.name}` in {self.state(s)}: {fault_text(self.instance, out.fault)}"
+                raise UsageError(what, None if is_overflow(out.fault) else "an object answers every call")
+            yield self._number_or_other(out.state)
+
+    def look_at(self, c: int) -> None:
+        """Does nothing, as states are shown whole."""
+
+    def call(self, o: ClientOperation, c: int) -> str:
+        """An operation with its arguments and answer, for messages."""
+        _, values = self.calls[c]
+        given = [self.value(v) for n, v in values.items() if n != "result"]
+        answer = f" → {self.value(values['result'])}" if "result" in values else ""
+        return f"{o.f}({', '.join(given)}){answer}"
+
+    def state(self, s: int) -> str:
+        if s == self.other:
+            return f"{self.shown[0]} = something that nobody reads"
+        values = self.states[s]
+        return ", ".join(f"{n} = {self.value(values[n])}" for n in self.shown)
+
+    def value(self, v: Value) -> str:
+        """A value as the history writes it."""
+        found = self.plain.value(v)
+        if self.texts and isinstance(found, list):  # pieces of a text
+            found = value_text("".join(str(msgspec.json.decode(piece)) for piece in found))
+            return found if len(found) <= MAX_SHOWN else f"{found[: MAX_SHOWN // 2]} … {found[-MAX_SHOWN // 2 :]}"
+        return found if isinstance(found, str) else value_text(found)
+
+
+def _values_of(o: ClientOperation) -> Iterator[Any]:
+    for x in (o.given, o.answer, o.process):
+        yield from _parts(x)
+
+
+def _parts(x: Any) -> Iterator[Any]:
+    """A value and all its parts."""
+    if x is not MISSING:
+        yield x
+    if isinstance(x, list | dict):
+        for y in x.values() if isinstance(x, dict) else x:
+            yield from _parts(y)
+
+
+def _is_text(x: Any) -> bool:
+    """Can a value be a text?  A table does not say whether 12 is one."""
+    return type(x) in (str, int, float)
+
+
+def _length(x: Any) -> int:
+    """A bound on the length of a value as a sequence."""
+    if isinstance(x, list):
+        return len(x)
+    return len(str(x)) if _is_text(x) else 1
+
+
+def _has_implicit_result(o: ClientOperation) -> bool:
+    return not o.explicit and type(o.answer) is int and not results.is_echo(o)
+
+
+def _by_position(o: ClientOperation, names: list[str]) -> list[Any]:
+    """The fields of an argument in the order of the parameters.  Raises UsageError."""
+    fields = {action_key(k): v for k, v in o.given.items()}
+    keys = [action_key(name) for name in names]
+    if all(key in fields for key in keys):
+        return [fields[key] for key in keys]
+    if "cas" in possible_actions(o.f) and isinstance(pair := old_and_new(o.given), list):
+        return pair
+    for position, key in enumerate(fields):
+        if key in keys and keys.index(key) != position:
+            what = f"`{o.f}` asks for {', '.join(names)}, not for {value_text(o.given):.60}"
+            raise UsageError(f"{o.at.place}: {what}", "name all fields like the parameters")
+    return list(o.given.values())
+
+
+def _chooses(body: tuple[Node, ...]) -> Iterator[Choose]:
+    for s in body:
+        if isinstance(s, Choose):
+            yield s
+        for part in ("then", "orelse", "body"):
+            yield from _chooses(getattr(s, part, ()))
+
+
+def identity_name(x: Any) -> str:
+    """A value as the name of an identity.  A numeric string equals its number, since many stores answer with strings."""
+    return x if isinstance(x, str) and NUMBER.fullmatch(x) else value_text(x)
+
+
+def has_operation(model: Model, f: str) -> bool:
+    """Does an object have an operation of this name, or of a synonym?"""
+    return not {action_key(a.name) for a in model.actions}.isdisjoint(possible_actions(f))

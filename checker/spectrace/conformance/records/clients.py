@@ -1,0 +1,218 @@
+"""Checks the answers that the clients of a recorded run got against the commands that the nodes executed.
+
+The first line of a record says how the spec serves clients (`service`): the action and parameter that take a command, and where a
+node keeps the executed commands (`Entries`).  A command is a number; its bytes are 1, then [client, number, operation,
+…arguments] in msgpack.  The commands that any node executed are replayed here, in the same order, on a single store.  Each must
+have been requested before, and each answer must match this store's.  So the order of execution is a linearization of the clients'
+history.
+
+A store may remember only a limited number of `sessions` (given in the first line), and must not execute a command of a session
+that it may have evicted.  The session NAME@N began when N commands had been executed; an unknown session counts as evicted if N
+is less than `floor`, the position of the last command of the most recently evicted session.
+"""
+
+from __future__ import annotations
+
+from dataclasses import field
+from typing import Any
+
+import msgspec
+
+from spectrace.base.fast_dataclass import dataclass
+from spectrace.conformance.objects.transactions import execute
+from spectrace.core.typed.values import Id, Value
+
+DECODER = msgspec.msgpack.Decoder()
+MAX_REQUESTS = 1000  # requests of a client that are remembered
+
+
+class Unexplained(Exception):
+    """A request or answer of a client is impossible."""
+
+
+@dataclass(frozen=True)
+class Entries:
+    """Where a node keeps the executed commands: in the sequence `log`, up to the variable `until` (None: all of it).  `part`: the
+    index of the command's field in an entry (None: the entries are commands).  An entry may have no command."""
+
+    log: str
+    until: str | None
+    part: int | None
+
+    def __call__(self, state: dict[str, Value], after: int) -> list[Value]:
+        """The commands of the executed entries, without the first `after` entries."""
+        found = state[self.log][after : self.count(state)]
+        return list(found) if self.part is None else [e.values[self.part] for e in found]
+
+    def count(self, state: dict[str, Value]) -> int:
+        """The number of entries that a node has executed, given its variables."""
+        return len(state[self.log]) if self.until is None else state[self.until]
+
+
+def command(v: Value) -> list[Any] | None:
+    """[client, number, operation, arguments]; None if the value is not a command."""
+    if not isinstance(v, Id):
+        return None
+    data = v.index.to_bytes((v.index.bit_length() + 7) // 8, "big")
+    try:
+        client, number, op, *args = DECODER.decode(data[1:])
+    except (msgspec.DecodeError, ValueError, TypeError):
+        return None
+    known = data[:1] == b"\x01" and isinstance(client, str) and type(number) is int and isinstance(op, str)
+    return [client, number, op, args] if known else None
+
+
+@dataclass
+class Requests:
+    """The requests of one client (at one node, if the record names it).  `requests`: number → (operation, arguments).  `last`:
+    the number of the latest one.  `open`: that one is not answered yet."""
+
+    requests: dict[int, tuple[Any, Any]] = field(default_factory=dict)
+    last: int = 0
+    open: bool = False
+
+    def add(self, number: int, what: tuple[Any, Any]) -> None:
+        self.requests[number], self.last, self.open = what, number, True
+        if len(self.requests) > MAX_REQUESTS:
+            del self.requests[next(iter(self.requests))]
+
+
+class Clients:
+    """The clients of a run, and the store as they should see it.  `service`: from the first line of the record, or None.
+    `partial`: the record begins in the middle of the run."""
+
+    max_sessions: int | None = None  # sessions that a store remembers
+
+    def __init__(self, service: Any, partial: bool = False) -> None:
+        self.partial = partial
+        self.process: str | None = None
+        self.param = ""
+        match service:
+            case {
+                "process": str(p),
+                "param": str(a),
+                "log": str(log),
+                "until": str() | None as until,
+                "part": int() | None as part,
+            }:
+                self.process, self.param, self.entries = p, a, Entries(log, until, part)
+                max_sessions = service.get("sessions")
+                self.max_sessions = max_sessions if type(max_sessions) is int else None
+        self.asked: dict[tuple[Any, Any], Requests] = {}  # by (node, client), or (client, None) if no node is named
+        self.executed = 0  # entries that were replayed, including those without a command
+        self.pairs: dict[Any, Any] = {}  # the store: key → value
+        # Client → number of its last command, and the position of that among all commands
+        self.sessions: dict[Any, tuple[int, int]] = {}
+        self.commands = self.floor = 0
+        self.answers: dict[Any, dict[int, Any]] = {}  # client → number → answer
+
+    def copy(self) -> Clients:
+        """An independent copy."""
+        other = object.__new__(Clients)
+        other.__dict__.update(self.__dict__)
+        other.asked = {k: Requests(dict(a.requests), a.last, a.open) for k, a in self.asked.items()}
+        other.pairs, other.sessions = dict(self.pairs), dict(self.sessions)
+        other.answers = {k: dict(v) for k, v in self.answers.items()}
+        return other
+
+    def position(self) -> Any:
+        """The state that decides how further lines are judged, for comparing copies."""
+        return self.asked, self.executed, self.pairs, self.sessions, self.answers
+
+    # ── clients ──
+
+    def request(self, d: dict[str, Any]) -> None:
+        """A client sends a request.  Raises Unexplained."""
+        who, number = self._who(d), d["number"]
+        asked = self.asked.setdefault(who, Requests())
+        if who[1] is None and (number != asked.last + 1 or asked.open):
+            waits = f" is not answered number {asked.last} yet" if asked.open else f"'s number {asked.last + 1} comes first"
+            raise Unexplained(f"{who[0]} asks number {number}, and{waits}" if asked.open else f"{who[0]}{waits}")
+        if number < asked.last:
+            raise Unexplained(f"{who[1]} asks number {number} after number {asked.last}")
+        asked.add(number, (d["op"], d["args"]))
+
+    def answer(self, d: dict[str, Any]) -> None:
+        """A client gets an answer.  Raises Unexplained."""
+        who, number = self._who(d), d["number"]
+        name, asked = str(who[1] or who[0]), self.asked.get(who, Requests())
+        if self.partial and number < min(asked.requests, default=number + 1):
+            return  # asked before the record begins
+        if number not in asked.requests or (who[1] is None and not (asked.open and number == asked.last)):
+            raise Unexplained(f"{name} has not asked number {number} here, or was answered before")
+        if number == asked.last:
+            asked.open = False
+        if self.process is None:
+            return
+        known = self.answers.get(name, {})
+        if number not in known:
+            raise Unexplained(f"no node has executed what {name} asked as number {number}")
+        if repr(known[number]) != repr(d.get("result")):
+            raise Unexplained(f"{name}'s number {number}, {self._text(asked, number)}, has the answer {_json(known[number])}, "
+                              f"and not {_json(d.get('result'))}")  # fmt: skip
+
+    def _who(self, d: dict[str, Any]) -> tuple[Any, Any]:
+        """(node, client) of a line, or (client, None) if its field `node` names the client.  Raises Unexplained."""
+        if type(d["number"]) is not int or not isinstance(d.get("node"), str) or not isinstance(d.get("client"), str | None):
+            raise Unexplained("the client or the number of its request is missing")
+        return d["node"], d.get("client")
+
+    def _text(self, asked: Requests, number: int) -> str:
+        op, args = asked.requests[number]
+        return f"{op} {_json(args)}"
+
+    # ── nodes ──
+
+    def check_command(self, node: str, client: Any, number: Any, value: Value) -> None:
+        """Checks that `value`, the command that a node takes, is the client's request of this number.  Raises Unexplained."""
+        every = [self.asked.get(who) for who in ((node, client), (client, None))] if isinstance(client, str) else []
+        what = next((a.requests[number] for a in every if a and type(number) is int and number in a.requests), None)
+        known = [n for a in every if a for n in a.requests]
+        if what is None and self.partial and type(number) is int and number < min(known, default=number + 1):
+            return  # asked before the record begins
+        if what is None:
+            raise Unexplained(f"the cause is what a client has asked, and {client} has not asked number {number}")
+        if self.process is None:
+            return
+        found = command(value)
+        if found is None or repr(found) != repr([client, number, *what]):
+            taken = _json(found[2:]) if found and found[:2] == [client, number] else _json(found) if found else "no command"
+            raise Unexplained(f"{client}'s number {number} is {_json(what)} where it was asked, and {taken} where it was taken")
+
+    def advance(self, process: str, state: dict[str, Value]) -> None:
+        """Replays the commands that a node is the first to execute, given its variables after a step."""
+        if process != self.process or self.entries.count(state) <= self.executed:
+            return
+        for v in self.entries(state, self.executed):
+            self.executed += 1
+            found = command(v) if v is not None else None
+            if found:
+                self._execute(*found)
+
+    def _execute(self, client: Any, number: int, op: Any, args: list[Any]) -> None:
+        self.commands += 1
+        last = self.sessions.get(client)
+        if number <= last[0] if last else number <= 0 or began(client) < self.floor:
+            return
+        self.sessions.pop(client, None)
+        self.sessions[client] = number, self.commands
+        if self.max_sessions is not None and len(self.sessions) > self.max_sessions:
+            _, self.floor = self.sessions.pop(next(iter(self.sessions)))
+        answers = self.answers.setdefault(client, {})
+        answers[number] = execute(op, args, self.pairs)
+        if len(answers) > MAX_REQUESTS:
+            del answers[next(iter(answers))]
+
+
+def began(session: str) -> int:
+    """The number of commands that had been executed when the session NAME@N began; 0 without an N."""
+    executed = session.rpartition("@")[2]
+    return int(executed) if executed.isascii() and executed.isdecimal() and len(executed) < 20 else 0
+
+
+def _json(x: Any) -> str:
+    text = msgspec.json.encode(x).decode()
+    return text if len(text) < 200 else text[:98] + " … " + text[-98:]
+
+
+__all__ = ["Clients", "Entries", "Unexplained", "began", "command"]

@@ -1,0 +1,88 @@
+"""The first line of a record, which describes the run.  An error in it is a Mistake with its place, as no line can be checked."""
+
+from __future__ import annotations
+
+import json
+from functools import lru_cache
+from typing import Any
+
+import msgspec
+
+from spectrace.base.errors import BindError, UsageError
+from spectrace.base.fast_dataclass import Same
+from spectrace.conformance.logs.lines import LogLine
+from spectrace.conformance.records.checks import RecordedNode
+from spectrace.conformance.records.clients import Clients
+from spectrace.conformance.records.values import NotAValue, PlainReader
+from spectrace.conformance.records.versions import check_format, model_as_recorded, sizes_from_json
+from spectrace.core.instantiate.local import bind_local
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.model import Model
+from spectrace.core.typed.types import Int, Record, Seq
+
+
+class HeaderFields(msgspec.Struct):
+    """The fields that need a certain type, in every format.  `nodes`: name → process and identity."""
+
+    spec: str
+    sizes: dict[str, Any]
+    nodes: dict[str, tuple[str, Any]]
+    instance: str | None = None
+
+
+def instance_of(model: Model, about: LogLine) -> Instance:
+    """The instance that was run.  Call this first: it checks the types of the fields.  Raises UsageError, BindError."""
+    check_format(about.data, about.place)
+    try:
+        fields = msgspec.convert(about.data, HeaderFields)
+    except msgspec.ValidationError as why:
+        raise _damaged(about, str(why)) from None
+    if fields.spec != model.name:
+        raise UsageError(f"{about.place}: this is a run of {fields.spec}, not of {model.name}")
+    model = model_as_recorded(model, about.data, about.file)
+    try:
+        sizes = json.dumps(sizes_from_json(model, fields.sizes))
+    except ValueError:
+        raise _damaged(about, "`sizes` has a text where the spec needs a number") from None
+    try:
+        return _bound(Same(model), fields.instance if fields.instance in model.instances else None, sizes)
+    except BindError as why:
+        raise type(why)(f"{about.place}: {why.text}", why.span, why.hint) from None
+
+
+@lru_cache(maxsize=4)
+def _bound(model: Same[Model], name: str | None, sizes: str) -> Instance:
+    """Binds an instance; cached, as many records share it.  `sizes`: as JSON."""
+    return bind_local(model.it, name, json.loads(sizes))
+
+
+def nodes_of(about: LogLine, reader: PlainReader) -> dict[str, RecordedNode]:
+    """The nodes of the run, by name.  Raises UsageError."""
+    identity_types = {a.process: dict(a.params).get("self") for a in reader.instance.actions}
+    nodes = {}
+    for name, (process, identity) in about.data["nodes"].items():
+        try:
+            nodes[name] = RecordedNode(name, process, reader.read(t, identity) if (t := identity_types.get(process)) else None)
+        except NotAValue as why:
+            raise _damaged(about, f"the identity of {name} in `nodes`: {why}") from None
+    return nodes
+
+
+def clients_of(about: LogLine, reader: PlainReader) -> Clients:
+    """The clients of the run.  Raises UsageError if `service` does not name a sequence of commands."""
+    clients = Clients(about.data.get("service"), bool(about.data.get("part")))
+    if clients.process is not None:
+        own = {n: reader.type(n) for n, v in reader.instance.vars.items() if v.process == clients.process and not v.ghost}
+        log, until, part = own.get(clients.entries.log), clients.entries.until, clients.entries.part
+        if not isinstance(log, Seq) or (until is not None and not isinstance(own.get(until), Int)):
+            raise _damaged(about, f"`service` should name a sequence (`log`) and a number (`until`) of {clients.process}")
+        if part is not None and not (isinstance(log.elem, Record) and 0 <= part < len(log.elem.fields)):
+            raise _damaged(about, f"the entries of `{clients.entries.log}` have no field number {part} (`part` of `service`)")
+    return clients
+
+
+def _damaged(about: LogLine, why: str) -> UsageError:
+    return UsageError(f"{about.place}: the first line of this record is damaged: {why}")
+
+
+__all__ = ["clients_of", "instance_of", "nodes_of"]

@@ -1,0 +1,111 @@
+"""Validates records of `spectrace run` without a binding.  `replay` checks the lines."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.conformance.events.binding import Binding, OrderSection
+from spectrace.conformance.events.event import LogEvent
+from spectrace.conformance.events.expressions import FieldCompiler
+from spectrace.conformance.events.order import Ordering
+from spectrace.conformance.logs.lines import Log, LogLine
+from spectrace.conformance.records.checks import LineRejected
+from spectrace.conformance.records.lines import record_lines
+from spectrace.conformance.records.merge import merge_lines
+from spectrace.conformance.records.replay import Replay, is_header
+from spectrace.conformance.records.versions import is_shipped
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.model import Model
+
+
+def is_record(log: Log) -> bool:
+    """Is the log a record of `spectrace run`?"""
+    try:
+        first = first_line(log)
+    except UsageError:
+        return False
+    return first is not None and first.data.get("event") == "run" and {"spec", "sizes", "nodes"} <= first.data.keys()
+
+
+def first_line(lines: Iterable[LogLine]) -> LogLine | None:
+    """The first line after an optional header."""
+    return next((line for line in lines if not is_header(line)), None)
+
+
+@dataclass
+class RecordResult:
+    """The result for a record.  `place`, `line`: of the rejected line.  `counts`, `actions`: the number of lines for each kind of
+    event, and for each action."""
+
+    instance: Instance
+    verdict: str = "accept"
+    lines: int = 0
+    steps: int = 0
+    place: str = ""
+    line: dict[str, Any] = field(default_factory=dict)
+    rejected: LineRejected | None = None
+    counts: Counter[str] = field(default_factory=Counter)
+    actions: Counter[str] = field(default_factory=Counter)
+    unchecked: list[str] = field(default_factory=list)
+    unknown: list[str] = field(default_factory=list)  # properties that depend on what happened before the record
+    served: bool = False  # the record says how clients are served, so their answers were checked
+
+
+def order_lines(logs: Sequence[Iterable[LogLine]]) -> Ordering:
+    """The order of the lines in a record, or in those of several nodes."""
+    order = OrderSection("clock" if len(logs) > 1 else "file", clock="clock")
+    found = Ordering(Binding("<record>", "", order=order), FieldCompiler())
+    found.forgets = True  # `Replay` checks the clocks
+    return found
+
+
+def read_in_order(logs: Sequence[Log]) -> tuple[LogLine, Iterator[LogEvent]]:
+    """The first line of a record (or of the records of all nodes of a run), and the events in order."""
+    about = first_line(logs[0])
+    assert about is not None
+    lines: Sequence[Iterable[LogLine]] = record_lines(logs)
+    if any(line and line.data.get("part") for line in map(first_line, logs)):
+        about, lines = replace(about, data={**about.data, "part": True}), [merge_lines(lines)]
+    return about, order_lines(lines).events(lines)
+
+
+def validate_record(model: Model, logs: list[Log]) -> RecordResult:
+    """Validates a record, or those of all nodes of a run, against its spec.  Raises UsageError, BindError."""
+    about, events = read_in_order(logs)
+    replay = Replay(model, about)
+    out = RecordResult(replay.instance)
+    last = about
+    try:
+        for e in events:
+            last = e.lines[0]
+            out.lines += 1
+            replay.line(e)
+            if isinstance(last.data.get("action"), str):
+                out.actions[last.data["action"]] += 1
+        replay.finish()
+    except LineRejected as why:
+        if about.data.get("text", model.source.packed) != model.source.packed and not is_shipped(model):
+            why.reasons.append(f"the record was made with another text of {model.name} than that of {model.source.name}")
+        out.verdict, out.rejected, out.place, out.line = "reject", why, last.place, last.data
+    out.steps, out.counts = replay.follower.taken, replay.counts
+    out.served = replay.clients.process is not None
+    out.unknown = replay.unknown
+    out.unchecked = replay.follower.unchecked()
+    return out
+
+
+__all__ = [
+    "LineRejected",
+    "RecordResult",
+    "Replay",
+    "first_line",
+    "is_header",
+    "is_record",
+    "order_lines",
+    "read_in_order",
+    "validate_record",
+]

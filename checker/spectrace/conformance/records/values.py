@@ -1,0 +1,145 @@
+"""Reads the plain JSON that `report.trace.Plain` writes, as values of an instance.  Sorts may be of any size."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable
+from functools import lru_cache, partial
+from typing import Any
+
+from spectrace.core.typed import types
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
+from spectrace.report.display import Display
+
+READ_ERRORS = TypeError, ValueError, KeyError, AttributeError  # raised where JSON is not a value of the type
+MAX_TABLE = 1000  # types with up to this many values are read through a table
+
+Read = Callable[[Any], Value]
+
+
+class NotAValue(Exception):
+    """The JSON is not a value of the expected type."""
+
+
+def _fail() -> Any:
+    raise ValueError
+
+
+class NumberRange(dict[str, Value]):
+    """Maps strings to the numbers of a range that is too large to tabulate."""
+
+    def __init__(self, t: types.Int) -> None:
+        self.type = t
+
+    def __missing__(self, text: str) -> Value:
+        n = int(text)
+        if str(n) != text or not types.is_member(n, self.type):
+            raise KeyError(text)
+        return n
+
+    def get(self, text: str, default: Any = None) -> Any:
+        try:
+            return self[text]
+        except (KeyError, ValueError):
+            return default
+
+
+class PlainReader:
+    """Reads values of one instance."""
+
+    def __init__(self, instance: Instance) -> None:
+        self.instance, self.display = instance, Display(instance)
+        self.numbers = {s: {n: i for i, n in enumerate(names)} for s, names in instance.names.items()}  # sort → name → index
+        self.tables: dict[types.Type, dict[str, Value]] = {}
+        self.readers: dict[int, tuple[types.Type, Read]] = {}
+
+    def type(self, var: str) -> types.Type:
+        """The type of a variable as its process sees it."""
+        v = self.instance.vars[var]
+        return v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type
+
+    def read(self, t: types.Type, j: Any) -> Value:
+        """The value of type t.  Raises NotAValue."""
+        try:
+            return self.reader(t)(j)
+        except READ_ERRORS:
+            text = repr(j)
+            raise NotAValue(f"{text if len(text) < 60 else text[:58] + ' …'} is no {types.show(t)}") from None
+
+    def reader(self, t: types.Type) -> Read:
+        """A function that reads values of one type.  It raises one of READ_ERRORS."""
+        known = self.readers.get(id(t))  # hashing a type is slow
+        if known is None:
+            known = self.readers[id(t)] = t, self._reader(t)
+        return known[1]
+
+    def _reader(self, t: types.Type) -> Read:
+        match t:
+            case types.Option(e):
+                inner = self.reader(e)
+                return lambda j: None if j is None else inner(j)
+            case types.Bool():
+                return lambda j: j if type(j) is bool else _fail()
+            case types.Int(int(lo), int(hi)):
+                return lambda j: j if type(j) is int and lo <= j <= hi else _fail()
+            case types.Int():
+                return lambda j: j if type(j) is int else _fail()
+            case types.Enum(_, members):
+                return {m: m for m in members}.__getitem__
+            case types.Sort(s, int(size)) if size <= MAX_TABLE:
+                return {self.display.identity(Id(s, i)): Id(s, i) for i in range(size)}.__getitem__
+            case types.Sort():
+                # Cached: a value that is new to one node soon reaches the others
+                return lru_cache(MAX_TABLE)(partial(self._identity, t))
+            case types.Record(name, fields):
+                parts = [(n, self.reader(f)) for n, f in fields]
+                return lambda j: Rec(name, tuple([f(j[n]) for n, f in parts])) if len(j) == len(parts) else _fail()
+            case types.Union(variants):
+                named = {r.name: self.reader(r) for r in variants}
+                return lambda j: named[j["record"]]({n: x for n, x in j.items() if n != "record"})
+            case types.Tuple(es):
+                items = [self.reader(e) for e in es]
+                return lambda j: tuple([f(x) for f, x in zip(items, j, strict=True)]) if type(j) is list else _fail()
+            case types.Seq(e, cap):
+                item, most = self.reader(e), cap if isinstance(cap, int) else sys.maxsize
+                return lambda j: tuple([item(x) for x in j]) if type(j) is list and len(j) <= most else _fail()
+            case types.Set(e, cap):
+                item, most = self.reader(e), cap if isinstance(cap, int) else sys.maxsize
+                return lambda j: frozenset([item(x) for x in j]) if type(j) is list and len(j) <= most else _fail()
+            case types.BagOf():
+                return partial(self._bag, t)
+            case types.MapOf(k, e) if types.card(k) <= MAX_TABLE:
+                keys, value = self.keys(k), self.reader(e)
+                return lambda j: Map((keys[x], value(y)) for x, y in j.items()) if len(j) == len(keys) else _fail()
+            case types.MapOf():
+                return partial(self._large_map, t)
+        return lambda j: _fail()
+
+    def _identity(self, t: types.Sort, name: str) -> Id:
+        i = self.numbers.get(t.name, {}).get(name)
+        i = int(name.removeprefix(t.name)) - 1 if i is None and name.startswith(t.name) else i
+        if i is None or not 0 <= i < (t.size or 0) or self.display.identity(Id(t.name, i)) != name:
+            raise ValueError
+        return Id(t.name, i)
+
+    def _bag(self, t: types.BagOf, j: list[Any]) -> Bag:
+        item = self.reader(t.elem)
+        found = Bag({item(x["element"]): x["count"] for x in j})
+        return found if types.is_member(found, t) else _fail()
+
+    def _large_map(self, t: types.MapOf, j: dict[str, Any]) -> Map:
+        keys, value, vast = self.keys(t.key), self.reader(t.val), types.is_sparse(t)
+        pairs = {keys[x]: value(y) for x, y in j.items() if not vast or x != REST}
+        if not vast:
+            return Map(pairs) if len(pairs) == types.card(t.key) else _fail()
+        rest = value(j[REST])
+        return Sparse(rest, pairs) if rest not in pairs.values() else _fail()
+
+    def keys(self, t: types.Type) -> dict[str, Value]:
+        """The values of a type, keyed by their text."""
+        if t not in self.tables:
+            if isinstance(t, types.Int) and types.card(t) > types.MAX_DENSE_KEYS:
+                return NumberRange(t)
+            self.tables[t] = {self.display.value(x): x for x in types.values(t)}
+        return self.tables[t]

@@ -1,0 +1,96 @@
+"""The data of a search: configurations, progress within an event, notes and statistics."""
+
+from __future__ import annotations
+
+from dataclasses import field
+from functools import cached_property
+from typing import Any
+
+from spectrace.base.fast_dataclass import dataclass
+from spectrace.conformance.validation.footprints import Footprint
+from spectrace.conformance.validation.in_flight import MessagesInFlight
+from spectrace.conformance.validation.plans import ActionCall
+from spectrace.conformance.validation.rules import DecodedEvent
+from spectrace.core.semantics.interpreter import State
+from spectrace.core.typed.values import Rec
+
+
+@dataclass(eq=False, slots=True)
+class PendingEvent:
+    """An event that was read and may happen later.  Other pending events are named by `number`."""
+
+    decoded: DecodedEvent
+    number: int
+    horizon: float = 0  # the position of the last event for which it is worth waiting
+    footprint: Footprint | None = None  # None: it may depend on any event
+    predecessors: set[int] = field(default_factory=set)  # must happen before it
+    dependents: set[int] = field(default_factory=set)  # may have to wait for it
+
+
+Waiting = tuple[PendingEvent, ...]  # in the order in which they were read
+
+
+@dataclass(frozen=True, eq=False)
+class KilledProcess:
+    """A process that was killed.  `state`, `in_flight`, `used`: the configuration before its restart.  `restart`: the event with
+    which it restarts.  `after`: the state after that event; None if it has not restarted."""
+
+    node: Any
+    state: State
+    in_flight: MessagesInFlight
+    used: tuple[int, ...]
+    restart: DecodedEvent
+    after: State | None
+    sent_ids: frozenset[Any] = frozenset()  # ids of messages that its last step is known to have sent
+    stepped: State | None = None  # the state after its last step, unless the restart came directly after that
+    sent: tuple[Rec, ...] | None = None  # in place of the states: the messages of its last step that have no id yet
+
+    @cached_property
+    def key(self) -> Any:
+        """Equal for two records that explain the same later messages."""
+        states = (self.state, self.after, self.stepped)
+        return self.restart.event.seq, self.sent_ids, self.sent, *(None if s is None else tuple(s.values()) for s in states)
+
+
+@dataclass(slots=True)
+class Config:
+    """One explanation of the log so far."""
+
+    state: State
+    in_flight: MessagesInFlight
+    used: tuple[int, ...]  # for each [[silent]] rule, how many steps were taken by it
+    waiting: Waiting = ()  # events that were postponed
+    killed: tuple[KilledProcess, ...] = ()  # processes whose last step may have left no line
+    consumed: tuple[Rec, ...] = ()  # messages that such steps took from a bag, under whichever id
+
+
+@dataclass(slots=True)
+class EventProgress:
+    """The result of some steps of an event."""
+
+    state: State
+    sent: dict[Rec, int] = field(default_factory=dict)  # message → how often it was sent
+    taken: bool = False  # one of the steps has received a message
+    actions: tuple[str, ...] = ()
+    discarded: tuple[Rec, ...] = ()
+    received: tuple[Rec, ...] = ()
+
+
+@dataclass
+class RejectionNote:
+    """Why a step does not explain an event.  Only kept for a diagnosis."""
+
+    kind: str  # before, blocked, fault, after, sent, twice, property, received, astray, early, late, foreign
+    config: Config
+    call: ActionCall | None = None
+    state: State | None = None  # after the step, or where it was tried
+    what: Any = None  # details, which depend on the kind: see `Reasons`
+
+
+@dataclass
+class SearchStatistics:
+    """Statistics of a search, for the report."""
+
+    actions: dict[str, int] = field(default_factory=dict)
+    most: int = 1  # the largest number of configurations at one time
+    cut: str = ""  # the limit that left out configurations, if any; a rejection is then inconclusive

@@ -1,0 +1,227 @@
+"""Explains why no step explains an event: what blocks each candidate, what was expected, what is possible, and what would help.
+
+The search runs again from the last configurations and takes notes, so the reasons are those of the actual search.  Then small
+changes of the log are tried: a line removed, two lines swapped, a step that left no line.  Those that help are reported.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+from itertools import chain, islice
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.conformance.events.event import LogEvent
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.validation.configs import Config, RejectionNote
+from spectrace.conformance.validation.history import message_history
+from spectrace.conformance.validation.reasons import Reasons
+from spectrace.conformance.validation.rules import DecodedEvent, EventRule, calls_in, without_names
+from spectrace.conformance.validation.search import LogSearch
+from spectrace.conformance.validation.validate import LogResult, StopPoint
+
+MAX_STATES = 4  # configurations that a diagnosis starts from
+MAX_CANDIDATES = 6
+LATER_EVENTS = 12  # a remedy counts if it also explains this many later events
+
+RuledEvent = tuple[LogEvent, EventRule]
+Events = list[RuledEvent]
+
+
+@dataclass
+class Diagnosis:
+    """The explanation of a rejection.
+
+    `reads_as`: the rule of the binding that matches the line.  `about`: "behaviour", "order" or "property".  `different`: the
+    values in which spec and log differ.  `enabled`: steps that were possible instead.  `before`: the last events of the node.
+    `related`: where the received message was sent.  `remedies`: changes of the log that would explain the event."""
+
+    place: str
+    line: dict[str, Any]
+    reads_as: str
+    about: str
+    reasons: list[str]
+    different: list[dict[str, Any]]
+    enabled: list[str]
+    before: list[str]
+    related: list[str]
+    remedies: list[str]
+    property: str | None = None
+    expected: dict[str, Any] = field(default_factory=dict)
+
+
+class Diagnoser:
+    """Diagnoses one rejection."""
+
+    def __init__(self, result: LogResult, logs: list[Log]) -> None:
+        assert result.stopped
+        self.result, self.stopped, self.logs = result, result.stopped, logs
+        self.search: LogSearch = result.stopped.search
+        self.reasons = Reasons(self.search)
+        self.decoded: dict[int, DecodedEvent] = {}  # by position, for the sake of their caches
+        self.configs = self.stopped.before[:MAX_STATES]
+
+    def diagnose(self) -> Diagnosis:
+        s = self.stopped
+        self.search.all_orders = None  # what a single order explains is explained
+        self.search.checks_properties = True
+        self.search.replay_end = max(e.seq for e, _ in [(s.event, s.kind), *s.later])
+        reads_as = self.reasons.reads_as(s.event, s.kind)
+        notes, broken = self._reasons()
+        remedies = list(self._remedies())
+        history = message_history(self.search, self.logs, s)
+        self.reasons.history = history
+        is_early = history.is_sent_later and any(n.kind == "received" for n in notes)
+        if broken:
+            about = "property"
+        elif is_early or s.event.clock_error or any(concerns_order for _, concerns_order in remedies):
+            about = "order"
+        else:
+            about = "behaviour"
+        reasons, different = self.reasons.describe(notes, s, MAX_CANDIDATES)
+        if broken:
+            reasons, _ = self.reasons.describe(broken, s, MAX_CANDIDATES)
+        return Diagnosis(
+            s.event.place,
+            dict(s.event.lines[0].data),
+            reads_as,
+            about,
+            reasons,
+            different,
+            self.reasons.enabled(self.configs[0], s.event),
+            self._last_events(),
+            history.lines(),
+            [r[0] for r in remedies],
+            next((n.what[0].property.name for n in broken), None),
+        )
+
+    def _reasons(self) -> tuple[list[RejectionNote], list[RejectionNote]]:
+        """Why steps do not explain the event; and the properties violated by steps that would."""
+        self.search.checks_properties = False
+        try:
+            notes, found = self._notes()
+        finally:
+            self.search.checks_properties = True
+        if not found:
+            return notes, []
+        broken = [n for n in self._notes()[0] if n.kind == "property"]
+        return notes, [n for n in broken if any(n.state == c.state for c in found)] or broken
+
+    def _notes(self) -> tuple[list[RejectionNote], list[Config]]:
+        """Reruns the search on the rejected event.  Returns the notes on failing steps, and the configurations reached."""
+        notes: list[RejectionNote] = []
+        self.search.notes = notes
+        self.search.replay_left = {e.seq for e, _ in self.stopped.ahead}
+        try:
+            return notes, self._happen(self.configs, [(self.stopped.event, self.stopped.kind)])
+        finally:
+            self.search.notes = None
+
+    def _happen(self, configs: list[Config], events: Events) -> list[Config]:
+        """The configurations after these events in this very order; none if one cannot be read."""
+        with suppress(UsageError):
+            for e, kind in events:
+                o = self.search.decode(configs, e, kind) if configs else None
+                if o is None:
+                    return []
+                configs = self.search.happen(configs, self.decoded.setdefault(e.seq, o))
+            return configs
+        return []
+
+    def _explains(self, configs: list[Config], first: Events, later: Events) -> bool:
+        """Do the `first` events happen in this order, and then the next of the `later` ones in an
+        order that the log allows?"""
+        self.search.replay_left = {e.seq for e, _ in [*first, *later]}
+        configs = self._happen(configs, first)
+        needed = {e.seq for e, _ in later[:LATER_EVENTS]}
+        with suppress(UsageError):
+            for n, (e, kind) in enumerate(later):
+                if not configs or (n >= LATER_EVENTS and not _waits_for(configs[0], needed)):
+                    break
+                configs = self.search.advance(configs, e, kind)
+            return bool(configs) and not _waits_for(configs[0], needed)
+        return False
+
+    # ── context ──
+
+    def _last_events(self) -> list[str]:
+        """The last events of the same node, or of all nodes if the binding names none."""
+        node = self.stopped.event.node
+        own = [p for p in self.stopped.past if node is None or p.event.node == node]
+        return [self.reasons.past(p.event, p.kind) for p in own[-3:]]
+
+    # ── remedies ──
+
+    def _remedies(self) -> Iterator[tuple[str, bool]]:
+        """Pairs: what would explain the event, and whether that concerns the order."""
+        event = self.stopped.event, self.stopped.kind
+        after = self.stopped.ahead
+        tests = [self._swapped, self._earlier, self._freed, self._missing, self._dropped]
+        found = [x for test in tests for x in islice(test(event, after), 2)]
+        yield from found[:4]
+
+    def _swapped(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+        """Tries to move one of the later events before the rejected one."""
+        for i, (f, kind) in enumerate(after[:8]):
+            if self._explains(self.configs, [(f, kind), event], [*after[:i], *after[i + 1 :]]):
+                yield f"{f.place} happening before it", _on_other_nodes(f, [event[0], *(e for e, _ in after[:i])])
+                return
+
+    def _earlier(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+        """Tries to move the rejected event before some of the earlier ones."""
+        past = self.stopped.past
+        for i in range(1, min(8, len(past)) + 1):
+            between = [(p.event, p.kind) for p in past[-i:]]
+            start = [c for c in past[-i].before if not c.waiting][:MAX_STATES]
+            if self._explains(start, [event, *between], self.stopped.later):
+                yield f"this happening before {between[0][0].place}", _on_other_nodes(event[0], [e for e, _ in between])
+                return
+
+    def _freed(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+        """Tries silent steps with other arguments than [names] gives them."""
+        for rule in self.search.rules.silent_rules:
+            names = sorted({name for call in calls_in([rule.plan]) for name in call.named})
+            if not names:
+                continue
+            declared = rule.plan
+            rule.plan = without_names(declared, names)
+            try:
+                helps = self._explains(self.configs, [event], after)
+            finally:
+                rule.plan = declared
+            if helps:
+                arguments = ", ".join(f'{name} = "missing"' for name in names)
+                text = f"a silent step {rule.silent.do} with other arguments than [names] reads from this line"
+                yield f"{text}: `args = {{ {arguments} }}` allows any", False
+
+    def _missing(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+        """Tries a step that left no line."""
+        start = self.configs[0]
+        for label, config in chain(self.reasons.steps(start, event[0]), self.reasons.faults(start, event[0])):
+            broken = self.stopped.search.properties.breach(start.state, config.state)
+            if broken is None and self._explains([config], [event], after):
+                yield f"a step before it that left no line: {label}", False
+
+    def _dropped(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+        """Tries to leave out the rejected event."""
+        if len(after) >= 2 and self._explains(self.configs, [], after):
+            yield f"this line not being there: the next {min(LATER_EVENTS, len(after))} are explained without it", False
+
+
+def _waits_for(c: Config, positions: set[int]) -> bool:
+    return any(w.decoded.event.seq in positions for w in c.waiting)
+
+
+def _on_other_nodes(e: LogEvent, others: list[LogEvent]) -> bool:
+    """Could a log have misordered e relative to `others`?  Not if one is from e's node, as a node logs in its own order."""
+    return e.node is None or all(o.node != e.node for o in others)
+
+
+def diagnose(result: LogResult, logs: list[Log]) -> Diagnosis:
+    """Explains why a log is rejected."""
+    return Diagnoser(result, logs).diagnose()
+
+
+__all__ = ["Diagnosis", "StopPoint", "diagnose"]

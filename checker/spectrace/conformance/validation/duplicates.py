@@ -1,0 +1,67 @@
+"""Infers duplications of messages that the instance allows and no rule of the binding makes.
+
+A copy is made only when a message arrives again, not when it arrives first: guessing would double the configurations at
+each receipt.  This is exact as long as nothing but handlers reads the network.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.monitor.steps import StepRunner
+from spectrace.conformance.validation.configs import Config, EventProgress
+from spectrace.conformance.validation.in_flight import Delivered, MessagesById
+from spectrace.conformance.validation.messages import MessagePattern
+from spectrace.core.semantics.interpreter import State, sort_elements
+from spectrace.core.typed.instance import MessageType, Transition
+from spectrace.core.typed.traversal import assigned_variables
+from spectrace.core.typed.types import is_member
+from spectrace.core.typed.values import Rec
+
+
+class Duplicates:
+    """The duplicates that these fault actions allow."""
+
+    def __init__(self, machine: StepRunner, actions: list[Transition]) -> None:
+        self.machine = machine
+        self.instance = machine.instance
+        self.counters: dict[str, str] = {}  # the variable that counts a fault → its message, "" for all
+        for action in actions:
+            for name in assigned_variables(action.body):
+                if self.instance.vars[name].hidden == "fault":
+                    self.counters[name] = action.name.partition(" of ")[2]
+
+    def entries(self, received: Iterable[Rec]) -> MessagesById:
+        """What to remember of received messages."""
+        return {self._key(m): m for m in received}
+
+    def _key(self, m: Rec) -> Delivered:
+        if self.instance.network == "fifo":  # a copy stands next to its original
+            return Delivered("channel", (self.instance.messages[m.name].var, *m.values[-2:]))
+        return Delivered("content", m)
+
+    def candidates(
+        self, c: Config, p: EventProgress, decl: MessageType, message_id: Any, patterns: list[MessagePattern]
+    ) -> list[Rec]:
+        """The messages that were received and can arrive again now."""
+        delivered = c.in_flight.changed(self.entries(p.received)) if p.received else c.in_flight
+        if message_id is not MISSING:
+            messages = [c.in_flight.get(message_id) or c.in_flight.get(Delivered("id", message_id))]
+        elif len(patterns) == 1 and (whole := patterns[0].whole()) is not None:
+            messages = [whole]
+        else:
+            messages = list({m for _, m in delivered.items()})
+        of_this_kind = [m for m in messages if m is not None and m.name == decl.name]
+        return list(sort_elements([m for m in of_this_kind if delivered.get(self._key(m)) == m]))
+
+    def with_copy(self, state: State, m: Rec) -> list[State]:
+        """The states in which a copy of the message can be received: one for each fault that has
+        not used up its budget."""
+        states = []
+        for counter, target in self.counters.items():
+            count = state[counter] + 1
+            if target in ("", m.name) and is_member(count, self.instance.vars[counter].type):
+                states.append({**self.machine.with_message(state, m), counter: count})
+        return states

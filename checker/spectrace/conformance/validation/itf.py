@@ -1,0 +1,142 @@
+"""Validates a behaviour given as a sequence of states (ITF, or a trace of TLC): each state must follow from the one before by the
+action it names, or by any action.  If the behaviour loops, the step back must be possible, too, or change nothing.
+
+Variables that a file leaves out are not compared; then several states of the spec may match one of the file.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator
+from dataclasses import replace
+from operator import itemgetter
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.conformance.events.binding import Binding, EventSection
+from spectrace.conformance.events.event import LogEvent
+from spectrace.conformance.events.expressions import FieldCompiler
+from spectrace.conformance.events.order import Ordering
+from spectrace.conformance.logs.lines import Log, LogLine
+from spectrace.conformance.monitor.properties import PropertyChecker
+from spectrace.conformance.monitor.steps import StepRunner
+from spectrace.conformance.validation.plans import ActionCall, PlanItem
+from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, EventRule, StateComparison
+from spectrace.conformance.validation.search import LogSearch
+from spectrace.conformance.validation.validate import LogResult, Validation
+from spectrace.core.typed.instance import Instance, Var
+from spectrace.core.typed.ir import Read, base_name
+from spectrace.core.typed.model import Model
+from spectrace.engines.results import State
+from spectrace.language.load import Phrases
+from spectrace.report.trace import begins_log, is_trace, loop_of, names_in, read_itf, states_from_itf
+
+MAX_FIRST_LINE = 1 << 20  # bytes of the first line to look at
+
+
+def is_itf(log: Log) -> bool:
+    """Is the file one JSON object with a list of states, or a trace of TLC?"""
+    with contextlib.suppress(OSError, EOFError), log.open() as f:
+        if begins_log(f.readline(MAX_FIRST_LINE)) and f.read(64).strip():
+            return False  # it is a log of lines; no need to read the rest
+    name = log.path.name.removesuffix(".gz")
+    return name.endswith((".itf.json", ".itf")) or is_trace(log.bytes(), name.endswith(".json"))
+
+
+class ItfRules(BindingRules):
+    """Rules for states instead of lines."""
+
+    def __init__(
+        self,
+        binding: Binding,
+        instance: Instance,
+        phrases: Phrases,
+        states: list[State],
+        names: dict[str, str],
+        loop: int | None,
+    ) -> None:
+        super().__init__(binding, instance, FieldCompiler(), phrases)
+        self.states, self.loop = states, loop
+        name_in_file = {v: n for n, v in names.items()}
+        vars = [v for v in instance.vars.values() if any(v.name in s for s in states)]
+        self.comparisons = {v.name: self._comparison(v, name_in_file.get(v.name, v.name)) for v in vars}
+        after = list(self.comparisons.values())
+        self.first = EventRule(EventSection("the initial state"), lambda _: True, [[]], [], after, [])
+        self.any = self._step("a step", list(instance.actions), after)
+        self.step_or_stutter = replace(self.any, plans=[*self.any.plans, []])
+        actions = dict.fromkeys(a.name for a in instance.actions)
+        self.named = {n: self._step(base_name(n), [a for a in instance.actions if a.name == n], after) for n in actions}
+        self.kinds = [self.first, self.any]
+
+    def _comparison(self, v: Var, name: str) -> StateComparison:
+        return StateComparison(v.name, Read(v.type, v.name), v.type, frozenset(), name, itemgetter(name))
+
+    def _step(self, name: str, actions: list[Any], after: list[StateComparison]) -> EventRule:
+        item = PlanItem(tuple(ActionCall(a, {}, ()) for a in actions))
+        return EventRule(EventSection(name), lambda _: True, [[item]], [], after, [])
+
+    def kind(self, e: LogEvent) -> EventRule:
+        if e.seq == 0:
+            return self.first
+        if self.loop is not None and e.seq > self.loop and self.states[e.seq] == self.states[e.seq - 1]:
+            return self.step_or_stutter  # a behaviour that never ends may stutter
+        meta = e.data.get("#meta")
+        named = meta.get("action") if isinstance(meta, dict) else None
+        action = named or e.data.get("mbt::actionTaken")  # as Quint calls it
+        return self.named.get(str(action).rsplit("::", 1)[-1], self.any)
+
+    def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
+        seen = self.states[e.seq]
+        return DecodedEvent(e, kind, {}, [], [(x, seen[n]) for n, x in self.comparisons.items() if n in seen], None, None, [])
+
+
+class ItfStates(Log):
+    """The states of an ITF file as lines numbered from 0, followed by the state to which a loop returns."""
+
+    def __init__(self, log: Log) -> None:
+        self.name, self.path = log.name, log.path
+        self.data = read_itf(log.bytes(), log.name)
+        self.back: int | None = None  # the number of the state to which the loop returns
+
+    def __iter__(self) -> Iterator[LogLine]:
+        for n, s in enumerate(self.data["states"]):
+            yield LogLine(f"{self.name}, state", n, s)
+        if self.back is not None:  # omit the action that first reached this state
+            again = {k: v for k, v in self.data["states"][self.back].items() if k[:1] != "#" and not k.startswith("mbt::")}
+            yield LogLine(f"{self.name}, from the last state back to state", self.back, again)
+
+
+class ItfValidation(Validation):
+    """Validates one ITF file against one spec."""
+
+    def __init__(self, model: Model, log: Log, instance: str | None) -> None:
+        states = ItfStates(log)
+        meta = states.data.get("#meta")
+        named = meta.get("instance") if isinstance(meta, dict) else None
+        name = instance or (named if named in model.instances else next(iter(model.instances), None))
+        super().__init__(model, Binding(log.name, "", event=[EventSection("state")]), [states], name)
+        if not states.data["states"]:
+            raise UsageError(f"{log.name} has no states")
+        try:
+            self.states = states_from_itf(self.instance, states.data)
+            self.names = names_in(self.instance, states.data)
+            loop = loop_of(states.data)
+        except UsageError as why:
+            raise UsageError(f"{log.name}: {why.text}", why.hint) from None
+        if (empty := next((n for n, s in enumerate(self.states) if not s), None)) is not None:
+            there = ", ".join(dict.fromkeys(k for s in states.data["states"] for k in s if k[:1] != "#")) or "none"
+            what = f"state {empty} has no variable of the spec" if any(self.states) else "there is nothing to compare"
+            raise UsageError(f"{log.name}: {what}: its variables are {there}; {model.name} has {', '.join(self.instance.vars)}")
+        self.loop = states.back = loop
+        if loop is not None:
+            self.states.append(self.states[loop])
+
+    def run(self, follow: bool = False) -> LogResult:
+        result = super().run(follow)
+        result.fields.clear()  # all of them are read
+        return result
+
+    def search(self, thorough: bool) -> LogSearch:
+        rules = ItfRules(self.binding, self.instance, self.phrases, self.states, self.names, self.loop)
+        machine = StepRunner(self.instance, False)
+        return LogSearch(rules, machine, PropertyChecker(machine, []), Ordering(self.binding, self.reader), thorough)

@@ -1,0 +1,349 @@
+"""Describes rejections: guards with their values, differences, and the steps that were possible instead."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from functools import lru_cache
+from typing import Any
+
+from spectrace.base.errors import BindError, UsageError
+from spectrace.base.fast_dataclass import Same
+from spectrace.base.source import line_name
+from spectrace.conformance.events.event import LogEvent
+from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.monitor.steps import StepRunner, TooManyOpenValues, fault_text
+from spectrace.conformance.validation.configs import Config, EventProgress, RejectionNote
+from spectrace.conformance.validation.delivery import matches
+from spectrace.conformance.validation.history import MessageHistory
+from spectrace.conformance.validation.messages import MessagePattern
+from spectrace.conformance.validation.plans import ActionCall
+from spectrace.conformance.validation.rules import EventRule, StateComparison
+from spectrace.conformance.validation.search import LogSearch
+from spectrace.conformance.validation.state_expressions import overlap
+from spectrace.conformance.validation.validate import StopPoint
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.semantics.interpreter import (
+    EvaluationError,
+    EvaluationScope,
+    State,
+    consume_message,
+    messages_in_network,
+    sort_elements,
+)
+from spectrace.core.typed import model as m
+from spectrace.core.typed.instance import Instance, MessageType, Transition
+from spectrace.core.typed.ir import Const, base_name
+from spectrace.core.typed.types import INT, Type, is_member, values
+from spectrace.core.typed.values import Rec, Value
+from spectrace.engines.results import Step
+from spectrace.report.display import Display
+from spectrace.report.explain import Explainer
+from spectrace.report.stuck import obstacle, run
+
+# The kinds of notes, in the order in which their reasons are shown.
+RANK = ("foreign", "property", "after", "sent", "twice", "fault", "blocked", "astray", "received", "before", "late")
+
+
+@lru_cache(maxsize=8)
+def _with_other_faults(of: Same[Instance]) -> Instance:
+    """The instance with other faults instead of its own: a crash of each kind of process and the loss of a message, unless it
+    declares them already.  Each may happen once.  Raises BindError."""
+    instance = of.it
+    model, name = instance.model, instance.name
+    known = {(f.kind, f.target) for f in model.instances[name].faults}
+    new = [("crash", p) for p in model.processes] + ([("loss", None)] if instance.network != "set" else [])
+    faults = tuple(m.FaultDecl(k, p, Const(INT, 1)) for k, p in new if (k, p) not in known)
+    return bind(replace(model, instances={name: replace(model.instances[name], faults=faults)}), name, dict(instance.sizes))
+
+
+class Reasons:
+    """Describes the notes of one search."""
+
+    def __init__(self, search: LogSearch, instance: Instance | None = None) -> None:
+        self.search, self.instance, self.machine = search, instance or search.instance, search.machine
+        self.display, self.explainer = Display(self.instance), Explainer(self.instance)
+        self.source = self.instance.model.source
+        self.history = MessageHistory()
+
+    def describe(self, notes: list[RejectionNote], s: StopPoint, limit: int) -> tuple[list[str], list[dict[str, Any]]]:
+        """At most `limit` distinct reasons, best first; and the values that differ, as data."""
+        rows: dict[str, int] = {}
+        different: list[dict[str, Any]] = []
+        for n in notes:
+            try:
+                lines = list(self._note(n, s, different))
+            except (EvaluationError, UsageError, TooManyOpenValues):
+                lines = []
+            for line in lines:
+                rows.setdefault(line, RANK.index(n.kind) if n.kind in RANK else len(RANK))
+        best = sorted(rows, key=rows.__getitem__)
+        unique = {(d["expression"], d["when"], str(d["spec"])): d for d in different}
+        return best[:limit], list(unique.values())[:limit]
+
+    def _note(self, n: RejectionNote, s: StopPoint, different: list[dict[str, Any]]) -> Iterator[str]:
+        match n.kind:
+            case "after" | "before":
+                yield self._differs(n, different)
+            case "blocked" if n.call and n.state:
+                yield from self._blocked(n.call, n.what[0], n.what[1], n.state)
+            case "fault" if n.call:
+                yield f"{self._label(n.call, n.what[0])}: {fault_text(self.instance, n.what[2])}"
+            case "received":
+                yield from self._received(n)
+            case "astray":
+                yield self._astray(n)
+            case "sent":
+                yield self._sent(n)
+            case "twice":
+                mid, one, other = n.what[0], *map(self.display.sent, n.what[1:])
+                yield f"the id {mid} is that of {one}, which is on its way, and cannot be that of {other} as well"
+            case "property":
+                yield self._property(n)
+            case "early":
+                yield s.event.clock_error or s.event.conflict
+            case "foreign":
+                what = n.what.text.removeprefix(f"{s.event.place}: ")
+                yield f"{what}, though other lines have one" + (f" ({n.what.hint})" if n.what.hint else "")
+            case "late":
+                yield "it gives the initial state, but steps have been taken already"
+
+    # ── one method for each kind of note ──
+
+    def _differs(self, n: RejectionNote, different: list[dict[str, Any]]) -> str:
+        comparison, want, got = n.what
+        when = "after the step" if n.kind == "after" else "before the step"
+        if isinstance(got, EvaluationError):
+            return f"{when} `{comparison.text}` has no value: {got.text}"
+        spec = self.value(got, comparison.type)
+        if comparison.want is None:
+            return f"{when} `{comparison.text}` is false{self._operands(comparison, n)}"
+        if want is MISSING:
+            return f"{when} `{comparison.text}` is {spec}, but the log says that it did not change"
+        log = self.value(want, comparison.type)
+        if isinstance(comparison.expr, Const):
+            return f"`{comparison.field}` is {log}, and has to be {spec}"
+        different.append({"expression": comparison.text, "when": n.kind, "spec": spec, "log": log, "field": comparison.field})
+        return f"{when} `{comparison.text}` is {spec} in the spec, but {log} in the log (`{comparison.field}`)"
+
+    def _operands(self, comparison: StateComparison, n: RejectionNote) -> str:
+        env = self.search.rules.phrase_reader.env(self._event) if self._event else {}
+        pairs = self.explainer.values(comparison.expr, env, EvaluationScope(self.instance, n.state or {}))
+        return ": " + ", ".join(f"{a} = {b}" for a, b in pairs) if pairs else ""
+
+    _event: LogEvent | None = None
+
+    def _blocked(self, call: ActionCall, args: dict[str, Value], message: Rec | None, state: State) -> Iterator[str]:
+        label, seen = self._label(call, args), False
+        for env in self._params(call.action.params, args):
+            world = EvaluationScope(self.instance, state)
+            bound = dict(env)
+            if message is not None and call.action.receive:
+                bound.update(zip(call.action.receive.fields, message.values, strict=False))
+                if call.action.receive.sender:
+                    bound[call.action.receive.sender] = message.values[-1]
+                if not self.search.machine.network_outside:
+                    world = EvaluationScope(self.instance, consume_message(world, self.instance.messages[message.name], message))
+            for stop in run(call.action.body, bound, world):
+                if stop.kind == "blocked":
+                    seen = True
+                    yield f"{label}: {obstacle(self.explainer, stop)}"
+        if not seen:
+            outside = [f"{k} = {self.value(v)}" for k, v in args.items()]
+            yield f"{label}: not possible with {', '.join(outside) or 'anything'}"
+
+    def _params(self, params: tuple[tuple[str, Type], ...], given: dict[str, Value]) -> Iterator[dict[str, Value]]:
+        """All values of the parameters, where some are given."""
+        if not params:
+            yield {}
+            return
+        (name, t), rest = params[0], params[1:]
+        key = base_name(name)
+        for v in ([given[key]] if is_member(given[key], t) else []) if key in given else values(t):
+            for env in self._params(rest, given):
+                yield {name: v, **env}
+
+    def _received(self, n: RejectionNote) -> Iterator[str]:
+        """Why a handler, or the event as a whole, has no message to receive."""
+        r, known, me = n.what
+        who = f"{self._label(n.call, {})}: " if n.call else ""
+        decl = self.instance.messages[n.call.action.receive.message] if n.call and n.call.action.receive else None
+        patterns = [x for x in r.patterns if decl is None or x.message is decl] if r else []
+        if r is not None and n.call and n.state:
+            useless = self.search.delivery.discarded_message(n.config, n.state, n.call, {}, r)
+            if useless is not None and decl and matches(useless, decl, me, patterns):
+                guard = self.machine.discard_guards[id(n.call.action)].span
+                why = f"`{self.source.line(guard.line).strip()}` (line {line_name(guard.line)})" if guard else "`discard`"
+                yield f"{who}{self.display.message(useless)} was thrown away, as its receiver has no use for it: {why}"
+                return
+        has_id = r is not None and r.id is not MISSING and self.search.rules.messages.paired
+        if has_id and known is not None and not any(x.fits(known) for x in r.patterns):
+            said = " or ".join(map(self._pattern, r.patterns))
+            yield f"{who}the id {r.id} is that of {self.display.message(known)}, but the log says {said}"
+        elif has_id and known is not None and decl and not matches(known, decl, me, patterns):
+            if known.name == decl.name:  # otherwise the handler of that message gives the reason
+                yield f"{who}the message {r.id}, {self.display.message(known)}, is not for {self.value(me)}"
+        elif (known is not None or not has_id) and decl and (queued := self._queued(n, decl, me, patterns, known)):
+            yield f"{who}{self.display.message(queued)} is on its way, but not the first in its channel"
+        elif has_id and self.history.received_at and self.instance.network != "set":
+            yield f"the message {r.id} was already received at {self.history.received_at}, and {self._no_duplicate()}"
+        elif has_id and known is not None:
+            yield f"the message {r.id}, {self.display.message(known)}, is no longer on its way"
+        elif has_id:
+            kind = f" {self._pattern(r.patterns[0])}" if len(r.patterns) == 1 else ""
+            yield f"{who if kind else ''}no message{kind} with the id {r.id} is on its way here"
+        else:
+            assert decl
+            yield f"{who}no message {self._pattern(patterns[0]) if patterns else decl.name} is on its way here"
+
+    def _queued(
+        self, n: RejectionNote, decl: MessageType, me: Value, patterns: list[MessagePattern], known: Rec | None
+    ) -> Rec | None:
+        """A message in a fifo channel that a handler could receive if it were the first."""
+        if self.instance.network != "fifo" or n.state is None:
+            return None
+        messages = messages_in_network(EvaluationScope(self.instance, n.state), decl.name)
+        return next((x for x in messages if known in (None, x) and matches(x, decl, me, patterns)), None)
+
+    def _no_duplicate(self) -> str:
+        if any(a.kind == "duplication" for a in self.instance.actions):
+            if self.search.delivery.duplicates:
+                return "no step that the binding allows has made another copy"
+            return "the faults of the instance allow no further copy here"
+        return 'the network makes no copies (`faults = ["duplication"]` in the binding allows them)'
+
+    def _astray(self, n: RejectionNote) -> str:
+        r, m, to, sender = n.what
+        ends = [f"was sent to {' or '.join(sorted(map(self.value, to)))}, and another receives it"] if to else []
+        ends += (
+            [f"was sent by {self.value(m.sender)}, but the log says by {' or '.join(map(self.value, sender))}"] if sender else []
+        )
+        return f"the message {r.id}, {self.display.message(m)}, {', and '.join(ends)}"
+
+    def _sent(self, n: RejectionNote) -> str:
+        lines, sent = n.what
+        spec = ", ".join(self.display.sent(m) for m in sent) or "nothing"
+        log = ", ".join(" or ".join(map(self._pattern, x.patterns)) for x in lines) or "nothing"
+        ids = [x.id for x in lines if x.id is not MISSING]
+        twice = next((f", where the id {i} is that of several" for i in ids if ids.count(i) > 1), "")
+        return f"the step sends {spec} in the spec, but {log} in the log{twice}"
+
+    def _pattern(self, p: Any) -> str:
+        fields = p.message.full.fields
+        inside = [f"{n} = {self.value(p.known[i], t)}" for i, (n, t) in enumerate(fields) if i in p.known]
+        return f"{p.message.name}({', '.join(inside)})"
+
+    def _property(self, n: RejectionNote) -> str:
+        breach, _ = n.what
+        p = breach.property
+        assignment = ", ".join(f"{k} = {self.value(v)}" for k, v in breach.env)
+        at = f" ({self._place(p)})"
+        who = f"{self._label(n.call, {})}: " if n.call else ""
+        case = f" for {assignment}" if assignment else ""
+        if breach.fault:
+            return f"{who}{p.name}{case}: {fault_text(self.instance, breach.fault)}"
+        return f"{who}the {p.kind} {p.name}{at} is false after it{case}"
+
+    # ── values and places ──
+
+    def value(self, v: Value, t: Type | None = None) -> str:
+        text = self.display.value(v, t)
+        return text if len(text) <= 160 else text[:158] + " …"
+
+    def _label(self, call: ActionCall | None, args: dict[str, Value]) -> str:
+        if call is None:
+            return ""
+        inside = ", ".join(f"{n} = {self.value(v)}" for n, v in args.items())
+        process = f"{call.action.process}." if call.action.process and not call.action.name.startswith(("crash", "stop")) else ""
+        return process + base_name(call.action.name) + (f"({inside})" if inside else "")
+
+    def _place(self, node: Any) -> str:
+        return self.instance.model.place(node)
+
+    def reads_as(self, e: LogEvent, kind: EventRule) -> str:
+        """How the binding reads a line."""
+        self._event = e
+        try:
+            names = self.search.rules.phrase_reader.env(e)
+        except UsageError:
+            names = {}
+        assignment = ", ".join(f"{n} = {self.value(v)}" for n, v in names.items())
+        at = f", {self.search.binding.file}:{kind.rule.at}" if kind.rule.at else ""
+        return f"{kind.title}{at}" + (f", with {assignment}" if assignment else "")
+
+    def past(self, e: LogEvent, kind: EventRule) -> str:
+        return f"{e.place}  {kind.title}"
+
+    # ── alternatives ──
+
+    def enabled(self, c: Config, e: LogEvent) -> list[str]:
+        """The steps that this process (or any, if unknown) could take: at most two for each action, and one for steps that differ
+        only in a choice."""
+        found: dict[str, dict[str, str]] = {}
+        logged_actions = [a for a in self.instance.actions if a.name not in self.search.rules.unlogged_only]
+        for label, _ in self.steps(c, e, logged_actions):
+            name = label.split(", choosing")[0]
+            found.setdefault(name.split("(")[0], {}).setdefault(name, label)
+        shown = [label for labels in found.values() for label in list(labels.values())[:2]]
+        return sorted(shown, key=lambda x: " receives " not in x)[:8]
+
+    def steps(self, c: Config, e: LogEvent, actions: Iterable[Transition] | None = None) -> Iterator[tuple[str, Config]]:
+        """The steps that are possible in a configuration for the process of the event, each as its label and the configuration
+        after it."""
+        try:
+            env = self.search.rules.phrase_reader.env(e)
+        except UsageError:
+            env = {}
+        names = self.search.rules.phrase_reader.names
+        for action in self.instance.actions if actions is None else actions:
+            mine = dict(action.params).get("self")
+            own = {"self": env["self"]} if "self" in env and mine and overlap(mine, names["self"].type) else {}
+            for message in self._messages(action, c, own.get("self")):
+                yield from self._steps(action, c, own, message)
+
+    def faults(self, c: Config, e: LogEvent) -> Iterator[tuple[str, Config]]:
+        """The crashes and losses that are possible in a configuration, of the kinds that the binding does not declare."""
+        try:
+            other = _with_other_faults(Same(self.instance))
+            with_faults = Reasons(self.search, other)
+            with_faults.machine = StepRunner(other, self.search.machine.network_outside)
+        except (BindError, UsageError):
+            return
+        extra = {v.name: v.init.value for v in other.vars.values() if v.name not in c.state and isinstance(v.init, Const)}
+        inside = replace(c, state={**c.state, **extra})
+        for label, d in with_faults.steps(inside, e, [a for a in other.actions if a.kind in ("crash", "loss")]):
+            yield label, replace(d, state={k: v for k, v in d.state.items() if k in c.state})
+
+    def _messages(self, action: Transition, c: Config, me: Value) -> list[Rec | None]:
+        if action.receive is None:
+            return [None]
+        decl = self.instance.messages[action.receive.message]
+        there = self.search.delivery.in_flight(c, EventProgress(c.state), decl, MISSING, me, [])
+        n = len(decl.payload.fields)
+        fit = [m for m in there if m.name == decl.name and (not decl.to or me is None or m.values[n] == me)]
+        return list(sort_elements(list(dict.fromkeys(fit))))[:4]
+
+    def _steps(self, action: Transition, c: Config, own: dict[str, Value], message: Rec | None) -> Iterator[tuple[str, Config]]:
+        machine = self.machine
+        try:
+            for count, o in enumerate(machine.outcomes(action, own, message, c.state)):
+                if o.state is None:
+                    continue
+                state = o.state
+                if state == c.state and not o.sent:
+                    continue
+                step = Step(action.name, action.kind, action.process, o.choices, message, o.sent, state)
+                gone = (
+                    None
+                    if message is None or self.search.delivery.set_network or not machine.network_outside
+                    else next((k for k, m in c.in_flight.items() if m == message), None)
+                )
+                in_flight = c.in_flight if gone is None else c.in_flight.changed({}, gone)
+                yield self.display.label(step, c.state), replace(c, state=state, in_flight=in_flight)
+                if count >= 8:
+                    return
+        except TooManyOpenValues:
+            return
+
+
+__all__ = ["Reasons"]

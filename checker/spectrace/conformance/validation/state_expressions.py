@@ -1,0 +1,155 @@
+"""Reads the binding's expressions in the language of the spec: over the state, and over names that stand for fields of the log.
+
+`[names]` gives a field a type: `self = "Server = node"`.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from spectrace.base.arguments import suggest_name
+from spectrace.base.errors import SpecErrors
+from spectrace.base.fast_dataclass import dataclass
+from spectrace.conformance.events.binding import Binding
+from spectrace.conformance.events.event import LogEvent
+from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Getter
+from spectrace.conformance.events.values import Decoder, ForeignValue
+from spectrace.core.instantiate.binder import Binder
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.ir import Apply, Expr, Fit, Read
+from spectrace.core.typed.subtyping import TypeMismatch
+from spectrace.core.typed.traversal import free_names
+from spectrace.core.typed.types import BOOL, INT, Enum, Int, Option, Record, Seq, Set, Sort, Type, is_member, show
+from spectrace.core.typed.values import Map, Rec, Value
+from spectrace.language.load import Phrases
+
+
+@dataclass(frozen=True)
+class StatePath:
+    """A place in the state: a variable and the steps inside it (an expression for an index, a text for a field)."""
+
+    var: str
+    steps: tuple[Expr | str, ...]
+    type: Type
+    text: str
+
+
+@dataclass
+class BoundName:
+    """A name defined in the binding, with its type.  `want` reads the field that it stands for, and `text` is that field as the
+    binding writes it."""
+
+    type: Type
+    want: Getter
+    text: str
+
+    def __post_init__(self) -> None:
+        self.needs_range_check = isinstance(self.type.elem if isinstance(self.type, Option) else self.type, Int | Record)
+
+
+class StateExpressionReader:
+    """Reads the binding's expressions over the state.  `phrases`: the parser for the model, which is slow to create."""
+
+    def __init__(self, instance: Instance, binding: Binding, reader: FieldCompiler, phrases: Phrases) -> None:
+        self.instance, self.binding = instance, binding
+        self.phrases = phrases
+        self.binder = Binder(instance.model, instance.sizes)
+        self.binder.vars = {v.name: v.type for v in instance.vars.values()}
+        self.binder.messages = instance.messages
+        self.decoder = Decoder(instance, binding.values)
+        self.model_types: dict[str, Type] = {}
+        self.names = {n: self._name(n, text, reader) for n, text in binding.names.items()}
+
+    def _name(self, name: str, text: str, reader: FieldCompiler) -> BoundName:
+        kind, equals, want = (part.strip() for part in text.partition("="))
+        if not equals or want.startswith("="):
+            raise self.binding.mistake(f"`{name}` of [names] is `TYPE = FIELD`, not `{text}`", text)
+        t = self.type(kind, text)
+        self.model_types[name] = t
+        return BoundName(self.binder.type(t), reader.read(want, text), want)
+
+    def type(self, text: str, near: str) -> Type:
+        """A type by its name; also `T?`, `set[T]` and `seq[T]`."""
+        if text.endswith("?"):
+            return Option(self.type(text[:-1].strip(), near))
+        for word, make in (("set[", Set), ("seq[", Seq)):
+            if text.startswith(word) and text.endswith("]"):
+                return make(self.type(text[4:-1].strip(), near))
+        types = {**self.instance.model.types, "bool": BOOL, "int": INT}
+        if text not in types:
+            raise self.binding.mistake(f"{self.instance.model.name} has no type `{text}`", near, suggest_name(text, types))
+        return types[text]
+
+    def expr(self, text: str) -> tuple[Expr, frozenset[str]]:
+        """An expression over the state, and the names of the binding that it uses.  Raises Mistake."""
+        try:
+            found = self.phrases.read(text, "property", self.binding.file, self.model_types)
+            env = {n: x.type for n, x in self.names.items()}
+            e = self.binder.expr(found, env)
+        except SpecErrors as why:
+            d = why.diagnostics[0]
+            hint = d.hint or (f"expected {d.expected}" if d.expected else None)
+            raise self.binding.mistake(f"`{text}`: {d.message}", text, hint) from None
+        except TypeMismatch as why:
+            raise self.binding.mistake(f"`{text}`: {why}", text) from None
+        return e, free_names(e) & frozenset(self.names)
+
+    def condition(self, text: str) -> tuple[Expr, frozenset[str]]:
+        e, names = self.expr(text)
+        if e.type != BOOL:
+            raise self.binding.mistake(f"`{text}` is a {show(e.type)}, and should be a condition", text)
+        return e, names
+
+    def path(self, text: str) -> StatePath:
+        """A place in the state.  Raises Mistake."""
+        e, _ = self.expr(text)
+        steps: list[Expr | str] = []
+        inner = e
+        while not isinstance(inner, Read):
+            match inner:
+                case Apply(op="index"):
+                    steps.append(inner.args[1])
+                    inner = inner.args[0]
+                case Apply(op="field"):
+                    steps.append(str(inner.attr))
+                    inner = inner.args[0]
+                case Fit():
+                    inner = inner.value
+                case _:
+                    raise self.binding.mistake(f"`{text}` is no variable or part of one", text)
+        return StatePath(inner.var, tuple(reversed(steps)), e.type, text)
+
+    def env(self, e: LogEvent) -> dict[str, Value]:
+        """The values of the names for one event, without those whose field is missing."""
+        out = {}
+        for name, n in self.names.items():
+            raw = n.want(e.data)
+            if raw is MISSING or (raw is None and not isinstance(n.type, Option)):
+                continue
+            v = out[name] = self.decoder.field(e, n.type, raw, n.text)
+            if n.needs_range_check and not is_member(v, n.type):
+                raise ForeignValue(f"{e.place}: `{n.text}`: {v} is no {show(n.type)}")
+        return out
+
+
+def overlap(a: Type, b: Type) -> bool:
+    """Can one value belong to both types?  If not, a name such as `self = "Node = node"` does not apply to a parameter."""
+    a, b = (t.elem if isinstance(t, Option) else t for t in (a, b))
+    return type(a) is type(b) and (not isinstance(a, Sort | Enum | Record) or a.name == b.name)  # type: ignore[attr-defined]
+
+
+def put(machine: Any, state: dict[str, Value], path: StatePath, env: dict[str, Value], value: Value) -> dict[str, Value]:
+    """A copy of the state with `value` at `path`."""
+
+    def inside(old: Value, steps: tuple[Any, ...]) -> Value:
+        if not steps:
+            return value
+        key: Any = steps[0] if isinstance(steps[0], str) else machine.value(steps[0], env, state)
+        if isinstance(old, Rec):
+            at = machine.instance.records[old.name].index(key)
+            return Rec(old.name, (*old.values[:at], inside(old.values[at], steps[1:]), *old.values[at + 1 :]))
+        if isinstance(old, Map):
+            return old.set(key, inside(old[key], steps[1:]))
+        return (*old[:key], inside(old[key], steps[1:]), *old[key + 1 :])
+
+    return {**state, path.var: inside(state[path.var], path.steps)}

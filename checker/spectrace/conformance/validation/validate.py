@@ -1,0 +1,349 @@
+"""Validates a log against a spec with a binding.  The verdict is accept, reject with a diagnosis, or inconclusive at a limit.
+
+The cheap search streams the log, and keeps only the frontier and the last events.  If it fails, the log is read again by a
+complete search.  The verdict is reject only if no limit has cut that search.
+"""
+
+from __future__ import annotations
+
+import time
+from collections import deque
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
+from itertools import islice
+from math import inf
+from pathlib import Path
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.base.exits import VERDICTS
+from spectrace.base.spec_files import shipped_binding
+from spectrace.conformance.events.binding import Binding
+from spectrace.conformance.events.event import LogEvent
+from spectrace.conformance.events.expressions import FieldCompiler
+from spectrace.conformance.events.order import Ordering
+from spectrace.conformance.events.toml_file import TomlFile, read_toml
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.monitor.layered import layer_large_maps
+from spectrace.conformance.monitor.properties import PropertyChecker, reads_network
+from spectrace.conformance.monitor.start import start_states
+from spectrace.conformance.monitor.steps import StepRunner
+from spectrace.conformance.validation import footprints
+from spectrace.conformance.validation.configs import Config
+from spectrace.conformance.validation.duplicates import Duplicates
+from spectrace.conformance.validation.in_flight import MessagesInFlight
+from spectrace.conformance.validation.instance import instance_for
+from spectrace.conformance.validation.lookahead import Lookahead
+from spectrace.conformance.validation.rules import BindingRules, EventRule
+from spectrace.conformance.validation.search import LogSearch
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.model import Model
+from spectrace.core.typed.symmetry import with_free_parameters
+from spectrace.language.load import Phrases
+
+DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
+READ_AHEAD = 24  # events read ahead for a diagnosis
+
+
+@dataclass
+class PastEvent:
+    """An event that was explained, and the configurations before it."""
+
+    event: LogEvent
+    kind: EventRule
+    before: list[Config]
+
+
+@dataclass
+class StopPoint:
+    """Where the search stopped: the event that nothing explains, the configurations `before` it, and the events before (`past`)
+    and after it (`later`) as they were read.  `ahead`: the next events that have not happened in these configurations."""
+
+    event: LogEvent
+    kind: EventRule
+    before: list[Config]
+    past: list[PastEvent]
+    ahead: list[tuple[LogEvent, EventRule]]
+    later: list[tuple[LogEvent, EventRule]]
+    search: LogSearch
+
+
+@dataclass
+class LogResult:
+    """The result of a validation.  verdict: "accept", "reject", "inconclusive".
+
+    events: how many were read and not ignored.  explained: how many of these are explained.  explanations: the number of
+    configurations at the end.  thorough: the second, thorough search gave the verdict.  why: the limit that made it
+    inconclusive."""
+
+    verdict: str
+    instance: Instance
+    binding: Binding
+    rules: BindingRules
+    search: LogSearch
+    lines: int = 0
+    events: int = 0
+    explained: int = 0
+    explanations: int = 0
+    stopped: StopPoint | None = None
+    thorough: bool = False
+    seconds: float = 0.0
+    why: str = ""
+    interrupted: bool = False  # the user interrupted while the log was being followed
+    diagnosis: Any = None
+    warnings: list[str] = field(default_factory=list)
+    fields: set[str] = field(default_factory=set)  # fields of the lines: `post`, `post.term`
+
+    @property
+    def exit(self) -> int:
+        return VERDICTS[self.verdict]
+
+
+class Validation:
+    """One spec, one binding, some logs."""
+
+    def __init__(self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None) -> None:
+        self.reader = FieldCompiler(binding.fields, binding)
+        self.binding, self.logs = binding, logs
+        self.following = False
+        self.shared_ids: set[Any] = set()
+        self.unexplained: set[int] = set()  # positions of the events on which the last search failed
+        self.outside = True  # may messages be kept outside of the states?
+        self.instance = instance_for(model, binding, logs, self.reader, instance)
+        self.phrases = Phrases(self.instance.model)
+        for name in binding.skip:
+            if name not in {p.name for p in self.instance.properties}:
+                raise binding.mistake(f"{model.name} has no property `{name}`", name)
+
+    def follow(self, on: bool) -> None:
+        """Whether to wait for more lines at the end of the logs."""
+        for log in self.logs:
+            log.follow = on and not log.interrupted
+
+    def run(self, follow: bool = False) -> LogResult:
+        """The verdict.  With `follow`, waits for more lines until the log is rejected or the user interrupts.  Raises UsageError for
+        an unreadable log or binding."""
+        self.following = follow
+        started = time.perf_counter()
+        result = self._search(False)
+        if result.search.order.misordered or (result.verdict != "accept" and not _is_final(result.search)):
+            result = self._search_completely(result)
+        result.seconds = time.perf_counter() - started
+        return result
+
+    def _search_completely(self, first: LogResult) -> LogResult:
+        """The verdict of a complete search, after the cheap one has failed."""
+        while True:
+            lookahead = self._lookahead(None)
+            if not (
+                first.rules.silent_rules or first.search.reorders or lookahead.restarts or first.search.order.gave_up_waiting
+            ):
+                return first
+            growing = self._is_growing()
+            result = self._search(True, lookahead)
+            doubt = result.search.first_doubt
+            if result.verdict == "reject" and doubt is not None and (result.search.reorders or lookahead.restarts):
+                result = self._search_with_properties(doubt)
+            if not growing or result.stopped is None or result.search.refuted:
+                return result
+            if self._is_growing() and not result.search.is_past_lookahead():
+                return result
+
+    def _search_with_properties(self, doubt: int) -> LogResult:
+        """Tries the orders that differ only for properties.  These are many, so the properties are
+        first checked only from the position of the first violation on.  That can only accept more."""
+        result = self._search(True, self._lookahead(doubt))
+        if result.verdict == "accept" and doubt > 0:
+            return self._search(True, self._lookahead(0))
+        return result
+
+    def _is_growing(self) -> bool:
+        return self.following and not any(log.interrupted for log in self.logs)
+
+    def _lookahead(self, checked_from: int | None) -> Lookahead:
+        self.follow(False)
+        search = self.search(True)
+        search.order.max_read_ahead = inf
+        lookahead = Lookahead(search.rules, search.order, checked_from)
+        lookahead.read(self.logs)
+        if search.order.shared_ids != self.shared_ids:  # they were not known when their first sends were read
+            self.shared_ids = search.order.shared_ids
+            return self._lookahead(checked_from)
+        return lookahead
+
+    def search(self, thorough: bool) -> LogSearch:
+        """A search from the beginning."""
+        rules = BindingRules(self.binding, self.instance, self.reader, self.phrases)
+        called = {call.action.kind for call in rules.calls()}
+        duplications = [a for a in self.instance.actions if a.kind == "duplication"]
+        outside = self.outside and rules.messages.paired and self.instance.network != "fifo"
+        network_is_read = bool(outside or duplications) and (
+            reads_network(self.instance, self.binding.skip) or footprints.reads_network(rules)
+        )
+        infers_duplicates = bool(duplications) and "duplication" not in called
+        if infers_duplicates and network_is_read:  # then it matters when the copy is made
+            rules.add_silent_rule(duplications)
+        machine = StepRunner(self.instance, outside and not (network_is_read or duplications or "loss" in called))
+        order = Ordering(self.binding, self.reader, len(self.logs))
+        order.shared_ids = set(self.shared_ids)
+        search = LogSearch(rules, machine, PropertyChecker(machine, self.binding.skip), order, thorough)
+        if infers_duplicates and not network_is_read:
+            search.delivery.inferred = Duplicates(machine, duplications)
+        return search
+
+    def _search(self, thorough: bool, lookahead: Lookahead | None = None) -> LogResult:
+        search = self.search(thorough)
+        search.can_start_again = True
+        if lookahead:
+            search.look_ahead(lookahead, self._is_growing(), self.unexplained)
+            if not self._is_growing():
+                search.order.max_read_ahead = inf
+        self.follow(self.following)
+        result = self._explain_events(
+            search, LogResult("accept", self.instance, self.binding, search.rules, search, thorough=thorough)
+        )
+        if search.delivery.needs_network:
+            self.outside = False
+            return self._search(thorough, lookahead)
+        self.unexplained = set(search.failures.by_position)
+        return result
+
+    def _explain_events(self, search: LogSearch, result: LogResult) -> LogResult:
+        """Explains all events in turn."""
+        frontier = self.start(search)
+        past = deque[PastEvent]()
+        events = self.events(search, result)
+        for e, kind in events:
+            found = search.advance(frontier, e, kind)
+            if search.delivery.needs_network:
+                return result
+            past.append(PastEvent(e, kind, frontier))
+            if not found:
+                self.follow(False)
+                return self._rejected(result, list(past), list(islice(_readable(events), READ_AHEAD)))
+            first_open = search.failures.first_open if search.reorders else e.seq
+            while len(past) > DIAGNOSIS_EVENTS and past[DIAGNOSIS_EVENTS].event.seq <= first_open:
+                past.popleft()
+            if not kind.sets:
+                search.acted.setdefault(e.node, e.seq)
+            kind.seen += 1
+            result.explained += 1
+            frontier = found
+        search.frontier = search.finish(frontier)
+        if not search.frontier:
+            result.explained -= 1
+            return self._rejected(result, list(past), [])
+        result.explanations = len(search.frontier)
+        return result
+
+    def _rejected(self, result: LogResult, read: list[PastEvent], unread: list[tuple[LogEvent, EventRule]]) -> LogResult:
+        """`read`: the last events; all but one of them are counted as explained so far."""
+        search = result.search
+        last = read[-1]
+        cause = None if search.refuted else search.failures.cause()
+        if cause is None:
+            configs = [c for c in last.before if c.waiting == last.before[0].waiting]
+            event, kind, position = last.event, last.kind, last.event.seq
+        else:
+            configs = cause.configs
+            event, kind, position = cause.decoded.event, cause.decoded.kind, cause.position
+        past = [p for p in read if p.event.seq < event.seq]
+        ahead = [(w.decoded.event, w.decoded.kind) for w in configs[0].waiting]
+        ahead += [(p.event, p.kind) for p in read if p.event.seq > position]
+        search.frontier = [replace(c, waiting=()) for c in configs]
+        later = [(p.event, p.kind) for p in read if p.event.seq > event.seq]
+        result.stopped = StopPoint(event, kind, search.frontier, past, ahead + unread, later + unread, search)
+        result.explained -= len(read) - 1 - len(past)
+        result.explanations = len(configs)
+        if search.statistics.cut and not search.refuted:
+            result.verdict = "inconclusive"
+            result.why = search.statistics.cut
+        else:
+            result.verdict = "reject"
+        return result
+
+    def start(self, search: LogSearch) -> list[Config]:
+        """The configurations before the first event.  An identity parameter may be any identity."""
+        used = (0,) * len(search.rules.silent_rules)
+        limit = self.binding.states
+        states = list(islice(start_states(with_free_parameters(self.instance)), limit + 1))
+        if len(states) > limit:
+            text = f"{self.instance.model.name} has more than {limit:,} initial states here"
+            states = list(islice(start_states(self.instance), limit + 1))
+            if len(states) > limit:
+                raise UsageError(text)
+            search.statistics.cut = f"{text}, so its parameters were taken to be the first identities"
+        found = [Config(layer_large_maps(s), MessagesInFlight(), used) for s in states]
+        valid = [c for c in found if search.properties.breach(None, c.state) is None]
+        search.start_violates = not valid
+        return valid or found
+
+    def events(self, search: LogSearch, result: LogResult) -> Iterator[tuple[LogEvent, EventRule]]:
+        """The events that are not ignored."""
+        for e in search.order.events(self.logs):
+            result.lines += len(e.lines)
+            kind = search.rules.kind(e)
+            if kind is not None:
+                result.events += 1
+                result.fields.update(p for line in e.lines for p in _paths(line.data))
+                yield e, kind
+        if not result.lines:
+            raise UsageError(f"{', '.join(log.name for log in self.logs)}: there are no lines in it")
+
+
+def _is_final(search: LogSearch) -> bool:
+    """Would a complete search stop where this cheap one did?"""
+    if search.order.gave_up_waiting:
+        return False
+    if search.refuted and (not search.reorders or search.failures.first_open >= search.position):
+        return True
+    return not (search.rules.silent_rules or search.reorders or search.rules.unlogged)
+
+
+def _paths(data: dict[str, Any]) -> Iterator[str]:
+    """The fields of a line, and those of objects in it."""
+    for key, value in data.items():
+        yield key
+        if type(value) is dict:
+            yield from (f"{key}.{k}" for k in value)
+
+
+def _readable(events: Iterator[tuple[LogEvent, EventRule]]) -> Iterator[tuple[LogEvent, EventRule]]:
+    """The events up to the first unreadable line.  The error is ignored, as these events only serve a diagnosis."""
+    try:
+        yield from events
+    except UsageError:
+        return
+
+
+def find_binding(spec: str, traces: list[str]) -> str:
+    """The binding for a trace: `binding.toml`, or one named after the spec, in the trace's folder or the two above; otherwise the
+    one shipped for the spec.  Another binding in the same folder wins if its `lines` match the trace.  Raises UsageError."""
+    name = Path(spec).stem.split("/")[-1]
+    for trace in traces:
+        folder = Path(trace).resolve().parent if trace != "-" else Path.cwd()
+        for place in (folder, *list(folder.parents)[:2]):
+            for file in (place / "binding.toml", place / f"{name}.toml"):
+                if file.is_file():
+                    return str(_matching_binding(file, trace) or file)
+    if known := shipped_binding(name):
+        return str((_matching_binding(known, traces[0]) if traces else None) or known)
+    hint = "give it with --binding; `spectrace docs validate` explains bindings"
+    raise UsageError("there is no binding.toml beside the trace", hint)
+
+
+def _matching_binding(file: Path, trace: str) -> Path | None:
+    """A binding in the same folder whose `lines` match the first lines of a trace."""
+    others = [p for p in sorted(file.parent.glob("*.toml")) if p != file]
+    first = list(islice(Log(trace), 8)) if others and trace != "-" else []
+    for p in others if first else ():
+        try:
+            wanted = TomlFile(str(p), read_toml(p)).data().get("lines")
+        except UsageError:
+            continue
+        if isinstance(wanted, str) and any(map(FieldCompiler().read(wanted), (line.data for line in first))):
+            return p
+    return None
+
+
+__all__ = ["LogResult", "StopPoint", "Validation", "find_binding"]

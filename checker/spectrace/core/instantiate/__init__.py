@@ -1,0 +1,1 @@
+"""Turns a model and its sizes into a finite instance."""

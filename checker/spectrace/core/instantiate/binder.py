@@ -1,0 +1,476 @@
+"""Expressions and statements of a Model, typed for one choice of sizes.
+
+Parameters become constants and calls are inlined.  Every expression is typed again, bottom up, with the exact interval of each
+number; closed parts are evaluated once.  Where an operator needs its arguments to have a common type, Fit converts them.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from itertools import islice
+from typing import Any
+
+from spectrace.base.errors import BindError
+from spectrace.base.fast_dataclass import replace
+from spectrace.core.instantiate.enabling import enabling_condition
+from spectrace.core.instantiate.hiding import hidden_ghost_error
+from spectrace.core.instantiate.quorums import count_quorums
+from spectrace.core.instantiate.recursion import Unfolding, inline_call
+from spectrace.core.instantiate.subsets import premise, sized_subsets
+from spectrace.core.semantics.interpreter import EvaluationError, evaluate
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.build import build, elem, elem_type, fit
+from spectrace.core.typed.capacities import (
+    CapacityExceeded,
+    OpenSize,
+    capacity_for_set,
+    get_capacity,
+    has_capacities,
+    with_capacities_of,
+)
+from spectrace.core.typed.instance import MessageType
+from spectrace.core.typed.model import Def, Model, VarDecl
+from spectrace.core.typed.operators.table import FALSE, TRUE, apply, fresh_name, number
+from spectrace.core.typed.subtyping import TypeMismatch, card_of, join, max_elements, result_set_type, trim_capacity
+from spectrace.core.typed.traversal import BINDERS, LEAVES, binds, free_names, parts, rewrite, subst
+from spectrace.core.typed.values import Bag, Value
+
+FOLD_LIMIT = 1 << 16  # closed expressions are evaluated once if that takes at most this many steps
+MAX_SHARED_HEIGHT = 30  # a definition that is nested deeper is bound anew at each call, so that the limit on nesting holds
+
+
+class Binder:
+    """Rewrites model-level types and expressions for one choice of sizes."""
+
+    def __init__(self, model: Model, sizes: dict[str, Value], sorts: dict[str, types.Type] | None = None) -> None:
+        """`sorts`: types to substitute for sorts, in the abstract spec of a refinement."""
+        self.model, self.sizes, self.sorts = model, sizes, sorts or {}
+        self.vars: dict[str, types.Type] = {}
+        self.messages: dict[str, MessageType] = {}
+        self.message_limit: int | None = None  # see `network.limit_messages`
+        self._types: dict[types.Type, types.Type] = {}
+        self._bodies: dict[tuple[str, tuple[types.Type, ...]], ir.Expr] = {}
+        self.unfolding = Unfolding(self, model.defs)
+
+    # types
+
+    def type(self, t: types.Type) -> types.Type:
+        """The finite type that a model-level type has in this instance."""
+        found = self._types.get(t)
+        if found is None:
+            found = self._types[t] = self._type(t)
+        return found
+
+    def _type(self, t: types.Type) -> types.Type:
+        match t:
+            case types.Int(lo, hi, name):
+                low, high = self._number(lo), self._number(hi)
+                if low is not None and high is not None and low > high:
+                    raise BindError(f"the range {types.show(t) if name else ''} {low}..{high} is empty".replace("  ", " "))
+                return types.Int(low, high)
+            case types.Sort(name, _):
+                return self.sorts.get(name) or types.Sort(name, self.sizes[name])
+            case types.Set(e, cap):
+                elem = self.type(e)
+                return trim_capacity(
+                    elem, capacity_for_set(elem, t, self.model.capacities) if cap is None else self.capacity(cap)
+                )
+            case types.BagOf(e, cap):
+                return types.BagOf(self.type(e), self.capacity(cap))
+            case types.Seq(e, cap):
+                return types.Seq(self.type(e), self.capacity(cap))
+            case types.MapOf(k, _):
+                self.check_enumerable(self.type(k), ir.Node())
+        return types.rebuild(t, self.type)
+
+    def _number(self, b: Any) -> int | None:
+        if isinstance(b, OpenSize):
+            return get_capacity(self.model.capacities, b.name)
+        return b if b is None or isinstance(b, int) else int(self.closed(b))
+
+    def capacity(self, b: Any) -> int | None:
+        n = self._number(b)
+        if n is not None and n < 0:
+            raise BindError(f"a capacity of {n}", getattr(b, "span", None))
+        return n
+
+    def check_enumerable(self, t: types.Type, at: ir.Node) -> None:
+        """Raises BindError if the values of a type cannot be enumerated because the spec leaves out one of its sizes."""
+        if has_capacities(t):
+            hint = "say how large they can be: `seq[T, n]`, `set[T, n]`, `0..n`"
+            raise BindError(f"the values of {types.show(t)} have no largest size, so they cannot be listed", at.span, hint)
+
+    # expressions
+
+    def closed(self, e: ir.Expr) -> Value:
+        """The value of an expression that depends on parameters and sizes only."""
+        try:
+            return evaluate(self.expr(e, {}), {})
+        except EvaluationError as f:
+            if f.needs:
+                raise CapacityExceeded(f.needs) from None
+            raise BindError(f"this has no value here: {f.text}", e.span) from None
+
+    def expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
+        """The expression, typed for this instance; `env` types the locals."""
+        out = self._expr(count_quorums(self, e) if self.model.quorums else e, env)
+        if getattr(e, "primed", False):  # prime the reads of the inlined expression, too
+            out = rewrite(out, lambda x: replace(x, primed=True) if isinstance(x, ir.Read | ir.Sent) else x)
+        if out.span is None and e.span is not None:
+            out = replace(out, span=e.span)
+        return out if type(out) in LEAVES else self._fold_constant(out)
+
+    def _expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
+        match e:
+            case ir.Apply():
+                return self._apply(e, env)
+            case ir.Local():
+                return ir.Local(env[e.name], e.name, span=e.span)
+            case ir.Const():
+                return ir.Const(self._literal(e), e.value, span=e.span)
+            case ir.Read():
+                if e.var not in self.vars:
+                    raise hidden_ghost_error(e.var, e)
+                return ir.Read(self.vars[e.var], e.var, e.primed, span=e.span)
+            case ir.If():
+                c = self.expr(e.cond, env)
+                if isinstance(c, ir.Const):
+                    taken, other = (e.then, e.orelse) if c.value else (e.orelse, e.then)
+                    a = self.expr(taken, env)
+                    with self.unfolding.dead_branch(), suppress(TypeMismatch):  # the dead branch may index an empty sequence
+                        return fit(a, join(a.type, self.expr(other, env).type))
+                    return a
+                a, b = self.expr(e.then, env), self.expr(e.orelse, env)
+                if type(a) is ir.Const and (a, b) == (TRUE, FALSE):
+                    return c
+                t = join(a.type, b.type)
+                return ir.If(t, c, fit(a, t), fit(b, t), span=e.span)
+            case ir.Param():
+                return self._constant(self.type(e.type), self.sizes[e.name])
+            case ir.Size():
+                return number(self.sizes[e.sort])
+            case ir.Let():
+                v = self.expr(e.value, env)
+                body = self.expr(e.body, {**env, e.name: v.type})
+                return replace(e, type=body.type, value=v, body=body)
+            case ir.Call():
+                return self._call(e, env)
+            case ir.Fit():
+                return fit(self.expr(e.value, env), self.type(e.type), e.what, e.span)
+            case ir.Quant():
+                d = self._domain(e.domain, env)
+                if _is_untyped_empty(d):
+                    return TRUE if e.kind == "forall" else FALSE
+                body = self.expr(e.body, {**env, e.name: elem(d)})
+                return replace(
+                    e, type=types.BOOL, domain=sized_subsets(d, e.name, premise(body) if e.kind == "forall" else body), body=body
+                )
+            case ir.SetOf():
+                return self._set_of(e, env)
+            case ir.Fold():
+                return self._fold_node(e, env)
+            case ir.Mapping():
+                assert isinstance(e.type, types.MapOf)
+                key = self.type(e.type.key)
+                body = self.expr(e.body, {**env, e.name: key})
+                return replace(e, type=types.MapOf(key, body.type), body=body)
+            case ir.Sent():
+                return self._sent(e, env)
+            case ir.InFlight():
+                return self._in_flight()
+            case ir.Byzantine():
+                return self._byzantine(e)
+            case ir.Enabled():
+                return enabling_condition(self, e, [None if a is None else self.expr(a, env) for a in e.args])
+        raise AssertionError(e)
+
+    def _apply(self, e: ir.Apply, env: dict[str, types.Type]) -> ir.Expr:
+        if e.op == "member" and isinstance(every := e.args[1], ir.Apply) and every.op == "all":
+            x, t = e.args[0], every.attr
+            if _is_variant_test(x.type, t):
+                return ir.Apply(types.BOOL, "fits", (self.expr(x, env),), self.type(t))  # `x in Req` lists no values
+            if has_capacities(self.type(t)):
+                x = self.expr(x, env)  # a size that the spec leaves out does not restrict membership
+                own = x.type.elem if isinstance(x.type, types.Option) and not isinstance(t, types.Option) else x.type
+                return ir.Apply(types.BOOL, "fits", (x,), with_capacities_of(self.type(t), own))
+        args = []
+        for a in e.args:  # a comprehension would be one more frame for each level of nesting
+            args.append(self.expr(a, env))
+        attr = self.type(e.attr) if isinstance(e.attr, types.Type) else e.attr
+        if e.op == "all":
+            self.check_enumerable(attr, e)
+        try:
+            return build(e.op, tuple(args), attr, e.span)
+        except TypeMismatch as why:
+            why.span = why.span or e.span
+            raise
+
+    def _literal(self, e: ir.Const) -> types.Type:
+        """The smallest type of a literal; the elements of an empty collection have the type Unknown."""
+        if isinstance(e.type, types.Int):
+            return types.Int(e.value, e.value)
+        if e.value is None:
+            return types.Option(types.Unknown())
+        empty = EMPTY.get(type(e.value))
+        return empty if empty is not None and not e.value else self.type(e.type)
+
+    def identity(self, v: VarDecl) -> ir.Const:
+        """The value of `param v: S` for a sort S: the first identity that no earlier parameter has.  Raises BindError."""
+        t = self.type(v.cell)
+        if len(v.after) >= types.card(t):
+            raise BindError(f"{types.show(t)} has no identity left for `{v.name}`", v.span, "each such parameter is another one")
+        return ir.Const(t, next(islice(types.values(t), len(v.after), None)))
+
+    def _constant(self, t: types.Type, v: Value) -> ir.Const:
+        return ir.Const(types.Int(v, v) if isinstance(t, types.Int) else t, v)
+
+    def _domain(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
+        d = self.expr(e, env)
+        return ir.Const(EMPTY_SET_TYPE, frozenset()) if isinstance(elem(d), types.Unknown) else d
+
+    def _call(self, e: ir.Call, env: dict[str, types.Type]) -> ir.Expr:
+        d = self.model.defs[e.name]
+        if e.name in self.unfolding.names:
+            return self.unfolding.call(e, d, [self.expr(a, env) for a in e.args])
+        args = [fit(self.expr(a, env), self.type(t), n) for a, (n, t) in zip(e.args, d.params, strict=True)]
+        body = self._body(d, tuple(a.type for a in args))
+        params = list(d.params)
+        for i, (name, t) in enumerate(d.params):
+            if name != "self" and any(binds(later, name) for later in args[i + 1 :]):  # as in f(a, f(b, c))
+                params[i] = fresh_name(ir.base_name(name)), t
+                body = subst(body, {name: ir.Local(args[i].type, params[i][0])})
+        return inline_call(params, args, body, e.span)
+
+    def _body(self, d: Def, given: tuple[types.Type, ...]) -> ir.Expr:
+        """The body of a definition for arguments of these types.  Calls share it, unless it may depend on more: on the depth of a
+        recursion, or on the names of rooms, which equality ignores."""
+        shared = not self.unfolding.names and not any(map(has_capacities, given))
+        found = self._bodies.get((d.name, given)) if shared else None
+        if found is None:
+            found = self.expr(d.body, {n: t for t, (n, _) in zip(given, d.params, strict=True)})
+            if shared and _height(found) <= MAX_SHARED_HEIGHT:
+                self._bodies[d.name, given] = found
+        return found
+
+    def _set_of(self, e: ir.SetOf, env: dict[str, types.Type]) -> ir.Expr:
+        d = self._domain(e.domain, env)
+        if _is_untyped_empty(d):
+            return ir.Const(EMPTY_SET_TYPE, frozenset())
+        inner = {**env, e.name: elem(d)}
+        where, body = self.expr(e.where, inner), self.expr(e.body, inner)
+        d = sized_subsets(d, e.name, where)
+        cap = d.type.cap if isinstance(d.type, types.Set) and d.type.cap is not None else card_of(elem(d))
+        return replace(e, type=result_set_type(body.type, cap), domain=d, where=where, body=body)
+
+    def _fold_node(self, e: ir.Fold, env: dict[str, types.Type]) -> ir.Expr:
+        d = self._domain(e.domain, env)
+        if e.kind in ("union", "concat"):
+            return self._collecting_fold(e, d, env)
+        if _is_untyped_empty(d):
+            return (
+                number(0)
+                if e.kind == "sum"
+                else replace(
+                    e, type=types.Int(0, 0), domain=ir.Const(types.Set(types.Int(0, 0)), frozenset()), where=TRUE, body=number(0)
+                )
+            )
+        inner = {**env, e.name: elem(d)}
+        where, body = self.expr(e.where, inner), self.expr(e.body, inner)
+        d, t = sized_subsets(d, e.name, where), body.type
+        if e.kind == "sum" and isinstance(t, types.Int) and isinstance(t.lo, int) and isinstance(t.hi, int):
+            n = d.type.cap if isinstance(d.type, types.Set) and isinstance(d.type.cap, int) else card_of(elem(d))
+            t = types.Int(min(0, n * t.lo), max(0, n * t.hi))
+        return replace(e, type=t, domain=d, where=where, body=body)
+
+    def _collecting_fold(self, e: ir.Fold, d: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
+        """A fold that makes a set or a sequence."""
+        empty = ir.Const(EMPTY_SET_TYPE, frozenset()) if e.kind == "union" else ir.Const(types.Seq(types.Unknown(), 0), ())
+        if _is_untyped_empty(d):
+            return empty
+        inner = {**env, e.name: elem(d)}
+        where, body = self.expr(e.where, inner), self.expr(e.body, inner)
+        if isinstance(elem(body), types.Unknown):
+            return empty
+        times, each = max_elements(d.type), max_elements(body.type) if e.kind == "union" else body.type.cap  # type: ignore[attr-defined]
+        t = result_set_type(elem(body), times * each) if e.kind == "union" else types.Seq(elem(body), times * each)
+        return replace(e, type=t, domain=d, where=where, body=body)
+
+    def _sent(self, e: ir.Sent, env: dict[str, types.Type]) -> ir.Expr:
+        m = self.messages[e.message]
+
+        def one(a: ir.Expr | None, t: types.Type | None) -> ir.Expr | None:
+            return None if a is None or t is None else self.expr(a, env)
+
+        args = tuple(one(a, t) for a, (_, t) in zip(e.args, m.payload.fields, strict=True))
+        return replace(e, type=types.BOOL, args=args, to=one(e.to, m.to), sender=one(e.sender, m.sender))
+
+    def _fold_constant(self, e: ir.Expr) -> ir.Expr:
+        """Evaluates an expression without free names, if that takes few steps."""
+        inner = parts(e)
+        if type(e) is ir.Apply or not isinstance(e, BINDERS):
+            for p in inner:
+                if type(p) is not ir.Const and not is_all(p):
+                    return e
+        if isinstance(e, ir.Sent) or is_all(e) or (not inner and not isinstance(e, ir.Apply)):
+            return e
+        if not is_closed_term(e) or estimate_work(e) > FOLD_LIMIT:
+            return e
+        try:
+            v = evaluate(e, {})
+        except EvaluationError:
+            return e
+        t = types.Int(v, v) if isinstance(e.type, types.Int) else e.type
+        return ir.Const(t, v, span=e.span)
+
+    def _byzantine(self, e: ir.Byzantine) -> ir.Expr:
+        """The set of Byzantine processes, empty if the instance has no such fault.  For a single process: is it Byzantine?"""
+        process, name = self.model.processes[e.process], f"byzantine {e.process}"
+        t = self.type(process.identities)
+        found: ir.Expr = ir.Read(self.vars[name], name) if name in self.vars else ir.Const(trim_capacity(t, None), frozenset())
+        return found if process.ident is not None else apply("in_set", ir.Const(t, e.process), found)
+
+    def _in_flight(self) -> ir.Expr:
+        """The number of messages in all network variables."""
+        total: ir.Expr = number(0)
+        for name in dict.fromkeys(m.var for m in self.messages.values()):
+            total = apply("add", total, self._message_count(ir.Read(self.vars[name], name)))
+        return total
+
+    def _message_count(self, content: ir.Expr) -> ir.Expr:
+        """The number of messages in a set, bag or queue, or in a map of them."""
+        if not isinstance(content.type, types.MapOf):
+            return apply("len", content)
+        key = ir.Local(content.type.key, fresh_name("p"))
+        inner = self._message_count(apply("index", content, key))
+        assert isinstance(inner.type, types.Int) and isinstance(inner.type.hi, int)
+        most = types.Int(0, types.card(key.type) * inner.type.hi)
+        return ir.Fold(most, "sum", key.name, apply("all", attr=key.type), TRUE, inner)
+
+    # statements
+
+    def block(self, body: tuple[ir.Stmt, ...], env: dict[str, types.Type]) -> tuple[ir.Stmt, ...]:
+        """Statements, typed for this instance."""
+        out: list[ir.Stmt] = []
+        env = dict(env)
+        for s in body:
+            match s:
+                case ir.Require():
+                    out.append(replace(s, cond=self.expr(s.cond, env)))
+                case ir.LetStmt():
+                    v = self.expr(s.value, env)
+                    env[s.name] = v.type
+                    out.append(replace(s, value=v))
+                case ir.Choose():
+                    d = self._domain(s.domain, env)
+                    if _is_untyped_empty(d):
+                        return (*out, ir.Require(FALSE, span=s.span))
+                    env[s.name] = elem(d)
+                    where = self.expr(s.where, env)
+                    out.append(replace(s, type=elem(d), domain=sized_subsets(d, s.name, where), where=where))
+                case ir.Assign():
+                    out.append(self.assign(s, env))
+                case ir.Send():
+                    out.append(self._send(s, env))
+                case ir.IfStmt():
+                    c = self.expr(s.cond, env)
+                    out.append(replace(s, cond=c, then=self.block(s.then, env), orelse=self.block(s.orelse, env)))
+                case ir.ForAll():
+                    d = self._domain(s.domain, env)
+                    if _is_untyped_empty(d):
+                        continue
+                    out.append(replace(s, domain=d, body=self.block(s.body, {**env, s.name: elem(d)})))
+                case _:
+                    raise AssertionError(s)
+        return tuple(out)
+
+    def assign(self, s: ir.Assign, env: dict[str, types.Type]) -> ir.Assign:
+        t = self.vars[s.var]
+        path: list[ir.Expr | str] = []
+        for p in s.path:
+            if isinstance(p, str):
+                assert isinstance(t, types.Record)
+                t = dict(t.fields)[p]
+                path.append(p)
+                continue
+            key = self.expr(p, env)
+            assert isinstance(t, types.MapOf | types.Seq)
+            path.append(fit(key, t.key, "the map's keys") if isinstance(t, types.MapOf) else key)
+            t = t.val if isinstance(t, types.MapOf) else t.elem
+        what = s.value.what if isinstance(s.value, ir.Fit) else s.var
+        return replace(s, path=tuple(path), value=fit(self.expr(s.value, env), t, what, s.span))
+
+    def _send(self, s: ir.Send, env: dict[str, types.Type]) -> ir.Send:
+        m = self.messages[s.message]
+        args = tuple(fit(self.expr(a, env), t, n) for a, (n, t) in zip(s.args, m.payload.fields, strict=True))
+        to = fit(self.expr(s.to, env), m.to, "to") if s.to and m.to else None
+        sender = fit(self.expr(s.sender, env), m.sender, "from") if s.sender and m.sender else None
+        if m.sender and sender is None:  # a single process has no `self`, but its channels have a sender
+            sender = ir.Const(m.sender, next(types.values(m.sender)))
+        return replace(s, args=args, to=to, sender=sender)
+
+
+EMPTY_SET_TYPE = types.Set(types.Unknown())
+EMPTY: dict[type, types.Type] = {
+    tuple: types.Seq(types.Unknown(), 0),
+    frozenset: EMPTY_SET_TYPE,
+    Bag: types.BagOf(types.Unknown(), 0),
+}
+
+
+def _is_untyped_empty(d: ir.Expr) -> bool:
+    """Is it an empty set whose elements have no type?"""
+    return isinstance(elem(d), types.Unknown)
+
+
+def _is_variant_test(t: types.Type, shape: types.Type) -> bool:
+    """Is t a union of records (or an optional one), and `shape` a record or a union?"""
+    several = isinstance(t.elem if isinstance(t, types.Option) else t, types.Union)
+    return several and isinstance(shape, types.Record | types.Union)
+
+
+def _height(e: ir.Expr) -> int:
+    level, height = [e], 0
+    while level and height <= MAX_SHARED_HEIGHT:
+        level, height = [p for x in level for p in parts(x)], height + 1
+    return height
+
+
+def is_all(e: ir.Expr) -> bool:
+    return type(e) is ir.Apply and e.op == "all"
+
+
+def is_closed_term(e: ir.Expr) -> bool:
+    return not free_names(e)
+
+
+def estimate_work(e: ir.Expr) -> int:
+    """The approximate number of steps to evaluate an expression without free names."""
+    match e:
+        case ir.Quant() | ir.Fold() | ir.SetOf():
+            n = (
+                types.card(elem(e.domain))
+                if is_all(e.domain)
+                else len(e.domain.value)
+                if isinstance(e.domain, ir.Const)
+                else FOLD_LIMIT
+            )
+            return n * (1 + sum(estimate_work(p) for p in parts(e)[1:]))
+        case ir.Mapping():
+            return types.card(e.type.key) * (1 + estimate_work(e.body))  # type: ignore[attr-defined]
+        case ir.Apply() if e.op == "all":
+            return types.card(e.attr)
+        case ir.Apply(op="subsets", args=(s,)):
+            return 1 << min(32, len(s.value) if isinstance(s, ir.Const) else types.card(elem_type(s.type)))
+        case ir.Apply(op="range" | "span", type=types.Set(types.Int(int(lo), int(hi)))):
+            return 1 + max(0, hi - lo)
+    return 1 + sum(estimate_work(p) for p in parts(e))
+
+
+def largest_listed_set(e: ir.Expr) -> int:
+    """The size of the largest `range` or type that an expression uses as a set."""
+    match e:
+        case ir.Apply(op="all"):
+            return types.card(e.attr)
+        case ir.Apply(op="range" | "span", type=types.Set(types.Int(int(lo), int(hi)))):
+            return 1 + hi - lo
+    return max((largest_listed_set(p) for p in parts(e)), default=0)

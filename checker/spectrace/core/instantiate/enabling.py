@@ -1,0 +1,223 @@
+"""`enabled A(x)`: whether an action can be taken, as an expression over the state.
+
+The statements of the action are translated in order: a `require` becomes a conjunct, a `choose` an `exists`, and assigned values
+are substituted into later reads.  Statements after the last condition are ignored.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Sequence
+from typing import Any
+
+from spectrace.base.errors import BindError
+from spectrace.base.fast_dataclass import replace
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.build import build, elem, fit
+from spectrace.core.typed.instance import MessageType
+from spectrace.core.typed.model import Action, Model
+from spectrace.core.typed.operators.table import FALSE, TRUE, apply, both, either, fresh_name, number
+from spectrace.core.typed.traversal import assigned_variables, parts, reads, rewrite, statements, subst
+
+State = dict[str, ir.Expr]
+
+
+def enabling_condition(binder: Any, e: ir.Enabled, args: list[ir.Expr | None]) -> ir.Expr:
+    """The condition under which the action can be taken; an argument that is None may be anything."""
+    found: ir.Expr = FALSE
+    for a in reversed(actions_named(binder.model, e)):
+        guard = GuardBuilder(binder, e, a).condition(args)
+        found = guard if found == FALSE else either(guard, found)
+    return found
+
+
+def actions_named(model: Model, e: ir.Enabled) -> list[Action]:
+    """The action of this name, or the handlers of this message."""
+    return [a for a in model.actions if a.process == e.process and e.action == (a.receive.message if a.receive else a.name)]
+
+
+class EnablingTranslator(ABC):
+    """Translates statements into their enabling condition.  Subclasses build the expressions, for an instance or a model."""
+
+    def drawn(self, body: tuple[ir.Stmt, ...], args: Sequence[ir.Expr | None]) -> tuple[ir.Stmt, ...]:
+        """The body with its leading choices, the quorum parameters, fixed to `args` where these are not None."""
+        out = list(body)
+        for i, (choice, arg) in enumerate(zip(body, args, strict=False)):
+            if arg is not None and isinstance(choice, ir.Choose):
+                same = self.same(ir.Local(choice.type, choice.name), arg)
+                out[i] = replace(choice, where=both(choice.where, same))
+        return tuple(out)
+
+    def block(self, body: tuple[ir.Stmt, ...], state: State) -> ir.Expr:
+        """Can the statements be run from this state, in which some variables have new values?"""
+        if not any(isinstance(s, ir.Require | ir.Choose) for s in statements(body)):
+            return TRUE
+        s, rest = body[0], body[1:]
+        match s:
+            case ir.Require():
+                return both(self.now(s.cond, state), self.block(rest, state))
+            case ir.LetStmt():
+                return ir.Let(types.BOOL, s.name, self.now(s.value, state), self.block(rest, state), span=s.span)
+            case ir.Choose():
+                inner = both(self.now(s.where, state), self.block(rest, state))
+                return ir.Quant(types.BOOL, "exists", s.name, self.now(s.domain, state), inner, span=s.span)
+            case ir.Assign():
+                old = state.get(s.var) or self.read(s.var)
+                path = tuple(p if isinstance(p, str) else self.now(p, state) for p in s.path)
+                return self.block(rest, {**state, s.var: self.put(old, path, self.now(s.value, state))})
+            case ir.IfStmt():
+                then, orelse = self.block((*s.then, *rest), state), self.block((*s.orelse, *rest), state)
+                return ir.If(types.BOOL, self.now(s.cond, state), then, orelse, span=s.span)
+        self.unread(s, rest)
+        return self.block(rest, state)
+
+    @abstractmethod
+    def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
+        """a == b"""
+
+    @abstractmethod
+    def read(self, var: str) -> ir.Expr:
+        """A variable before the step."""
+
+    @abstractmethod
+    def put(self, old: ir.Expr, path: tuple[ir.Expr | str, ...], value: ir.Expr) -> ir.Expr:
+        """`old` with the part at `path` replaced by `value`."""
+
+    @abstractmethod
+    def now(self, e: ir.Expr, state: State) -> ir.Expr:
+        """The expression with the values in `state` substituted for their variables."""
+
+    @abstractmethod
+    def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
+        """Raises if a condition in `rest` may depend on what the loop or `send` s changes: such
+        effects are not tracked."""
+
+
+class GuardBuilder(EnablingTranslator):
+    """The condition of one action of an instance."""
+
+    def __init__(self, binder: Any, e: ir.Enabled, action: Action) -> None:
+        self.binder, self.e, self.action = binder, e, action
+
+    def condition(self, args: list[ir.Expr | None]) -> ir.Expr:
+        a, binder = self.action, self.binder
+        params: list[tuple[str, types.Type]] = [(n, binder.type(t)) for n, t in a.params]
+        me: ir.Expr | None = None
+        if a.process:
+            process = binder.model.processes[a.process]
+            t = binder.type(process.identities)
+            me = ir.Const(t, a.process) if process.ident is None else ir.Local(t, "self")
+            params = params if process.ident is None else [("self", t), *params]
+        env, message = dict(params), None
+        if a.receive:
+            message = binder.messages[a.receive.message]
+            env |= dict(zip(a.receive.fields, (t for _, t in message.payload.fields), strict=True))
+            if a.receive.sender and message.sender:
+                env[a.receive.sender] = message.sender
+        found = self.block(self.drawn(binder.block(a.body, env), [] if a.receive else args[len(params) :]), {})
+        for fault in ("stopped", "byzantine"):
+            if me is not None and (faulty := f"{fault} {a.process}") in binder.vars:
+                found = both(apply("not", apply("in_set", me, ir.Read(binder.vars[faulty], faulty))), found)
+        if a.receive and message:
+            found = self.received(message, found, args[len(params) :])
+        for (name, t), arg in reversed(list(zip(params, args, strict=False))):
+            own = ir.Local(t, fresh_name(ir.base_name(name)))
+            found = subst(found, {name: own})
+            if arg is None:
+                found = ir.Quant(types.BOOL, "exists", own.name, apply("all", attr=t), found, span=self.e.span)
+            else:
+                found = ir.Let(types.BOOL, own.name, fit(arg, t, ir.base_name(name)), found, span=self.e.span)
+        return found
+
+    # messages
+
+    def received(self, m: MessageType, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
+        """The condition that a message with the `wanted` fields can be received and satisfies the guard `found`."""
+        receive = self.action.receive
+        assert receive
+        net: ir.Expr = ir.Read(self.binder.vars[m.var], m.var)
+        if isinstance(net.type, types.MapOf):
+            return self._received_from_fifo(m, net, found, wanted)
+        x = ir.Local(elem(net), fresh_name("message"))
+        return ir.Quant(types.BOOL, "exists", x.name, net, self._message(m, x, found, wanted), span=self.e.span)
+
+    def _message(self, m: MessageType, x: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
+        """The condition that x is a message of type m with the `wanted` fields and satisfies the guard `found`."""
+        receive = self.action.receive
+        assert receive
+        r = apply("project", x, attr=m.name) if isinstance(x.type, types.Union) else x
+        names = dict(zip(receive.fields, (f for f, _ in m.payload.fields), strict=True))
+        if receive.sender:
+            names[receive.sender] = "from"
+        found = subst(found, {local: apply("field", r, attr=f) for local, f in names.items()})
+        ident = self.binder.model.processes[self.action.process].ident
+        if m.to is not None and ident is not None:
+            me = ir.Local(self.binder.type(ident), "self")
+            found = both(build("eq", (apply("field", r, attr="to"), me)), found)
+        for w, (f, _) in reversed(list(zip(wanted, m.payload.fields, strict=False))):
+            found = both(build("eq", (apply("field", r, attr=f), w)), found) if w is not None else found
+        return both(apply("is", x, attr=m.name), found) if isinstance(x.type, types.Union) else found
+
+    def _received_from_fifo(self, m: MessageType, net: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
+        """Like `received`, for fifo channels: only the head of a queue can be received."""
+        assert isinstance(net.type, types.MapOf) and isinstance(net.type.val, types.MapOf)
+        sender = ir.Local(net.type.key, fresh_name("from"))
+        to = net.type.val.key
+        me: ir.Expr = ir.Const(to, m.receiver) if m.receiver is not None else ir.Local(to, "self")
+        queue = apply("index", apply("index", net, sender), me)
+        first = apply("index", queue, number(0))
+        is_nonempty = apply("lt", number(0), apply("len", queue))
+        inside = both(is_nonempty, self._message(m, first, found, wanted))
+        return ir.Quant(types.BOOL, "exists", sender.name, apply("all", attr=sender.type), inside, span=self.e.span)
+
+    # statements
+
+    def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
+        return build("eq", (a, b))
+
+    def read(self, var: str) -> ir.Expr:
+        return ir.Read(self.binder.vars[var], var)
+
+    def put(self, old: ir.Expr, path: tuple[ir.Expr | str, ...], value: ir.Expr) -> ir.Expr:
+        if not path:
+            return fit(value, old.type)
+        at, rest = path[0], path[1:]
+        if isinstance(at, str):
+            new = self.put(build("field", (old,), at), rest, value)
+            return fit(build("with_field", (old, new), at), old.type)
+        new = self.put(build("index", (old, at)), rest, value)
+        return fit(build("with_index", (old, at, new)), old.type)
+
+    def now(self, e: ir.Expr, state: State) -> ir.Expr:
+        return rewrite(e, lambda x: state.get(x.var, x) if isinstance(x, ir.Read) and not x.primed else x) if state else e
+
+    def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
+        sent = {x.message for x in statements((s,)) if isinstance(x, ir.Send)}
+        written = assigned_variables((s,)) | {self.binder.messages[m].var for m in sent}
+        later = list(statements(rest))
+        while not isinstance(later[-1], ir.Require | ir.Choose):
+            later.pop()
+        for x in later:
+            if not any(reads(e) & written or tested_messages(e) & sent for e in _operands(x)):
+                continue
+            if isinstance(x, ir.Assign):  # its new value is not known either
+                written.add(x.var)
+            elif not isinstance(x, ir.ForAll | ir.Send):  # `block` calls `unread` for these, too
+                what = "a `for`" if isinstance(s, ir.ForAll) else "a `send`"
+                name = ir.base_name(self.action.name)
+                why = f"whether `{name}` is enabled cannot be told: {what} in it changes what this needs"
+                raise BindError(why, x.span, "conditions before that")
+
+
+def _operands(s: ir.Stmt) -> list[ir.Expr]:
+    """The expressions of a statement, including the indices of an assignment."""
+    values = [*vars(s).values(), *(s.path if isinstance(s, ir.Assign) else ())]
+    return [x for x in values if isinstance(x, ir.Expr)]
+
+
+def tested_messages(e: ir.Expr) -> set[str]:
+    """The messages that an expression tests with `sent`."""
+    return ({e.message} if isinstance(e, ir.Sent) else set()).union(*map(tested_messages, parts(e)))
+
+
+__all__ = ["EnablingTranslator", "actions_named", "enabling_condition"]

@@ -1,0 +1,146 @@
+"""The sizes of an instance: a value for every sort and parameter, from its declaration and from overrides."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from spectrace.base.errors import AssumptionFails, BindError
+from spectrace.base.source import Span
+from spectrace.core.instantiate.binder import Binder
+from spectrace.core.instantiate.quorums import least_quorum_size
+from spectrace.core.semantics.interpreter import render
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.model import InstanceDecl, Model
+from spectrace.core.typed.values import Value
+
+
+def find_declaration(model: Model, name: str | None) -> InstanceDecl:
+    """The declaration of an instance; without a name the first.  Raises BindError."""
+    if name is None or (name == "default" and not model.instances):  # a spec without instances has this one
+        return next(iter(model.instances.values()), InstanceDecl("default"))
+    if name not in model.instances:
+        import difflib  # slow to import
+
+        near = difflib.get_close_matches(name, model.instances, 1)
+        have = ", ".join(model.instances) or "none"
+        raise BindError(
+            f"no instance `{name}` in {model.source.name}", hint=f"did you mean `{near[0]}`?" if near else f"it has: {have}"
+        )
+    return model.instances[name]
+
+
+def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> dict[str, Value]:
+    """The value of every sort and parameter.  Raises BindError."""
+    sizes: dict[str, Value] = {}
+    overrides = {n: v for n, v in overrides.items() if n not in removed_sizes(model)}
+    for n in overrides:
+        if n not in model.sorts and n not in model.params:
+            raise BindError(
+                f"`{n}` is no sort or parameter of {model.name}", hint=f"it has: {', '.join([*model.sorts, *model.params])}"
+            )
+    given: dict[str, ir.Expr] = {n: p.default for n, p in model.params.items() if p.default is not None}
+    given |= decl.sizes
+    for n in model.sorts:
+        if n not in given and n not in overrides and n in decl.names:
+            sizes[n] = len(decl.names[n])
+    for n, v in overrides.items():
+        sizes[n] = v
+    pending = {n: e for n, e in given.items() if n not in sizes}
+    while pending:  # a size may depend on other sizes
+        ready = {n: e for n, e in pending.items() if used_sizes(e) <= sizes.keys()}
+        if not ready:
+            raise BindError(
+                f"the sizes {', '.join(pending)} depend on one another or on one that is open", next(iter(pending.values())).span
+            )
+        for n, e in ready.items():
+            sizes[n] = Binder(model, sizes).closed(e)
+            del pending[n]
+    for n in (*model.sorts, *model.params):
+        if n not in sizes:
+            raise BindError(
+                f"`{n}` has no value in instance {decl.name}", decl.span, hint=f"give it one: `{n} = 3`, or `-D {n}=3`"
+            )
+        _check_size(model, n, sizes[n], None if n in overrides else decl.sizes.get(n))
+    return sizes
+
+
+# Former parameters of shipped specs, for sizes that the checker now finds itself.  They are still accepted, and ignored.
+REMOVED_PARAMS = {
+    "epaxos_instances": ("under_way",),
+    "kafka_replication": ("asks",),
+    "pacifica": ("under_way",),
+    "raft": ("requests", "votes", "appends", "replies"),
+    "raft_membership": ("requests", "votes", "replies"),
+    "raft_prevote": ("requests", "votes", "replies"),
+    "raft_snapshot": ("requests", "votes", "appends", "replies", "snapshots"),
+    "viewstamped_replication": ("under_way",),
+    "zab": ("channel",),
+    "zookeeper": ("max_notes", "channel"),
+}
+
+
+def removed_sizes(model: Model) -> tuple[str, ...]:
+    """The names of sizes that a spec no longer has."""
+    return tuple(n for n in REMOVED_PARAMS.get(model.name, ()) if n not in model.params)
+
+
+def used_sizes(e: Any) -> set[str]:
+    """The parameters and sorts that a closed expression depends on."""
+    if isinstance(e, ir.Param):
+        return {e.name}
+    if isinstance(e, ir.Size):
+        return {e.sort}
+    if isinstance(e, ir.Node | types.Type):
+        return set().union(*(used_sizes(getattr(e, f)) for f in e.__dataclass_fields__ if f != "span"), set())
+    if isinstance(e, tuple):
+        return set().union(*(used_sizes(x) for x in e), set())
+    return set()
+
+
+def _check_size(model: Model, name: str, v: Value, given: ir.Expr | None) -> None:
+    span = given.span if given else None
+    if name in model.sorts:
+        if type(v) is not int or v < 1:
+            raise BindError(f"the sort {name} needs at least 1 identity, not {render(v)}", span)
+        return
+    t = model.params[name].type
+    ok = {types.Int: type(v) is int, types.Bool: type(v) is bool}.get(type(t), isinstance(v, str))
+    if isinstance(t, types.Enum):
+        ok = v in t.members
+    if not ok:
+        raise BindError(f"{name} is of type {types.show(t)}, and {render(v)} is not", span)
+    if isinstance(t, types.Int) and isinstance(t.lo, int) and isinstance(t.hi, int) and not t.lo <= v <= t.hi:
+        raise BindError(f"{name} must lie in {t.lo}..{t.hi}, and {v} does not", span)
+
+
+def check_assumptions(b: Binder) -> None:
+    """Raises AssumptionFails."""
+    for a in b.model.assumes:
+        if not b.closed(a.expr):
+            raise AssumptionFails(f"the assumption does not hold here: {a.text}", a.span)
+    for q in b.model.quorums.values():
+        for other in q.meets:
+            _check_meeting(b, q.name, other, q.span)
+
+
+def _all_quorums(b: Binder, name: str) -> list[frozenset[Value]]:
+    quorums = b.closed(ir.Call(b.model.defs[name].body.type, name))
+    return sorted(quorums, key=lambda s: (len(s), sorted(s)))
+
+
+def _smallest_quorums(b: Binder, one: str, other: str) -> list[list[frozenset[Value]]] | None:
+    """Of two counted families, one smallest quorum each that overlap as little as possible."""
+    first_size = least_quorum_size(b, one)
+    second_size = least_quorum_size(b, other)
+    if first_size is None or second_size is None:
+        return None
+    identities = list(types.values(b.type(types.Sort(b.model.quorums[one].sort))))
+    return [[frozenset(identities[:first_size])], [frozenset(identities[::-1][:second_size])]]
+
+
+def _check_meeting(b: Binder, one: str, other: str, span: Span | None) -> None:
+    sets = _smallest_quorums(b, one, other) or [_all_quorums(b, one), _all_quorums(b, other)]
+    for x in sets[0]:
+        for y in sets[1]:
+            if not x & y:
+                raise AssumptionFails(f"quorums are claimed to meet, but {one} {render(x)} and {other} {render(y)} do not", span)

@@ -1,0 +1,297 @@
+"""Finds short counterexamples to temporal properties: a lasso, which is a path to a state and a fair cycle from there.
+
+The state graph is given as a function: `steps(state)` yields the steps to other states, each with its target (None: outside the
+graph) and the fairness conditions (liveness.py) that it meets.
+
+Finding a shortest fair cycle is NP-hard.  So a greedy search gives a first lasso, and an exhaustive one then looks for a shorter
+one.  If that ends within MAX_EXHAUSTIVE_STEPS, the result is a shortest lasso."""
+
+from __future__ import annotations
+
+import heapq
+from collections import deque
+from collections.abc import Callable, Collection, Iterable, Iterator
+from dataclasses import dataclass
+from itertools import islice, pairwise, tee
+from operator import eq
+from typing import NamedTuple
+
+from spectrace.core.semantics.liveness import FairnessCondition
+
+MAX_GREEDY_STEMS = 300  # the most stems for which the greedy search finds a cycle
+MAX_GREEDY_STEPS = 50_000  # the greedy search tries no further stem after this many steps
+MAX_EXHAUSTIVE_STEPS = 100_000  # the exhaustive search gives up after this many steps
+
+Steps = Callable[[int], Iterable[tuple[int | None, frozenset[FairnessCondition]]]]
+Walk = list[tuple[int, frozenset[FairnessCondition]]]  # the states of a path, each with the conditions that the step to it meets
+
+
+@dataclass
+class Lasso:
+    """`stem`: the states from an initial one to the start of the cycle.  `cycle`: the path back to that state; empty if nothing
+    more happens.  `fair`: why each fairness condition holds: ("taken", i) if step i of the cycle meets it, ("impossible", i) if
+    no such step is enabled in state i of the cycle."""
+
+    stem: list[int]
+    cycle: Walk
+    fair: dict[FairnessCondition, tuple[str, int]]
+
+    @property
+    def length(self) -> int:
+        """The number of steps."""
+        return len(self.stem) - 1 + len(self.cycle)
+
+
+class CycleProgress(NamedTuple):
+    """A path from the start of a cycle: its last state, and what it still lacks to be a counterexample."""
+
+    state: int
+    lacks_visit: bool
+    lacks_begin: bool
+    owed: frozenset[FairnessCondition]  # not taken, and enabled in all states (weak) or in some state (strong)
+    taken: frozenset[FairnessCondition]  # only the strong ones: a weak one is never owed again
+
+    @property
+    def is_complete(self) -> bool:
+        return not (self.lacks_visit or self.lacks_begin or self.owed)
+
+
+def shortest_paths(
+    start: Iterable[int], steps: Callable[[int], Iterable[int]], goal: Callable[[int], bool]
+) -> Iterator[list[int]]:
+    """A shortest path from `start` to each goal, the nearest goal first."""
+    before: dict[int, int | None] = dict.fromkeys(start)
+    todo = deque(before)
+    while todo:
+        at = todo.popleft()
+        if goal(at):
+            path: list[int] = []
+            here: int | None = at
+            while here is not None:
+                path.append(here)
+                here = before[here]
+            yield path[::-1]
+        for target in steps(at):
+            if target not in before:
+                before[target] = at
+                todo.append(target)
+
+
+def find_stems(
+    initial: Iterable[int], begins: Collection[int], stays: Collection[int], ends: Collection[int], steps: Steps
+) -> Iterator[list[int]]:
+    """Shortest paths to each of `ends` that visit a state of `begins` and from there on stay in `stays`."""
+
+    def phases(node: int) -> Iterable[int]:  # state n is node 2n before the visit to `begins`, and node 2n + 1 after it
+        n, begun = divmod(node, 2)
+        if not begun and n in begins and n in stays:
+            yield 2 * n + 1
+        for target, _ in steps(n):
+            if target is not None and (not begun or target in stays):
+                yield 2 * target + begun
+
+    for path in shortest_paths((2 * n for n in initial), phases, lambda node: node % 2 == 1 and node // 2 in ends):
+        states = [node // 2 for node in path]
+        yield [n for i, n in enumerate(states) if i == 0 or n != states[i - 1]]
+
+
+def find_shortest_lasso(
+    stems: Iterable[list[int]],
+    cycle: Callable[[int], CycleSearch],
+    early_stems: Iterable[list[int]] = (),
+    begins: Callable[[int], bool] | None = None,
+) -> Lasso | None:
+    """The shortest lasso that the searches find; None if there are no stems.  `cycle` gives the search for a cycle from the last
+    state of a stem.  `early_stems`: paths after which the counterexample has yet to begin, so that their cycle needs a state for
+    which `begins` is true.  Both kinds of stems are sorted by length."""
+    greedy_stems, stems = tee(stems)
+    best = _least_greedy(greedy_stems, cycle)
+    if best is None:
+        return None
+    begun = ((stem, None) for stem in stems)
+    early = ((stem, begins) for stem in early_stems)
+    steps_left = MAX_EXHAUSTIVE_STEPS
+    for stem, required in heapq.merge(begun, early, key=lambda pair: len(pair[0])):
+        max_cycle_length = best.length - len(stem)
+        if max_cycle_length < 0 or steps_left <= 0:
+            break
+        search = cycle(stem[-1])
+        if search.find_shortest(max_cycle_length, steps_left, required):
+            best = Lasso(stem, search.path, search.fair())
+        steps_left -= len(stem) + search.steps_examined
+    return best
+
+
+def _least_greedy(stems: Iterable[list[int]], cycle: Callable[[int], CycleSearch]) -> Lasso | None:
+    best: Lasso | None = None
+    steps_examined = 0
+    for stem in islice(stems, MAX_GREEDY_STEMS):
+        if best and (steps_examined > MAX_GREEDY_STEPS or len(stem) > best.length):
+            break
+        search = cycle(stem[-1])
+        search.find_greedily()
+        steps_examined += search.steps_examined
+        lasso = Lasso(stem, search.path, search.fair())
+        if best is None or lasso.length < best.length:
+            best = lasso
+    return best
+
+
+def _path_to(last: CycleProgress, before: dict[CycleProgress, tuple[CycleProgress, frozenset[FairnessCondition]]]) -> Walk:
+    path: Walk = []
+    while last in before:
+        previous, conditions = before[last]
+        path.append((last.state, conditions))
+        last = previous
+    return path[::-1]
+
+
+class CycleSearch:
+    """Finds a fair cycle within a set of states that a fair behaviour can visit infinitely often.
+
+    `inside`: is a state in that set?  `visits`: the cycle must have a state for which this is true.  `targets`: the successors of
+    a state, if they are cheaper to compute than `steps`.  `same`: do two numbers denote the same state?
+    """
+
+    def __init__(
+        self,
+        start: int,
+        inside: Callable[[int], bool],
+        visits: Callable[[int], bool],
+        steps: Steps,
+        targets: Callable[[int], Iterable[int]] | None = None,
+        same: Callable[[int, int], bool] = eq,
+    ) -> None:
+        self.inside, self.visits, self.steps, self.same = inside, visits, steps, same
+        self.targets = targets or (lambda n: (target for target, _ in steps(n) if target is not None))
+        self.start, self.path, self.steps_examined = start, list[tuple[int, frozenset[FairnessCondition]]](), 0
+        self._enabled: dict[int, frozenset[FairnessCondition]] = {}
+
+    def find_shortest(self, max_length: int, max_steps: int, begins: Callable[[int], bool] | None = None) -> bool:
+        """Sets `path` to a shortest fair cycle.  False if none has at most `max_length` steps, or if the search examined
+        `max_steps` steps.  `begins`: the cycle must have a state for which this is true, too."""
+        lacks_begin = begins is not None and not begins(self.start)
+        first = CycleProgress(self.start, not self.visits(self.start), lacks_begin, self._possible(self.start), frozenset())
+        if first.is_complete:
+            return True
+        before: dict[CycleProgress, tuple[CycleProgress, frozenset[FairnessCondition]]] = {}
+        level = [first]
+        for _ in range(max_length):
+            following = []
+            for here in level:
+                if self.steps_examined > max_steps:
+                    return False
+                for there, conditions in self._advance(here, begins):
+                    if there == first or there in before:
+                        continue
+                    before[there] = here, conditions
+                    if there.is_complete and self.same(there.state, self.start):
+                        self.path = _path_to(there, before)
+                        return True
+                    following.append(there)
+            level = following
+        return False
+
+    def _advance(
+        self, here: CycleProgress, begins: Callable[[int], bool] | None
+    ) -> Iterator[tuple[CycleProgress, frozenset[FairnessCondition]]]:
+        """The progress after each step that stays inside, with the conditions that the step meets."""
+        for target, conditions in self.steps(here.state):
+            self.steps_examined += 1
+            if target is None or not self.inside(target):
+                continue
+            if target not in self._enabled:  # finding the steps of a new state is the main cost
+                self.steps_examined += sum(1 for _ in self.steps(target))
+            enabled = self._possible(target)
+            taken = here.taken | {p for p in conditions if p.strong}
+            owed = {p for p in here.owed - conditions if p.strong or p in enabled}
+            owed |= {p for p in enabled if p.strong and p not in taken}
+            lacks_visit = here.lacks_visit and not self.visits(target)
+            lacks_begin = here.lacks_begin and begins is not None and not begins(target)
+            yield CycleProgress(target, lacks_visit, lacks_begin, frozenset(owed), taken), conditions
+
+    def find_greedily(self) -> None:
+        """Sets `path` to a fair cycle that always goes to the nearest step that it still needs."""
+        while missing := self._missing():
+            self._extend(missing)
+            if not self._missing():
+                self._close()
+
+    @property
+    def states(self) -> list[int]:
+        return [self.start, *(n for n, _ in self.path)]
+
+    def _possible(self, n: int) -> frozenset[FairnessCondition]:
+        if n not in self._enabled:
+            self._enabled[n] = frozenset(p for _, conditions in self.steps(n) for p in conditions)
+        return self._enabled[n]
+
+    def _missing(self) -> list[Callable[[int, frozenset[FairnessCondition], int], bool]]:
+        """The requirements that the path does not meet yet, each as a test: does a step (from, conditions, to) meet it?"""
+        states = self.states
+        wanted: list[Callable[[int, frozenset[FairnessCondition], int], bool]] = []
+        if not any(map(self.visits, states)):
+            wanted.append(lambda _, __, to: self.visits(to))
+        taken = frozenset(p for _, conditions in self.path for p in conditions)
+        possible = [self._possible(n) for n in states]
+        for p in sorted(frozenset().union(*possible) - taken, key=lambda p: p.order):
+            if p.strong:
+                wanted.append(lambda _, conditions, __, p=p: p in conditions)  # type: ignore[misc]
+            elif all(p in found for found in possible):
+                wanted.append(lambda _, conditions, to, p=p: p in conditions or p not in self._possible(to))  # type: ignore[misc]
+        return wanted
+
+    def _extend(self, missing: list[Callable[[int, frozenset[FairnessCondition], int], bool]]) -> None:
+        """Extends the path to the nearest step that meets a requirement; of several, the one that meets most."""
+        here = self.states[-1]
+        before: dict[int, tuple[int, frozenset[FairnessCondition]] | None] = {here: None}
+        level, best = [here], (0, here, here, frozenset[FairnessCondition]())
+        while level and not best[0]:
+            following = []
+            for n in level:
+                for target, conditions in self.steps(n):
+                    self.steps_examined += 1
+                    if target is None or not self.inside(target):
+                        continue
+                    met = sum(test(n, conditions, target) for test in missing)
+                    if met > best[0]:
+                        best = met, n, target, conditions
+                    if target not in before:
+                        before[target] = n, conditions
+                        following.append(target)
+            level = following
+        met, n, target, conditions = best
+        assert met, "no fair behaviour stays in this set of states"
+        self._append_path(before, n)
+        self.path.append((target, conditions))
+
+    def _append_path(self, before: dict[int, tuple[int, frozenset[FairnessCondition]] | None], to: int) -> None:
+        path: Walk = []
+        while (last := before[to]) is not None:
+            path.append((to, last[1]))
+            to = last[0]
+        self.path += path[::-1]
+
+    def _close(self) -> None:
+        """Extends the path to the start of the cycle."""
+        back = next(shortest_paths([self.states[-1]], self._targets_inside, lambda n: self.same(n, self.start)))
+        for n, to in pairwise(back):
+            self.path.append((to, next(conditions for target, conditions in self.steps(n) if target == to)))
+
+    def _targets_inside(self, n: int) -> Iterator[int]:
+        for target in self.targets(n):
+            self.steps_examined += 1
+            if self.inside(target):
+                yield target
+
+    def fair(self) -> dict[FairnessCondition, tuple[str, int]]:
+        """Why each fairness condition holds, see Lasso."""
+        states = self.states
+        found: dict[FairnessCondition, tuple[str, int]] = {}
+        for p in sorted(frozenset().union(*map(self._possible, states)), key=lambda p: p.order):
+            step = next((i for i, (_, conditions) in enumerate(self.path) if p in conditions), None)
+            if step is not None:
+                found[p] = "taken", step
+            else:
+                found[p] = "impossible", next(i for i, n in enumerate(states) if p not in self._possible(n))
+        return found

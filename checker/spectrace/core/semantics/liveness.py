@@ -1,0 +1,240 @@
+"""The reference semantics of temporal properties and fairness, in plain Python over the state graph.
+
+Behaviours are infinite: if nothing more happens, the last state is repeated.  A behaviour is fair if it meets all fairness
+conditions.  A weakly fair step is taken infinitely often if it is eventually always enabled, a strongly fair one if it is enabled
+infinitely often.  Stuttering steps are ignored.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import field
+
+from spectrace.base.fast_dataclass import dataclass
+from spectrace.core.semantics.bounds import is_within_bound
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationScope, State, evaluate, successors
+from spectrace.core.typed.instance import Instance, Transition
+from spectrace.core.typed.model import Temporal
+from spectrace.core.typed.values import Value
+
+Env = dict[str, Value]
+
+
+@dataclass(frozen=True)
+class FairnessCondition:
+    """A fairness condition on an action with certain parameters.  `given`: the process, the parameters and the message (in a fifo
+    network: its sender); None: the condition is on all of them together."""
+
+    action: str
+    process: str | None
+    strong: bool
+    given: tuple[Value, ...] | None
+
+    @property
+    def order(self) -> tuple[str, str, str]:
+        return self.process or "", self.action, repr(self.given)
+
+
+def conditions_met(instance: Instance, a: Transition, step: ActionOutcome) -> frozenset[FairnessCondition]:
+    """The fairness conditions that this step satisfies."""
+    if not a.fair:
+        return frozenset()
+    given = tuple(value for _, value in step.choices[: len(a.params) + a.drawn])
+    if step.received is not None:
+        given += (step.received.values[-1] if instance.network == "fifo" else step.received,)
+    return frozenset(FairnessCondition(a.name, a.process, f.strong, None if f.joint else given) for f in a.fair)
+
+
+@dataclass
+class ReferenceGraph:
+    """The reachable states, and for each its steps to other states: the target (None: outside the bound), the fairness
+    conditions that the step meets, and whether it is a step of the protocol and not a fault."""
+
+    states: list[State] = field(default_factory=list)
+    initial: list[int] = field(default_factory=list)
+    steps: list[list[tuple[int | None, frozenset[FairnessCondition], bool]]] = field(default_factory=list)
+
+    def possible(self, at: int) -> frozenset[FairnessCondition]:
+        """The fairness conditions for which a step is enabled in a state."""
+        return frozenset(p for _, conditions, _ in self.steps[at] for p in conditions)
+
+
+def build_graph(instance: Instance) -> ReferenceGraph:
+    """The state graph of an instance."""
+    found = ReferenceGraph()
+    for _ in expand_graph(instance, found, initial_states(instance)):
+        pass
+    return found
+
+
+def expand_graph(instance: Instance, found: ReferenceGraph, initial: Iterable[State]) -> Iterator[int]:
+    """Fills a graph that has no steps yet, starting with the states that it has.  Yields the number of
+    each state once its steps are known."""
+    number = {frozenset(s.items()): at for at, s in enumerate(found.states)}
+
+    def inside(s: State) -> bool:
+        return is_within_bound(instance, s)
+
+    def add(s: State) -> int:
+        at = number.setdefault(frozenset(s.items()), len(found.states))
+        if at == len(found.states):
+            found.states.append(s)
+        return at
+
+    found.initial = list(dict.fromkeys(add(s) for s in initial if inside(s)))
+    for state in found.states:  # `add` appends to this list
+        steps = [(a, o) for a in instance.actions for o in successors(instance, a, state) if o.state is not None]
+        found.steps.append(
+            [
+                (add(o.state) if inside(o.state) else None, conditions_met(instance, a, o), a.kind in ("action", "handler"))
+                for a, o in steps
+                if o.state is not None and o.state != state
+            ]
+        )
+        yield len(found.steps) - 1
+
+
+# ── temporal properties ──────────────────────────────────────────────────────────────────────────────────────────────
+
+
+def quantifier_cases(t: Temporal) -> Iterator[Env]:
+    """All combinations of values of the outer `forall`."""
+
+    def from_(n: int, env: Env) -> Iterator[Env]:
+        if n == len(t.binders):
+            yield env
+            return
+        name, domain = t.binders[n]
+        for value in sorted(evaluate(domain, env), key=repr):
+            yield from from_(n + 1, {**env, name: value})
+
+    yield from from_(0, {})
+
+
+@dataclass(frozen=True)
+class LassoShape:
+    """The form of a counterexample: from a state with `begins` on, `stays` is true in all states, and `visits` infinitely often.
+    Each is a function of the truth values of both parts of the property.  `initially`: it must begin in an initial state."""
+
+    begins: Callable[[bool, bool], bool]
+    stays: Callable[[bool, bool], bool]
+    visits: Callable[[bool, bool], bool]
+    initially: bool = False
+
+    @property
+    def may_begin_in_cycle(self) -> bool:
+        """Can a counterexample reach its cycle before it has begun?"""
+        return not self.initially and self.begins is not always
+
+
+def always(_: bool, __: bool) -> bool:
+    return True
+
+
+SHAPES = {
+    "eventually": LassoShape(lambda p, _: not p, lambda p, _: not p, always, initially=True),
+    "always eventually": LassoShape(always, lambda p, _: not p, always),
+    "eventually always": LassoShape(always, always, lambda p, _: not p),
+    "leads_to": LassoShape(lambda p, q: p and not q, lambda _, q: not q, always),
+    "leads_to always": LassoShape(lambda p, _: p, always, lambda _, q: not q),
+}
+
+
+# ── fair cycles ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+
+def reachable_from(start: Iterable[int], following: Callable[[int], Iterable[int]]) -> set[int]:
+    """All nodes that can be reached from `start`."""
+    found = set(start)
+    todo = list(found)
+    while todo:
+        new = set(following(todo.pop())) - found
+        found |= new
+        todo += new
+    return found
+
+
+def strong_components(nodes: set[int], graph: ReferenceGraph) -> Iterator[set[int]]:
+    """The strongly connected components of the subgraph with these nodes (Kosaraju's algorithm)."""
+    before: dict[int, set[int]] = {n: set() for n in nodes}
+    after: dict[int, set[int]] = {n: {t for t, _, _ in graph.steps[n] if t in nodes and t is not None} for n in nodes}
+    for n in nodes:
+        for t in after[n]:
+            before[t].add(n)
+    remaining = set(nodes)
+    for n in reversed(_postorder(after)):
+        if n in remaining:
+            part = reachable_from([n], lambda m: before[m] & remaining)
+            remaining.difference_update(part)
+            yield part
+
+
+def _postorder(after: dict[int, set[int]]) -> list[int]:
+    """The nodes in the order in which a depth-first search finishes them."""
+    finished: list[int] = []
+    seen: set[int] = set()
+    todo = [(n, False) for n in after]
+    while todo:
+        n, is_finished = todo.pop()
+        if is_finished:
+            finished.append(n)
+        elif n not in seen:
+            seen.add(n)
+            todo.append((n, True))
+            todo += [(target, False) for target in after[n]]
+    return finished
+
+
+def fair_components(nodes: set[int], graph: ReferenceGraph, visits: set[int]) -> Iterator[set[int]]:
+    """Sets of states within `nodes` that a fair behaviour can visit infinitely often, each with a state of `visits`."""
+    todo = [nodes]
+    while todo:
+        for part in strong_components(todo.pop(), graph):
+            if not part & visits:
+                continue
+            possible = [graph.possible(n) for n in part]
+            taken = {p for n in part for t, conditions, _ in graph.steps[n] if t in part for p in conditions}
+            never_taken = {p for found in possible for p in found if p.strong} - taken
+            if {p for p in frozenset.intersection(*possible) if not p.strong} - taken:
+                continue  # no behaviour that stays in this component is fair
+            if never_taken:  # a fair behaviour can only visit states in which these are not enabled
+                todo.append({n for n, found in zip(part, possible, strict=True) if not found & never_taken})
+            else:
+                yield part
+
+
+def find_violation(
+    instance: Instance, g: ReferenceGraph, t: Temporal, env: Env
+) -> tuple[set[int], set[int], set[int], list[set[int]]] | None:
+    """The counterexamples to a property for one combination of values: the states in which they can begin, those in which they
+    stay, those that they visit infinitely often, and the possible sets of states that they repeat.  None if the property
+    holds."""
+
+    def truth(e: object, s: State) -> bool:
+        return e is not None and bool(evaluate(e, env, EvaluationScope(instance, s)))  # type: ignore[arg-type]
+
+    both = [(truth(t.first, s), truth(t.then, s)) for s in g.states]
+    shape = SHAPES[t.kind]
+    begins = {n for n in (g.initial if shape.initially else range(len(both))) if shape.begins(*both[n])}
+    stays = {n for n, now in enumerate(both) if shape.stays(*now)}
+    ahead = reachable_from(begins & stays, lambda n: {x for x, _, _ in g.steps[n] if x in stays and x is not None})
+    visits = {n for n, now in enumerate(both) if shape.visits(*now)}
+    found = list(fair_components(ahead, g, visits))
+    return (begins, stays, visits, found) if found else None
+
+
+def find_unrecoverable_states(instance: Instance, g: ReferenceGraph, t: Temporal) -> list[int]:
+    """The states from which the protocol cannot reach a state in which a `recoverable` property is true.
+    The way may lead through a cut step, so a state that can reach one is not lost."""
+    back: list[set[int]] = [set() for _ in g.states]
+    leaving: list[int] = []
+    for n, steps in enumerate(g.steps):
+        for target, _, own in steps:
+            if own and target is not None:
+                back[target].add(n)
+            elif own:
+                leaving.append(n)
+    good = [n for n, s in enumerate(g.states) if evaluate(t.first, {}, EvaluationScope(instance, s))]
+    can_recover = reachable_from(good + leaving, lambda n: back[n])
+    return [n for n in range(len(g.states)) if n not in can_recover]

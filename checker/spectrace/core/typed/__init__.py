@@ -1,0 +1,1 @@
+"""The typed core: types, values, expressions, models and instances."""

@@ -1,0 +1,15 @@
+"""The operator table: one row for each operator of the language.  See table.py."""
+
+from __future__ import annotations
+
+from spectrace.core.typed.operators import collections, integers, logic, products, sets
+from spectrace.core.typed.operators.table import TABLE, OperatorRow, Undefined
+from spectrace.core.typed.subtyping import TypeMismatch
+
+TABLE.update({row.name: row for rows in (logic, integers, sets, products, collections) for row in rows.ROWS})
+CALLS: dict[str, list[OperatorRow]] = {  # by the name in a spec; min and max have a row for one argument and one for two
+    name: [row for row in TABLE.values() if row.called == name]
+    for name in dict.fromkeys(r.called for r in TABLE.values() if r.call)
+}
+
+__all__ = ["CALLS", "TABLE", "OperatorRow", "TypeMismatch", "Undefined"]

@@ -1,0 +1,143 @@
+"""The rows of the operator table.  Each file beside this one has the rows for one group of types.
+
+A row defines one operator: its name in specs, its documentation, its type rule, the condition under which it is defined, and its
+`meaning` in plain Python.  A primitive operator also has `native` and `smt`, which generate code for the engines; a derived
+operator has `expand`, an expression of other operators.  Tests compare `meaning` with the others.  An engine or export without a
+rule of its own for a derived operator uses `expand`.
+
+`native` gets the code generator and the machine values of the arguments, `smt` gets solver terms.  They may assume that the
+operator is defined: `lower` has put a Check before it.
+"""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable
+from typing import Any
+
+from spectrace.base.fast_dataclass import dataclass
+from spectrace.core.typed import types
+from spectrace.core.typed.ir import Apply, Const, Expr, If, Let, Local, Read
+from spectrace.core.typed.subtyping import TypeMismatch
+
+Args = tuple[types.Type, ...]
+
+
+class Undefined(Exception):
+    """A partial operator is not defined for these arguments: a spec fault."""
+
+
+@dataclass(frozen=True)
+class OperatorRow:
+    """One operator.  `type(argument types, attr)` gives the type of the result, or raises TypeMismatch.  `meaning(node, *values)`
+    gives the result: `node` is the Apply, `values` are the arguments.  `defined(node)` builds the condition under which there is
+    one, and `fault` is the message where that is false."""
+
+    name: str
+    doc: str
+    type: Callable[[Args, Any], types.Type]
+    meaning: Callable[..., Any]
+    native: Callable[..., Any] | None = None
+    smt: Callable[..., Any] | None = None
+    expand: Callable[[Apply], Expr] | None = None
+    defined: Callable[[Apply], Expr] | None = None  # the node's args are each a Local, Const or Read; None: always defined
+    fault: str = ""
+    call: str = ""  # "count(b, x)", if it is called like a function
+    share: Callable[[Args], Args] | None = None  # the types to convert the arguments to, if they need a common type
+
+    @property
+    def primitive(self) -> bool:
+        return self.expand is None
+
+    @property
+    def reference(self) -> str:
+        """Its syntax and documentation."""
+        return f"`{self.call}`: {self.doc}" if self.call else self.doc
+
+    @property
+    def called(self) -> str:
+        return self.call.partition("(")[0]
+
+    @property
+    def params(self) -> list[str]:
+        return self.call.partition("(")[2].rstrip(")").split(", ")
+
+
+TABLE: dict[str, OperatorRow] = {}  # all rows by name; `operators/__init__.py` fills it
+
+
+# ── helpers for rows ─────────────────────────────────────────────────────────────────────────────────────────────────
+
+TRUE, FALSE = Const(types.BOOL, True), Const(types.BOOL, False)
+
+
+def both(a: Expr, b: Expr) -> Expr:
+    return If(types.BOOL, a, b, FALSE)
+
+
+def either(a: Expr, b: Expr) -> Expr:
+    return If(types.BOOL, a, TRUE, b)
+
+
+def types_of(args: tuple[Expr, ...]) -> Args:
+    return tuple([a.type for a in args])
+
+
+def apply(op: str, *args: Expr, attr: Any = None) -> Expr:
+    """An Apply with the type that its row gives."""
+    return Apply(TABLE[op].type(types_of(args), attr), op, args, attr)
+
+
+def number(n: int) -> Const:
+    return Const(types.Int(n, n), n)
+
+
+def is_simple(e: Expr) -> bool:
+    """Is it cheap enough to be evaluated twice?"""
+    return isinstance(e, (Const, Local, Read))
+
+
+_fresh = 0
+_fresh_lock = threading.Lock()
+
+
+def fresh_name(base: str) -> str:
+    """A binder name that occurs nowhere else."""
+    global _fresh
+    with _fresh_lock:
+        _fresh += 1
+        return f"{base}#_{_fresh}"
+
+
+def advance_name_counter(at_least: int = 0) -> int:
+    """The counter of fresh names, first raised to `at_least`.  Pass the counter of another process before using its expressions
+    here, so that new names differ from those in them."""
+    global _fresh
+    with _fresh_lock:
+        _fresh = max(_fresh, at_least)
+        return _fresh
+
+
+def with_named_arguments(args: tuple[Expr, ...], body: Callable[..., Expr]) -> Expr:
+    """`body` applied to the arguments; a Let names each that is not simple, so that it is evaluated once."""
+    names = [a if is_simple(a) else Local(a.type, fresh_name("t")) for a in args]
+    out = body(*names)
+    for a, n in reversed(list(zip(args, names, strict=True))):
+        if isinstance(n, Local) and n is not a:
+            out = Let(out.type, n.name, a, out)
+    return out
+
+
+def require(ok: bool, text: str, position: int | None = None) -> None:
+    if not ok:
+        raise TypeMismatch(text, position)
+
+
+def require_type(ok: bool, wanted: str, given: types.Type, position: int | None = None) -> None:
+    """Like `require`, but the type is shown only if it is wrong: rules run for every node of every instance."""
+    if not ok:
+        raise TypeMismatch(f"{wanted}, not {types.show(given)}", position)
+
+
+def is_int(t: types.Type) -> bool:
+    return isinstance(t, (types.Int, types.Unknown))

@@ -1,0 +1,77 @@
+"""Which renamings of identities map the behaviours of an instance to its behaviours.
+
+Every permutation of a sort maps steps to steps, since no expression names an identity.  Initial states are different: binding
+gives an identity parameter (`param root: Node`) one fixed identity, so only the permutations that leave these identities in
+place map initial states to initial states.  Code that looks at one identity in place of all others asks this module.
+
+The native search may apply every permutation, because a parameter is a variable and is renamed with the state.  A stored state
+is then one of `with_free_parameters(instance)`, and `display_names` renames it back.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import replace
+from typing import TypeVar
+
+from spectrace.core.typed import ir
+from spectrace.core.typed.instance import Instance, Var
+from spectrace.core.typed.operators.table import TRUE, apply, both, fresh_name
+from spectrace.core.typed.renaming import identities_in, rename_identities, renaming_by_appearance
+from spectrace.core.typed.values import Id, Value
+
+T = TypeVar("T")
+
+
+def fixed_identities(instance: Instance) -> dict[str, Id]:
+    """The identity of each identity parameter.  Those of one sort are its first identities."""
+    fixed = {}
+    for name, declared in instance.model.vars.items():
+        if declared.constant and name in instance.vars:
+            var = instance.vars[name]
+            if isinstance(var.init, ir.Const) and not var.choice:
+                fixed[name] = var.init.value
+    return fixed
+
+
+def skip_symmetric(instance: Instance, items: Iterable[T], key: Callable[[T], Value]) -> Iterator[T]:
+    """The items, without those whose key is an earlier key up to a renaming that fixes the parameters.
+
+    At least one item of each orbit remains.  There may be more if identities occur in sets."""
+    fixed = sorted(fixed_identities(instance).values(), key=lambda identity: identity.index)
+    seen = set[Value]()
+    for item in items:
+        value = key(item)
+        normal_form = rename_identities(value, renaming_by_appearance(instance.sorts, [*fixed, *identities_in(value)]))
+        if normal_form not in seen:
+            seen.add(normal_form)
+            yield item
+
+
+def display_names(instance: Instance, state: Mapping[str, Value], mentioned: Iterable[Id] = ()) -> dict[Id, Id]:
+    """A renaming that gives the parameters in `state` their fixed identities, and numbers the
+    others in the order of `mentioned`."""
+    fixed = fixed_identities(instance)
+    parameters = sorted(fixed, key=lambda name: fixed[name].index)
+    return renaming_by_appearance(instance.sorts, [*(state[name] for name in parameters), *mentioned])
+
+
+def with_free_parameters(instance: Instance) -> Instance:
+    """The instance in which the identity parameters start as any distinct identities.  Its initial
+    states are closed under all permutations."""
+    free = {name: _free_parameter(instance, name) for name in fixed_identities(instance)}
+    return replace(instance, vars=instance.vars | free) if free else instance
+
+
+def _free_parameter(instance: Instance, name: str) -> Var:
+    var = instance.vars[name]
+    candidate = ir.Local(var.type, fresh_name(name))
+    is_unused: ir.Expr = TRUE
+    for earlier in instance.model.vars[name].after:
+        is_unused = both(is_unused, apply("ne", candidate, ir.Read(var.type, earlier)))
+    everyone = apply("all", attr=var.type)
+    choices = ir.SetOf(everyone.type, candidate.name, everyone, is_unused, candidate)
+    return replace(var, init=choices, choice=True)
+
+
+__all__ = ["display_names", "fixed_identities", "skip_symmetric", "with_free_parameters"]

@@ -1,0 +1,23 @@
+"""Traversal of a part of a model, including the definitions that it calls."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.core.typed import ir
+from spectrace.core.typed.model import Model
+
+
+def walk_with_definitions(model: Model, *nodes: ir.Node) -> Iterator[ir.Node]:
+    """These expressions or statements, all their parts, and those of the definitions that they call."""
+    todo, called = list(reversed(nodes)), set[str]()
+    while todo:
+        yield (node := todo.pop())
+        if isinstance(node, ir.Call) and node.name in model.defs and node.name not in called:
+            called.add(node.name)
+            todo.append(model.defs[node.name].body)
+        inner = [x for value in vars(node).values() for x in (value if isinstance(value, tuple) else (value,))]
+        todo += [x for x in reversed(inner) if isinstance(x, ir.Expr | ir.Stmt)]
+
+
+__all__ = ["walk_with_definitions"]

@@ -1,0 +1,73 @@
+"""Turns counterexamples to liveness properties into traces, replayed by the definition."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import replace
+
+from spectrace.core.semantics.interpreter import State
+from spectrace.core.semantics.lasso import Lasso
+from spectrace.core.semantics.liveness import FairnessCondition, conditions_met
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.model import Temporal
+from spectrace.engines.replay import Disagreement, as_step, format_state, outcomes
+from spectrace.engines.results import Limits, Result, Step, Trace, Verdict
+
+MIN_TIME_LIMIT = 0.001  # seconds
+
+
+def remaining_limits(result: Result, limits: Limits | None) -> Limits:
+    """The limits that remain after the search."""
+    limits = limits or Limits()
+    if limits.time_limit is None:
+        return limits
+    return replace(limits, time_limit=max(limits.time_limit - result.seconds.get("total", 0.0), MIN_TIME_LIMIT))
+
+
+def mark_unfinished(result: Result, stopped_by: str | None) -> Result:
+    """The result when a limit prevented the liveness check from finishing."""
+    return result.with_(verdict=Verdict.UNKNOWN, stopped_by=stopped_by, exhaustive=False)
+
+
+def report_liveness_violation(result: Result, t: Temporal, trace: Trace) -> Result:
+    """Updates a result without violations with this liveness counterexample."""
+    message = "there is no way back" if t.kind == "recoverable" else ""
+    return result.with_(verdict=Verdict.VIOLATED, property=t.name, message=message, trace=trace, stopped_by="event")
+
+
+def replay_lasso(instance: Instance, lasso: Lasso, state: Callable[[int], State]) -> Trace:
+    """A lasso as a trace, replayed by the definition.  state: gives the state for a number in the lasso.  Raises Disagreement."""
+    start, states = state(lasso.stem[0]), [state(n) for n in lasso.stem[1:]]
+    steps = replay_path(instance, start, [(s, frozenset()) for s in states])
+    last = steps[-1].state if steps else start
+    steps += replay_path(instance, last, [(state(n), conditions) for n, conditions in lasso.cycle])
+    loop = len(states)
+    fair = tuple((p, why, loop + n + (why == "taken")) for p, (why, n) in lasso.fair.items())
+    return Trace(start, tuple(steps), loop=loop, fair=fair)
+
+
+def replay_path(instance: Instance, state: State, way: Iterable[tuple[State, frozenset[FairnessCondition]]]) -> list[Step]:
+    """The steps from `state` along `way`, which has for each step the next state and the fairness conditions that the step must
+    fulfil.  Raises Disagreement."""
+    steps: list[Step] = []
+    for after, conditions in way:
+        found = next(
+            (
+                as_step(a, o)
+                for a, o in outcomes(instance, state)
+                if o.state == after and conditions <= conditions_met(instance, a, o)
+            ),
+            None,
+        )
+        if found is None:
+            raise Disagreement(f"no such step leads from {format_state(state)} to {format_state(after)}")
+        steps.append(found)
+        state = after
+    return steps
+
+
+def conclude_liveness(result: Result) -> Result:
+    """The result when no liveness violation was found: unknown if the bound cut steps, as a violation may lie beyond it."""
+    if not (result.cut or result.excluded):
+        return result
+    return mark_unfinished(result, "bound")

@@ -1,0 +1,62 @@
+"""Finds step properties that an action cannot violate, because it writes only certain variables.
+
+For example, `len(log) <= len(log')` holds for every action that leaves `log` alone.  This is decided by rewriting: variables that
+are not written lose their primes, and often the property then simplifies to `true`.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from spectrace.core.lower.program import StepCheck
+from spectrace.core.typed.ir import Apply, Const, Expr, If, Let, Local, Quant, Read, Stmt
+from spectrace.core.typed.operators.table import FALSE, TRUE
+from spectrace.core.typed.traversal import assigned_variables, rewrite, subst
+
+MAX_NODES = 2000  # budget for rewriting; a larger property is checked after every step
+
+REFLEXIVE = {"eq": TRUE, "le": TRUE, "ge": TRUE, "subset": TRUE, "ne": FALSE, "lt": FALSE, "gt": FALSE}
+
+
+def find_affected(steps: tuple[StepCheck, ...], body: tuple[Stmt, ...]) -> tuple[StepCheck, ...]:
+    """The step properties to check after this action: none if it can violate none, otherwise all."""
+    written = assigned_variables(body)
+    return () if all(is_unaffected(step, written) for step in steps) else steps
+
+
+def is_unaffected(step: StepCheck, written: set[str]) -> bool:
+    """Is a step property true, and defined, after each step that changes no more than these variables?"""
+    work = 0
+
+    def simpler(e: Expr) -> Expr:
+        nonlocal work
+        work += 1
+        match e:
+            case Read(var=var, primed=True) if var not in written:
+                return replace(e, primed=False)
+            case Let(name=name, value=value, body=body):  # programs are total, so an unused value can be dropped
+                return e if work > MAX_NODES else rewrite(subst(body, {name: value}), simpler)
+            case Apply(op="not", args=(Const(value=x),)):
+                return FALSE if x else TRUE
+            case Apply(op="slice", args=(whole, Const(value=0), Apply(op="len", args=(of,)))) if whole == of:
+                return whole
+            case Apply(op=op, args=(a, b)) if op in REFLEXIVE and a == b:
+                return REFLEXIVE[op]
+            case If(cond=Const(value=x)):
+                return e.then if x else e.orelse
+            case If(then=then) if then == e.cond:
+                return simpler(replace(e, then=TRUE))
+            case If(then=If(cond=again, then=x)) if again == e.cond:
+                return simpler(replace(e, then=x))
+            case If() if e.then == e.orelse:
+                return e.then
+            case Quant(kind="forall", body=Const(value=True)):
+                return TRUE
+            case Quant(kind="forall", domain=all_, body=Apply(op="in_set", args=(Local(name=name), among))):
+                return TRUE if name == e.name and among == all_ else e
+        return e
+
+    return all(rewrite(e, simpler) == TRUE for e in (step.expr, *(check.cond for check in step.checks)))
+
+
+__all__ = ["find_affected", "is_unaffected"]

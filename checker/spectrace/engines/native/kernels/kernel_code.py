@@ -1,0 +1,169 @@
+"""Calls functions that Numba has compiled, without Numba.
+
+The kernels of a file are C functions.  Their LLVM IR is kept in the folder `read_generated_ir` beside it, so only the choice of
+instructions is left to do on the user's machine, and the object code is cached (base/cache.py).  Numba is needed only after a
+change of the sources.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import hashlib
+import importlib.util
+import os
+import re
+import subprocess
+import sys
+import threading
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+
+from spectrace.base import cache
+from spectrace.base.exits import Error
+from spectrace.engines.native.jit.machine import create_engine, emit_object_code, machine_key
+
+HERE = Path(__file__).parent
+IMPORT = re.compile(rb"^from (?:\. import |\.|spectrace\.checker\.engines\.native\.kernels\.)?(\w+)", re.MULTILINE)
+NOT_COMPILED = {b"kernel_code"}  # imported files that do not affect the compiled code
+MADE_FROM = "; made from "  # starts the first line of a generated file; a hash of the sources follows
+
+
+# The environment for Numba, which must not use features of this machine's processor.
+SETTINGS = {"NUMBA_OPT": "0", "NUMBA_CPU_NAME": "generic", "NUMBA_CPU_FEATURES": "", "PYTHONHASHSEED": "0"}
+CHILD_SCRIPT = """
+import gc, sys
+gc.disable()
+sys.path[:] = sys.argv[2:]
+from spectrace.engines.native.kernels.kernel_compiler import ir_of
+sys.stdout.write(ir_of(sys.argv[1]))
+"""
+
+
+@dataclass(frozen=True)
+class KernelDefinition:
+    """A function for Numba to compile, and its signature."""
+
+    function: Callable[..., Any]
+    signature: str
+
+
+def kernel(signature: str) -> Callable[[Callable[..., Any]], KernelDefinition]:
+    """Declares a kernel.  It takes integers and contiguous arrays of them, and returns a 64-bit integer."""
+    return lambda function: KernelDefinition(function, signature)
+
+
+class KernelModule:
+    """The compiled kernels of a file, as attributes."""
+
+    def __init__(self, source: Path) -> None:
+        self._source = source
+        self._loaded: Any = None
+        self._lock = threading.Lock()
+
+    def __getattr__(self, name: str) -> Callable[..., int]:
+        """Arrays are passed as address and shape.  The GIL is released while a kernel runs."""
+        function = ctypes.CFUNCTYPE(ctypes.c_int64)(self.address(name))
+
+        def call(*args: Any) -> int:
+            words = [w for a in args for w in ((a.ctypes.data, *a.shape) if isinstance(a, np.ndarray) else (int(a),))]
+            return int(function(*map(ctypes.c_int64, words)))
+
+        setattr(self, name, call)
+        return call
+
+    def load(self) -> None:
+        """Loads the kernels, or compiles them."""
+        self._engine  # noqa: B018
+
+    def address(self, name: str) -> int:
+        """The address of the C function, or of a global variable."""
+        found = int(self._engine.get_function_address(name))
+        if not found:
+            raise AttributeError(name)
+        return found
+
+    @property
+    def _engine(self) -> Any:
+        """Made once: the addresses in an engine are invalid as soon as another replaces it."""
+        if self._loaded is None:
+            with self._lock:
+                self._loaded = self._loaded or self._load_engine()
+        return self._loaded
+
+    def _load_engine(self) -> Any:
+        made_from = hash_sources(self._source)
+        key = f"{self._source.stem} {made_from} {machine_key()}"
+        engine = self._cached(key)
+        if engine is None:
+            with cache.lock_entry(key):
+                engine = self._cached(key) or self._compiled(key, made_from)
+        return engine
+
+    def _cached(self, key: str) -> Any:
+        known = cache.read(key)
+        return create_engine(known) if known else None
+
+    def _compiled(self, key: str, made_from: str) -> Any:
+        code = emit_object_code(read_generated_ir(self._source, made_from) or compile_with_numba(self._source))
+        cache.write(key, code)
+        return create_engine(code)
+
+
+def hash_sources(source: Path) -> str:
+    """A hash of a file with kernels, and of all files whose functions and constants they use."""
+    texts: dict[Path, bytes] = {}
+    todo = [source]
+    for path in todo:
+        if path not in texts:
+            texts[path] = path.read_bytes().replace(b"\r\n", b"\n")  # a checkout may have either
+            names = [name.decode() for name in IMPORT.findall(texts[path]) if name not in NOT_COMPILED]
+            todo += [file for name in names for folder in (path.parent, HERE) if (file := folder / f"{name}.py").exists()]
+    return hashlib.sha256(b"\0".join(texts.values())).hexdigest()
+
+
+def generated_file(source: Path) -> Path:
+    return source.parent / "generated" / f"{source.stem}.ll"
+
+
+def read_generated_ir(source: Path, made_from: str) -> str | None:
+    """The generated LLVM IR of a file with kernels; None if it is missing or stale."""
+    try:
+        text = generated_file(source).read_text()
+    except FileNotFoundError:
+        return None
+    return text if text.startswith(f"{MADE_FROM}{made_from}\n") else None
+
+
+def compile_with_numba(source: Path) -> str:
+    """Compiles a file with kernels to LLVM IR.  Raises Error if Numba is not installed."""
+    if importlib.util.find_spec("numba") is None:
+        raise Error(f"{source} was changed, and only Numba can compile it: python -m pip install numba")
+    command = [sys.executable, "-P", "-c", CHILD_SCRIPT, str(source), *sys.path]
+    return subprocess.run(command, env={**os.environ, **SETTINGS}, stdout=subprocess.PIPE, check=True).stdout.decode()
+
+
+_KERNELS: dict[str, KernelModule] = {}
+
+
+def get_kernels(module: str) -> KernelModule:
+    """The compiled kernels of a file of this package, by its name."""
+    if module not in _KERNELS:  # threads that race here all get the same object
+        _KERNELS.setdefault(module, KernelModule(HERE / f"{module}.py"))
+    return _KERNELS[module]
+
+
+__all__ = [
+    "MADE_FROM",
+    "KernelDefinition",
+    "KernelModule",
+    "compile_with_numba",
+    "generated_file",
+    "get_kernels",
+    "hash_sources",
+    "kernel",
+    "read_generated_ir",
+]

@@ -1,0 +1,104 @@
+"""Recomputes the outgoing edges of the states of one partition (kernels/graph.py).  Each partition can have its own thread."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.lower.packing import StateLayout
+from spectrace.engines.native.kernels import graph_fields as g
+from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.searching.memory import Region, address_of
+
+GRAPH_KERNELS, CYCLE_KERNELS = get_kernels("graph"), get_kernels("cycles")
+
+FAIR, WAY = "fair#", "way#"  # variables of a labelled program (see edges.py)
+FIRST_CAP = 4 * g.BATCH  # initial capacity of the successor buffer
+FIRST_ROOM = 1 << 10  # initial capacity of the tables of ways and of permutations
+RECENT_ROWS = 1 << 12  # size of a cache of successors, to avoid canonising one repeatedly
+
+Array = NDArray[Any]
+
+
+class RowTable:
+    """A hash table that numbers distinct rows of words, for the kernels."""
+
+    def __init__(self, words: int) -> None:
+        self.words, self.count = words, 0
+        self.rows, self.slots = self._room(FIRST_ROOM)
+
+    def _room(self, rows: int) -> tuple[Array, Array]:
+        return np.zeros((rows, self.words), np.int64), np.zeros(4 * rows, np.int64)
+
+    def grow(self, used: int | None = None) -> None:
+        """Enlarges the table.  `used`: the number of rows in use; None: all."""
+        old = self.rows[:used]
+        self.rows, self.slots = self._room(4 * len(self.rows))
+        GRAPH_KERNELS.rehash(old, self.rows, self.slots)
+
+    def merge(self, other: RowTable) -> Array:
+        """Enters the rows of another table; returns the numbers that they have here."""
+        while len(self.rows) < self.count + other.count:
+            self.grow(self.count)
+        numbers = np.zeros(other.count, np.int32)
+        self.count = GRAPH_KERNELS.merge(address_of(other.rows), self.rows, self.slots, self.count, numbers)
+        return numbers
+
+
+class LabelledActions:
+    """The actions of a labelled program as the kernels call them, with buffers for one thread.  `words`: the words of a state
+    without its labels.  `symmetric`: successors are made canonical."""
+
+    def __init__(self, expand: int, actions: int, places: StateLayout, words: int, symmetric: bool) -> None:
+        self.places, self.words, self.symmetric = places, words, symmetric
+        self.q = q = np.zeros(g.Q_FIELDS, np.int64)
+        self.row, self.stats = np.zeros(places.words, np.uint64), np.zeros(max(1, actions), np.int64)
+        self.event, self.recent = np.zeros(4, np.int64), np.zeros(RECENT_ROWS * (words + 1), np.uint64)
+        q[g.EXPAND], q[g.WIDTH], q[g.RECENT_MASK] = expand, places.words, RECENT_ROWS - 1
+        q[g.ROW], q[g.STATS], q[g.EVENT], q[g.RECENT] = map(address_of, (self.row, self.stats, self.event, self.recent))
+        q[g.FAIR], q[g.LABEL] = places.slots[FAIR].word, places.slots[WAY].word
+        q[g.LABEL_WORDS] = places.words - places.slots[WAY].word
+        self.enlarge(FIRST_CAP)
+
+    def enlarge(self, cap: int) -> None:
+        """Makes room for `cap` successors."""
+        self.out = np.zeros((cap + 1) * self.places.words, np.uint64)
+        self.looked_up = np.zeros((2, cap), np.uint64)
+        self.forms = np.zeros(cap * self.words if self.symmetric else 0, np.uint64)
+        self.q[g.OUT], self.q[g.CAP], self.q[g.FORMS] = address_of(self.out), cap, address_of(self.forms)
+        self.q[g.HASHES], self.q[g.ROWS] = map(address_of, self.looked_up)
+
+
+class EdgeCollector:
+    """The edges from the states of one partition, indexed by global state number.  `most`: an upper bound on the number of
+    edges."""
+
+    def __init__(self, caller: LabelledActions, states: int, most: int, elements: int) -> None:
+        self.caller, self.ends = caller, np.zeros(states + 1, np.int64)
+        self.memory = [Region(4 * (most + 1), 4 * (most + 1)) for _ in range(1 + caller.symmetric)]
+        self.targets, *turns = (m.view(np.int32, most + 1) for m in self.memory)
+        self.turns = turns[0] if turns else np.zeros(0, np.int32)
+        self.ways, self.permutations = RowTable(int(caller.q[g.LABEL_WORDS])), RowTable(max(1, elements))
+
+    def run(self, parts: Array, firsts: Array, part: int, idle: Array) -> None:
+        """Computes the edges.  Ends early if the search is halted."""
+        at = np.zeros(g.AT_FIELDS, np.int64)
+        at[g.AT] = firsts[part]
+        while status := GRAPH_KERNELS.find_edges(
+            parts, firsts, self.caller.q, part, self.ends, self.targets, self.turns, idle,
+            self.ways.rows, self.ways.slots, self.permutations.rows, self.permutations.slots, at,
+        ):  # fmt: skip
+            if status == g.HALTED:
+                return
+            if status == g.BUFFER_FULL:
+                self.caller.enlarge(2 * int(at[g.NEED]))
+            else:
+                (self.ways if status == g.LABELS_FULL else self.permutations).grow()
+        self.ways.count, self.permutations.count = int(at[g.LABELS]), int(at[g.PERMUTATIONS])
+        last = self.ends[firsts[part + 1]]
+        self.targets, self.turns = self.targets[:last], self.turns[:last]
+
+
+__all__ = ["FAIR", "GRAPH_KERNELS", "WAY", "Array", "EdgeCollector", "LabelledActions", "RowTable"]

@@ -1,0 +1,237 @@
+"""The state graph for liveness checking, rebuilt from the states that a search has found.  See kernels/graph.py.
+
+Fairness refers to a "way" of an action: the action with the values of its parameters.  So the actions are compiled again as a
+labelled program, which writes the way into extra variables after each successor's state.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import nullcontext
+from dataclasses import replace
+from functools import cached_property
+from itertools import accumulate
+
+import numpy as np
+
+from spectrace.base.deadline import MemoryLimitExceeded
+from spectrace.core.lower.layout import Slot, layout
+from spectrace.core.lower.lowering import Program, ProgramAction
+from spectrace.core.lower.packing import StateLayout, read, state_layout
+from spectrace.core.semantics.interpreter import State
+from spectrace.core.semantics.liveness import FairnessCondition
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.model import Fairness
+from spectrace.core.typed.operators.table import FALSE, apply
+from spectrace.core.typed.renaming import close_under_renamings
+from spectrace.core.typed.values import Id, Rec
+from spectrace.engines.native.codegen.compile import compile_program
+from spectrace.engines.native.kernels import fields as k
+from spectrace.engines.native.liveness.edge_collector import FAIR, GRAPH_KERNELS, WAY, Array, EdgeCollector, LabelledActions
+from spectrace.engines.native.run import Exploration
+
+DEGREE = types.Int(0, 2)
+MAX_ELEMENTS = 255  # identities that can be tracked from state to state
+MAX_WAYS = 50_000  # ways of actions, including their images under renaming
+
+
+class TooManyPermutations(Exception):
+    """Tracking identities through the symmetry-reduced graph would cost more than exploring without symmetry."""
+
+
+def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple[int, Fairness]]]:
+    """The program whose fair steps are labelled with their way; its state layout, including the labels; and for each kind of
+    label, the index of the action and its fairness."""
+    kinds: list[tuple[int, Fairness, ProgramAction, types.Record]] = []
+    for n, (a, lowered) in enumerate(zip(program.instance.actions, program.actions, strict=True)):
+        for f in a.fair:
+            fields = () if f.joint else tuple((str(i), e.type) for i, e in enumerate(lowered.way))
+            kinds.append((n, f, lowered, types.Record(f"way {len(kinds)}", fields)))
+    union = types.Union((types.Record("no way", ()), *(record for *_, record in kinds)))
+    actions = [low for a, low in zip(program.instance.actions, program.actions, strict=True) if not a.fair]
+    for _, f, lowered, record in kinds:
+        way = ir.Apply(record, "record", () if f.joint else lowered.way, record)
+        labels = (
+            ir.Assign(FAIR, (), ir.Const(DEGREE, 1 + f.strong)),
+            ir.Assign(WAY, (), apply("inject", way, attr=union)),
+        )
+        actions.append(replace(lowered, body=(*lowered.body, *labels)))
+    base = state_layout(program.vars)
+    slots = {**base.slots, FAIR: Slot(base.words, 0), WAY: Slot(base.words + 1, 0)}
+    words = base.words + 1 + (layout(union).words if layout(union).wide else 1)
+    places = StateLayout(words, slots, {**base.types, FAIR: DEGREE, WAY: union})
+    return bare_program(program, places, tuple(actions)), places, [(n, f) for n, f, *_ in kinds]
+
+
+def bare_program(program: Program, places: StateLayout, actions: tuple[ProgramAction, ...] = ()) -> Program:
+    """A program of these actions and variables, without initial states and properties."""
+    return replace(program, vars=places.types, initial=(), actions=actions, predicates=(), steps=(), bound=None, terminal=FALSE)
+
+
+class LivenessGraph:
+    """The graph of the states that a search has found.  See kernels/graph.py for what the arrays mean."""
+
+    def __init__(self, exploration: Exploration, own: bool = False) -> None:
+        """own: build only the edges of actions and handlers, not those of faults."""
+        assert exploration.search and exploration.outcome and not exploration.forgetting
+        self.exploration, self.search, self.instance = exploration, exploration.search, exploration.instance
+        self.partitions = exploration.search.partitions
+        self.parts = np.stack([part.p for part in self.partitions])
+        self.firsts = np.array([0, *accumulate(part.count for part in self.partitions)], np.int64)
+        self.count = int(self.firsts[-1])
+        self.words = self.partitions[0].words
+        self.program = exploration.program
+        program, self.places, self.kinds = label_fair_steps(self.program)
+        self._ways: dict[bytes, Rec] = {}
+        if own:
+            mine = [a.kind in ("action", "handler") for a in self.instance.actions]
+            actions = tuple(a for a, is_mine in zip(self.program.actions, mine, strict=True) if is_mine)
+            program = replace(program, actions=actions)
+        if len(self.elements) > MAX_ELEMENTS:
+            raise TooManyPermutations
+        self.size = self.peak = 0  # bytes of the edges; the most bytes in use at one time
+        expand = self.compile(program, self.places)["expand"]
+        callers = [
+            LabelledActions(expand, len(program.actions), self.places, self.words, self.symmetric) for _ in self.partitions
+        ]
+        self.caller = callers[0]
+        self._build(callers, exploration.outcome.transitions * max([1, *(len(a.fair) for a in self.instance.actions)]))
+
+    def compile(self, program: Program, places: StateLayout, extra: dict[str, list[ir.Expr]] | None = None) -> dict[str, int]:
+        """The addresses of the functions of a program."""
+        found = compile_program(program, False, extra, places=places, seconds=self.exploration.seconds)
+        self.search.halt_with(found.halts)
+        self.exploration.compiled.engines += found.engines  # kept alive: the search writes to their halt flags
+        return found.addresses
+
+    # ── building the edges ──
+
+    @property
+    def symmetric(self) -> bool:
+        return self.exploration.symmetry
+
+    def need(self, size: int) -> None:
+        """Raises MemoryLimitExceeded if `size` bytes do not fit beside the edges within the memory limit of the search."""
+        size += self.size
+        if size > sum(part.memory - part.used_bytes for part in self.partitions):
+            raise MemoryLimitExceeded
+        self.peak = max(self.peak, size)
+
+    def _build(self, callers: list[LabelledActions], most: int) -> None:
+        """Builds the edges.  most: an upper bound on their number."""
+        several = len(callers) > 1
+        self.need((9 + 8 * several) * self.count + 4 * (1 + self.symmetric) * (1 + several) * most)
+        self.idle = np.zeros(self.count, np.uint8)
+        surveys = [EdgeCollector(caller, self.count, most, len(self.elements)) for caller in callers]
+
+        def run(part: int) -> None:
+            surveys[part].run(self.parts, self.firsts, part, self.idle)
+
+        with ThreadPoolExecutor(len(surveys)) if several else nullcontext() as pool:
+            list((pool.map if pool else map)(run, range(len(surveys))))
+        self.search.check_halt(True)
+        first, *others = surveys
+        self.ways, found = first.ways, first.permutations
+        self.ends, self.targets, self.turns = first.ends, first.targets, first.turns
+        if others:
+            for part, other in enumerate(others, 1):
+                self.ways.merge(other.ways)
+                numbers, (begin, end) = found.merge(other.permutations), self.firsts[part : part + 2] + 1
+                self.ends[begin:end] = other.ends[begin:end] + self.ends[begin - 1]
+                other.turns = numbers[other.turns]
+            self.targets, self.turns = (np.concatenate([getattr(s, name) for s in surveys]) for name in ("targets", "turns"))
+        self.size = self.peak = sum(x.nbytes for x in (self.ends, self.idle, self.targets, self.turns))
+        offsets = np.repeat(self._offsets, list(self.instance.sorts.values())) if self.symmetric else np.zeros(1, np.int64)
+        self.permutations = np.ascontiguousarray(found.rows[: found.count] + offsets, np.int32)
+
+    @property
+    def scratch(self) -> Array:
+        """Scratch space for the kernels that rename identities."""
+        return np.zeros((3, max(1, len(self.elements) ** 2)), np.int32)
+
+    # ── the states ──
+
+    def place(self, state: int) -> tuple[int, int]:
+        """The partition of a state, and its number there."""
+        part = int(np.searchsorted(self.firsts, state, "right")) - 1
+        return part, state - int(self.firsts[part])
+
+    def search_id(self, state: int) -> int:
+        """The search's id for the state with this number in the graph."""
+        part, local = self.place(state)
+        return local * len(self.partitions) + part
+
+    def state(self, state: int) -> State:
+        """The values of the variables."""
+        part, local = self.place(state)
+        return self.exploration.compiled.layout.unpack([int(w) for w in self.partitions[part].rows()[local]])
+
+    @property
+    def sources(self) -> Array:
+        """The source state of each edge."""
+        return np.repeat(np.arange(self.count, dtype=np.int32), np.diff(self.ends))
+
+    @cached_property
+    def parents(self) -> Array:
+        """The state from which the search found each one, or NO_PARENT."""
+        parents, n = np.concatenate([part.parent_ids() for part in self.partitions]).astype(np.int64), len(self.partitions)
+        return parents if n == 1 else np.where(parents == k.NO_PARENT, parents, self.firsts[parents % n] + parents // n)
+
+    @cached_property
+    def order(self) -> tuple[Array, Array]:
+        """The states sorted by depth, and the index at which each level ends."""
+        if len(self.partitions) == 1:
+            return np.arange(self.count, dtype=np.int32), np.array(self.search.level_ends, np.int64)
+        depth = np.zeros(self.count, np.int32)
+        GRAPH_KERNELS.find_depths(self.parents, self.firsts, self.firsts[:-1].copy(), depth)
+        return np.argsort(depth, kind="stable").astype(np.int32), np.cumsum(np.bincount(depth))
+
+    # ── identities and ways ──
+
+    @cached_property
+    def elements(self) -> list[Id]:
+        """The identities, in the order in which the search numbers them; none without symmetry."""
+        return [Id(sort, i) for sort, size in self.instance.sorts.items() for i in range(size)] if self.symmetric else []
+
+    @property
+    def _offsets(self) -> list[int]:
+        return list(accumulate([0, *self.instance.sorts.values()]))[:-1]
+
+    @cached_property
+    def neighbours(self) -> list[dict[Id, Id]]:
+        """The adjacent transpositions: each identity but the last swapped with the next (empty if their sorts differ)."""
+        pairs = zip(self.elements, self.elements[1:], strict=False)
+        return [{a: b, b: a} if a.sort == b.sort else {} for a, b in pairs]
+
+    def way(self, row: Array) -> Rec:
+        """Decodes a row of the table of ways."""
+        key = row.tobytes()
+        if key not in self._ways:
+            self._ways[key] = read(np.frombuffer(key, np.uint64).tolist(), 0, 0, self.places.types[WAY])
+        return self._ways[key]
+
+    @cached_property
+    def exchanged(self) -> tuple[list[Rec], Array]:
+        """The ways of fair actions in order of their numbers, closed under renaming; and for each way, the number of its image
+        under each adjacent transposition."""
+        ways, numbers = close_under_renamings(map(self.way, self.ways.rows[: self.ways.count]), self.neighbours, MAX_WAYS)
+        if len(numbers) < len(ways):
+            raise TooManyPermutations
+        return ways, np.array(numbers, np.int32).reshape(len(ways), len(self.neighbours))
+
+    def condition(self, way: Rec) -> FairnessCondition:
+        """The fairness condition that a step of this way fulfils."""
+        n, f = self.kinds[int(way.name.split()[1])]
+        a = self.instance.actions[n]
+        return FairnessCondition(a.name, a.process, f.strong, None if f.joint else way.values)
+
+    def steps(self, state: int) -> Iterator[tuple[int, Rec | None]]:
+        """The edges from a state, each with the fair way that it takes."""
+        part, local = self.place(state)
+        count = GRAPH_KERNELS.successors(self.partitions[part].p, self.caller.q, local)
+        fair, way = self.places.slots[FAIR].word, self.places.slots[WAY].word
+        rows = self.caller.out.reshape(-1, self.places.words)[:count]
+        changed = rows[(rows[:, : self.words] != self.caller.row[: self.words]).any(axis=1)]  # a copy
+        for edge, row in enumerate(changed, int(self.ends[state])):
+            yield edge, self.way(row[way:]) if row[fair] else None

@@ -1,0 +1,187 @@
+"""Checks liveness and `recoverable` properties over the graph of the states that a search has found."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from functools import cached_property
+
+import numpy as np
+
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
+from spectrace.core.lower.layout import Slot, layout
+from spectrace.core.lower.lowering import Lowering
+from spectrace.core.lower.packing import StateLayout, pack, state_layout
+from spectrace.core.semantics.liveness import SHAPES, Env, quantifier_cases
+from spectrace.core.typed import ir
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.model import Temporal
+from spectrace.core.typed.renaming import close_under_renamings, find_orbits
+from spectrace.core.typed.symmetry import skip_symmetric
+from spectrace.core.typed.traversal import subst
+from spectrace.engines.liveness import conclude_liveness, mark_unfinished, remaining_limits, report_liveness_violation
+from spectrace.engines.native.jit.compiled import MAX_PREDICATES
+from spectrace.engines.native.kernels import graph_fields as g
+from spectrace.engines.native.kernels.fields import NO_PARENT
+from spectrace.engines.native.liveness.edge_collector import CYCLE_KERNELS, GRAPH_KERNELS, Array
+from spectrace.engines.native.liveness.edges import LivenessGraph, TooManyPermutations, bare_program
+from spectrace.engines.native.liveness.lassos import NO_MOVES, LassoFinder
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.results import Result, Trace
+
+
+def check_liveness(exploration: Exploration, result: Result) -> Result:
+    """Checks the temporal properties after a search that found no violation, and updates its result."""
+    try:
+        with enforce_deadline(exploration.end):
+            return LivenessChecker(exploration).result(result)
+    except TooManyPermutations:
+        return _without_symmetry(exploration, result)
+    except TimeLimitExceeded:
+        return mark_unfinished(result, "time")
+    except MemoryLimitExceeded:
+        return mark_unfinished(result, "memory")
+    except KeyboardInterrupt:
+        return mark_unfinished(result, "interrupt")
+
+
+def _without_symmetry(exploration: Exploration, result: Result) -> Result:
+    """Falls back to a second search without symmetry reduction."""
+    plain = Exploration(exploration.instance, symmetry=False, deadlock=False)
+    try:
+        again = plain.run(remaining_limits(result, exploration.limits))
+        return mark_unfinished(result, again.stopped_by) if again.stopped_by is not None else check_liveness(plain, result)
+    finally:
+        plain.close()
+
+
+class LivenessChecker:
+    """Checks the temporal properties of one fully explored instance."""
+
+    def __init__(self, exploration: Exploration) -> None:
+        assert exploration.search
+        self.exploration, self.search, self.instance = exploration, exploration.search, exploration.instance
+
+    def result(self, result: Result) -> Result:
+        started = time.perf_counter()
+        with self.search.halting():
+            for t in self.instance.temporal:
+                trace = self.counterexample(t)
+                if trace is not None:
+                    return report_liveness_violation(result, t, trace)
+        result.seconds["endless"] = time.perf_counter() - started
+        result.peak_memory_bytes = max(result.peak_memory_bytes, self.search.used_bytes + self.edges.peak)
+        return conclude_liveness(result)
+
+    def counterexample(self, t: Temporal) -> Trace | None:
+        return self._unrecoverable(t) if t.kind == "recoverable" else self._violation(t)
+
+    @cached_property
+    def edges(self) -> LivenessGraph:
+        return LivenessGraph(self.exploration)
+
+    @cached_property
+    def lassos(self) -> LassoFinder:
+        return LassoFinder(self.edges)
+
+    # ── what is true in the states ──
+
+    @cached_property
+    def _truths(self) -> tuple[StateLayout, dict[str, int]]:
+        """Compiles the conditions of all properties.  Returns a layout with extra slots for the variables of the outer
+        `forall`, and the addresses of the functions."""
+        base, low = state_layout(self.exploration.program.vars), Lowering(self.instance)
+        words, slots, types, functions = base.words, dict(base.slots), dict(base.types), dict[str, list[ir.Expr]]()
+        for n, t in enumerate(self.instance.temporal):
+            names: dict[str, ir.Expr] = {}
+            for name, domain in t.binders:
+                kind, var = domain.type.elem, f"{name} of {t.name}"  # type: ignore[attr-defined]
+                names[name] = ir.Read(kind, var)
+                slots[var], types[var] = Slot(words, 0), kind
+                words += layout(kind).words if layout(kind).wide else 1
+            both = [low.total(subst(e, names)) for e in (t.first, t.then or t.first)]
+            functions.setdefault(f"truths{2 * n // MAX_PREDICATES}", []).extend(both)
+        places = StateLayout(words, slots, types)
+        return places, self.edges.compile(bare_program(self.exploration.program, places), places, functions)
+
+    def marks(self, t: Temporal, envs: list[Env]) -> Array:
+        """The marks (kernels/graph_fields.py) of each state, for each valuation of the outer `forall`."""
+        (places, functions), n = self._truths, self.instance.temporal.index(t)
+        names = [f"{name} of {t.name}" for name, _ in t.binders]
+        given = [[w for var, v in zip(names, env.values(), strict=True) for w in pack(places.types[var], v)] for env in envs]
+        values = np.array(given, np.uint64).astype(np.int64).reshape(len(envs), -1)
+        row, place = np.zeros(places.words, np.uint64), places.slots[names[0]].word if names else 0
+        truth = np.zeros((self.edges.count, len(envs)), np.uint8)
+        function, bit = functions[f"truths{2 * n // MAX_PREDICATES}"], 2 * n % MAX_PREDICATES
+        for part, first in zip(self.edges.partitions, self.edges.firsts, strict=False):
+            mine = truth[first : first + part.count]
+            self.search.check_halt(
+                GRAPH_KERNELS.evaluate_cases(part.p, function, bit, address_of(row), place, values, mine) == part.count
+            )
+        if t.kind == "recoverable":
+            return np.where(truth & 1, g.STAYS | g.VISITS, g.STAYS).astype(np.uint8)
+        shape, marks = SHAPES[t.kind], np.zeros(4, np.uint8)
+        for bits in range(4):
+            now = bool(bits & 1), bool(bits & 2)
+            marks[bits] = g.STAYS * shape.stays(*now) | g.BEGINS * shape.begins(*now) | g.VISITS * shape.visits(*now)
+        found: Array = marks[truth]
+        if shape.initially:
+            found[self.edges.parents != NO_PARENT] &= ~g.BEGINS
+        return found
+
+    # ── liveness ──
+
+    def cases(self, t: Temporal) -> Iterator[tuple[list[Env], Array]]:
+        """Yields groups of valuations of the outer `forall`, each with its `moves`: how permutations map the valuations to each
+        other (see kernels/cycles.py).  With symmetry a group is a whole orbit; without, one representative of an orbit."""
+        if not self.exploration.symmetry:
+            yield from (([env], NO_MOVES) for env in representatives(self.instance, t))
+            return
+        envs = {tuple(env.values()): env for env in quantifier_cases(t)}
+        found, numbers = close_under_renamings(envs, self.edges.neighbours)
+        for orbit in find_orbits(numbers):
+            moves = np.zeros((len(self.edges.permutations), len(orbit)), np.int32)
+            exchanged = np.searchsorted(orbit, np.array([numbers[n] for n in orbit])).astype(np.int32)
+            CYCLE_KERNELS.rename_all(self.edges.permutations, exchanged, self.edges.scratch, moves)
+            yield [envs[found[n]] for n in orbit], moves
+
+    def _violation(self, t: Temporal) -> Trace | None:
+        """A short counterexample."""
+        early = SHAPES[t.kind].may_begin_in_cycle
+        every = (
+            self.lassos.find(self.marks(t, envs).reshape(-1), moves, may_begin_in_cycle=early) for envs, moves in self.cases(t)
+        )
+        found = [x for x in every if x is not None]
+        if not found:
+            return None
+        lasso, walk = min(found, key=lambda x: len(x[0].stem) + len(x[0].cycle))
+        return walk.trace(lasso)
+
+    # ── recoverable ──
+
+    @cached_property
+    def _own_edges(self) -> LivenessGraph:
+        """The graph without the steps of faults."""
+        own = all(a.kind in ("action", "handler") for a in self.instance.actions)
+        return self.edges if own else LivenessGraph(self.exploration, own=True)
+
+    def _unrecoverable(self, t: Temporal) -> Trace | None:
+        """A shortest behaviour to a state from which the condition of the `recoverable` property is unreachable."""
+        edges, marks = self._own_edges, self.marks(t, [{}]).reshape(-1)
+        cut_steps = np.flatnonzero(edges.targets < 0)  # the way back may lead through one
+        marks[np.searchsorted(edges.ends, cut_steps, "right") - 1] |= g.VISITS
+        starts, sources = np.zeros(edges.count + 1, np.int64), np.empty(len(edges.targets), np.int32)
+        queue = np.empty(edges.count, np.int32)
+        if GRAPH_KERNELS.mark_reaching(edges.ends, edges.targets, marks, starts, sources, queue) == edges.count:
+            return None
+        order, _ = edges.order
+        return self.exploration.trace(edges.search_id(int(order[np.flatnonzero(marks[order] & g.RECURRENT == 0)[0]])))
+
+
+def representatives(instance: Instance, t: Temporal) -> Iterator[Env]:
+    """The valuations of the outer `forall`, up to renaming of identities: symmetric ones have the same verdict."""
+    return skip_symmetric(instance, quantifier_cases(t), key=lambda env: tuple(env.values()))
+
+
+__all__ = ["LivenessChecker", "check_liveness"]

@@ -1,0 +1,133 @@
+"""Walks through the graph of the states that a search has found.
+
+With symmetry a state in the graph stands for its orbit, and identities change their names from step to step.  A walk undoes these
+renamings, so it is a real behaviour.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+import numpy as np
+
+from spectrace.core.semantics.interpreter import State
+from spectrace.core.semantics.lasso import Lasso
+from spectrace.core.semantics.liveness import FairnessCondition
+from spectrace.core.typed.renaming import identities_in, rename_identities
+from spectrace.core.typed.symmetry import display_names
+from spectrace.core.typed.values import Id, Rec
+from spectrace.engines.liveness import replay_lasso
+from spectrace.engines.native.liveness.edge_collector import Array
+from spectrace.engines.native.liveness.edges import LivenessGraph
+from spectrace.engines.results import Trace
+
+Place = tuple[int, tuple[int, ...], int]  # (state, the walk's name for each identity in it, case of the property)
+
+
+class GraphWalk:
+    """Follows edges from one `Place` to the next, and numbers the places in the order visited.  Its methods take and return
+    places as these numbers.  `targets`, `moves`: see kernels/graph.py and kernels/cycles.py."""
+
+    def __init__(self, edges: LivenessGraph, targets: Array, moves: Array) -> None:
+        self.edges, self.targets, self.moves, self.cases = edges, targets, moves, int(moves.shape[1])
+        self.places, self.numbers = list[Place](), dict[Place, int]()
+        self.known: dict[int, list[tuple[int | None, frozenset[FairnessCondition]]]] = {}
+        self.conditions: dict[tuple[Rec, tuple[int, ...]], frozenset[FairnessCondition]] = {}
+        self.states: dict[int, State] = {}
+        self.inverses: dict[int, list[int]] = {}  # of permutations, by their numbers
+
+    def number(self, place: Place) -> int:
+        if place not in self.numbers:
+            self.numbers[place] = len(self.places)
+            self.places.append(place)
+        return self.numbers[place]
+
+    def begin(self, state: int, case: int) -> int:
+        return self.number((state, tuple(range(len(self.edges.elements))), case))
+
+    def after(self, n: int, edge: int) -> int:
+        """The place to which an edge leads."""
+        (_, names, case), target = self.places[n], int(self.edges.targets[edge])
+        if not names:
+            return self.number((target, names, case))
+        turn = int(self.edges.turns[edge])
+        if turn not in self.inverses:
+            self.inverses[turn] = np.argsort(self.edges.permutations[turn]).tolist()
+        there = tuple([names[x] for x in self.inverses[turn]])
+        return self.number((target, there, self.case_after(edge, case)))
+
+    def case_after(self, edge: int, case: int) -> int:
+        return int(self.moves[self.edges.turns[edge], case]) if self.cases > 1 else case
+
+    def case_before(self, edge: int, case: int) -> int:
+        return next(x for x in range(self.cases) if self.case_after(edge, x) == case)
+
+    def node_after(self, node: int, edge: int) -> int:
+        """The node to which an edge leads from a node."""
+        return int(self.edges.targets[edge]) * self.cases + self.case_after(edge, node % self.cases)
+
+    def node(self, n: int) -> int:
+        """The node number that the kernels use for a place."""
+        state, _, case = self.places[n]
+        return state * self.cases + case
+
+    def following(self, n: int) -> Iterator[int]:
+        """The places to which steps lead."""
+        self.edges.search.check_halt(True)  # the search for a cycle may take long, and Ctrl-C only sets a flag
+        first, last = self.edges.ends[self.places[n][0] :][:2].tolist()
+        return (self.after(n, edge) for edge in range(first, last) if self.targets[edge] >= 0)
+
+    def steps(self, n: int) -> list[tuple[int | None, frozenset[FairnessCondition]]]:
+        """The steps from a place, each with the fairness conditions that it fulfils."""
+        if n not in self.known:
+            self.edges.search.check_halt(True)
+            self.known[n] = list(dict.fromkeys(self._steps(n)))
+        return self.known[n]
+
+    def _steps(self, n: int) -> Iterator[tuple[int | None, frozenset[FairnessCondition]]]:
+        state, names, _ = self.places[n]
+        for edge, way in self.edges.steps(state):
+            yield None if self.targets[edge] < 0 else self.after(n, edge), self._fulfilled(way, names)
+
+    def _fulfilled(self, way: Rec | None, names: tuple[int, ...]) -> frozenset[FairnessCondition]:
+        if way is None:
+            return frozenset()
+        if (way, names) not in self.conditions:
+            self.conditions[way, names] = frozenset([self.edges.condition(rename_identities(way, self._renaming(names)))])
+        return self.conditions[way, names]
+
+    def _renaming(self, names: tuple[int, ...]) -> dict[Id, Id]:
+        return {x: self.edges.elements[i] for x, i in zip(self.edges.elements, names, strict=True)}
+
+    def state(self, n: int) -> State:
+        state, names, _ = self.places[n]
+        if state not in self.states:
+            self.states[state] = self.edges.state(state)
+        how = self._renaming(names)
+        return {var: rename_identities(v, how) for var, v in self.states[state].items()} if how else self.states[state]
+
+    def same(self, a: int, b: int) -> bool:
+        """Are the states at two places equal?"""
+        return a == b or (self.places[a][0] == self.places[b][0] and self.state(a) == self.state(b))
+
+    def trace(self, lasso: Lasso) -> Trace:
+        """The lasso replayed by the definition.  Identities are renumbered in the order in which the steps mention them."""
+        found = replay_lasso(self.edges.instance, lasso, self.state)
+        if not self.edges.symmetric:
+            return found
+        seen = [x for s in found for x in identities_in((tuple(v for _, v in s.binders), s.received))]
+        names = display_names(self.edges.instance, found.initial, seen)
+
+        def renamed_condition(p: FairnessCondition) -> FairnessCondition:
+            return replace(p, given=rename_identities(p.given, names))
+
+        fair = {renamed_condition(p): why for p, why in lasso.fair.items()}
+        cycle = [(n, frozenset(map(renamed_condition, conditions_met))) for n, conditions_met in lasso.cycle]
+        other = Lasso(lasso.stem, cycle, fair)
+        return replay_lasso(
+            self.edges.instance, other, lambda n: {var: rename_identities(v, names) for var, v in self.state(n).items()}
+        )
+
+
+__all__ = ["GraphWalk"]

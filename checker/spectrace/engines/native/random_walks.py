@@ -1,0 +1,292 @@
+"""Random walks by machine code (kernels/random_steps.py), for instances that are too large to explore.
+
+Only a walk's number is kept.  To show a walk, it is run again and replayed by the definition.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import math
+import time
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from functools import cached_property
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline, enforce_limits, memory_in_use
+from spectrace.core.semantics.interpreter import State
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.native.codegen.property_bits import (
+    has_shared_bits,
+    predicate_bits,
+    predicates_without_bit,
+    split_into_words,
+)
+from spectrace.engines.native.jit.compiled import MachineCode
+from spectrace.engines.native.kernels import random_fields as k
+from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.halt import HaltFlag
+from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.search import MemorySearch, SearchEvent
+from spectrace.engines.results import Limits, Result, Trace, Verdict
+
+KERNELS = get_kernels("random_steps")
+EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.DEADLOCKED: "deadlock"}
+RESULT_FIELDS = (k.TAKEN, k.STATS_UNION, k.LEAST_STEPS)  # the buffers with results
+FIRST_CAP = 1 << 8  # initial capacity for the successors of one state
+CHUNK = 1 << 14  # most walks per call of the kernel; the first calls take fewer, since walks may be long
+HEAD_START = 0.1  # the draft runs for this share of `Compiled.worthwhile` first: most violations are found at once
+TOTAL_WEIGHT = 1 << 20  # the weights of all actions are scaled to this sum
+MAX_RESERVED_STEPS = 1 << 16  # up to this depth, a walk is recorded without measuring its length first
+SHORTENING_STATES = 100_000  # states that are searched for a shorter counterexample
+
+LISTED_BYTES = 1 << 28  # memory limit for listing the initial states
+NEVER = 1 << 62  # steps to a predicate that was not reached
+
+Rows = NDArray[np.uint64]
+
+
+class NativeWalker(Exploration):
+    """Random walks through one instance, without symmetry.
+
+    depth: the most steps of a walk.  drawn: returns a sample of the initial states; called if they cannot all be listed.
+    weights: relative weights of actions by name (default 1)."""
+
+    walking = True
+
+    def __init__(
+        self,
+        instance: Instance,
+        seed: int,
+        depth: int,
+        deadlock: bool,
+        weights: Mapping[str, float],
+        drawn: Callable[[], list[State]],
+    ) -> None:
+        super().__init__(instance, symmetry=False, deadlock=deadlock)
+        self.seed, self.depth, self.weights, self.drawn = seed, depth, weights, drawn
+
+    @cached_property
+    def initial(self) -> Rows:
+        """The initial states within the bound, or some of them if they are very many."""
+        search = MemorySearch(self._kernel(), Limits(max_memory=LISTED_BYTES))
+        try:
+            rows = search.initial_states()
+        finally:
+            search.close()
+        return np.array([self.compiled.layout.pack(s) for s in self.drawn()], np.uint64) if rows is None else rows
+
+    def explore(self, number: int, limits: Limits) -> tuple[Result, int]:
+        """Runs `number` walks, stopping early at a finding or a limit.  Returns the result and the number of walks run.
+        Raises TooWide, TimeLimitExceeded, Full."""
+        end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+        with enforce_limits(end, None if limits.max_memory is None else limits.max_memory + memory_in_use()):
+            result = Result(Verdict.UNKNOWN, exhaustive=False, fired={a.name: 0 for a in self.program.actions})
+            if not len(self.initial):
+                return result, 0
+            loop = WalkKernel(self, 0)
+            watchers = [WitnessWatcher(self, word) for word in split_into_words(predicates_without_bit(self.program))]
+        KERNELS.load()  # now, not within the time limit
+        halt, status = HaltFlag(), k.DONE
+        halt.others |= set(self.compiled.halts)
+        loop.q[k.HALT] = address_of(halt.cell)
+        for watcher in watchers:
+            watcher.q[k.HALT] = address_of(halt.cell)
+            halt.others |= set(watcher.code.halts)
+        began = time.perf_counter()
+        with halt(end):
+            while status == k.DONE and loop.q[k.WALK] < number:
+                walked, now = int(loop.q[k.WALK]), time.perf_counter()
+                left = min((now - began) * (number - walked) / max(1, walked), math.inf if end is None else end - now)
+                if left > self.compiled.break_even_seconds and now - began > self.compiled.break_even_seconds * HEAD_START:
+                    with (
+                        suppress(TimeLimitExceeded, KeyboardInterrupt),
+                        enforce_deadline(end),
+                    ):  # the halt flag reports these in the next walk
+                        self.compiled.optimise()
+                        loop.use(self.compiled)
+                        halt.others |= set(self.compiled.halts)
+                kept = loop.results()
+                status = loop.run(min(number, walked + min(walked + 1, CHUNK)))
+                if halt.cell[0] and self.compiled.halts:  # the last results of the spec's functions are invalid
+                    loop.restore(kept)
+                for watcher in watchers:
+                    watcher.catch_up(loop)
+                if halt.cell[0]:
+                    status = k.HALTED
+        if status == k.HALTED:
+            result.stopped_by = "interrupt" if halt.interrupted else "time"
+        for a, n in zip(self.program.actions, loop.buffers[k.TAKEN], strict=False):
+            result.fired[a.name] += int(n)
+        for a, ever in zip(self.program.actions, loop.buffers[k.STATS_UNION], strict=False):
+            result.fired[a.name] = result.fired[a.name] or int(ever >> 32 != 0)  # a step that changes nothing counts as fired
+        least = loop.least_steps([members[0] for members in predicate_bits(self.program)])
+        for watcher in watchers:
+            least |= watcher.least_steps(watcher.predicates)
+        result.witnesses = {self.program.predicates[index].name: steps for index, steps in least.items()}
+        result.transitions, result.depth = int(loop.q[k.STEPS]), int(loop.q[k.LONGEST])
+        walk, at = int(loop.q[k.WALK]), int(loop.q[k.AT])
+        if status in EVENTS:
+            event = SearchEvent(EVENTS[status], int(loop.q[k.WHICH]), walk, at)
+            if has_shared_bits(self.program):
+                event = self.shared_bits.identify(event, self.last_row(walk))
+            result = self._shorter(self._report(result, self._finding(event)))
+        return result, walk + (at >= 0)
+
+    # behaviours
+
+    def row(self, state: State) -> bytes:
+        return np.array(self.compiled.layout.pack(state), dtype=np.uint64).tobytes()
+
+    def walk(self, number: int) -> Trace:
+        """The walk with this number."""
+        return self._replayed([r.tobytes() for r in self._rows(number)])
+
+    def last_row(self, state_id: int) -> Rows:
+        found: Rows = self._rows(state_id)[-1]
+        return found
+
+    def trace(self, state_id: int) -> Trace:
+        """The walk with this number, shortened: from each state it goes to the latest state of the walk that is a successor."""
+        rows = [r.tobytes() for r in self._rows(state_id)]
+        at, way = 0, [rows[0]]
+        while at < len(rows) - 1:
+            successors_here = self._successors(way[-1])
+            at = max(i for i in range(at + 1, len(rows)) if rows[i] in successors_here)
+            way.append(rows[at])
+        return self._replayed(way)
+
+    def _rows(self, number: int) -> Rows:
+        steps = self.depth
+        if steps > MAX_RESERVED_STEPS:  # the walk may be far shorter, so it is measured first
+            loop = WalkKernel(self, number)
+            loop.run(number + 1)
+            steps = int(loop.q[k.LONGEST]) + 1
+        loop = WalkKernel(self, number)
+        rows = np.zeros((steps + 1, self.compiled.layout.words), np.uint64)
+        loop.q[k.RECORD] = address_of(rows)
+        loop.run(number + 1)
+        return rows[: loop.q[k.LONGEST] + 1]
+
+    def _successors(self, row: bytes) -> set[bytes]:
+        loop = WalkKernel(self, 0)
+        return {r.tobytes() for r in loop.successors(np.frombuffer(row, np.uint64).copy())}
+
+    def _shorter(self, result: Result) -> Result:
+        """The result with a shorter counterexample if a small search finds one; otherwise the result unchanged."""
+        assert result.trace is not None
+        search = Exploration(self.instance, symmetry=False, deadlock=self.deadlock)
+        search.__dict__["compiled"] = self.compiled
+        try:
+            found = search.run(Limits(max_states=SHORTENING_STATES, max_depth=max(0, len(result.trace) - 1)))
+        finally:
+            search.close()
+        if found.trace is None or len(found.trace) >= len(result.trace):
+            return result
+        return result.with_(**{name: getattr(found, name) for name in ("verdict", "property", "message", "place", "trace")})
+
+
+class WalkKernel:
+    """The fields and buffers of the kernel.  `number`: the first walk."""
+
+    def __init__(self, walker: NativeWalker, number: int) -> None:
+        compiled, program = walker.compiled, walker.program
+        self.words = compiled.layout.words
+        actions = len(program.actions)
+        weights = np.array([walker.weights.get(a.name, 1.0) for a in program.actions])
+        self.q = np.zeros(len(k.FIELDS), np.int64)
+        self.buffers: dict[int, NDArray[Any]] = {}
+        self._keep(k.INITIAL, np.ascontiguousarray(walker.initial))
+        shares = np.ceil(weights * (TOTAL_WEIGHT / max(1e-9, weights.sum())))  # rounded up, so that no positive weight becomes 0
+        self._keep(k.WEIGHTS, shares.astype(np.int64))
+        self._keep(k.HALT, np.zeros(1, np.int64))
+        self._keep(k.ROW, np.zeros(self.words, np.uint64))
+        self._keep(k.BEFORE, np.zeros(self.words, np.uint64))
+        self._keep(k.EVENT, np.zeros(4, np.int64))
+        for field in (k.STATS, k.SUMS, k.TAKEN, k.STATS_UNION):
+            self._keep(field, np.zeros(max(1, actions), np.int64))
+        self._keep(k.LEAST_STEPS, np.full(64, NEVER, np.int64))
+        self._room(FIRST_CAP)
+        given = {
+            k.WORDS: self.words,
+            k.ACTIONS: actions,
+            k.STOP: walker._kernel().stop,
+            k.WATCH: walker._kernel().watch,
+            k.DEADLOCK: int(walker.deadlock),
+            k.INITIALS: len(walker.initial),
+            k.DEPTH: min(walker.depth, NEVER),
+            k.SEED: (walker.seed + (1 << 63)) % (1 << 64) - (1 << 63),
+            k.WALK: number,
+            k.AT: -1,
+            k.MAX_LEAST: NEVER,
+        }
+        for field, value in given.items():
+            self.q[field] = value
+        self.use(compiled)
+
+    def use(self, compiled: MachineCode) -> None:
+        """Sets the functions of the spec."""
+        self.q[k.EXPAND], self.q[k.CHECK], self.q[k.TOUCHED] = (compiled.addresses[n] for n in ("expand", "check", "touched"))
+
+    def _keep(self, field: int, buffer: NDArray[Any]) -> None:
+        self.buffers[field], self.q[field] = buffer, address_of(buffer)
+
+    def _room(self, successors: int) -> None:
+        self._keep(k.OUT, np.zeros((successors + 1) * self.words, np.uint64))
+        self.q[k.CAP] = successors
+
+    def run(self, last: int) -> int:
+        """Runs the walks before number `last`; returns why it stopped."""
+        while (status := KERNELS.run_walks(self.q, last)) == k.BUFFER_FULL:
+            self._room(2 * int(self.q[k.NEED]))
+        return status
+
+    def successors(self, row: Rows) -> Rows:
+        """All successors of a state."""
+        expand = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(int(self.q[k.EXPAND]))
+        while True:
+            stats, event, out = (self.buffers[field] for field in (k.STATS, k.EVENT, k.OUT))
+            n = expand(address_of(row), address_of(out), int(self.q[k.CAP]), address_of(stats), address_of(event))
+            if n <= self.q[k.CAP]:
+                return out[: n * self.words].reshape(n, self.words)
+            self._room(2 * n)
+
+    def least_steps(self, predicates: Sequence[int]) -> dict[int, int]:
+        """The fewest steps to each predicate that was reached.  predicates: the index for each bit."""
+        least = zip(predicates, self.buffers[k.LEAST_STEPS], strict=False)
+        return {index: int(steps) for index, steps in least if steps < NEVER}
+
+    def results(self) -> tuple[NDArray[Any], ...]:
+        """A copy of the counters, for `restore`."""
+        return self.q.copy(), *(self.buffers[field].copy() for field in RESULT_FIELDS)
+
+    def restore(self, kept: tuple[NDArray[Any], ...]) -> None:
+        for array, before in zip((self.q, *(self.buffers[field] for field in RESULT_FIELDS)), kept, strict=True):
+            array[:] = before
+
+
+class WitnessWatcher(WalkKernel):
+    """Takes the same walks again, to look for `reachable` properties that have no bit in the kernel."""
+
+    def __init__(self, walker: NativeWalker, predicates: Sequence[int]) -> None:
+        super().__init__(walker, 0)
+        self.predicates = predicates
+        self.code = walker.shared_bits.compile_predicates(predicates)
+        self.use(self.code)
+        self.q[k.STOP] = 0
+        self.q[k.WATCH] = (1 << len(predicates)) - 1
+
+    def catch_up(self, leader: WalkKernel) -> None:
+        """Runs the walks that the other loop has finished."""
+        self.q[k.EXPAND] = leader.q[k.EXPAND]
+        kept = self.results()
+        self.run(int(leader.q[k.WALK]))
+        if ctypes.c_int64.from_address(int(self.q[k.HALT])).value:  # the last results are invalid
+            self.restore(kept)
+
+
+__all__ = ["NativeWalker"]

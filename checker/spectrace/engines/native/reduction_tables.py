@@ -1,0 +1,152 @@
+"""Builds from a Forgetting the tables with which kernels/forget.py finds the representative of a row."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.lower.layout import WORD, Slot, is_mask, layout
+from spectrace.core.lower.packing import StateLayout, pack, rank, write
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.reduction import ProcessReduction, Reduction
+from spectrace.core.typed.types import MapOf, Set, Type
+from spectrace.core.typed.values import Rec, Value
+from spectrace.engines.native.kernels.forget_fields import MULTIPLIER
+from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.plan import LIST_MASK_WORDS
+
+_ALL = (1 << WORD) - 1
+
+
+class ReductionTables:
+    """The arrays for one instance.  `address` is valid as long as this object lives."""
+
+    def __init__(self, instance: Instance, places: StateLayout, forgetting: Reduction) -> None:
+        self.instance, self.places = instance, places
+        self._arrays: list[NDArray[np.generic]] = []
+        self._masks: dict[frozenset[Rec], int] = {}
+        self.kinds = [n for n in sorted(forgetting.kinds) if self._is_mask(n)]
+        network = places.mask(instance.messages[n].var for n in self.kinds)
+        self.numbers: dict[Rec, int] = {}
+        lists = [table for name in sorted(forgetting.networks) if (table := self._list_record(name, forgetting))]
+        found = [self._process_record(p) for p in forgetting.processes]
+        room = places.words + -(-len(self.numbers) // WORD)
+        keeps = [self._message_mask(messages, room) for messages in self._masks]
+        fields = (
+            places.words,
+            len(found),
+            self._keep_alive(np.array(found, np.int64)),
+            self._keep_alive(np.array(keeps, np.uint64)),
+            self._keep_alive(np.array(network, np.uint64)),
+            room,
+            len(lists),
+            self._keep_alive(np.array(lists, np.int64)),
+        )
+        self.address = self._keep_alive(np.array(fields, np.int64))
+
+    def _keep_alive(self, array: NDArray[np.generic]) -> int:
+        self._arrays.append(array)
+        return address_of(array)
+
+    # messages
+
+    def _is_mask(self, kind: str) -> bool:
+        """Does each message of this kind have its own bit in a row?"""
+        m = self.instance.messages[kind]
+        t = self.instance.vars[m.var].type
+        return isinstance(t, Set) and t.elem == m.full and is_mask(t)
+
+    def _message_mask(self, messages: Iterable[Rec], room: int) -> list[int]:
+        words = [0] * room
+        for x in messages:
+            if x in self.numbers:
+                at, word = self.numbers[x], self.places.words
+            else:
+                m = self.instance.messages[x.name]
+                slot = self.places.slots[m.var]
+                at, word = slot.shift + rank(m.full, x), slot.word
+            words[word + at // WORD] |= 1 << at % WORD
+        return words
+
+    def _list_record(self, name: str, forgetting: Reduction) -> tuple[int, ...] | None:
+        """The record (kernels/forget_fields.py) of a network that is stored as a list.  None if it is not a list, if some kind of
+        its messages may not be removed, or if the masks have no room for a bit per message."""
+        t, place = self.places.types[name], self.places.slots[name]
+        mine = {n for n, m in self.instance.messages.items() if m.var == name}
+        if not isinstance(t, Set) or not isinstance(t.cap, int) or is_mask(t) or not mine <= forgetting.kinds:
+            return None
+        sets = {id(useful): useful for p in forgetting.processes for _, useful in p.states.values()}.values()
+        messages = list(dict.fromkeys(x for useful in sets for x in useful if x.name in mine))
+        if len(self.numbers) + len(messages) > LIST_MASK_WORDS * WORD:
+            return None
+        self.kinds += sorted(mine)
+        how = layout(t)
+        array, (length,) = how.array, how.parts
+        assert array
+        size = 1 if array.per else array.words
+        slots = 1 << (2 * len(messages)).bit_length()
+        table = np.zeros((slots, 1 + size), np.uint64)
+        for x in messages:
+            number = self.numbers[x] = len(self.numbers)
+            _enter(table, number + 1, pack(t.elem, x))
+        count = place.word + length.word, place.shift + length.shift, t.cap.bit_length()
+        first = place.word + array.slot.word, place.shift + array.slot.shift
+        return *count, *first, array.per, array.bits, size, slots, self._keep_alive(table)
+
+    # processes
+
+    def _cells(self, p: ProcessReduction) -> Iterator[tuple[Slot, Type]]:
+        """The places and types of the variables of a process."""
+        for name in p.variables:
+            slot, t = self.places.slots[name], self.places.types[name]
+            if p.me is not None and isinstance(t, MapOf):
+                array = layout(t).array
+                assert array
+                inner, t = array.at(rank(t.key, p.me)), t.val
+                slot = Slot(slot.word + inner.word, slot.shift + inner.shift)
+            yield slot, t
+
+    def _process_record(self, p: ProcessReduction) -> tuple[int, ...]:
+        cells = list(self._cells(p))
+        masks: dict[int, int] = {}
+        for slot, t in cells:
+            for word, mask in self.places.extent(t, slot.word, slot.shift):
+                masks[word] = masks.get(word, 0) | mask
+        at = sorted(w for w, mask in masks.items() if mask)
+
+        def key(local: tuple[Value, ...]) -> list[int]:
+            words = [0] * self.places.words
+            for (slot, t), x in zip(cells, local, strict=True):
+                write(words, slot.word, slot.shift, t, x)
+            return [words[w] for w in at]
+
+        size = 1 << (2 * len(p.states)).bit_length()
+        table = np.zeros((size, 1 + 2 * len(at)), np.uint64)
+        for local, (other, useful) in p.states.items():
+            mine = key(local)
+            keep = self._masks.setdefault(frozenset(m for m in useful if m.name in self.kinds), len(self._masks))
+            _enter(table, keep + 1, mine, *(a ^ b for a, b in zip(mine, key(other), strict=True)))
+        positions, bits = np.array(at, np.int64), np.array([masks[w] for w in at], np.uint64)
+        return len(at), self._keep_alive(positions), self._keep_alive(bits), size, self._keep_alive(table)
+
+
+def _enter(table: NDArray[np.uint64], number: int, key: list[int], *rest: int) -> None:
+    """Writes an entry into a hash table."""
+    place = _hash(key) & (len(table) - 1)
+    while table[place, 0]:
+        place = (place + 1) & (len(table) - 1)
+    table[place] = [number, *key, *rest]
+
+
+def _hash(key: list[int]) -> int:
+    """The hash that kernels/forget.py computes."""
+    mixed = MULTIPLIER
+    for word in key:
+        mixed = (mixed ^ word) * MULTIPLIER & _ALL
+        mixed ^= mixed >> 32
+    return mixed
+
+
+__all__ = ["ReductionTables"]

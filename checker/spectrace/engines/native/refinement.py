@@ -1,0 +1,190 @@
+"""Checks refinements over the states that a search has found (see kernels/refinement.py).
+
+The refinement mapping is compiled to a function that appends the abstract state to a concrete one.  Abstract steps are computed
+only from the abstract states that occur.  With symmetry, the steps from one state of each orbit suffice, because the mapping
+commutes with permutations.
+"""
+
+from __future__ import annotations
+
+import time
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from typing import Any
+
+import numpy as np
+
+from spectrace.base.deadline import enforce_deadline
+from spectrace.core.lower.layout import Slot
+from spectrace.core.lower.lowering import lower
+from spectrace.core.lower.packing import StateLayout, state_layout
+from spectrace.core.lower.program import Program, ProgramAction
+from spectrace.core.lower.total import TotalExpressions
+from spectrace.core.semantics.interpreter import EvaluationError
+from spectrace.core.semantics.refinement import is_abstract_step
+from spectrace.core.typed import ir
+from spectrace.core.typed.instance import BoundRefinement
+from spectrace.core.typed.traversal import reads
+from spectrace.engines.liveness import remaining_limits
+from spectrace.engines.native.codegen.compile import compile_program
+from spectrace.engines.native.kernels import refinement_fields as k
+from spectrace.engines.native.kernels.fields import NO_PARENT
+from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.partition import Partition
+from spectrace.engines.refinement import (
+    append_wrong_step,
+    comes_first,
+    refinements_to_check,
+    report_refinement_violation,
+    run_refinement_check,
+)
+from spectrace.engines.replay import Disagreement
+from spectrace.engines.results import Limits, Result, Trace, Verdict
+
+KERNELS = get_kernels("refinement")
+FIRST_CAP, FIRST_STEPS = 1 << 8, 1 << 10
+
+
+def check_refinements(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
+    """Checks the refinements after a search, and updates its result."""
+    started, seconds = time.perf_counter(), remaining_limits(result, limits).time_limit
+
+    def within() -> Result:
+        with enforce_deadline(None if seconds is None else started + seconds):
+            return _judged(exploration, result)
+
+    found = run_refinement_check(exploration.instance.refinements, result, within)
+    found.seconds["refinement"] = time.perf_counter() - started
+    return found
+
+
+def _judged(exploration: Exploration, result: Result) -> Result:
+    for r in refinements_to_check(exploration.instance, result):
+        check = RefinementChecker(exploration, r)
+        try:
+            trace = check.counterexample()
+        except (EvaluationError, Disagreement):
+            if result.verdict is Verdict.HOLDS:
+                raise
+            continue  # after a limit, the mapping may be undefined in a state that was not stored
+        if trace is not None and comes_first(trace, result):
+            return report_refinement_violation(result, r, trace)
+        if not check.steps and result.exhaustive:
+            result.warnings.append(f"refinement {r.name} holds vacuously: no step changes the abstract state")
+    return result
+
+
+class RefinementChecker:
+    """Checks one refinement."""
+
+    def __init__(self, exploration: Exploration, r: BoundRefinement) -> None:
+        assert exploration.search
+        self.exploration, self.search, self.refinement = exploration, exploration.search, r
+        self.steps = 0  # distinct abstract steps seen
+        self.abstract = compile_program(lower(r.abstract), False, seconds=exploration.seconds)
+        program, self.places = build_mapping_program(exploration.program, r)
+        self.mapping = compile_program(program, False, places=self.places, seconds=exploration.seconds)
+        for code in (self.abstract, self.mapping):
+            self.search.halt_with(code.halts)
+            exploration.compiled.engines += code.engines  # kept alive: the search writes to their halt flags
+        self.read = exploration.compiled.layout.mask(v for s in program.actions[0].body for v in reads(s.value))  # type: ignore[attr-defined]
+
+    def counterexample(self) -> Trace | None:
+        """A shortest behaviour whose last step the abstract spec does not allow."""
+        parts = self.search.partitions
+        with self.search.halting(), ThreadPoolExecutor(len(parts)) as pool:
+            found = [x for x in pool.map(self._first_violation, parts) if x]
+        if not found:
+            return None
+        way, first = min(((self.exploration.trace(n), first) for n, first in found), key=lambda x: len(x[0]) + (not x[1]))
+        return way if first else append_wrong_step(self.exploration.instance, self.refinement, way)
+
+    def _first_violation(self, part: Partition) -> tuple[int, bool] | None:
+        """The id of the first state of a partition that violates the refinement, with True if it is an initial state that the
+        abstract spec does not allow, and False if it is the source of a forbidden step.  None if there is none."""
+        f, n = RefinementFunctions(self), part.parts
+        initial = np.flatnonzero(part.parent_ids() == NO_PARENT).astype(np.int64)
+        for state in initial[self._not_initial(self.images(part, f, initial))][:1]:
+            return int(state) * n + part.me, True
+        at = np.array([0, 0, 0, part.source], np.int64)
+        while status := KERNELS.check_steps(part.p, f.q, f.slots, at):
+            if status == k.VIOLATED:
+                return int(at[0]) * n + part.me, False
+            self.search.check_halt(status != k.HALTED)
+            f.enlarge(status, at, part)
+        self.steps += int(at[1])
+        self.search.check_halt(True)
+        return None
+
+    def images(self, part: Partition, f: RefinementFunctions, states: Any) -> Any:
+        """The abstract rows of these states."""
+        rows = np.zeros((len(states), self.abstract.layout.words), np.uint64)
+        self.search.check_halt(KERNELS.images(part.p, f.q, states, address_of(rows)) == len(states))
+        return rows
+
+    def _not_initial(self, rows: Any) -> Any:
+        """For each of these abstract states, whether it is not an initial state."""
+        different, of = np.unique(rows, axis=0, return_inverse=True)
+        wrong = [
+            not is_abstract_step(self.refinement, None, self.abstract.layout.unpack([int(w) for w in row])) for row in different
+        ]
+        return np.array(wrong, bool)[of.reshape(-1)]
+
+
+class RefinementFunctions:
+    """The functions of both specs and their buffers, as the kernels use them."""
+
+    def __init__(self, check: RefinementChecker) -> None:
+        exploration, abstract, mapping = check.exploration, check.abstract, check.mapping
+        self.words, self.width = exploration.compiled.layout.words, abstract.layout.words
+        actions = len(exploration.program.actions) + len(check.refinement.abstract.actions)
+        self.q = np.zeros(14, np.int64)
+        self.buffers: dict[int, Any] = {
+            k.ROW: np.zeros(mapping.layout.words, np.uint64),
+            k.IMAGES: np.zeros(4 * mapping.layout.words, np.uint64),
+            k.READ: np.array(check.read, np.uint64),
+            k.STATS: np.zeros(actions + 1, np.int64),
+            k.EVENT: np.zeros(4, np.int64),
+        }
+        self.q[k.EXPAND], self.q[k.ABSTRACT] = exploration.compiled.addresses["expand"], abstract.addresses["expand"]
+        self.q[k.MAP], self.q[k.WIDTH] = mapping.addresses["expand"], mapping.layout.words
+        self._room(k.OUT, k.CAP, self.words, FIRST_CAP)
+        self._room(k.ABSTRACT_OUT, k.ABSTRACT_CAP, self.width, FIRST_CAP)
+        self.slots = np.zeros(2 * FIRST_STEPS, np.int32)
+        self._keep(k.STEPS, np.zeros(2 * FIRST_STEPS * self.width, np.uint64))
+        for field, buffer in self.buffers.items():
+            self._keep(field, buffer)
+
+    def _keep(self, field: int, buffer: Any) -> None:
+        self.buffers[field], self.q[field] = buffer, address_of(buffer)
+
+    def _room(self, out: int, cap: int, words: int, successors: int) -> None:
+        self._keep(out, np.zeros((successors + 1) * words, np.uint64))
+        self.q[cap] = successors
+
+    def enlarge(self, status: int, at: Any, part: Partition) -> None:
+        """Enlarges the buffer or table that `status` reports as full."""
+        if status == k.BUFFER_FULL:
+            self._room(k.OUT, k.CAP, self.words, 2 * int(at[2]))
+        elif status == k.ABSTRACT_FULL:
+            self._room(k.ABSTRACT_OUT, k.ABSTRACT_CAP, self.width, 2 * int(at[2]))
+        else:
+            steps = self.buffers[k.STEPS]
+            self._keep(k.STEPS, np.concatenate([steps, np.zeros(3 * len(steps), np.uint64)]))
+            self.slots = np.zeros(4 * len(self.slots), np.int32)
+            KERNELS.rehash(part.p, self.q, self.slots, at)
+
+
+def build_mapping_program(program: Program, r: BoundRefinement) -> tuple[Program, StateLayout]:
+    """A program whose only action writes the abstract state into the words after the concrete one, and the layout of both."""
+    total, base = TotalExpressions(program.instance).total, state_layout(program.vars)
+    behind = state_layout({f"{name} of {r.name}": v.type for name, v in r.abstract.vars.items()})
+    body = tuple(ir.Assign(name, (), total(e)) for name, e in zip(behind.types, r.mapping.values(), strict=True))
+    slots = {name: Slot(base.words + at.word, at.shift) for name, at in behind.slots.items()}
+    places = StateLayout(base.words + behind.words, {**base.slots, **slots}, {**base.types, **behind.types})
+    found = replace(
+        program, vars=places.types, actions=(ProgramAction("map", body),), predicates=(), steps=(), bound=None, initial=()
+    )
+    return found, places

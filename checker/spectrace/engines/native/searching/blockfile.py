@@ -1,0 +1,211 @@
+"""Append-only files of sorted rows, in blocks that can be read independently (see kernels/blocks.py).
+
+Invariant: an index that `put` returned stays valid.  Several threads may read and add at the same time.  The index has
+a checksum of each block, which is verified whenever the block is read.
+"""
+
+from __future__ import annotations
+
+import errno
+import os
+import shutil
+import threading
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.engines.native.kernels import block_fields as b
+from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.searching.checksums import damage_error
+from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.partition import Rows
+
+BLOCK_KERNELS = get_kernels("blocks")
+
+BLOCK_ROWS = 1 << 11  # rows of a block; fewer if they are wide
+BLOCK_BYTES = 1 << 20  # upper limit on the unpacked size of a block
+READ_BYTES = 4 << 20  # bytes that are read at once
+MAX_GAP = 1 << 16  # a gap of up to this many bytes between two blocks is read, not skipped
+PADDING = 8  # bytes after the last of the blocks packed together, which kernels may read and write
+
+Index = NDArray[np.uint64]  # an entry for each block
+
+
+def block_rows(words: int) -> int:
+    """How many rows a block has at most."""
+    return max(1, min(BLOCK_ROWS, BLOCK_BYTES // (8 * words)))
+
+
+def sort(rows: Rows) -> None:
+    """Sorts rows in place, lexicographically by word."""
+    n, words = rows.shape
+    if words == 1:
+        rows[:, 0].sort()
+        return
+    spare, groups = np.zeros(words, np.uint64), np.zeros((2, b.DIGITS), np.int64)
+    BLOCK_KERNELS.sort(address_of(rows), n, words, address_of(spare), groups, np.empty((n // b.SHORT_RUN + 1, 3), np.int64))
+
+
+def merge_rows(pieces: Iterable[Rows], words: int) -> Rows:
+    """Merges sorted lists and removes duplicates.  The result may alias one of the inputs."""
+    todo = sorted((rows for rows in pieces if len(rows)), key=len)
+    while len(todo) > 1:
+        first, second = todo.pop(0), todo.pop(0)
+        out = np.empty((len(first) + len(second), words), np.uint64)
+        n = BLOCK_KERNELS.merge(address_of(first), len(first), address_of(second), len(second), words, address_of(out))
+        todo.append(out[:n])
+    return todo[0] if todo else np.empty((0, words), np.uint64)
+
+
+def count_less(rows: Rows, row: Rows) -> int:
+    """How many of the sorted rows are less than this one."""
+    return BLOCK_KERNELS.count_less(address_of(rows), len(rows), rows.shape[1], address_of(row))
+
+
+def open_file(path: Path) -> int:
+    """Opens a file for reading and writing, creating it if necessary.  Returns its descriptor.  Raises OSError."""
+    return os.open(path, os.O_RDWR | os.O_CREAT, 0o666)
+
+
+def write(file: int, data: NDArray[Any], at: int) -> None:
+    """Writes all of an array at an offset.  Raises OSError."""
+    rest = memoryview(data.reshape(-1).view(np.uint8).data)
+    while rest:
+        written = os.pwrite(file, rest, at)
+        rest, at = rest[written:], at + written
+
+
+def pack_rows(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
+    """Packs sorted rows into blocks.  Returns the bytes, and an index with offsets relative to their start."""
+    (n, words), most = rows.shape, block_rows(rows.shape[1])
+    index = np.empty((-(-n // most), 2 * words + 3), np.uint64)
+    data = np.empty(n * words * 8 + n * words // 2 + len(index) + PADDING, np.uint8)
+    size = BLOCK_KERNELS.pack(address_of(rows), n, words, most, address_of(data), address_of(index)) + PADDING
+    BLOCK_KERNELS.checksums(address_of(data), 0, address_of(index), len(index), words, True)
+    data[size - PADDING : size] = 0
+    return data[:size], index
+
+
+def without_checksums(index: Index) -> Index:
+    """A copy of an index as it is stored in a file."""
+    stored = index.copy()
+    stored[:, b.BYTES - 3] &= np.uint64(b.SIZE_MASK)
+    return stored
+
+
+class BlockFile:
+    """A file of blocks.  size: its valid length in bytes; the rest is truncated.  spare: bytes to leave free on the disk."""
+
+    def __init__(self, path: Path, words: int, size: int = 0, spare: int = 0) -> None:
+        self.path, self.words, self.size, self.spare, self.most = path, words, size, spare, block_rows(words)
+        self._file = open_file(path)
+        self._lock = threading.Lock()
+        os.ftruncate(self._file, size)
+
+    @property
+    def descriptor(self) -> int:
+        return self._file
+
+    def put(self, rows: Rows) -> Index:
+        """Adds sorted rows; returns the index of their blocks.  Raises OSError."""
+        return self.add(*pack_rows(rows))
+
+    def add(self, data: NDArray[np.uint8], index: Index) -> Index:
+        """Adds the result of `pack_rows`; returns the index of these blocks.  Raises OSError."""
+        if self.spare and shutil.disk_usage(self.path.parent).free < self.spare + len(data):
+            raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(self.path))
+        with self._lock:
+            at, self.size = self.size, self.size + len(data)
+        write(self._file, data, at)
+        placed = index.copy()
+        placed[:, 2 * self.words + b.OFFSET] += np.uint64(at)
+        return placed
+
+    def rows(self, index: Index) -> Rows:
+        """The rows of some blocks.  Raises OSError."""
+        found = np.empty((int(index[:, 2 * self.words + b.ROWS].sum()), self.words), np.uint64)
+        self.read(index, address_of(found))
+        return found
+
+    def read(self, index: Index, address: int) -> int:
+        """Writes the rows of some blocks to an address; returns their number.  Raises OSError."""
+        n = 0
+        for data, start, some in self._spans(index):
+            to = address + 8 * self.words * n
+            n += BLOCK_KERNELS.unpack(address_of(data), start, address_of(some), len(some), self.words, to)
+        return n
+
+    def mark(self, index: Index, rows: Rows, marks: NDArray[np.uint8]) -> None:
+        """Sets `marks` for each of the sorted rows that occurs in these blocks.  Raises OSError."""
+        found = np.empty(len(index), np.int64)
+        given = address_of(rows), len(rows)
+        count = BLOCK_KERNELS.candidate_blocks(address_of(index), len(index), self.words, *given, address_of(found))
+        room = np.empty((self.most, self.words), np.uint64)
+        for data, start, some in self._spans(index[found[:count]]):
+            BLOCK_KERNELS.mark_known(
+                address_of(data), start, address_of(some), len(some), self.words, *given, marks, address_of(room)
+            )
+
+    def add_checksums(self, index: Index) -> None:
+        """Completes an index that was read from a file.  Raises OSError, Unusable."""
+        for data, start, some in self._unverified_spans(index):
+            BLOCK_KERNELS.checksums(address_of(data), start, address_of(some), len(some), self.words, True)
+
+    def verify(self, index: Index) -> None:
+        """Raises Unusable if one of these blocks is damaged."""
+        for _ in self._spans(index):
+            pass
+
+    def _spans(self, index: Index) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
+        """Reads nearby blocks together.  Yields the bytes, their offset in the file, and the index of their blocks."""
+        for data, start, some in self._unverified_spans(index):
+            if BLOCK_KERNELS.checksums(address_of(data), start, address_of(some), len(some), self.words, False):
+                raise damage_error(self.path)
+            yield data, start, some
+
+    def _unverified_spans(self, index: Index) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
+        starts = index[:, 2 * self.words + b.OFFSET].astype(np.int64)
+        ends = starts + (index[:, 2 * self.words + b.BYTES].astype(np.int64) & b.SIZE_MASK)
+        apart = (starts[1:] < ends[:-1]) | (starts[1:] > ends[:-1] + MAX_GAP)
+        first = 0
+        for last in (*(np.flatnonzero(apart) + 1).tolist(), len(index)):
+            while first < last:
+                start = int(starts[first])
+                stop = first + max(1, int(np.searchsorted(ends[first:last], start + READ_BYTES)))
+                yield self._bytes(start, int(ends[stop - 1]) + PADDING), start, index[first:stop]
+                first = stop
+
+    def _bytes(self, start: int, end: int) -> NDArray[np.uint8]:
+        data = os.pread(self._file, end - start, start)
+        while start + len(data) < end:
+            more = os.pread(self._file, end - start - len(data), start + len(data))
+            if not more:
+                raise damage_error(self.path, "it is shorter than it was")
+            data += more
+        return np.frombuffer(data, np.uint8)
+
+    def cut(self, size: int = 0) -> None:
+        """Removes the blocks from an offset on."""
+        self.size = size
+        os.ftruncate(self._file, size)
+
+    def close(self) -> None:
+        os.close(self._file)
+
+
+__all__ = [
+    "BLOCK_KERNELS",
+    "BlockFile",
+    "Index",
+    "block_rows",
+    "count_less",
+    "merge_rows",
+    "open_file",
+    "pack_rows",
+    "sort",
+    "without_checksums",
+    "write",
+]

@@ -1,0 +1,494 @@
+"""The search from disk, for states that do not fit into memory.
+
+Each finished level is sorted and stored in blocks (levels.py).  Threads read the last level in chunks.  Each inserts successors
+into its own partition, which holds nothing else, and writes them sorted to a file when its memory is full.  At the end of
+the level all these lists are merged, and states of earlier levels are dropped.
+
+Invariant: counts, events and paths are those of a search in memory.  A path is found backwards, level by level.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable, Iterable, Iterator
+from concurrent.futures import ThreadPoolExecutor, wait
+from dataclasses import dataclass
+from functools import partial
+from itertools import pairwise
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.base.limits import Limits, Progress
+from spectrace.engines.native.kernels import fields as k
+from spectrace.engines.native.searching.blockfile import BLOCK_KERNELS, BlockFile, Index, block_rows, count_less, merge_rows, sort
+from spectrace.engines.native.searching.findings import Findings, SearchCounters
+from spectrace.engines.native.searching.levels import DiskLevels
+from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.partition import FIRST_BITS, FORGET_KERNELS, KERNELS, Kernel, Partition, Rows
+from spectrace.engines.native.searching.search import PROGRESS_SECONDS, REPORTED_LEVELS, SearchOutcome, path_backwards
+from spectrace.engines.native.searching.states import StateStore
+
+CHUNK = 1 << 16  # states that a thread reads at once; fewer with little memory
+MERGE_STATES = 1 << 21  # states that a thread merges at once; fewer with little memory
+SUCCESSOR_SHARE = 0.75  # fraction of the memory for successors; the rest is for merging
+BUFFER_FACTOR = 4  # each thread needs this multiple of its buffers as memory; with less, fewer threads run
+SLICE_TRANSITIONS = 1 << 20  # transitions between checks of the limits
+PARALLEL_LEVEL = 1 << 16  # level size from which several threads are faster
+
+
+@dataclass(frozen=True)
+class SearchClock:
+    """The start of a search in wall-clock and CPU time, and its deadline."""
+
+    began: float
+    cpu: float
+    end: float | None
+
+
+class LimitReached(Exception):
+    """A limit was reached in the middle of a level."""
+
+    def __init__(self, why: str) -> None:
+        self.why = why
+
+
+class MemoryRun:
+    """A sorted list of states."""
+
+    def __init__(self, rows: Rows) -> None:
+        self.rows = rows
+
+    def samples(self, distance: int) -> Rows:
+        """Every `distance`-th state."""
+        return self.rows[::distance]
+
+    def split(self, bounds: Rows) -> list[Callable[[], Rows]]:
+        """Splits the list at the bounds; returns a reader for each range."""
+        places = [0, *(count_less(self.rows, bound) for bound in bounds), len(self.rows)]
+        return [partial(self.rows.__getitem__, slice(a, b)) for a, b in pairwise(places)]
+
+
+class FileRun:
+    """A sorted list of states in a block file."""
+
+    def __init__(self, file: BlockFile, index: Index) -> None:
+        self.file, self.index = file, index
+        self.firsts = np.ascontiguousarray(index[:, : file.words])
+
+    def samples(self, _: int) -> Rows:
+        return self.firsts
+
+    def split(self, bounds: Rows) -> list[Callable[[], Rows]]:
+        return [partial(self._between, a, b) for a, b in pairwise([None, *bounds, None])]
+
+    def _between(self, low: Rows | None, high: Rows | None) -> Rows:
+        first = 0 if low is None else max(0, count_less(self.firsts, low) - 1)
+        last = len(self.firsts) if high is None else count_less(self.firsts, high)
+        rows = self.file.rows(self.index[first:last])
+        return rows[0 if low is None else count_less(rows, low) : None if high is None else count_less(rows, high)]
+
+
+class DiskSearch(StateStore):
+    """A search from disk.  Call `run` once; then the states can be read until `close`.
+
+    memory: its limit in bytes.  known: the counters and witnesses from before the last level was expanded.  better: as for
+    `Search`."""
+
+    def __init__(
+        self,
+        kernel: Kernel,
+        limits: Limits,
+        threads: int,
+        memory: int,
+        levels: DiskLevels,
+        known: SearchCounters,
+        clock: SearchClock,
+        progress: Callable[[Progress], None] | None = None,
+        better: tuple[float, Callable[[], Kernel]] | None = None,
+    ) -> None:
+        super().__init__(kernel, int(SUCCESSOR_SHARE * memory))
+        threads = max(1, min(threads, int(SUCCESSOR_SHARE * memory) // (BUFFER_FACTOR * self._parts[0].buffer_bytes)))
+        self._share = self._parts[0].memory = int(SUCCESSOR_SHARE * memory) // threads
+        self.limits, self.threads, self.levels, self.progress, self.clock = limits, threads, levels, progress, clock
+        self._end, self._cpu, self.better = clock.end, clock.cpu, better
+        self._parts += [Partition(kernel, 0, 1, self._share, halt=self._halt.cell) for _ in range(threads - 1)]
+        words, rows = kernel.words, block_rows(kernel.words)
+        self._blocks = max(1, min(CHUNK, self._share // (256 * words)) // rows)  # blocks in a chunk
+        self._chunk = self._blocks * rows
+        self._merge_rows = max(rows, min(MERGE_STATES, int(memory - SUCCESSOR_SHARE * memory) // threads // (64 * words)))
+        self._runs = BlockFile(levels.folder.path / "runs", words, 0, levels.folder.spare)
+        self._run_indices: list[Index] = []
+        self._before, self._known = known, known  # counters at the start, and after the last finished level
+        self._found = Findings(kernel.stop, kernel.watch)
+        self._rows_by_id: list[tuple[Rows, int]] = []  # states that have an id, with their depths
+        witnesses = {which: (self._new_id(row, depth), depth) for which, (row, depth) in known.witnesses.items()}
+        self._found.restore(witnesses)
+        self._event_rows: dict[int, tuple[int, ...]] = {}  # the least state for each event in this level
+        self._lock = threading.Lock()
+        self._pool = ThreadPoolExecutor(threads)
+        self._todo: Iterator[Index] = iter(())
+        self._left = self._merged = 0  # states of this level still to expand; new states found
+        self._exhausted, self._peak, self._reported = False, 0, time.perf_counter()
+
+    # -- running
+
+    def take(self, levels: Iterable[Iterable[Rows]]) -> str | None:
+        """Stores the first levels.  Their rows may be sorted in place.  Returns the limit or interrupt that stopped it, or
+        None."""
+        with self._halt(self._end):
+            return self._unless_stopped(partial(self._take, levels))
+
+    def run(self) -> SearchOutcome:
+        """Explore.  Never raises for a limit or Ctrl-C: the outcome says what stopped it."""
+        with self._halt(self._end):
+            stopped = self._unless_stopped(self._search)
+        if stopped not in ("done", "event"):
+            self._collect_events(len(self.levels.sizes) - 1)
+            self._save()
+        self._runs.cut()
+        return self._outcome(stopped)
+
+    def _unless_stopped(self, work: Callable[[], str | None]) -> str | None:
+        try:
+            return work()
+        except LimitReached as limit:
+            return limit.why
+        except KeyboardInterrupt:
+            return "interrupt"
+        except OSError:
+            return "disk"
+
+    def _search(self) -> str:
+        for part in self._parts:
+            part.recent[:] = self.levels.file.rows(self.levels.level(0)[:1])[0]  # any known state
+            part.clear(self._chunk, FIRST_BITS)
+        while True:
+            level = len(self.levels.sizes) - 1
+            if self.limits.max_depth is not None and level >= self.limits.max_depth:
+                return "depth"
+            if self.limits.max_states is not None and self.levels.distinct > self.limits.max_states:
+                return "states"
+            self._improve()
+            self._expand(level)
+            index = self._merge(self._lists())
+            if stopped := self._end_level(level, index):
+                return stopped
+
+    def _end_level(self, level: int, index: Index) -> str | None:
+        self._collect_events(level)
+        self._exhausted = not len(index)
+        if len(index):
+            self.levels.add(index)
+        self._known = self._current_counters()
+        for part in self._parts:
+            part.clear(self._chunk, FIRST_BITS)
+        if self._found.events:
+            return "event"
+        if self._exhausted:
+            return "done"
+        if self.levels.due():
+            self.levels.commit(vars(self._known))
+        return None
+
+    def _save(self) -> None:
+        """Saves the finished levels.  Temporary data is removed first, in case the disk is full."""
+        try:
+            self._runs.cut()
+            self.levels.tidy()
+            self.levels.commit(vars(self._known))
+        except OSError:  # what was saved before is still valid
+            pass
+
+    # -- one level
+
+    def _expand(self, level: int) -> None:
+        """Finds the successors of all states of a level."""
+        index = self.levels.level(level)
+        self._left, self._merged = self.levels.sizes[level], 0
+        self._todo = (index[i : i + self._blocks] for i in range(0, len(index), self._blocks))
+        for part in self._parts:
+            part.put(DEPTH=level, LAST=level, WANT=self._found.want)
+        self._each(self._work, self._parts if self._left >= PARALLEL_LEVEL else self._parts[:1])
+
+    def _each(self, work: Callable[[Any], Any], items: Iterable[Any]) -> list[Any]:
+        """Calls a function for each item in the thread pool, while the calling thread reports progress."""
+        todo = [self._pool.submit(work, item) for item in items]
+        while wait(todo, PROGRESS_SECONDS).not_done:
+            self._report()
+        return [one.result() for one in todo]
+
+    def _next_chunk(self) -> Index | None:
+        """The next chunk of the level."""
+        with self._lock:
+            return next(self._todo, None)
+
+    def _work(self, part: Partition) -> None:
+        """Expands chunks until none is left."""
+        try:
+            while (chunk := self._next_chunk()) is not None:
+                self._explore(part, self.levels.file.read(chunk, part.arena.address))
+            sort(part.rows()[self._chunk :])
+        except BaseException:
+            self._todo = iter(())  # the other threads need not go on
+            raise
+
+    def _explore(self, part: Partition, n: int) -> None:
+        """Expands the first `n` rows of a partition."""
+        part.put(SOURCE=0, END=n)
+        while (status := part.explore(SLICE_TRANSITIONS)) != k.LEVEL_DONE:
+            if status == k.ARENA_FULL:
+                self._write(part)
+            elif status == k.BUFFER_FULL and not part.enlarge():
+                raise LimitReached("memory")
+            self._check_halt()
+        self._take_events(part)
+        with self._lock:
+            self._left -= n
+
+    def _check_halt(self) -> None:
+        """Raises LimitReached if the search has to end."""
+        if self._halt.interrupted:
+            raise LimitReached("interrupt")
+        if self._halt.cell[0]:
+            raise LimitReached("time")
+
+    def _take_events(self, part: Partition) -> None:
+        """Keeps the events that the kernels recorded, before their rows are overwritten."""
+        for place, state in part.take_events().items():
+            row = tuple(int(word) for word in part.rows()[state])
+            with self._lock:
+                self._event_rows[place] = min(row, self._event_rows.get(place, row))
+
+    def _write(self, part: Partition) -> None:
+        """Writes the successors in a partition to the file, and empties the partition."""
+        self._take_events(part)
+        rows = part.rows()[self._chunk :]
+        if not len(rows):
+            raise LimitReached("memory")
+        sort(rows)
+        self._run_indices.append(self._put(self._runs, rows))
+        part.clear(self._chunk, part.bits)
+
+    def _put(self, file: BlockFile, rows: Rows) -> Index:
+        return np.concatenate([file.put(rows[i : i + self._merge_rows]) for i in range(0, len(rows), self._merge_rows)])
+
+    # -- merging
+
+    def _lists(self) -> list[MemoryRun | FileRun]:
+        """The sorted lists of all successors."""
+        lists: list[MemoryRun | FileRun] = [FileRun(self._runs, index) for index in self._run_indices]
+        self._run_indices = []
+        return lists + [MemoryRun(part.rows()[self._chunk :]) for part in self._parts]
+
+    def _merge(self, lists: list[MemoryRun | FileRun]) -> Index:
+        """Adds the new states of these lists to the file; returns the index of their blocks."""
+        found = self._in_ranges(lists, self._store_new)
+        self._runs.cut()
+        return np.concatenate(found)
+
+    def _in_ranges(self, lists: list[MemoryRun | FileRun], work: Callable[[tuple[Callable[[], Rows], ...]], Any]) -> list[Any]:
+        """Splits the sorted lists into common key ranges, and calls `work` for each range."""
+        self._note_peak()
+        distance = self.levels.file.most
+        samples = np.concatenate([one.samples(distance) for one in lists])
+        sort(samples)
+        bounds = samples[self._merge_rows // distance :: self._merge_rows // distance]
+        return self._each(work, zip(*(one.split(bounds) for one in lists), strict=True))
+
+    def _store_new(self, share: tuple[Callable[[], Rows], ...]) -> Index:
+        self._check_halt()
+        file = self.levels.file
+        rows = merge_rows((read() for read in share), file.words)
+        if len(rows):
+            marks = np.zeros(len(rows), np.uint8)
+            file.mark(self.levels.index, rows, marks)
+            rows = rows[: BLOCK_KERNELS.drop(address_of(rows), len(rows), file.words, marks)]
+        with self._lock:
+            self._merged += len(rows)
+        return file.put(rows)
+
+    def _take(self, levels: Iterable[Iterable[Rows]]) -> None:
+        """Stores levels that are known already."""
+        for pieces in levels:
+            for rows in pieces:
+                self._check_halt()
+                if not len(rows):
+                    continue
+                sort(rows)
+                self._run_indices.append(self._put(self._runs, rows))
+            self.levels.add(self._merge(self._lists()))
+            del pieces, rows  # so that their memory can be freed
+
+    # -- what was found
+
+    def _collect_events(self, level: int) -> None:
+        """Turns what the kernels recorded in this level into events and witnesses."""
+        for part in self._parts:
+            self._take_events(part)
+        for place, row in sorted(self._event_rows.items()):
+            new = place < k.STEPS  # a predicate of a state that was found in this level
+            self._found.add(place, self._new_id(row, level + int(new)), level)
+        self._event_rows = {}
+
+    def _new_id(self, row: Iterable[int], depth: int) -> int:
+        self._rows_by_id.append((np.array(tuple(row), np.uint64), depth))
+        return len(self._rows_by_id) - 1
+
+    def _current_counters(self) -> SearchCounters:
+        parts, before = self._parts, self._before
+        witnesses = {
+            which: ([int(w) for w in self._rows_by_id[i][0]], depth) for which, (i, depth) in self._found.witnesses.items()
+        }
+        return SearchCounters(
+            before.transitions + sum(part.transitions for part in parts),
+            [int(n) for n in sum((part.stats for part in parts), np.array(before.stats, np.int64))],
+            before.cut + sum(int(part.event[0]) for part in parts),
+            before.outside,
+            witnesses,
+        )
+
+    def _outcome(self, stopped: str | None) -> SearchOutcome:
+        self._note_peak()
+        now, distinct, most = self._current_counters(), self.levels.distinct, self.limits.max_states
+        return SearchOutcome(
+            distinct=distinct if most is None else min(distinct, most),
+            transitions=now.transitions,
+            cut=now.cut,
+            outside=now.outside,
+            depth=max(0, len(self.levels.sizes) - 1),
+            stats=np.array(now.stats, np.int64),
+            exhausted=self._exhausted,
+            stopped_by=None if stopped == "done" else stopped,
+            events=self._found.events,
+            witnesses=self._found.witnesses,
+            seconds=time.perf_counter() - self.clock.began,
+            cpu_seconds=time.process_time() - self.clock.cpu,
+            peak_memory_bytes=self._peak,
+            bytes_per_state=self.levels.used_bytes / max(1, distinct),
+        )
+
+    def _note_peak(self) -> None:
+        self._peak = max(self._peak, self.used_bytes)
+
+    def _report(self) -> None:
+        now = time.perf_counter()
+        if self.progress and now - self._reported >= PROGRESS_SECONDS:
+            self._reported = now
+            sizes, depth = self.levels.sizes, max(0, len(self.levels.sizes) - 1)
+            transitions = self._before.transitions + sum(part.transitions for part in self._parts)
+            states, seconds = self.levels.distinct + self._merged, now - self.clock.began
+            disk = self.levels.used_bytes + self._runs.size
+            self.progress(
+                Progress(states, transitions, self._left, depth, seconds, self.used_bytes, tuple(sizes[-REPORTED_LEVELS:]), disk)
+            )
+
+    # -- the states
+
+    @property
+    def _distinct(self) -> int:
+        return self.levels.distinct
+
+    @property
+    def level_sizes(self) -> list[int]:
+        return list(self.levels.sizes)
+
+    @property
+    def finished_levels(self) -> list[int]:
+        return list(self.levels.sizes)
+
+    @property
+    def used_bytes(self) -> int:
+        return sum(part.used_bytes for part in self._parts) + self.levels.index.nbytes
+
+    def path(self, state_id: int) -> Rows:
+        def least(level: int, row: Rows) -> Rows:
+            with self._halt(None):  # no time limit: a violation always gets its path
+                found = self._predecessor(level, row)
+            assert found is not None, "a state has no predecessor"
+            return found
+
+        self._halt.clear()
+        return path_backwards(self.kernel, self._share, self.levels.sizes, *self._rows_by_id[state_id], least)
+
+    def row(self, state_id: int) -> Rows:
+        return self._rows_by_id[state_id][0]
+
+    def _predecessor(self, level: int, row: Rows) -> Rows | None:
+        """The first state of a level with a step to this one, if there is one."""
+        for part in self._parts:
+            part.recent[:] = self.levels.file.rows(self.levels.level(level)[:1])[0]  # any known state other than `row`
+        index, size = self.levels.level(level), len(self._parts) * self._blocks
+        for first in range(0, len(index), size):
+            chunks = [index[i : i + self._blocks] for i in range(first, min(len(index), first + size), self._blocks)]
+            for found in self._pool.map(partial(self._predecessor_in_chunk, row), self._parts, chunks):
+                if found is not None:
+                    return found
+        return None
+
+    def _predecessor_in_chunk(self, row: Rows, part: Partition, chunk: Index) -> Rows | None:
+        n = self.levels.file.read(chunk, part.arena.address)
+        while (found := KERNELS.predecessor(part.p, n, address_of(row))) == -2:
+            part.enlarge()
+        if self._halt.interrupted:
+            raise KeyboardInterrupt
+        return None if found < 0 else np.array(part.rows()[found])
+
+    def find(self, row: Rows) -> int | None:
+        wanted = np.ascontiguousarray(self._canonical(np.array(row, np.uint64).reshape(1, -1)))
+        for depth in range(len(self.levels.sizes)):
+            mark = np.zeros(1, np.uint8)
+            self.levels.file.mark(self.levels.level(depth), wanted, mark)
+            if mark[0]:
+                return self._new_id(wanted[0], depth)
+        return None
+
+    def contains(self, rows: Rows) -> NDArray[np.bool_]:
+        order = np.lexsort(rows.T[::-1])
+        marks = np.zeros(len(rows), np.uint8)
+        self.levels.file.mark(self.levels.index, np.ascontiguousarray(rows[order]), marks)
+        stored = np.empty(len(rows), np.bool_)
+        stored[order] = marks
+        return stored
+
+    def states(self) -> Iterator[Rows]:
+        for i in range(0, len(self.levels.index), self._blocks):
+            yield self.levels.file.rows(self.levels.index[i : i + self._blocks])
+
+    def sweep(self, check_address: int, want: int) -> int:
+        hit, part = 0, self._parts[0]
+        with self.halting():
+            for i in range(0, len(self.levels.index), self._blocks):
+                if hit & want == want:
+                    break
+                n = self.levels.file.read(self.levels.index[i : i + self._blocks], part.arena.address)
+                hit |= KERNELS.sweep(part.p, check_address, want & ~hit, 0, n)
+                self.check_halt(True)
+        return hit
+
+    def has_deadlock(self, terminal_address: int, depth: int | None) -> bool:
+        part = max(self._parts, key=lambda part: part.cap)  # its buffer is large enough for the successors of any state
+        stats, event = np.zeros_like(part.stats), np.zeros(4, np.int64)
+        expanded = len(self.levels.sizes) - (not self._exhausted)
+        with self.halting():
+            for level in range(expanded if depth is None else min(depth + 1, expanded)):
+                index = self.levels.level(level)
+                for i in range(0, len(index), self._blocks):
+                    n = self.levels.file.read(index[i : i + self._blocks], part.arena.address)
+                    found = FORGET_KERNELS.first_stuck(part.p, 0, n, terminal_address, address_of(stats), address_of(event))
+                    self.check_halt(found != -2)
+                    if found >= 0:
+                        return True
+        return False
+
+    def close(self) -> None:
+        self._pool.shutdown()
+        self._runs.close()
+        self._runs.path.unlink(missing_ok=True)
+        self.levels.close()
+        super().close()
+
+
+__all__ = ["DiskSearch", "SearchClock"]

@@ -1,0 +1,46 @@
+"""The input of kernels/canon.py: the functions of a spec, the sizes of its sorts, and scratch memory."""
+
+from collections.abc import Sequence
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.kernels.plan_fields import FIELDS, KEY, LEAVES, OFFSETS, REFINE
+from spectrace.engines.native.searching.memory import Region, address_of
+
+LIST_MASK_WORDS = 64  # words for the messages in networks that are lists: see ../reduction_tables.py
+
+
+class CanonicalPlan:
+    """What `canonical` needs: the functions of the spec (addresses; 0 if absent), the sizes of the sorts, scratch.  `forget`: the
+    address of the tables for kernels/forget.py.
+
+    Raises ValueError if the sorts cannot be canonicalised with the functions given.
+    """
+
+    def __init__(self, words: int, sorts: Sequence[int], refine: int, permute: int, key: int = 0, forget: int = 0) -> None:
+        if sorts and (not permute or not (key or refine)):
+            raise ValueError("symmetry needs permute, and key or refine")
+        n, rows = sum(sorts), sum(sorts) + 1
+        sizes = [0] * OFFSETS + [len(sorts) + 1, n, n, n, words, n]
+        sizes += [LEAVES * words, LEAVES * n, rows * n, rows * n, rows * n, rows, rows, rows, rows, 2 * words + LIST_MASK_WORDS]
+        ends = np.cumsum([FIELDS, *sizes])
+        self._memory = Region(8 * int(ends[-1]), 8 * int(ends[-1]))  # memory that is never touched costs nothing
+        self._cells = self._memory.view(np.int64, int(ends[-1]))
+        self.address = address_of(self._cells)
+        self._cells[:FIELDS] = self.address + 8 * ends[:-1]
+        forgets = get_kernels("forget").address("forget") if forget else 0
+        self._cells[:OFFSETS] = words, len(sorts), n, 0, 0, 0, forgets, forget
+        self.use(refine, permute, key)
+        self._cells[ends[OFFSETS] : ends[OFFSETS + 1]] = np.cumsum([0, *sorts])
+
+    def use(self, refine: int, permute: int, key: int) -> None:
+        """Sets the functions of the spec."""
+        self._cells[REFINE : KEY + 1] = refine, permute, key
+
+    def __call__(self, row: NDArray[np.uint64]) -> NDArray[np.uint64]:
+        """The canonical form of one row, as a new array."""
+        form = np.array(row, np.uint64)
+        get_kernels("canon").canonical(address_of(form), address_of(form), self.address)
+        return form

@@ -1,0 +1,184 @@
+"""The states of a search, in one partition or one for each thread: reading them, and finding one.
+
+A state's id is below 2**32: local number * number of partitions + number of its partition.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import AbstractContextManager
+from itertools import accumulate, pairwise
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.engines.native.searching.halt import HaltFlag
+from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.partition import FORGET_KERNELS, KERNELS, TABLE_KERNELS, Kernel, Partition, Rows
+from spectrace.engines.native.searching.sampling import sample_rows
+
+SWEEP_ROWS = 1 << 20  # states between two checks of the limits
+
+
+class StateStore:
+    """The states found so far."""
+
+    def __init__(self, kernel: Kernel, memory: int) -> None:
+        self.kernel = kernel
+        self._halt = HaltFlag()
+        self._halt.others.update(kernel.halts)
+        self._end: float | None = None  # the time limit, as a time of perf_counter
+        self._parts = [Partition(kernel, 0, 1, memory, halt=self._halt.cell)]
+        self.threads = 1
+        self.better: tuple[float, Callable[[], Kernel]] | None = None  # (seconds, function), see `Search`
+        self._cpu = time.process_time()  # when the search began
+        self._ends: list[int] = []  # number of states up to the end of each finished level
+
+    @property
+    def _distinct(self) -> int:
+        return sum(part.count for part in self._parts)
+
+    @property
+    def level_sizes(self) -> list[int]:
+        """States per level, an unfinished last level included."""
+        ends = [0, *self._ends]
+        if self._distinct > ends[-1]:
+            ends.append(self._distinct)
+        return [b - a for a, b in pairwise(ends)]
+
+    def path(self, state_id: int) -> Rows:
+        """The rows of a shortest path from an initial state to this one, both included.  With symmetry they are canonical."""
+        raise NotImplementedError
+
+    def row(self, state_id: int) -> Rows:
+        """The row of a state."""
+        return np.array(self._parts[state_id % len(self._parts)].rows()[state_id // len(self._parts)])
+
+    def find(self, row: Rows) -> int | None:
+        """The id of a state (of its orbit's representative, with symmetry), or None if it was not reached."""
+        wanted = np.ascontiguousarray(self._canonical(np.array(row, np.uint64).reshape(1, -1)))
+        for part in self._parts:
+            state = TABLE_KERNELS.lookup(part.p, address_of(wanted))
+            if state >= 0:
+                return state * len(self._parts) + part.me
+        return None
+
+    def contains(self, rows: Rows) -> NDArray[np.bool_]:
+        """For each of these canonical rows, whether it is stored."""
+        rows = np.ascontiguousarray(rows)
+        addresses = range(address_of(rows), address_of(rows) + rows.nbytes, rows.strides[0])
+        return np.array([any(TABLE_KERNELS.lookup(part.p, at) >= 0 for part in self._parts) for at in addresses], np.bool_)
+
+    def sample(self, count: int) -> Rows:
+        """Up to `count` stored states: the same for any number of threads, in memory and on disk."""
+        return sample_rows(self.states(), self.kernel.words, count)
+
+    def states(self) -> Iterator[Rows]:
+        """All stored states, as one view (n, words) per partition, each in breadth-first order."""
+        for part in self._parts:
+            yield part.rows()
+
+    def sweep(self, check_address: int, want: int) -> int:
+        """The mask of the `want` predicates that `check` finds true in some stored state.  Raises TimeLimitExceeded."""
+        hit = 0
+        with self._halt(self._end):
+            for part in self._parts:
+                for first in range(0, part.count, SWEEP_ROWS):
+                    last = min(first + SWEEP_ROWS, part.count)
+                    if hit & want != want:
+                        hit |= KERNELS.sweep(part.p, check_address, want & ~hit, first, last)
+            if self._halt.interrupted:
+                raise KeyboardInterrupt
+            if self._halt.cell[0]:
+                raise TimeLimitExceeded
+        return hit
+
+    def has_deadlock(self, terminal_address: int, depth: int | None) -> bool:
+        """Is there an expanded state up to this depth that no step changes and that is not terminal?  Raises TimeLimitExceeded."""
+        stats, event = np.zeros_like(self._parts[0].stats), np.zeros(4, np.int64)
+        last = None if depth is None or depth >= len(self._ends) or len(self._parts) > 1 else self._ends[depth]
+        with self.halting():
+            for part in self._parts:
+                to = part.source if last is None else min(part.source, last)
+                found = FORGET_KERNELS.first_stuck(part.p, 0, to, terminal_address, address_of(stats), address_of(event))
+                self.check_halt(found != -2)
+                if found >= 0:
+                    return True
+        return False
+
+    def canonical(self, row: Rows) -> Rows:
+        """The row that stands for this one in the search: the row itself without symmetry and reduction."""
+        return np.asarray(self._canonical(row.reshape(1, -1))[0])
+
+    def _canonical(self, rows: Rows) -> Rows:
+        if not self.kernel.merges:
+            return rows
+        found = np.array(rows, np.uint64)
+        for i, row in enumerate(rows):
+            if self._halt.cell[0]:
+                break
+            found[i] = self._parts[0].plan(row)
+        return found
+
+    def _improve(self) -> None:
+        """Switches to the optimised functions of the spec, once the search has run long enough to pay for compiling them."""
+        if self.better and time.process_time() - self._cpu > self.better[0] * self.threads:
+            try:
+                with enforce_deadline(self._end):
+                    kernel = self.better[1]()
+            except (TimeLimitExceeded, KeyboardInterrupt):  # the search notices the limit by itself
+                return
+            self.halt_with(kernel.halts)
+            self.kernel = kernel
+            self.better = None
+            for part in self._parts:
+                part.use(self.kernel)
+
+    # -- used by code that loops over the states itself
+
+    @property
+    def partitions(self) -> list[Partition]:
+        """The partitions.  With n of them, state i of partition k has the id i * n + k."""
+        return self._parts
+
+    @property
+    def used_bytes(self) -> int:
+        """The memory that the states take now."""
+        return sum(part.used_bytes for part in self._parts)
+
+    @property
+    def partition(self) -> Partition:
+        """The only partition, after a search with one thread."""
+        (part,) = self._parts
+        return part
+
+    @property
+    def level_ends(self) -> list[int]:
+        """How many states there are up to the end of each level."""
+        return list(accumulate(self.level_sizes))
+
+    @property
+    def finished_levels(self) -> list[int]:
+        """States per level, without an unfinished last level."""
+        return [b - a for a, b in pairwise([0, *self._ends])]
+
+    def halting(self) -> AbstractContextManager[object]:
+        """A block in which loops are halted at the time limit, or by Ctrl-C."""
+        return self._halt(self._end)
+
+    def halt_with(self, cells: Iterable[int]) -> None:
+        """Adds the halt flags of more compiled functions."""
+        self._halt.others.update(cells)
+
+    def check_halt(self, done: bool) -> None:
+        """Raises KeyboardInterrupt after Ctrl-C; raises Late at the time limit, or if `done` is false: a loop was cut short."""
+        if self._halt.interrupted:
+            raise KeyboardInterrupt
+        if not done or self._halt.cell[0]:
+            raise TimeLimitExceeded
+
+    def close(self) -> None:
+        """Frees the memory, unless a view of it is still alive."""
+        self._parts = []

@@ -1,0 +1,252 @@
+"""Explores many variants of an instance, each with a few actions changed.
+
+For each variant only the changed actions are compiled, without optimisation, which takes milliseconds: small state spaces need
+no fast code.  The other functions are those of the original, called by their addresses.  So the state layout, the properties
+and the initial states must be those of the original; a variant with other properties is compiled as a whole.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import re
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Any
+
+import numpy as np
+
+from spectrace.base.deadline import TimeLimitExceeded
+from spectrace.core.lower.lowering import Lowering, lower
+from spectrace.core.lower.packing import StateLayout
+from spectrace.core.lower.program import ErrorSite, Program
+from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.ir import ErrorKind
+from spectrace.engines.native.codegen.compile import ProgramCompiler
+from spectrace.engines.native.codegen.costs import STEP_BUDGET, estimate_step_property_cost
+from spectrace.engines.native.jit.compiled import MachineCode
+from spectrace.engines.native.jit.machine import compile_ir, create_engine
+from spectrace.engines.native.jit.objects import load_module
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.partition import first_cap
+from spectrace.engines.native.searching.search import MemorySearch, SearchEvent
+from spectrace.engines.replay import find_errors
+from spectrace.engines.results import Limits
+
+ACTION = re.compile(r"call i64 @act(\d+)\(")
+SHARED = ("initial", "check", "touched", "refine", "permute", "key")  # functions that all variants have in common
+
+
+@dataclass
+class VariantFindings:
+    """The findings of a whole exploration.
+
+    false: what failed: violated properties, `reachable` ones that were not reached, "deadlock" or "spec fault".  stopped: the
+    limit that ended it early, if any."""
+
+    states: int
+    false: list[str] = field(default_factory=list)
+    stopped: str | None = None
+
+
+class Variant(Exploration):
+    """One variant, or the original.  Unlike other explorations it continues after a violation, to find all false properties."""
+
+    def __init__(
+        self, instance: Instance, deadlock: bool, program: Program, compiled: MachineCode, changed: frozenset[int] = frozenset()
+    ) -> None:
+        super().__init__(instance, deadlock=deadlock)
+        self.changed = changed
+        vars(self).update(program=program, compiled=compiled)
+
+    def look(self, limits: Limits) -> VariantFindings:
+        """Explores all states, unless a deadlock, a fault or a violated step property ends the search."""
+        kernel = self._kernel()
+        self.search = MemorySearch(replace(kernel, stop=0, watch=kernel.stop | kernel.watch), limits)
+        found = self.identify_properties(self.search.run(), limits)
+        if found.stopped_by == "interrupt":
+            raise KeyboardInterrupt
+        if found.stopped_by == "time":
+            raise TimeLimitExceeded
+        narrow = [e for e in found.events if self._lacks_room(e)]
+        false = [self._event_name(e) for e in found.events if e not in narrow]
+        for k, p in enumerate(self.program.predicates):
+            if p.kind == "fault" and k in found.witnesses and self._property_lacks_room(found.witnesses[k][0]):
+                return VariantFindings(found.distinct, [], "size")
+            missing = k not in found.witnesses and found.stopped_by is None
+            if missing if p.kind == "reachable" else k in found.witnesses:
+                false.append("spec fault" if p.kind == "fault" else p.name)
+        stopped = found.stopped_by if found.stopped_by != "event" else "size" if narrow else None
+        return VariantFindings(found.distinct, list(dict.fromkeys(false)), stopped)
+
+    def _lacks_room(self, event: SearchEvent) -> bool:
+        """Has a value merely outgrown its room?  That is not a fault of the spec."""
+        if event.kind != "fault":
+            return False
+        if event.state_id < 0:  # in an initial value
+            return self.compiled.sites[event.which].kind is ErrorKind.OVERFLOW
+        found = find_errors(self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(event.state_id)]))
+        return bool(found) and all(error.kind is ErrorKind.OVERFLOW for error in found)
+
+    def _property_lacks_room(self, state_id: int) -> bool:
+        """Does a property fault in this state only for lack of room?"""
+        world = EvaluationScope(self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(state_id)]))
+        try:
+            for p, _ in self.instance.asked():
+                evaluate(p.expr, {}, world)
+        except EvaluationError as fault:
+            return bool(fault.needs)
+        return False
+
+    def _event_name(self, event: SearchEvent) -> str:
+        """The name of the step property, fault or deadlock that ended a search."""
+        return (
+            self.program.steps[event.which].name if event.kind == "step" else {"fault": "spec fault"}.get(event.kind, event.kind)
+        )
+
+    @cached_property
+    def rows(self) -> dict[bytes, int]:
+        """All states found, packed, each with its number, in the order of the search."""
+        assert self.search
+        (found,) = self.search.states()
+        return {row.tobytes(): i for i, row in enumerate(found)}
+
+
+class _Functions(ProgramCompiler):
+    """The functions of the original, or those of the changed actions of a variant."""
+
+    def __init__(self, program: Program, symmetry: bool, places: StateLayout | None = None) -> None:
+        super().__init__(program, symmetry, places=places, unoptimised=True)
+        self.settled = frozenset()  # the analysis of the original's actions need not hold for the changed ones
+
+    def original(self) -> list[str]:
+        """All modules, with the functions of actions exported."""
+        main, *rest = self.build()
+        return [_exported(main), *rest]
+
+    def changed(self, numbers: Collection[int], addresses: dict[str, int]) -> str:
+        """A module with the actions of these numbers, and `expand` for all actions.  addresses: those of the original's
+        functions, which it calls for the other actions."""
+        if estimate_step_property_cost(self.program.steps, self.costs) > STEP_BUDGET:
+            self._judge()
+        for i in numbers:
+            self._action(f"act{i}", self.program.actions[i].body, True)
+        self._expand("expand", [f"act{i}" for i in range(len(self.program.actions))])
+
+        def called(found: re.Match[str]) -> str:
+            known = addresses[f"act{found[1]}"]
+            return found[0] if int(found[1]) in numbers else f"call i64 inttoptr (i64 {known} to ptr)("
+
+        return ACTION.sub(called, _exported(self._text()))
+
+
+def _exported(text: str) -> str:
+    """Exports the functions of actions, so that they can be found by name."""
+    return text.replace("define internal i64 @act", "define i64 @act")
+
+
+class Variants:
+    """The original, and what its variants share with it.  Raises TooWide."""
+
+    def __init__(self, instance: Instance, deadlock: bool = True) -> None:
+        self.instance, self.deadlock = instance, deadlock
+        self.program = lower(instance)
+        self.symmetry = any(n > 1 for n in instance.sorts.values())
+        functions = _Functions(self.program, self.symmetry)
+        main, *rest = functions.original()
+        engines = [load_module(ir, unoptimised=True)[0] for ir in (main, *rest)]
+        self.sites: dict[ErrorSite, int] = functions.sites
+        names = ["expand", *SHARED, *(f"act{i}" for i in range(len(self.program.actions)))]
+        addresses = {n: max(e.get_function_address(n) for e in engines) for n in names}
+        self.compiled = self._compiled(functions, addresses, engines)
+        self.original = Variant(instance, deadlock, self.program, self.compiled)
+
+    def _compiled(self, functions: ProgramCompiler, addresses: dict[str, int], engines: list[Any]) -> MachineCode:
+        sites = sorted(self.sites, key=lambda s: self.sites[s])
+        halts = tuple(filter(None, (e.get_global_value_address("halt") for e in engines)))
+        return MachineCode(functions.layout, addresses, sites, tuple(functions.sorts.values()), engines, halts)
+
+    def fits(self, instance: Instance) -> bool:
+        """Does the instance have the same variables, types and action names?"""
+        types = {n: v.type for n, v in instance.vars.items()}
+        same = types == {n: v.type for n, v in self.instance.vars.items()}
+        return same and [a.name for a in instance.actions] == [a.name for a in self.instance.actions]
+
+    def variant(self, instance: Instance, changed: Collection[int]) -> Variant:
+        """The variant for an instance that `fits` and differs from the original only in the actions with the numbers
+        `changed`."""
+        lowering = Lowering(instance)
+        actions = list(self.program.actions)
+        for i in changed:
+            actions[i] = lowering.action(instance.actions[i])
+        program = replace(self.program, instance=instance, actions=tuple(actions))
+        functions = _Functions(program, self.symmetry, self.compiled.layout)
+        functions.sites = self.sites
+        engine = _load(functions.changed(changed, self.compiled.addresses))
+        new = {n: engine.get_function_address(n) for n in ("expand", *(f"act{i}" for i in changed))}
+        compiled = self._compiled(functions, {**self.compiled.addresses, **new}, [engine, *self.compiled.engines])
+        return Variant(instance, self.deadlock, program, compiled, frozenset(changed))
+
+    def recompiled(self, instance: Instance) -> Variant:
+        """The variant for an instance that `fits` and shares no code with the original, as its properties differ, too."""
+        variant = Variants(instance, self.deadlock).original
+        variant.changed = frozenset(range(len(instance.actions)))
+        return variant
+
+    def first_new(self, variant: Variant) -> int | None:
+        """The number of the first state that the variant reaches and the original does not."""
+        known = self.original.rows
+        return next((i for row, i in variant.rows.items() if row not in known), None)
+
+    def misses(self, variant: Variant) -> bool:
+        """Does the original reach a state that the variant does not?"""
+        return not self.original.rows.keys() <= variant.rows.keys()
+
+    def same_steps(self, variant: Variant) -> bool:
+        """Does the variant have the same steps from all states of the original?  Steps that change nothing do not count."""
+        actions = [f"act{i}" for i in variant.changed]
+        doubtful = {row for name in actions for row in self._different(name, variant, self.original.rows)}
+        return not any(self._different("expand", variant, doubtful))
+
+    def _different(self, name: str, variant: Variant, rows: Iterable[bytes]) -> Iterator[bytes]:
+        """Those of the rows whose successors by the function `name` differ between the original and the variant."""
+        old, new = (_Successors(v.compiled, name, len(v.program.actions)) for v in (self.original, variant))
+        return (row for row in rows if old(row) - {row} != new(row) - {row})
+
+    def close(self) -> None:
+        self.original.close()
+
+
+class _Successors:
+    """Calls `expand`, or the function of an action, for single states."""
+
+    def __init__(self, compiled: MachineCode, name: str, actions: int) -> None:
+        self.function = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(compiled.addresses[name])
+        self.words, self.event, self.stats = compiled.layout.words, np.zeros(4, np.int64), np.zeros(max(1, actions), np.int64)
+        # The fourth argument: `stats` for `expand`; for an action, the number of successors that are already written.
+        self.given = self.stats.ctypes.data if name == "expand" else 0
+        self._make_room(first_cap(self.words))
+
+    def _make_room(self, cap: int) -> None:
+        self.cap, self.out = cap, np.zeros((cap + 1) * self.words, np.uint64)
+
+    def __call__(self, row: bytes) -> set[bytes]:
+        source = np.frombuffer(row, np.uint64)
+        while True:
+            n = self.function(source.ctypes.data, self.out.ctypes.data, self.cap, self.given, self.event.ctypes.data)
+            if n <= self.cap:
+                break
+            self._make_room(2 * n)
+        found, width = self.out[: n * self.words].tobytes(), 8 * self.words
+        return {found[i : i + width] for i in range(0, len(found), width)}
+
+
+def _load(ir: str) -> Any:
+    """An engine with the unoptimised machine code of a module.  It is not cached."""
+    engine = create_engine(compile_ir(ir, thorough=False))
+    assert engine is not None
+    return engine
+
+
+__all__ = ["Variant", "VariantFindings", "Variants"]

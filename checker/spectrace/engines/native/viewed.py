@@ -1,0 +1,174 @@
+"""A native exploration of an instance with a view (core/typed/view.py).
+
+The first words of a row hold the value of the view, and only they tell rows apart.  The rest is the first state that had this
+value.  With symmetry the first words are made canonical and the state is not renamed, so the orbits of the view are exact.
+Which state is the first depends on the order of the search.  So there is one thread, and no draft of the code that might have
+another order of steps.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import math
+from dataclasses import replace
+from functools import cached_property
+from typing import Any
+
+import numpy as np
+
+from spectrace.core.lower.layout import Slot
+from spectrace.core.lower.lowering import Lowering
+from spectrace.core.lower.packing import StateLayout, state_layout
+from spectrace.core.typed import view
+from spectrace.core.typed.cache_keys import get_cache_key, set_cache_key
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.types import BOOL
+from spectrace.engines.native.codegen.compile import compile_program
+from spectrace.engines.native.codegen.costs import CostModel
+from spectrace.engines.native.codegen.emit import FunctionBuilder
+from spectrace.engines.native.codegen.expressions import ExpressionEmitter
+from spectrace.engines.native.codegen.module import ModuleBuilder
+from spectrace.engines.native.codegen.operands import Mem, Val
+from spectrace.engines.native.codegen.standalone import render_module
+from spectrace.engines.native.jit.compiled import MachineCode, Recipe
+from spectrace.engines.native.jit.machine import has_fast_bmi2
+from spectrace.engines.native.jit.objects import load_module
+from spectrace.engines.native.kernels import fields as k
+from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.liveness.edges import bare_program
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.partition import Kernel, Rows
+from spectrace.engines.native.searching.plan import CanonicalPlan
+from spectrace.engines.native.searching.search import MemorySearch
+
+DEFINED = "defined"  # an extra part of the view: false if evaluating the view faults
+IMPROVED_AFTER = 2.0  # seconds of a search, at most, after which the code for the view is optimised
+CANON = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 3)
+
+
+class ViewSearch(MemorySearch):
+    """A search that calls `look(row, out, how)` in place of `canonical`, to write the view into each row.  `how` points to the
+    addresses of `canonical` and of its plan."""
+
+    def use_view(self, look: int, how: int, halts: tuple[int, ...]) -> None:
+        self.partition.put(CANON=look, PLAN=how)
+        self.halt_with(halts)
+
+    def _canonical(self, rows: Rows) -> Rows:
+        found, p = np.array(rows, np.uint64), self.partition.p
+        look = CANON(int(p[k.CANON]))
+        for row in found:
+            if self._halt.cell[0]:
+                break
+            look(address_of(row), address_of(row), int(p[k.PLAN]))
+        return found
+
+    def path(self, state_id: int) -> Rows:
+        """Follows the parents: a step from another predecessor may lead to the same view, but not to the same state."""
+        parents, ids = self.partition.parent_ids(), [state_id]
+        while (parent := int(parents[ids[-1]])) != k.NO_PARENT:
+            ids.append(parent)
+        self._halt.clear()  # a replay needs whole rows, also after a limit
+        return np.array(self.partition.rows()[ids[::-1]])
+
+
+class ViewExploration(Exploration):
+    """An exploration with the view of its instance.  It needs one thread, and keeps its states in memory."""
+
+    def __init__(self, instance: Instance, symmetry: bool = True, deadlock: bool = True) -> None:
+        super().__init__(view.with_view_check(instance), symmetry, deadlock)
+        if name := get_cache_key(instance):
+            set_cache_key(self.instance, f"{name} with its view")
+        self._view_parts = {str(i): e for i, e in enumerate(view.view_expressions(instance))}
+        self._engines: list[Any] = []
+        self._how = np.zeros(2, np.int64)  # the address of `canonical` and that of its plan; 0 without symmetry
+
+    @cached_property
+    def _view(self) -> StateLayout:
+        """The layout of the view's parts."""
+        return state_layout({DEFINED: BOOL, **{name: e.type for name, e in self._view_parts.items()}})
+
+    def _state_layout(self) -> StateLayout:
+        own, first = state_layout(self.program.vars), self._view.words
+        return StateLayout(first + own.words, {n: Slot(first + at.word, at.shift) for n, at in own.slots.items()}, own.types)
+
+    def _prepared(self, unoptimised: bool = False, symmetry: bool | None = None) -> tuple[Recipe, list[str]]:
+        return super()._prepared(False, False)
+
+    def _kernel(self) -> Kernel:
+        return replace(super()._kernel(), sorts=(), compared=self._view.words)
+
+    @cached_property
+    def compiled(self) -> MachineCode:
+        found = super().compiled
+        self._look = self._loaded(found.layout, unoptimised=True)
+        if self.symmetry:
+            self._renaming = compile_program(bare_program(self.program, self._view), True)
+            at = self._renaming.addresses
+            self._plan = CanonicalPlan(self._view.words, self._renaming.sorts, at["refine"], at["permute"], at["key"])
+            self._how[:] = get_kernels("canon").address("canonical"), self._plan.address
+        if self._drafts or (self.symmetry and self._renaming.break_even_seconds < math.inf):  # the rest may be optimised already
+            found.break_even_seconds = min(found.break_even_seconds, IMPROVED_AFTER)
+        return found
+
+    def _search(self, *settings: Any) -> MemorySearch:
+        search = ViewSearch(*settings)
+        self._use(search)
+        return search
+
+    def _use(self, search: ViewSearch) -> None:
+        halts = filter(None, (e.get_global_value_address("halt") for e in self._engines))
+        search.use_view(self._look, address_of(self._how), (*halts, *(self._renaming.halts if self.symmetry else ())))
+
+    def _improved(self) -> Kernel:
+        assert isinstance(self.search, ViewSearch)
+        self._look = self._loaded(self.compiled.layout, unoptimised=False)
+        if self.symmetry:
+            self._renaming.optimise()
+            self._plan.use(*(self._renaming.addresses[name] for name in ("refine", "permute", "key")))
+        self._use(self.search)
+        return super()._improved()
+
+    def _loaded(self, layout: StateLayout, unoptimised: bool) -> int:
+        """Compiles `look`, and returns its address."""
+        engine, optimised = load_module(self._look_text(layout), unoptimised)
+        self._engines.append(engine)
+        self._drafts = not optimised
+        return int(engine.get_function_address("look"))
+
+    def _look_text(self, layout: StateLayout) -> str:
+        """The IR of `look(src, out, how)`, which writes the view and then the state of `src` to `out`.  `src` and `out` may be
+        the same address."""
+        fn, module = (
+            FunctionBuilder("look", [("ptr", "src"), ("ptr", "out"), ("ptr", "how")], "i64", "nounwind"),
+            ModuleBuilder(extracts=has_fast_bmi2()),
+        )
+        gen, low, first = ExpressionEmitter(fn, module, layout, CostModel()), Lowering(self.instance), self._view.words
+        row, ready, rename, done = fn.alloca(layout.words), fn.fresh("ready"), fn.fresh("rename"), fn.fresh("done")
+        fn.zero(row, first)
+        fn.copy(fn.word(row, first), fn.word("%src", first), layout.words - first)
+
+        def put(name: str, v: Val) -> None:
+            gen.store(Mem(row, self._view.slots[name].word, self._view.slots[name].shift), v)
+
+        for check in low.uncertain(
+            view.view_is_defined(self.instance)
+        ):  # states without a view are merged; one reports the fault
+            gen.branch(check.cond, fine := fn.fresh("fine"), ready, {})
+            fn.label(fine)
+        put(DEFINED, gen.constant(BOOL, True))
+        for name, e in self._view_parts.items():
+            put(name, gen.convert(gen.value(low.total(e), {}), e.type))
+        fn.label(ready)
+        fn.copy("%out", row, layout.words)
+        canonical = fn.new("load ptr, ptr %how, align 8")
+        fn.branch(fn.new(f"icmp ne ptr {canonical}, null"), rename, done)
+        fn.label(rename)
+        fn.new(f"call i64 {canonical}(ptr %out, ptr %out, i64 {fn.load('%how', 1)})")
+        fn.label(done)
+        fn.ret("i64 0")
+        return render_module(module, fn)
+
+
+__all__ = ["ViewExploration"]

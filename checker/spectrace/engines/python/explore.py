@@ -1,0 +1,213 @@
+"""The reference for `check`: breadth-first exploration with `meaning`.
+
+It is slow and simple.  Tests compare the native engine with it: states, transitions, verdicts and lengths of counterexamples.
+After a violation the search still finishes the level, so the numbers do not depend on the order of states.
+"""
+
+from __future__ import annotations
+
+import time
+from collections import Counter
+from typing import Any
+
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
+from spectrace.core.semantics.bounds import is_within_bound
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
+from spectrace.core.typed import view
+from spectrace.core.typed.instance import Instance, Transition
+from spectrace.core.typed.ranks import STEP_RANK
+from spectrace.engines.replay import as_step
+from spectrace.engines.results import Finding, Limits, LocatedError, Result, Step, Trace, Verdict
+
+Key = frozenset[tuple[str, Any]]
+
+
+def state_key(state: State) -> Key:
+    """A state as a hashable value."""
+    return frozenset(state.items())
+
+
+class ReferenceSearch:
+    """One exploration.  `states` has every state found, with its parent and the first step that led to it."""
+
+    def __init__(self, instance: Instance, limits: Limits | None = None, deadlock: bool = True, viewed: bool = False) -> None:
+        """`viewed`: identify states by the view of the instance, if it has one."""
+        self.view_parts = view.view_expressions(instance) if viewed and instance.view else []
+        instance = view.with_view_check(instance) if self.view_parts else instance
+        self.instance, self.limits, self.deadlock = instance, limits or Limits(), deadlock
+        self.states: dict[Key, tuple[Key | None, Step | None, State]] = {}
+        self.findings: list[Finding] = []
+        self.witnesses: dict[str, tuple[int, Key]] = {}
+        self.fired: Counter[str] = Counter()
+        self.transitions = self.cut = self.excluded = self.depth = 0
+        self.exhausted = False
+        self.asked = {index: p for p, index in instance.asked()}
+        self.step_properties = [p for p in instance.properties if p.kind == "step"]
+        self.reachable = [p for p in instance.properties if p.kind == "reachable"]
+
+    def key(self, state: State) -> Key:
+        """The key that identifies a state.  All states with an undefined view share one key; the first of them reports the
+        fault."""
+        if not self.view_parts:
+            return state_key(state)
+        try:
+            return frozenset(
+                (str(i), evaluate(e, {}, EvaluationScope(self.instance, state))) for i, e in enumerate(self.view_parts)
+            )
+        except EvaluationError:
+            return frozenset()
+
+    def run(self) -> Result:
+        """Explores level by level until there are no new states, a property fails, or a limit is reached."""
+        started = time.perf_counter()
+        seconds = self.limits.time_limit
+        stopped: str | None = None
+        try:
+            with enforce_limits(None if seconds is None else started + seconds, memory_limit(self.limits.max_memory)):
+                stopped = self._levels()
+        except TimeLimitExceeded:
+            stopped = "time"
+        except MemoryLimitExceeded:
+            stopped = "memory"
+        except KeyboardInterrupt:
+            stopped = "interrupt"
+        return self._result("event" if self.findings else stopped, self.exhausted, time.perf_counter() - started)
+
+    def _levels(self) -> str | None:
+        """Explores all levels.  Returns the limit that was reached, if any."""
+        frontier: list[State] = []
+        for s in initial_states(self.instance):
+            inside = is_within_bound(self.instance, s)
+            self.excluded += not inside
+            if inside and self._visit(s, None, None, 0):
+                frontier.append(s)
+                if self._has_max_states():
+                    return "states"
+        while frontier and not self.findings:
+            if self.limits.max_depth is not None and self.depth >= self.limits.max_depth:
+                return "depth"
+            following: list[State] = []
+            for state in frontier:
+                following += self._expand(state)
+                if self._has_max_states():
+                    self.depth += bool(following)
+                    return "states"
+            self.depth += bool(following)
+            frontier = following
+        self.exhausted = not frontier
+        return None
+
+    def _has_max_states(self) -> bool:
+        return self.limits.max_states is not None and len(self.states) >= self.limits.max_states
+
+    def _is_terminal(self, state: State) -> bool:
+        """The value of `terminal`, true if it faults: `_visit` reports the fault."""
+        try:
+            return bool(evaluate(self.instance.terminal, {}, EvaluationScope(self.instance, state)))
+        except EvaluationError:
+            return True
+
+    def _expand(self, state: State) -> list[State]:
+        """The new successors of a state."""
+        new: list[State] = []
+        stuck, source = True, self.key(state)
+        for action in self.instance.actions:
+            for outcome in successors(self.instance, action, state):
+                stuck = False
+                if outcome.state is None:
+                    assert outcome.fault
+                    self._add_finding("fault", 0, self.depth, (state, action, outcome), outcome.fault.text, outcome.fault)
+                    continue
+                self.transitions += 1
+                self.fired[action.name] += 1
+                if self.step_properties:
+                    self._check_step(state, action, outcome)
+                if not is_within_bound(self.instance, outcome.state):
+                    self.cut += 1
+                    continue
+                if self._visit(outcome.state, source, (action, outcome), self.depth + 1):
+                    new.append(outcome.state)
+        if stuck and self.deadlock and not self._is_terminal(state):
+            self._add_finding("deadlock", 0, self.depth, state)
+        return new
+
+    def _visit(self, state: State, parent: Key | None, step: tuple[Transition, ActionOutcome] | None, depth: int) -> bool:
+        """Adds a state and checks its properties, if it is new.  Returns whether it is."""
+        k = self.key(state)
+        if k in self.states:
+            return False
+        self.states[k] = (parent, step and as_step(*step), state)
+        world = EvaluationScope(self.instance, state)
+        for index, p in self.asked.items():
+            try:
+                holds = evaluate(p.expr, {}, world)
+            except EvaluationError as fault:
+                self._add_finding("fault", index, depth, state, f"{p.name}: {fault.text}", fault)
+                continue
+            if p.kind in ("invariant", "lemma") and not holds:
+                self._add_finding("invariant", index, depth, state)
+            if p.kind == "reachable" and holds:
+                self.witnesses.setdefault(p.name, (depth, k))
+        return True
+
+    def _check_step(self, state: State, action: Transition, outcome: ActionOutcome) -> None:
+        world = EvaluationScope(self.instance, state, outcome.state)
+        for i, p in enumerate(self.step_properties):
+            try:
+                if not evaluate(p.expr, {}, world):
+                    self._add_finding("step", i, self.depth + 1, (state, action, outcome))
+            except EvaluationError as fault:
+                self._add_finding("fault", STEP_RANK + i, self.depth, (state, action, outcome), f"{p.name}: {fault.text}", fault)
+
+    def _add_finding(
+        self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: EvaluationError | None = None
+    ) -> None:
+        place = self.instance.model.place(fault.node) if fault else None
+        self.findings.append(Finding(steps, Finding.RANKS[kind], index, state, text, place, fault.kind if fault else None))
+
+    # the result
+
+    def _result(self, stopped: str | None, exhaustive: bool, seconds: float) -> Result:
+        result = Result(Verdict.HOLDS, engine="python", stopped_by=stopped, depth=self.depth, excluded=self.excluded)
+        result.viewed = bool(self.view_parts)
+        result.exhaustive = exhaustive and not self.cut and not self.excluded and not self.view_parts
+        result.distinct_states, result.transitions, result.cut = len(self.states), self.transitions, self.cut
+        result.fired = {a.name: self.fired[a.name] for a in self.instance.actions}
+        result.witnesses = {n: d for n, (d, _) in self.witnesses.items()}
+        result.witness_traces = {n: self.trace(k) for n, (_, k) in self.witnesses.items()}
+        result.seconds = {"compile": 0.0, "explore": seconds, "total": seconds}
+        if self.findings:
+            return self._report(result, min(self.findings, key=lambda f: f.key))
+        return result.concluded(p.name for p in self.reachable)
+
+    def _report(self, result: Result, f: Finding) -> Result:
+        if f.rank == Finding.RANKS["deadlock"]:
+            return result.with_(verdict=Verdict.DEADLOCK, trace=self.trace(self.key(f.state)))
+        if f.rank == Finding.RANKS["invariant"]:
+            return result.with_(verdict=Verdict.VIOLATED, property=self.asked[f.index].name, trace=self.trace(self.key(f.state)))
+        before = f.state if isinstance(f.state, dict) else f.state[0]
+        trace = self.trace(self.key(before))
+        if f.rank == Finding.RANKS["step"]:
+            _, action, outcome = f.state
+            trace = Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
+            return result.with_(verdict=Verdict.VIOLATED, property=self.step_properties[f.index].name, trace=trace)
+        return result.with_error(LocatedError(f.text, f.place, f.error_kind), trace)
+
+    def trace(self, k: Key) -> Trace:
+        """A shortest behaviour that leads to a state."""
+        steps: list[Step] = []
+        parent, step, state = self.states[k]
+        while parent is not None:
+            assert step is not None
+            steps.append(step)
+            parent, step, state = self.states[parent]
+        return Trace(state, tuple(reversed(steps)))
+
+
+def explore(instance: Instance, limits: Limits | None = None, deadlock: bool = True) -> Result:
+    """Explores an instance with the reference engine."""
+    return ReferenceSearch(instance, limits, deadlock).run()
+
+
+__all__ = ["ReferenceSearch", "as_step", "explore"]

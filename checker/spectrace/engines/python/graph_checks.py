@@ -1,0 +1,21 @@
+"""Checks the properties of the whole state graph with the reference interpreter."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.order import check_state_graph
+from spectrace.engines.python import liveness, refinement
+from spectrace.engines.results import Limits, Result
+
+
+def check_graph(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
+    """The result of a search, updated by the checks of refinements and temporal properties."""
+    return check_state_graph(
+        instance,
+        result,
+        refinement=partial(refinement.check_refinement, instance, limits=limits),
+        liveness=partial(liveness.check_liveness, instance, limits=limits),
+        fairness=partial(refinement.check_abstract_fairness, instance, limits=limits),
+    )

@@ -1,0 +1,172 @@
+"""Random walks with `meaning`, for instances that are too large to explore, and to generate behaviours.
+
+A walk checks all properties on its way.  It can find violations but never prove that there are none.  First an action is chosen
+among those that can change something, by weight, then one of its steps.  The same seed gives the same walks.
+"""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterator, Mapping
+from itertools import islice
+
+from spectrace.core.semantics.bounds import is_within_bound
+from spectrace.core.semantics.initial import initial_states
+from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
+from spectrace.core.typed.instance import Instance, Transition, Var
+from spectrace.core.typed.values import Value
+from spectrace.engines.python.explore import as_step
+from spectrace.engines.results import Result, Step, Trace, Verdict
+
+Move = tuple[Transition, ActionOutcome]
+MAX_LISTED = 10_000  # the most initial states that are listed; if there are more, each walk builds one from random choices
+
+
+class ReferenceWalker:
+    """Random walks through one instance."""
+
+    def __init__(self, instance: Instance, seed: int, deadlock: bool, weights: Mapping[str, float] | None = None) -> None:
+        self.instance, self.deadlock, self.weights = instance, deadlock, weights or {}
+        self.random = random.Random(seed)
+        listed = list(islice(initial_states(instance), MAX_LISTED + 1))
+        self.initial = [s for s in listed if is_within_bound(self.instance, s)] if len(listed) <= MAX_LISTED else None
+        if self.initial is None and not any(is_within_bound(self.instance, s) for s in initial_states(instance)):
+            self.initial = []  # drawing states at random would never find one
+        self.asked = [p for p, _ in instance.asked()]
+        self.fired = {a.name: 0 for a in instance.actions}
+        self._taken = dict(self.fired)  # without stuttering steps
+        self.witnesses: dict[str, int] = {}
+
+    def walk(self, depth: int) -> tuple[Trace, Result | None]:
+        """A walk of at most `depth` steps, and the violation at its end, if any."""
+        state = self.random.choice(self.initial) if self.initial else next(self._random_initial_states())
+        start, steps = state, list[Step]()
+        found = self._check_state(state, 0)
+        while not found and len(steps) < depth:
+            moves = self._moves(state)
+            if isinstance(moves, Result):
+                found = moves
+                break
+            if untaken := self._check_untaken(state, moves):
+                step, found = untaken
+                steps.append(step)
+                break
+            moves = [move for move in moves if self._may_take(state, move)]
+            if not moves:
+                break
+            action, outcome = self._choose_move(moves)
+            assert outcome.state is not None
+            self._taken[action.name] += 1
+            self.fired[action.name] = self._taken[action.name]
+            steps.append(as_step(action, outcome))
+            found = self._check_step(state, outcome.state) or self._check_state(outcome.state, len(steps))
+            state = outcome.state
+        trace = Trace(start, tuple(steps))
+        return trace, found.with_(trace=remove_cycles(trace)) if found else None
+
+    def _choose_move(self, moves: list[Move]) -> Move:
+        weights = {a.name: self.weights.get(a.name, 1.0) for a, _ in moves}
+        (name,) = self.random.choices(list(weights), list(weights.values()))
+        return self.random.choice([move for move in moves if move[0].name == name])
+
+    def some_initial(self, number: int) -> list[State]:
+        """Up to `number` initial states: the first ones if all are listed, else random ones."""
+        return self.initial[:number] if self.initial is not None else list(islice(self._random_initial_states(), number))
+
+    def _random_initial_states(self) -> Iterator[State]:
+        """Generates random initial states within the bound."""
+
+        def pick(v: Var, me: Value, found: list[Value]) -> list[Value]:
+            return [self.random.choice(found)] if found else []
+
+        while True:
+            yield from (s for s in initial_states(self.instance, pick) if is_within_bound(self.instance, s))
+
+    def _moves(self, state: State) -> list[Move] | Result:
+        """All steps from a state.  A Result instead if any step faults, or if there is a deadlock."""
+        moves = [(a, o) for a in self.instance.actions for o in successors(self.instance, a, state)]
+        for a in {a.name for a, o in moves if o.state == state}:
+            self.fired[a] = self.fired[a] or 1  # a stuttering step counts as fired, but is never chosen
+        fault = next((o.fault for _, o in moves if o.fault), None)
+        if fault:
+            return self._fault_result(fault)
+        if not moves and self.deadlock and not evaluate(self.instance.terminal, {}, EvaluationScope(self.instance, state)):
+            return Result(Verdict.DEADLOCK)
+        return moves
+
+    def _may_take(self, state: State, move: Move) -> bool:
+        """Does the step change the state, stay within the bound, and have a weight above 0?"""
+        action, outcome = move
+        assert outcome.state is not None
+        if outcome.state == state or not self.weights.get(action.name, 1.0):
+            return False
+        return is_within_bound(self.instance, outcome.state)
+
+    def _check_untaken(self, state: State, moves: list[Move]) -> tuple[Step, Result] | None:
+        """A violation of a step property by a step that no walk takes, such as a cut one."""
+        if not any(p.kind == "step" for p in self.instance.properties):
+            return None
+        for action, outcome in moves:
+            assert outcome.state is not None
+            if self._may_take(state, (action, outcome)):
+                continue
+            if violation := self._check_step(state, outcome.state):
+                return as_step(action, outcome), violation
+        return None
+
+    def _check_state(self, state: State, steps: int) -> Result | None:
+        """The violation in a state, if any.  Also records witnesses of reachable properties."""
+        world = EvaluationScope(self.instance, state)
+        for p in self.asked:
+            try:
+                true = bool(evaluate(p.expr, {}, world))
+            except EvaluationError as fault:
+                return self._fault_result(fault, f"{p.name}: ")
+            if p.kind == "reachable" and true:
+                self.witnesses[p.name] = min(steps, self.witnesses.get(p.name, steps))
+            elif p.kind in ("invariant", "lemma") and not true:
+                return Result(Verdict.VIOLATED, p.name)
+        return None
+
+    def _check_step(self, before: State, after: State) -> Result | None:
+        world = EvaluationScope(self.instance, before, after)
+        for p in self.instance.properties:
+            try:
+                if p.kind == "step" and not evaluate(p.expr, {}, world):
+                    return Result(Verdict.VIOLATED, p.name)
+            except EvaluationError as fault:
+                return self._fault_result(fault, f"{p.name}: ")
+        return None
+
+    def _fault_result(self, fault: EvaluationError, where: str = "") -> Result:
+        return Result(
+            Verdict.SPEC_FAULT, message=where + fault.text, place=self.instance.model.place(fault.node), error_kind=fault.kind
+        )
+
+
+def remove_cycles(trace: Trace) -> Trace:
+    """The trace without the cycles before its last step."""
+    steps: list[Step] = []
+    for step in trace.steps[:-1]:
+        steps.append(step)
+        seen = [trace.initial, *(s.state for s in steps)]
+        del steps[seen.index(step.state) :]
+    return Trace(trace.initial, (*steps, *trace.steps[-1:]))
+
+
+def run_walks(walker: ReferenceWalker, number: int, depth: int, result: Result) -> list[Trace]:
+    """Runs `number` walks, stopping at the first violation.  `result` is updated after each walk, so it is valid if
+    interrupted."""
+    found: list[Trace] = []
+    result.fired, result.witnesses = walker.fired, walker.witnesses
+    while walker.initial != [] and len(found) < number and result.verdict is Verdict.UNKNOWN:
+        trace, wrong = walker.walk(depth)
+        found.append(trace)
+        result.transitions, result.depth = result.transitions + len(trace), max(result.depth, len(trace))
+        if wrong:
+            for name in ("verdict", "property", "message", "place", "trace"):
+                setattr(result, name, getattr(wrong, name))
+    return found
+
+
+__all__ = ["ReferenceWalker", "run_walks"]

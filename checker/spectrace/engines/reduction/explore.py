@@ -1,0 +1,74 @@
+"""Exploration with `--reduce`, which gives the same answers as a full exploration."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from dataclasses import replace
+
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit, seconds_left
+from spectrace.base.limits import Limits, Progress
+from spectrace.core.typed.instance import Instance
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.checkpoint import SearchFolder
+from spectrace.engines.reduction.build import build_reduction
+from spectrace.engines.results import Result, Verdict
+
+ADVICE_SECONDS = 3.0
+SAMPLE = 100_000  # states merged to estimate the gain
+
+
+def estimate_gain(exploration: Exploration) -> str:
+    """What `reduce` would save; empty if that is little."""
+    instance, search = exploration.instance, exploration.search
+    if search is None or instance.temporal or instance.refinements:
+        return ""
+    try:
+        with enforce_limits(time.perf_counter() + ADVICE_SECONDS, None):
+            found, _ = build_reduction(instance)
+            other = Exploration(instance, exploration.symmetry, False, forgetting=found)
+            rows = next(search.states())[:SAMPLE]
+            left = other.count_canonical(rows)
+    except (TimeLimitExceeded, MemoryLimitExceeded):
+        return ""
+    times = len(rows) / max(1, left)
+    return f"--reduce would look at {times:.0f} times fewer states, or still fewer" if times >= 2 else ""
+
+
+def explore_reduced(
+    instance: Instance,
+    limits: Limits,
+    symmetry: bool,
+    deadlock: bool,
+    threads: int,
+    progress: Callable[[Progress], None] | None,
+    disk: Callable[[], SearchFolder] | None = None,
+) -> tuple[Exploration, Result]:
+    """The exploration, which the caller must close, and its result.  disk: as for `Exploration.run`.  Raises TimeLimitExceeded, MemoryLimitExceeded.
+
+    Liveness and refinement need the full state space, so they are not reduced.  The first search also drops stuttering steps.  If
+    those could affect the result, a second search keeps them.
+    """
+    if instance.temporal or instance.refinements:
+        exploration = Exploration(instance, symmetry, deadlock)
+        names = [t.name for t in instance.temporal] + [r.name for r in instance.refinements]
+        why = f"{names[0]} is asked of all states"
+        return exploration, exploration.run(limits, threads, progress).with_(obstacles=[why])
+    end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+    for exact in (False, True):
+        with enforce_limits(end, memory_limit(limits.max_memory)):
+            found, obstacles = build_reduction(instance, exact)
+        exploration = Exploration(instance, symmetry, deadlock, forgetting=found)
+        rest = limits if end is None else replace(limits, time_limit=seconds_left(end))
+        result = exploration.run(rest, threads, progress, None, disk)
+        depth = len(result.trace.steps) if result.trace else None
+        result = result.with_(reduced=True, obstacles=obstacles)
+        if exact or not exploration.search or result.stopped_by == "interrupt":
+            break
+        try:
+            if not exploration.needs_stuttering_steps(depth):
+                break
+        except TimeLimitExceeded:
+            return exploration, result.with_(verdict=Verdict.UNKNOWN, stopped_by="time")
+        exploration.close()
+    return exploration, result

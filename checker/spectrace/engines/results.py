@@ -1,0 +1,266 @@
+"""Results of the engines: verdicts, counts and traces."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Any, ClassVar, NamedTuple, overload
+
+from spectrace.base.arguments import InvalidArgumentError
+from spectrace.base.command_result import CommandResult, embed_page
+from spectrace.base.exits import VERDICTS
+from spectrace.base.limits import Limits, Progress
+from spectrace.core.semantics.liveness import FairnessCondition
+from spectrace.core.typed.ir import ErrorKind, base_name
+from spectrace.core.typed.values import Rec, Value
+
+State = dict[str, Value]
+
+
+class Verdict(enum.StrEnum):
+    HOLDS = "holds"
+    VIOLATED = "violated"
+    DEADLOCK = "deadlock"
+    SPEC_FAULT = "spec_fault"
+    NOT_INDUCTIVE = "not_inductive"
+    UNKNOWN = "unknown"
+
+
+@dataclass(frozen=True)
+class Step:
+    """One step of a trace.
+
+    choices: the parameters and `choose` names of the action, with their values.  state: the state after the step.
+    process: its kind, such as `RM`.  actor: in a trace of the library, the process as it is printed, such as `RM2`."""
+
+    action: str
+    kind: str
+    process: str | None
+    choices: tuple[tuple[str, Value], ...]
+    received: Rec | None
+    sent: tuple[Rec, ...]
+    state: State
+    actor: str | None = field(default=None, compare=False)
+    binders: tuple[tuple[str, Value], ...] = field(init=False, repr=False, compare=False)
+    """The choices by their names in the instance, which are unique."""
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "binders", self.choices)
+        object.__setattr__(self, "choices", tuple((base_name(n), v) for n, v in self.choices))
+
+    @property
+    def chosen(self) -> dict[str, Value]:
+        """The choices as a dict."""
+        return dict(self.choices)
+
+
+@dataclass(frozen=True)
+class Trace:
+    """A behaviour from an initial state.
+
+    `fault`: the spec fault in the step after the last one.  `loop`: the behaviour is endless, and repeats from the
+    state after this many steps; if that is the last state, nothing more happens.  `fair`: why each fairness condition is met:
+    (condition, "taken", n) if step n takes its action, (condition, "impossible", n) if that is disabled after n steps."""
+
+    initial: State
+    steps: tuple[Step, ...] = ()
+    fault: str | None = None
+    loop: int | None = None
+    fair: tuple[tuple[FairnessCondition, str, int], ...] = ()
+    drawer: Callable[[Trace, str], str] | None = field(default=None, repr=False, compare=False)
+    """Draws the behaviour in one of the formats of `draw`."""
+
+    def draw(self, form: str = "html") -> str:
+        """A picture of the behaviour as text: "html" (a page), "svg", "mermaid" or "plantuml"."""
+        if self.drawer is None:
+            raise InvalidArgumentError("only traces that the library returns can be drawn")
+        return self.drawer(self, form)
+
+    def _repr_html_(self) -> str | None:
+        """For notebooks."""
+        return embed_page(self.draw()) if self.drawer else None
+
+    def __len__(self) -> int:
+        return len(self.steps)
+
+    def __iter__(self) -> Iterator[Step]:
+        return iter(self.steps)
+
+    @overload
+    def __getitem__(self, at: int) -> Step: ...
+    @overload
+    def __getitem__(self, at: slice) -> tuple[Step, ...]: ...
+    def __getitem__(self, at: int | slice) -> Step | tuple[Step, ...]:
+        return self.steps[at]
+
+    @property
+    def states(self) -> list[State]:
+        """All states, from the initial one to the last."""
+        return [self.initial, *(s.state for s in self.steps)]
+
+
+class LazilyReported(CommandResult):
+    """An answer whose report is made when it is first read."""
+
+    reporter: Callable[[Any], CommandResult] | None
+    seconds: dict[str, float]
+
+    @cached_property
+    def _report(self) -> CommandResult:
+        if self.reporter is None:
+            raise InvalidArgumentError("only results that the library returns have a report")
+        return self.reporter(self)
+
+    @property
+    def exit(self) -> int:
+        return self._report.exit if self.reporter else VERDICTS[self.verdict]
+
+    def lines(self) -> list[str]:
+        self._report.total = self.total or sum(self.seconds.values())
+        return self._report.lines()
+
+    def data(self) -> dict[str, Any]:
+        self._report.total = self.total or sum(self.seconds.values())
+        return self._report.data()
+
+    def draw(self, form: str = "html") -> str:
+        return self._report.draw(form)
+
+    def pictured(self) -> bool:
+        return self._report.pictured()
+
+
+@dataclass(frozen=True)
+class AuditSummary:
+    """What the reference interpreter checked without finding anything against `holds`."""
+
+    states: int
+    """The number of different states, without symmetry."""
+    depth: int
+    """The most steps from an initial state."""
+    walks: int
+    """The number of random walks."""
+    sampled: int
+    """The number of stored states whose steps were all checked."""
+    complete: bool
+    """Were these all reachable states?"""
+    liveness: bool = False
+    """Were the verdicts on liveness and fairness compared, too?"""
+    stopped_by: str | None = None
+    """"time" or "memory" if a limit ended the audit before its budget was spent."""
+
+
+@dataclass
+class Result(LazilyReported):
+    """The outcome of exploring an instance.
+
+    transitions: all successors, duplicates included.  depth: the number of steps to the states that are farthest away.
+    cut: the number of transitions that the bound of the instance left out.  excluded: likewise for initial states.
+    exhaustive: every reachable state was explored, which a bound, a view or a limit may prevent.
+    viewed: the instance has a view, and of the states that are equal in it only one was explored.
+    stopped_by: "event" (a violation, deadlock or fault), "interrupt", a limit ("states", "depth", "memory", "time"), or None;
+    "view" if a `reachable` property has no witness among the states explored under a view.
+    trace: the counterexample.  witnesses: for each `reachable` property, the number of steps to its first witness.
+    reduced: states that differ only in what can no longer matter were merged; obstacles: what prevented further merging.
+    advice: a hint on how to shorten the search.  switched_off: for each action that the instance's parameters disable, the
+    names of those parameters.  others: the further violations, with `check(every=True)`.  levels: the number of states at each
+    finished depth."""
+
+    verdict: Verdict
+    property: str | None = None
+    message: str = ""
+    place: str | None = None
+    distinct_states: int = 0
+    transitions: int = 0
+    depth: int = 0
+    exhaustive: bool = True
+    cut: int = 0
+    excluded: int = 0
+    symmetry: bool = False
+    stopped_by: str | None = None
+    trace: Trace | None = None
+    witnesses: dict[str, int] = field(default_factory=dict)  # reachable property -> steps to its first witness
+    witness_traces: dict[str, Trace] = field(default_factory=dict)
+    fired: dict[str, int] = field(default_factory=dict)  # action -> transitions
+    warnings: list[str] = field(default_factory=list)
+    seconds: dict[str, float] = field(default_factory=dict)
+    cpu_seconds: float = 0.0
+    peak_memory_bytes: int = 0
+    bytes_per_state: int = 0
+    engine: str = "native"
+    reduced: bool = False
+    obstacles: list[str] = field(default_factory=list)
+    advice: str = ""
+    switched_off: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    others: tuple[Result, ...] = ()
+    levels: list[int] = field(default_factory=list, repr=False)
+    needed: dict[str, int] = field(default_factory=dict, repr=False)  # the largest value of each size that the spec leaves out
+    growing: dict[str, int] = field(default_factory=dict, repr=False)  # the sizes that grew in the last levels
+    reporter: Callable[[Any], CommandResult] | None = field(default=None, repr=False, compare=False)
+    """Makes the report that the command prints."""
+    viewed: bool = False
+    audit: AuditSummary | None = None
+    """What the audit of `holds` covered; None without one."""
+    error_kind: ErrorKind | None = field(default=None, repr=False)
+    """The kind of evaluation error, if the verdict is `spec_fault`."""
+
+    def __str__(self) -> str:
+        return super().__str__() if self.reporter else repr(self)
+
+    def with_(self, **changes: Any) -> Result:
+        return replace(self, **changes)
+
+    def with_error(self, error: LocatedError, trace: Trace | None = None) -> Result:
+        """The result for an evaluation error in the step after `trace`."""
+        if trace is not None:
+            trace = Trace(trace.initial, trace.steps, error.text)
+        return self.with_(verdict=Verdict.SPEC_FAULT, message=error.text, place=error.place, error_kind=error.kind, trace=trace)
+
+    def concluded(self, reachable: Iterable[str]) -> Result:
+        """The result of a search without findings.  `reachable`: the properties that need a witness."""
+        if self.stopped_by:
+            return self.with_(verdict=Verdict.UNKNOWN)
+        if not self.distinct_states:
+            why = "the bound excludes every initial state" if self.excluded else "there is no initial state"
+            return self.with_(verdict=Verdict.UNKNOWN, message=why)
+        missing = [name for name in reachable if name not in self.witnesses]
+        if missing and self.viewed:
+            return self.with_(verdict=Verdict.UNKNOWN, stopped_by="view")
+        if missing:
+            return self.with_(verdict=Verdict.VIOLATED, property=missing[0], message="no reachable state is a witness")
+        return self.with_(verdict=Verdict.HOLDS)
+
+
+class LocatedError(NamedTuple):
+    """An evaluation error as it is reported."""
+
+    text: str
+    place: str | None
+    kind: ErrorKind | None
+
+
+@dataclass(frozen=True)
+class Finding:
+    """An error that a search found.
+
+    The one with the smallest `key` is reported: the fewest steps, then invariants before step properties, faults and deadlocks,
+    each in declared order."""
+
+    steps: int
+    rank: int
+    index: int
+    state: Any
+    text: str = ""
+    place: str | None = None
+    error_kind: ErrorKind | None = None
+
+    RANKS: ClassVar[dict[str, int]] = {"invariant": 0, "step": 1, "fault": 2, "deadlock": 3}
+
+    @property
+    def key(self) -> tuple[int, int, int]:
+        return self.steps, self.rank, self.index
+
+
+__all__ = ["AuditSummary", "Finding", "Limits", "LocatedError", "Progress", "Result", "State", "Step", "Trace", "Verdict"]

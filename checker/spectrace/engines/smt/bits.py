@@ -1,0 +1,97 @@
+"""Truth values with constant folding: a Bit is a Python bool or a Boolean term of Z3.
+
+Invariant: no term contains a constant, so the value of a closed expression is a Python bool.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import TypeAlias
+
+import z3
+
+from spectrace.engines.smt import direct
+from spectrace.engines.smt.direct import CONTEXT_ADDRESS, boolean, connected
+
+Bit: TypeAlias = "bool | z3.BoolRef"
+
+
+def all_of(bits: Iterable[Bit]) -> Bit:
+    """Are all true?  Stops at the first constant False."""
+    terms: dict[int, z3.BoolRef] = {}
+    for b in bits:
+        if isinstance(b, bool):
+            if not b:
+                return False
+        else:
+            terms[b.ast.value] = b
+    if len(terms) <= 1:
+        return next(iter(terms.values()), True)
+    return connected(direct.make_and, terms)
+
+
+def any_of(bits: Iterable[Bit]) -> Bit:
+    """Is any true?  Stops at the first constant True."""
+    terms: dict[int, z3.BoolRef] = {}
+    for b in bits:
+        if isinstance(b, bool):
+            if b:
+                return True
+        else:
+            terms[b.ast.value] = b
+    if len(terms) <= 1:
+        return next(iter(terms.values()), False)
+    return connected(direct.make_or, terms)
+
+
+def negation(a: Bit) -> Bit:
+    if isinstance(a, bool):
+        return not a
+    address = a.ast.value
+    if direct.operator(address) == z3.Z3_OP_NOT:
+        return boolean(direct.argument(CONTEXT_ADDRESS, address, 0))
+    return boolean(direct.make_not(CONTEXT_ADDRESS, address))
+
+
+def both(a: Bit, b: Bit) -> Bit:
+    if isinstance(a, bool):  # the common case
+        return b if a else False
+    return all_of((a, b))
+
+
+def either(a: Bit, b: Bit) -> Bit:
+    if isinstance(a, bool):
+        return True if a else b
+    return any_of((a, b))
+
+
+def same(a: Bit, b: Bit) -> Bit:
+    """a iff b."""
+    if isinstance(a, bool):
+        return b if a else negation(b)
+    if isinstance(b, bool):
+        return a if b else negation(a)
+    x, y = a.ast.value, b.ast.value
+    return True if x == y else boolean(direct.make_equal(CONTEXT_ADDRESS, x, y))
+
+
+def chosen(c: Bit, a: Bit, b: Bit) -> Bit:
+    """a if c else b."""
+    if isinstance(c, bool):
+        return a if c else b
+    if isinstance(a, bool):
+        return either(c, b) if a else both(negation(c), b)
+    if isinstance(b, bool):
+        return either(negation(c), a) if b else both(c, a)
+    x, y = a.ast.value, b.ast.value
+    return a if x == y else boolean(direct.make_if(CONTEXT_ADDRESS, c.ast.value, x, y))
+
+
+def exactly_one(bits: list[Bit]) -> Bit:
+    """Exactly one of these is true.  A ladder encoding: as many terms as bits."""
+    seen: Bit = False
+    clash: list[Bit] = []
+    for b in bits:
+        clash.append(negation(both(seen, b)))
+        seen = either(seen, b)
+    return all_of([seen, *clash])

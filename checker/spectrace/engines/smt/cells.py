@@ -1,0 +1,322 @@
+"""States as rows of Booleans: encodes symbolic values of any type as bits, and decodes them.
+
+Invariants: unused bits are false (the payload of none, items beyond the length of a sequence, empty slots); a row satisfies the
+`rules` exactly if it encodes a value.  So equal rows are equal values, and equal values have equal rows up to the order of slots.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import cache
+from itertools import islice, pairwise
+from typing import Any
+
+import z3
+
+from spectrace.core.typed import types
+from spectrace.core.typed.values import Value
+from spectrace.engines.smt.bits import Bit, any_of, both, either, exactly_one, negation
+from spectrace.engines.smt.direct import variable
+from spectrace.engines.smt.terms import (
+    FiniteMap,
+    FiniteSequence,
+    FiniteUnion,
+    Mask,
+    Maybe,
+    OneHot,
+    Product,
+    SlotList,
+    Sym,
+    TooLarge,
+    at_most,
+    equal,
+    is_flat,
+)
+
+MAX_CASES = 512  # the most values of a type that is encoded one-hot: a number, an enum or a sort
+MAX_BITS = 1 << 14  # the most bits of a state
+FACT, CASE = "fact", "case"  # kinds of bits: independent, or one case of a one-hot
+
+
+@dataclass
+class CellReader:
+    """Decodes symbolic values from the next bits, and collects the rules that valid bits satisfy."""
+
+    bits: Iterator[Bit]
+    rules: list[Bit] = field(default_factory=list)
+    order: list[Bit] = field(default_factory=list)  # symmetry breaking: sorted slots give each set one encoding
+    origin: dict[int, tuple[Sym, list[Bit]]] = field(default_factory=dict)  # id of a decoded value → the value and its bits
+    used: list[Bit] = field(default_factory=list)
+
+    def read(self, t: types.Type, on: Bit = True) -> Sym:
+        """A value of type t; its bits are false unless `on`."""
+        start = len(self.used)
+        out = self._read(t, on)
+        if not isinstance(out, bool | z3.BoolRef):
+            self.origin[id(out)] = out, self.used[start:]
+        return out
+
+    def _next(self, on: Bit) -> Bit:
+        bit = next(self.bits)
+        self.used.append(bit)
+        self.rules.append(either(negation(bit), on))
+        return bit
+
+    def _read(self, t: types.Type, on: Bit) -> Sym:
+        match t:
+            case types.Option(e):
+                present = self._next(on)
+                return Maybe(present, self.read(e, present))
+            case types.Record(name, fs):
+                return Product(name, tuple(self.read(e, on) for _, e in fs))
+            case types.Tuple(es):
+                return Product(None, tuple(self.read(e, on) for e in es))
+            case types.Union(vs):
+                tags = self._cases([v.name for v in vs], on)
+                return FiniteUnion({v.name: (tag := tags.cases[v.name], self.read(v, both(on, tag))) for v in vs})
+            case types.Set(e, cap) if is_flat(t):
+                mask = Mask({v: self._next(on) for v in types.values(e)})
+                self.rules.append(at_most(cap, mask.bits.values()) if isinstance(cap, int) else True)
+                return mask
+            case types.Set(e, int(cap)) | types.BagOf(e, int(cap)) | types.Seq(e, int(cap)):
+                return self._items(t, e, cap, on)
+            case types.MapOf(k, e):
+                return FiniteMap({x: self.read(e, on) for x in types.values(k)})
+        return self._next(on) if t == types.BOOL else self._cases(list(types.values(t)), on)
+
+    def _cases(self, keys: list[Any], on: Bit) -> OneHot:
+        """A one-hot value.  Two cases need only one bit, and a single case none."""
+        if len(keys) <= 1:
+            return OneHot(dict.fromkeys(keys, True))
+        if len(keys) == 2:
+            bit = self._next(on)
+            return OneHot({keys[0]: negation(bit), keys[1]: bit})
+        cases = {k: self._next(on) for k in keys}
+        self.rules.append(either(negation(on), exactly_one(list(cases.values()))))
+        return OneHot(cases)
+
+    def _items(self, t: types.Type, e: types.Type, cap: int, on: Bit) -> FiniteSequence | SlotList:
+        """`cap` slots of which a prefix is in use; the items of a set are distinct."""
+        items: list[tuple[Bit, Sym]] = []
+        rows: list[list[Bit]] = []
+        for _ in range(cap):
+            start = len(self.used)
+            there = self._next(items[-1][0] if items else on)
+            items.append((there, self.read(e, there)))
+            rows.append(self.used[start:])
+        if not isinstance(t, types.Seq):
+            self.order += [_at_least(a, b) for a, b in pairwise(rows)]
+        if isinstance(t, types.Seq):
+            return FiniteSequence(_length([g for g, _ in items]), tuple(x for _, x in items), e)
+        if isinstance(t, types.Set):
+            pairs = [(a, b) for j, b in enumerate(items) for a in items[:j]]
+            self.rules += [negation(both(g, equal(x, y))) for (_, x), (g, y) in pairs]
+        return SlotList(tuple(items), isinstance(t, types.BagOf))
+
+
+def _at_least(xs: list[Bit], ys: list[Bit]) -> Bit:
+    """Is xs >= ys, as numbers whose highest bit comes first?"""
+    out: Bit = True
+    for x, y in reversed(list(zip(xs, ys, strict=True))):
+        out = either(both(x, negation(y)), both(either(x, negation(y)), out))
+    return out
+
+
+def _length(there: list[Bit]) -> OneHot:
+    edges = [True, *there, False]
+    return OneHot({n: both(edges[n], negation(edges[n + 1])) for n in range(len(there) + 1)})
+
+
+@dataclass
+class Row:
+    """Bits for some variables, their kinds, and the state that they encode.  spans: the positions of each variable's bits.
+    rules, order, origin: as collected by `CellReader`."""
+
+    bits: list[Any]
+    kinds: list[str]
+    state: dict[str, Sym]
+    spans: dict[str, range]
+    rules: list[Bit]
+    order: list[Bit]
+    origin: dict[int, tuple[Sym, list[Bit]]]
+
+    def write(self, var: str, t: types.Type, v: Sym) -> list[Bit]:
+        """The bits of a value of a variable's type."""
+        return list(_bits(t, v, True, self.origin))
+
+    def changes(self, var: str, t: types.Type, v: Sym) -> Iterator[tuple[int, Bit]]:
+        """(position, new bit) for the bits of a variable that differ in another value.  Skips parts that are the same object."""
+        return _changes(t, self.state[var], v, self.spans[var], self)
+
+
+def _changes(t: types.Type, old: Any, new: Any, at: range, row: Row) -> Iterator[tuple[int, Bit]]:
+    if new is old:
+        return
+    if isinstance(t, types.MapOf) and len(old.cells) == len(new.cells):
+        width = len(at) // len(old.cells)
+        for i, (k, x) in enumerate(old.cells.items()):
+            yield from _changes(t.val, x, new.cells[k], at[i * width : (i + 1) * width], row)
+        return
+    if isinstance(new, Mask) and isinstance(old, Mask):
+        places = _bit_positions(t)
+        for k in (k for k, bit in old.bits.items() if new.bits.get(k) is not bit):
+            yield at[places[k]], new.bits.get(k, False)
+        return
+    for i, bit in zip(at, _bits(t, new, True, row.origin), strict=True):
+        if bit is not row.bits[i] and (isinstance(bit, bool) or not bit.eq(row.bits[i])):
+            yield i, bit
+
+
+@cache
+def _bit_positions(t: types.Set) -> dict[Value, int]:
+    """The position of each possible element's bit."""
+    return {v: i for i, v in enumerate(types.values(t.elem))}
+
+
+def unknown(vars: dict[str, types.Type], prefix: str = "") -> Row:
+    """Unconstrained values of some variables."""
+    every = ((n, k, f"{prefix}{v}{n}") for v, t in vars.items() for n, k in _names(t))
+    named = list(islice(every, MAX_BITS + 1))  # naming all bits of a huge state would take long
+    if len(named) > MAX_BITS:
+        raise TooLarge(f"a state has more than {MAX_BITS:,} bits")
+    seen: set[str] = set()
+    bits = [variable(_unique_name(name, seen)) for *_, name in named]
+    reader = CellReader(iter(bits))
+    state: dict[str, Sym] = {}
+    spans: dict[str, range] = {}
+    for v, t in vars.items():
+        start = len(reader.used)
+        state[v] = reader.read(t)
+        spans[v] = range(start, len(reader.used))
+    rules = [r for r in reader.rules if r is not True]
+    return Row(bits, [k for _, k, _ in named], state, spans, rules, reader.order, reader.origin)
+
+
+def _unique_name(name: str, seen: set[str]) -> str:
+    """A unique name: bits of the same name would be the same bit."""
+    while name in seen:
+        name += "'"
+    seen.add(name)
+    return name
+
+
+def _names(t: types.Type) -> Iterator[tuple[str, str]]:
+    """The name and kind of each bit of a type."""
+
+    def inner(part: object, e: types.Type) -> Iterator[tuple[str, str]]:
+        return ((f".{part}{n}", k) for n, k in _names(e))
+
+    match t:
+        case types.Option(e):
+            yield "?", FACT
+            yield from _names(e)
+        case types.Record(_, fs):
+            yield from (x for f, e in fs for x in inner(f, e))
+        case types.Tuple(es):
+            yield from (x for i, e in enumerate(es) for x in inner(i, e))
+        case types.Union(vs):
+            yield from _case_names([v.name for v in vs])
+            yield from (x for v in vs for x in inner(v.name, v))
+        case types.Set(e) if is_flat(t):
+            yield from ((f"[{_text(v)}]", FACT) for v in types.values(e))
+        case types.Set(e, int(cap)) | types.BagOf(e, int(cap)) | types.Seq(e, int(cap)):
+            for i in range(cap):
+                yield f".{i}!", FACT
+                yield from inner(i, e)
+        case types.MapOf(k, e):
+            yield from ((f"[{_text(x)}]{n}", kind) for x in types.values(k) for n, kind in _names(e))
+        case _ if t == types.BOOL:
+            yield "", FACT
+        case _ if types.card(t) > MAX_CASES:
+            raise TooLarge(f"{types.show(t)} has {types.card(t):,} values")
+        case _:
+            yield from _case_names(list(types.values(t)))
+
+
+def _case_names(keys: list[Any]) -> Iterator[tuple[str, str]]:
+    yield from ((f"={_text(k)}", CASE) for k in (keys[1:] if len(keys) == 2 else keys if len(keys) > 2 else []))
+
+
+def _text(v: Value) -> str:
+    from spectrace.core.semantics.interpreter import render
+
+    return render(v)
+
+
+# ── any value of the type, into bits ─────────────────────────────────────────────────────────────────────────────────
+
+
+def _bits(t: types.Type, v: Any, on: Bit, origin: dict[int, tuple[Sym, list[Bit]]]) -> Iterator[Bit]:
+    known = origin.get(id(v))
+    if known is not None and known[0] is v:
+        yield from (both(on, bit) for bit in known[1])
+        return
+
+    def inner(e: types.Type, x: Any, here: Bit) -> Iterator[Bit]:
+        return _bits(e, x, here, origin)
+
+    match t:
+        case types.Option(e):
+            present = both(on, v.present)
+            yield present
+            yield from inner(e, v.payload, present)
+        case types.Record(_, fs):
+            yield from (b for (_, e), x in zip(fs, v.parts, strict=True) for b in inner(e, x, on))
+        case types.Tuple(es):
+            yield from (b for e, x in zip(es, v.parts, strict=True) for b in inner(e, x, on))
+        case types.Union(vs):
+            tags = {n: both(on, tag) for n, (tag, _) in v.variants.items()}
+            yield from _case_bits([r.name for r in vs], tags, on)
+            for r in vs:
+                tag = tags.get(r.name, False)
+                yield from _blank(r) if tag is False else inner(r, v.variants[r.name][1], tag)
+        case types.Set(e) if is_flat(t):
+            yield from (both(on, v.bits.get(k, False)) for k in types.values(e))
+        case types.Set(e, int(cap)) | types.BagOf(e, int(cap)):
+            items = compacted(e, [(both(on, g), x) for g, x in v.items], origin)[:cap]
+            for there, bits in items:
+                yield there
+                yield from bits
+            for _ in range(cap - len(items)):
+                yield from (False, *_blank(e))
+        case types.Seq(e, int(cap)):
+            for i in range(cap):
+                there = both(on, v.longer(i))
+                yield there
+                yield from _blank(e) if there is False else inner(e, v.items[i], there)
+        case types.MapOf(_, e):
+            yield from (b for x in v.cells.values() for b in inner(e, x, on))
+        case _ if t == types.BOOL:
+            yield both(on, v)
+        case _:
+            yield from _case_bits(list(types.values(t)), v.cases, on)
+
+
+def _case_bits(keys: list[Any], cases: dict[Any, Bit], on: Bit) -> Iterator[Bit]:
+    if len(keys) == 2:
+        yield both(on, cases.get(keys[1], False))
+    elif len(keys) > 2:
+        yield from (both(on, cases.get(k, False)) for k in keys)
+
+
+def _blank(t: types.Type) -> list[Bit]:
+    return [False for _ in _names(t)]
+
+
+def compacted(e: types.Type, items: list[tuple[Bit, Sym]], origin: Any) -> list[tuple[Bit, list[Bit]]]:
+    """The bits of the items that are present, moved to the front."""
+    rows = [(g, list(_bits(e, x, True, origin))) for g, x in items if g is not False]
+    rank: list[Bit] = [True]  # rank[n]: n of the items before this one are present
+    places: list[list[tuple[Bit, list[Bit]]]] = []
+    for g, bits in rows:
+        places.append([])
+        for n, here in enumerate(rank):
+            places[n].append((both(g, here), bits))
+        moved = [both(g, here) for here in rank]
+        stays = [both(negation(g), here) for here in rank]
+        rank = [either(a, b) for a, b in zip([*stays, False], [False, *moved], strict=True)]
+    width = len(rows[0][1]) if rows else 0
+    return [
+        (any_of(g for g, _ in found), [any_of(both(g, bits[i]) for g, bits in found) for i in range(width)]) for found in places
+    ]

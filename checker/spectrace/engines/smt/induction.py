@@ -1,0 +1,189 @@
+"""Queries of a plan, encoded for a finite instance: terms over a path of k + 1 states, answered by one incremental solver.
+
+All lemmas and invariants hold in the first k states, which differ from each other.  A query is about the last of them, or the
+step from it.  It is proved if no path satisfies it.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import cached_property
+from itertools import combinations
+
+import z3
+
+from spectrace.core.lower.lowering import lower
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.ir import ErrorKind
+from spectrace.engines.smt import direct
+from spectrace.engines.smt import plan as p
+from spectrace.engines.smt.bits import Bit, all_of, any_of, both, negation, same
+from spectrace.engines.smt.initial import check_initial_values
+from spectrace.engines.smt.plan import Answered, ProofPlan, Query
+from spectrace.engines.smt.rules import initial_faults
+from spectrace.engines.smt.template import FaultRule, Template, term
+from spectrace.engines.smt.timeouts import check
+
+
+class Induction:
+    """The induction queries about one instance.
+
+    k: the induction depth (1: plain induction).  full: count a send into a full network as a spec fault (proofs for any size do
+    not).  roomy: assume that the sizes which the spec leaves out are large enough; otherwise exceeding one is a fault.
+    """
+
+    def __init__(self, instance: Instance, k: int = 1, deadlock: bool = True, full: bool = True, roomy: bool = True) -> None:
+        self.instance, self.k, self.full, self.roomy = instance, k, full, roomy
+        self.template = Template(lower(instance))
+        self.plan: ProofPlan = p.plan(self.template.program, deadlock)
+        t = self.template
+        self._bad: dict[str, Bit] = {}
+        for b in (*t.bad_states, *t.bad_steps):
+            if b.property is not None:
+                self._bad[b.property] = any_of([self._bad.get(b.property, False), b.when])
+        self._solver: z3.Solver | None = None
+        self._asked = 0
+
+    # conditions
+
+    def bad(self, name: str) -> Bit:
+        """The property is false, or faults."""
+        return self._bad.get(name, False)
+
+    def good(self, names: tuple[str, ...]) -> Bit:
+        return all_of(negation(self.bad(n)) for n in names)
+
+    def holds(self, name: str) -> z3.BoolRef:
+        """A lemma or invariant holds in the first state."""
+        return self.template.at(self.good((name,)), 0)
+
+    def bare(self, q: Query) -> z3.BoolRef:
+        """The condition that must be unsatisfiable, without the lemmas and invariants as hypotheses (k = 1)."""
+        t = self.template
+        return self._condition(replace(q, given=()), t.at(t.inside, 0))
+
+    def condition(self, q: Query) -> z3.BoolRef:
+        """The condition that must be unsatisfiable."""
+        return self._condition(q, self.hypothesis())
+
+    def _condition(self, q: Query, hypothesis: z3.BoolRef) -> z3.BoolRef:
+        t, last = self.template, self.k - 1
+        match q.kind:
+            case p.START:
+                return term(any_of(path.guard for path in initial_faults(t.program)))
+            case p.INITIALLY:
+                return z3.And(t.at(t.is_initial, 0), t.at(t.inside, 0), t.at(self._violation(q), 0))
+            case p.IMPLIED:
+                return z3.And(t.at(self.good(q.given), 0), t.at(t.inside, 0), t.at(self._violation(q), 0))
+            case p.PRESERVED:
+                after = z3.And(t.at(t.inside, self.k), t.at(self._violation(q), self.k))
+                return z3.And(hypothesis, self.takes(q), after)
+            case p.STEP:
+                return z3.And(hypothesis, self.takes(q), t.at(self._violation(q), last))
+            case p.FAULT:
+                return z3.And(hypothesis, t.at(any_of(f.guard for f in self.faults(q)), last))
+            case p.DEFINED:
+                return z3.And(hypothesis, t.at(self._violation(q), last))
+            case p.DEADLOCK:
+                return z3.And(hypothesis, t.at(t.stuck, last))
+            case p.POSSIBLE:
+                guards = any_of(r.guard for r in t.rules if r.action == q.action)
+                return z3.And(t.at(t.inside, 0), t.at(self.good((*self.plan.lemmas, *self.plan.invariants)), 0), t.at(guards, 0))
+        raise AssertionError(q)
+
+    def _violation(self, q: Query) -> Bit:
+        assert q.target is not None
+        if q.kind == p.DEFINED:
+            return any_of(b.when for b in self.template.bad_states if b.property == q.target)
+        return self.bad(q.target)
+
+    def hypothesis(self) -> z3.BoolRef:
+        return self._hypothesis
+
+    @cached_property
+    def _hypothesis(self) -> z3.BoolRef:
+        t = self.template
+        good = both(t.inside, self.good((*self.plan.lemmas, *self.plan.invariants)))
+        moved = [t.at(t.moves, i) for i in range(self.k - 1)]
+        ordered = [t.at(all_of(t.pre.order), 0)]  # symmetry breaking: the slots of the first state are sorted
+        return z3.And(ordered + [t.at(good, i) for i in range(self.k)] + moved + list(self._distinct_states()))
+
+    def _distinct_states(self) -> Iterator[z3.BoolRef]:
+        for i, j in combinations(range(self.k), 2):
+            pairs = zip(self.template.row(i), self.template.row(j), strict=True)
+            yield term(any_of(negation(same(a, b)) for a, b in pairs))
+
+    def takes(self, q: Query) -> z3.BoolRef:
+        assert q.action is not None
+        return self.template.at(self.template.action(q.action), self.k - 1)
+
+    def background(self) -> list[z3.BoolRef]:
+        """Every path consists of states and steps between them."""
+        return list(self._background)
+
+    @cached_property
+    def _background(self) -> list[z3.BoolRef]:
+        t = self.template
+        relation = [term(b) for b in t.relation]
+        steps = direct.connected(direct.make_and, [b.ast.value for b in relation])
+        return [t.at(t.is_state, 0), *(t.at(steps, i) for i in range(self.k))]
+
+    def faults(self, q: Query) -> Iterator[FaultRule]:
+        """The ways in which an action runs into a spec fault."""
+        faults = (
+            f for f in self.template.faults if f.action == q.action and not (self.roomy and f.site.kind is ErrorKind.OVERFLOW)
+        )
+        return (f for f in faults if self.full or f.site.kind is not ErrorKind.NETWORK_FULL)
+
+    def trivial(self, q: Query) -> bool:
+        """Is the query proved without the solver?"""
+        if q.kind == p.FAULT:
+            return not any(True for _ in self.faults(q))
+        return q.kind in (p.INITIALLY, p.IMPLIED, p.PRESERVED, p.STEP) and self._violation(q) is False
+
+    # answers
+
+    def may_start(self, timeout: float) -> bool:
+        """False if the solver proves that there is no initial state."""
+        return not any(v.choice for v in self.instance.vars.values()) or self._may_start(True, timeout)
+
+    def may_start_in_bound(self, timeout: float | None) -> bool:
+        """False if the solver proves that no initial state is within the bound."""
+        return self.template.inside is True or self._may_start(self.template.inside, timeout)
+
+    def _may_start(self, condition: Bit, timeout: float | None) -> bool:
+        t, solver = self.template, z3.SolverFor("QF_FD")
+        solver.add(t.at(all_of([t.is_state, t.is_initial, condition]), 0))
+        return bool(check(solver, timeout or None) != z3.unsat)
+
+    def has_room(self, timeout: float | None = None) -> bool:
+        """Do the lemmas and invariants imply that no step exceeds a size that the spec leaves out?"""
+        t = self.template
+        beyond = t.at(any_of(f.guard for f in t.faults if f.site.kind is ErrorKind.OVERFLOW), self.k - 1)
+        solver = self.fresh()
+        solver.add(self.hypothesis(), beyond)
+        return bool(check(solver, timeout or None) == z3.unsat)
+
+    def fresh(self) -> z3.Solver:
+        solver = z3.SolverFor("QF_FD")
+        solver.add(self.background())
+        return solver
+
+    def ask(self, q: Query, timeout: float | None = None) -> Answered:
+        """Answers one query, within `timeout` seconds.  Raises BindError if START is refuted."""
+        started = time.perf_counter()
+        if q.kind == p.START:  # without the background, which assumes that there is an initial state
+            defined = check_initial_values(self.template.program, timeout)
+            return Answered(q, "proved" if defined else "unknown", time.perf_counter() - started)
+        if self.trivial(q):
+            return Answered(q, "proved", 0.0)
+        self._solver = self._solver or self.fresh()
+        self._asked += 1
+        name = z3.Bool(f"ask {self._asked}")
+        self._solver.add(z3.Implies(name, self.condition(q)))
+        answer = check(self._solver, timeout or None, name)
+        self._solver.add(z3.Not(name))
+        status = "proved" if answer == z3.unsat else "refuted" if answer == z3.sat else "unknown"
+        return Answered(q, status, time.perf_counter() - started)

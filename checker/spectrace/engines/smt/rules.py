@@ -1,0 +1,237 @@
+"""Actions → rules, by symbolic execution.  Each combination of choices (parameters, the message, `choose`) gives a rule: a guard,
+and new values for the variables that it writes.
+
+The program must be total (core/lower/lowering.py): a failing Check gives a fault, with the condition under which it is reached.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import field, replace
+
+from spectrace.base.fast_dataclass import dataclass
+from spectrace.core.lower.program import ErrorSite, Program
+from spectrace.core.typed.ir import Assign, Check, Choose, Expr, ForAll, IfStmt, LetStmt, Require, Stmt
+from spectrace.core.typed.types import MapOf, Record, Seq, Type
+from spectrace.core.typed.values import Id, Rec, Value
+from spectrace.engines.smt.bits import Bit, all_of, both, either, negation
+from spectrace.engines.smt.expr import Env, FiniteExpressions
+from spectrace.engines.smt.terms import Mask, Sym, TooLarge, chosen_of, is_flat, junk, known
+
+MAX_RULES = 1 << 13
+
+
+@dataclass(frozen=True)
+class Rule:
+    """One path through an action.  after: the new values of written variables.  chosen: the identities among the choices."""
+
+    action: int
+    guard: Bit
+    after: dict[str, Sym]
+    chosen: tuple[Id, ...] = ()
+
+
+@dataclass(frozen=True)
+class FaultRule:
+    """A way in which an action runs into a spec fault."""
+
+    action: int
+    guard: Bit
+    site: ErrorSite
+
+
+@dataclass(frozen=True)
+class ExecutionPath:
+    """A partial run: its condition, the current state, and the values of names."""
+
+    guard: Bit
+    state: dict[str, Sym]
+    env: Env
+    written: frozenset[str] = frozenset()
+    chosen: tuple[Id, ...] = ()
+
+
+@dataclass
+class RuleBuilder:
+    """Runs statements over a symbolic state.  `faults`: collects the faults of all runs, with their conditions."""
+
+    vars: dict[str, Type]
+    faults: list[tuple[Bit, ErrorSite]] = field(default_factory=list)
+
+    def run(self, body: tuple[Stmt, ...], path: ExecutionPath) -> Iterator[ExecutionPath]:
+        """Every path through a block."""
+        if path.guard is False:
+            return
+        if not body:
+            yield path
+            return
+        for following in self._step(body[0], path):
+            yield from self.run(body[1:], following)
+
+    def _step(self, s: Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
+        here = FiniteExpressions(path.state)
+        match s:
+            case Require():
+                yield replace(path, guard=both(path.guard, here.value(s.cond, path.env)))
+            case Check():
+                cond = here.value(s.cond, path.env)
+                self._fault(both(path.guard, negation(cond)), s)
+                yield replace(path, guard=both(path.guard, cond))
+            case LetStmt():
+                yield replace(path, env={**path.env, s.name: here.value(s.value, path.env)})
+            case Assign():
+                yield self._assign(s, path, here)
+            case IfStmt():
+                yield from self._if(s, path, here)
+            case ForAll():
+                yield self._for_all(s, path, here)
+            case Choose():
+                yield from self._choose(s, path, here)
+            case _:
+                raise AssertionError(s)
+
+    def _choose(self, s: Choose, path: ExecutionPath, here: FiniteExpressions) -> Iterator[ExecutionPath]:
+        domain = here.value(s.domain, path.env)
+        flat = isinstance(domain, Mask) and is_flat(s.domain.type)  # then each choice is a constant
+        for g, x in here.each(s.domain.type, domain):
+            chosen = (*path.chosen, *identities(known(x))) if flat else path.chosen
+            yield replace(path, guard=both(path.guard, g), env={**path.env, s.name: x}, chosen=chosen)
+
+    def _fault(self, guard: Bit, s: Check) -> None:
+        if guard is not False:
+            self.faults.append((guard, ErrorSite.of(s)))
+
+    def _assign(self, s: Assign, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
+        value = here.value(s.value, path.env)
+
+        def put(old: Sym, t: Type, rest: tuple[Expr | str, ...]) -> Sym:
+            if not rest:
+                return value if s.value.type == t else here.convert(value, t)
+            at = rest[0]
+            if isinstance(at, str):
+                assert isinstance(t, Record)
+                i = t.index(at)
+                return here.with_part(old, i, put(here.part(old, i), t.fields[i][1], rest[1:]))
+            assert isinstance(t, MapOf | Seq)
+            key = here.value(at, path.env)
+            return here.with_index(old, key, put(here.index(old, key), t.val if isinstance(t, MapOf) else t.elem, rest[1:]))
+
+        new = put(path.state[s.var], self.vars[s.var], s.path)
+        return replace(path, state={**path.state, s.var: new}, written=path.written | {s.var})
+
+    def _if(self, s: IfStmt, path: ExecutionPath, here: FiniteExpressions) -> Iterator[ExecutionPath]:
+        """Branches without `choose` or `require` are merged into one path; otherwise each becomes a path of its own."""
+        c: Bit = here.value(s.cond, path.env)
+        if isinstance(c, bool):
+            yield from self.run(s.then if c else s.orelse, path)
+            return
+        yes, no = replace(path, guard=both(path.guard, c)), replace(path, guard=both(path.guard, negation(c)))
+        if not (_has_single_path(s.then) and _has_single_path(s.orelse)):
+            yield from self.run(s.then, yes)
+            yield from self.run(s.orelse, no)
+            return
+        ends = [*self.run(s.then, yes), *self.run(s.orelse, no)]
+        if len(ends) < 2:
+            yield from ends
+            return
+        a, b = ends
+        written = a.written | b.written
+        state = {**path.state, **{v: _merged(c, a.state[v], b.state[v]) for v in written}}
+        yield ExecutionPath(either(a.guard, b.guard), state, path.env, written, path.chosen)
+
+    def _for_all(self, s: ForAll, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
+        """Unrolls the loop.  The front end has checked that the body has a single path."""
+        for g, x in here.each(s.domain.type, here.value(s.domain, path.env)):
+            if g is False or path.guard is False:
+                continue
+            inner = replace(path, guard=both(path.guard, g), env={**path.env, s.name: x})
+            ends = list(self.run(s.body, inner))
+            out = both(path.guard, negation(g))
+            if not ends:
+                path = replace(path, guard=out)
+                continue
+            (end,) = ends
+            state = {v: _merged(g, end.state[v], x) if v in end.written else x for v, x in path.state.items()}
+            path = ExecutionPath(either(end.guard, out), state, path.env, end.written, path.chosen)
+        return path
+
+
+def identities(v: Value) -> Iterator[Id]:
+    """The identities in a value by position, so that the order does not depend on their names.  Skips sets and maps."""
+    if isinstance(v, Id):
+        yield v
+    elif isinstance(v, Rec | tuple):
+        for part in v.values if isinstance(v, Rec) else v:
+            yield from identities(part)
+
+
+def _merged(c: Bit, a: Sym, b: Sym) -> Sym:
+    return a if a is b else chosen_of(c, a, b)
+
+
+def _has_single_path(body: tuple[Stmt, ...]) -> bool:
+    """Is the block free of `require` and `choose`, so that it has a single path?"""
+    return not any(
+        isinstance(s, Require | Choose)
+        or (isinstance(s, IfStmt) and not (_has_single_path(s.then) and _has_single_path(s.orelse)))
+        for s in body
+    )
+
+
+def rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[FaultRule]]:
+    """All rules of a program over a state, and all its faults."""
+    found: list[Rule] = []
+    faults: list[FaultRule] = []
+    for i, action in enumerate(program.actions):
+        runner = RuleBuilder(program.vars)
+        for end in runner.run(action.body, ExecutionPath(True, state, {})):
+            if len(found) == MAX_RULES:
+                raise TooLarge(f"there are more than {MAX_RULES:,} ways to take a step")
+            after = {v: end.state[v] for v in program.vars if v in end.written}
+            found.append(Rule(i, end.guard, after, end.chosen))
+        faults += [FaultRule(i, g, site) for g, site in runner.faults]
+    return found, faults
+
+
+class _InitialRunner(RuleBuilder):
+    """Runs the initial statements.  A choice becomes a solver variable instead of a fork, since processes choose
+    independently."""
+
+    def __init__(self, vars: dict[str, Type], prefix: str = "start") -> None:
+        super().__init__(vars)
+        self.prefix = prefix  # of the solver's variables
+        self.rules: list[Bit] = []
+        self.failed: list[ExecutionPath] = []  # the paths up to a Check that fails
+
+    def _step(self, s: Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
+        if isinstance(s, Check):
+            fails = negation(FiniteExpressions(path.state).value(s.cond, path.env))
+            self.failed.append(replace(path, guard=all_of([path.guard, *self.rules, fails])))
+        if not isinstance(s, Choose):
+            yield from super()._step(s, path)
+            return
+        here = FiniteExpressions(path.state)
+        unknown, rule = here.declare(s.type, f"{self.prefix}.{s.name}")
+        self.rules += [rule, here.set_member(unknown, here.value(s.domain, path.env))]
+        yield replace(path, env={**path.env, s.name: unknown})
+
+
+def initial(program: Program, body: Sequence[Stmt] | None = None) -> tuple[dict[str, Sym], list[Bit]]:
+    """The initial state (or the state after `body`, a part of the initial statements), and the constraints on its variables."""
+    starter = _InitialRunner(program.vars)
+    nothing = {v: junk(t) for v, t in program.vars.items()}
+    ends = list(starter.run(program.initial if body is None else tuple(body), ExecutionPath(True, nothing, {})))
+    if not ends:
+        return nothing, [False]
+    (end,) = ends
+    return end.state, [end.guard, *starter.rules]
+
+
+def initial_faults(program: Program) -> list[ExecutionPath]:
+    """The ways in which an initial value has an error, each with the values chosen before it."""
+    if not any(isinstance(s, Check) for s in program.initial):
+        return []
+    runner = _InitialRunner(program.vars, "before a fault")
+    nothing = {v: junk(t) for v, t in program.vars.items()}
+    list(runner.run(program.initial, ExecutionPath(True, nothing, {})))
+    return [path for path in runner.failed if path.guard is not False]

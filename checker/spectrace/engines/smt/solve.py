@@ -1,0 +1,160 @@
+"""Answers queries in several processes, each query with a time-out.
+
+Children are forked after the queries have been encoded, and call `ask(query, timeout)`.  A child that exceeds its time is killed
+and replaced; the answer to its query is "unknown".
+"""
+
+from __future__ import annotations
+
+import multiprocessing
+import os
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from multiprocessing.connection import Connection, wait
+from typing import Any
+
+import z3
+
+from spectrace.base.deadline import memory_in_use, memory_limit, suspend_limits
+from spectrace.engines.smt.plan import Answered, Query
+
+Ask = Callable[[Query, float | None], Answered]
+POLL_SECONDS = 0.1  # seconds between two checks of children and memory
+GRACE = 2.0  # seconds after its time-out until a child is killed
+
+
+@dataclass
+class _Child:
+    process: Any
+    pipe: Connection
+    query: Query | None = None
+    since: float = 0.0
+
+    def send(self, q: Query) -> None:
+        self.query, self.since = q, time.perf_counter()
+        self.pipe.send(q)
+
+    def kill(self) -> None:
+        self.process.kill()
+        self.process.join()
+        self.pipe.close()
+
+
+def answers(
+    queries: list[Query],
+    ask: Ask,
+    jobs: int = 1,
+    timeout: float | None = None,
+    end: float | None = None,
+    memory: int | None = None,
+) -> Iterator[Answered]:
+    """Yields the answers as they arrive.  timeout: seconds per query.  end: the overall deadline (time.perf_counter).  memory:
+    additional bytes for all children together."""
+    jobs = min(jobs, len(queries) // 4)  # starting a child takes longer than a few queries
+    if jobs < 2 or "fork" not in multiprocessing.get_all_start_methods():
+        yield from (ask(q, timeout) for q in queries)
+        return
+    left = list(reversed(queries))
+    memory = None if memory is None else memory // jobs
+    with suspend_limits():
+        children = [_start(ask, timeout, memory) for _ in range(jobs)]
+        try:
+            while left or any(c.query for c in children):
+                for c in children:
+                    if left and c.query is None:
+                        c.send(left.pop())
+                yield from _collect(children, ask, timeout, end, memory)
+        finally:
+            for c in children:
+                c.kill()
+
+
+def _collect(
+    children: list[_Child], ask: Ask, timeout: float | None, end: float | None, memory: int | None
+) -> Iterator[Answered]:
+    """Waits briefly, and yields the answers that have arrived.  Children that are late or dead are replaced."""
+    busy = [c for c in children if c.query]
+    latest = float("inf") if end is None else end + GRACE / 2
+    wait([c.pipe for c in busy], 0.5)
+    for i, c in enumerate(children):
+        if c.query is None:
+            continue
+        spent = time.perf_counter() - c.since
+        try:
+            found = c.pipe.recv() if c.pipe.poll() else None
+        except (EOFError, OSError):  # the child was killed, or ran out of memory
+            found = Answered(c.query, "unknown", spent)
+            c.kill()
+            children[i] = _start(ask, timeout, memory)
+        late = (timeout is not None and spent > timeout + GRACE) or time.perf_counter() > latest
+        if found is None and late:
+            found = Answered(c.query, "unknown", spent)
+            c.kill()
+            children[i] = _start(ask, timeout, memory)
+        if isinstance(found, Exception):
+            raise found
+        if found is not None:
+            c.query = None
+            yield found
+
+
+def _start(ask: Ask, timeout: float | None, memory: int | None) -> _Child:
+    context = multiprocessing.get_context("fork")
+    ours, theirs = context.Pipe()
+    process = context.Process(target=_serve, args=(theirs, ask, timeout, os.getpid(), memory), daemon=True)
+    process.start()
+    theirs.close()
+    return _Child(process, ours)
+
+
+@contextmanager
+def interrupted_beyond(memory: int | None) -> Iterator[None]:
+    """In the block, interrupts the solver when the process has taken `memory` more bytes: signals do not reach a running
+    solver."""
+    most, over = memory_limit(memory), threading.Event()
+
+    def watch() -> None:
+        while not over.wait(POLL_SECONDS):
+            if memory_in_use() > (most or 0):
+                z3.main_ctx().interrupt()
+
+    if most is None:
+        yield
+        return
+    watcher = threading.Thread(target=watch, daemon=True)
+    watcher.start()
+    try:
+        yield
+    finally:
+        over.set()
+        watcher.join()  # it must not interrupt the next proof
+
+
+def ends_with(parent: int, memory: int | None = None) -> None:
+    """Ends this process when its parent ends, or when it has grown by `memory` bytes.  A killed parent cannot end its
+    children."""
+    most = memory_limit(memory)
+
+    def watch() -> None:
+        while os.getppid() == parent and (most is None or memory_in_use() <= most):
+            time.sleep(POLL_SECONDS)
+        os._exit(1)
+
+    threading.Thread(target=watch, daemon=True).start()
+
+
+def _serve(pipe: Connection, ask: Ask, timeout: float | None, parent: int, memory: int | None) -> None:
+    """The loop of a child.  Exceptions of `ask` are raised again in the parent."""
+    ends_with(parent, memory)
+    try:
+        while True:
+            query = pipe.recv()
+            try:
+                pipe.send(ask(query, timeout))
+            except Exception as why:
+                pipe.send(RuntimeError(f"{type(why).__name__}: {why}"))
+    except (EOFError, OSError, KeyboardInterrupt):
+        return

@@ -1,0 +1,276 @@
+"""The terms of all queries about a program: states, steps, and violations of properties.
+
+They are built once, over the bits of a state before and after a step, and a selector for each rule; `at` renames them for a step
+of a path.  Invariant: if no selector is true, the step changes nothing; so the relation never constrains the state before.
+"""
+
+from __future__ import annotations
+
+from dataclasses import field
+from functools import cached_property
+from itertools import pairwise
+
+import z3
+from z3.z3core import Z3_substitute
+
+from spectrace.base.fast_dataclass import dataclass
+from spectrace.core.lower.program import ErrorSite, Program, StateCheck, StepCheck
+from spectrace.core.typed.ranks import STEP_RANK
+from spectrace.engines.results import State
+from spectrace.engines.smt.always import always
+from spectrace.engines.smt.bits import Bit, all_of, any_of, both, either, negation, same
+from spectrace.engines.smt.cells import Row, unknown
+from spectrace.engines.smt.direct import CONTEXT, variable
+from spectrace.engines.smt.expr import FiniteExpressions
+from spectrace.engines.smt.rules import FaultRule, Rule, initial, rules
+
+
+def term(b: Bit) -> z3.BoolRef:
+    """A bit as a Z3 term."""
+    return z3.BoolVal(b) if isinstance(b, bool) else b
+
+
+class SymbolRenaming:
+    """Substitutes terms.  Uses the C interface, as the checks of z3py take most of the time."""
+
+    def __init__(self, old: list[z3.BoolRef], new: list[z3.BoolRef]) -> None:
+        self.old, self.new = old, new  # keeps them alive: the arrays below do not own their terms
+        self._arrays = [(z3.Ast * len(xs))(*(x.ast for x in xs)) for xs in (old, new)]
+
+    def __call__(self, b: z3.BoolRef) -> z3.BoolRef:
+        return z3.BoolRef(Z3_substitute(CONTEXT.ref(), b.ast, len(self.old), *self._arrays), CONTEXT)
+
+
+@dataclass(frozen=True)
+class Bad:
+    """A violation.  rank, index: decide which of several is reported (verdict.Finding).  when: the condition for it to occur."""
+
+    rank: str
+    index: int
+    when: Bit
+    property: str | None = None
+    site: ErrorSite | None = None
+    action: int | None = None
+
+
+@dataclass
+class Template:
+    """The terms of one program, over `pre`, `post` and `selectors`."""
+
+    program: Program
+    pre: Row = field(init=False)
+    post: Row = field(init=False)
+
+    def __post_init__(self) -> None:
+        self.pre, self.post = unknown(self.program.vars), unknown(self.program.vars, "next ")
+        self._here, self._step = FiniteExpressions(self.pre.state), FiniteExpressions(self.pre.state, self.post.state)
+
+    # rules, built on demand
+
+    @cached_property
+    def _rules_and_faults(self) -> tuple[list[Rule], list[FaultRule]]:
+        return rules(self.program, self.pre.state)
+
+    @property
+    def rules(self) -> list[Rule]:
+        return self._rules_and_faults[0]
+
+    @property
+    def faults(self) -> list[FaultRule]:
+        return self._rules_and_faults[1]
+
+    @cached_property
+    def selectors(self) -> list[z3.BoolRef]:
+        return [variable(f"step {i}") for i in range(len(self.rules))]
+
+    @cached_property
+    def ladder(self) -> list[z3.BoolRef]:
+        return [variable(f"seen {i}") for i in range(len(self.rules) - 1)]
+
+    @cached_property
+    def _names(self) -> list[z3.BoolRef]:
+        return [*self.pre.bits, *self.post.bits, *self.selectors, *self.ladder]
+
+    # states
+
+    @cached_property
+    def is_state(self) -> Bit:
+        """The `pre` bits encode a valid state that satisfies the invariants in always.py."""
+        return all_of([*self.pre.rules, *always(self.program, self.pre.state)])
+
+    @cached_property
+    def is_initial(self) -> Bit:
+        state, rule = initial(self.program)
+        return all_of([*rule, *(self._has_value(v, state[v]) for v in self.program.vars)])
+
+    def _has_value(self, var: str, value: object) -> Bit:
+        mine = self.pre.spans[var]
+        new = self.pre.write(var, self.program.vars[var], value)
+        return all_of(same(self.pre.bits[i], b) for i, b in zip(mine, new, strict=True))
+
+    @cached_property
+    def inside(self) -> Bit:
+        """The state `pre` is within the bound of the instance."""
+        bound = self.program.bound
+        return True if bound is None else self._here.value(bound, {})
+
+    @cached_property
+    def enabled(self) -> Bit:
+        """Some action is enabled, or runs into a fault."""
+        return any_of([*(r.guard for r in self.rules), *(f.guard for f in self.faults)])
+
+    @cached_property
+    def stuck(self) -> Bit:
+        return both(negation(self.enabled), negation(self._here.value(self.program.terminal, {})))
+
+    # properties
+
+    def predicate(self, p: StateCheck) -> Bit:
+        """The truth of a predicate in the state `pre`."""
+        bit: Bit = self._here.value(p.expr, {})
+        return bit
+
+    @cached_property
+    def reachable(self) -> dict[str, Bit]:
+        """For each `reachable` property: is this state a witness?"""
+        return {p.name: self.predicate(p) for p in self.program.predicates if p.kind == "reachable"}
+
+    @cached_property
+    def bad_states(self) -> list[Bad]:
+        """Violations in a state: of invariants, faults of properties and actions, deadlock."""
+        found = []
+        for p in self.program.predicates:
+            if p.kind == "invariant":
+                found.append(Bad("invariant", p.index, self.predicate(p), p.name))
+            elif p.kind == "fault":
+                found.append(Bad("fault", p.index, self.predicate(p), p.name, p.site))
+        found += [Bad("fault", 0, f.guard, None, f.site, f.action) for f in self.faults]
+        return [*found, Bad("deadlock", 0, self.stuck)]
+
+    @cached_property
+    def bad_steps(self) -> list[Bad]:
+        """Violations of a step: of step properties, and their faults."""
+        found: list[Bad] = []
+        for i, s in enumerate(self.program.steps):
+            defined, faults = self._checked(s)
+            found.append(Bad("step", i, both(defined, negation(self._step.value(s.expr, {}))), s.name))
+            found += [Bad("fault", STEP_RANK + i, bit, s.name, site) for bit, site in faults]
+        return found
+
+    def _checked(self, s: StepCheck) -> tuple[Bit, list[tuple[Bit, ErrorSite]]]:
+        """The condition under which a step property is defined, and its faults with their conditions."""
+        defined: Bit = True
+        faults = []
+        for c in s.checks:
+            cond: Bit = self._step.value(c.cond, {})
+            faults.append((both(defined, negation(cond)), ErrorSite.of(c)))
+            defined = both(defined, cond)
+        return defined, faults
+
+    # steps
+
+    @cached_property
+    def relation(self) -> list[Bit]:
+        """At most one rule is selected; its guard is true, and only the bits that it writes change."""
+        writers: list[list[z3.BoolRef]] = [[] for _ in self.pre.bits]
+        out = _at_most_one(self.selectors, self.ladder)
+        for r, s in zip(self.rules, self.selectors, strict=True):
+            out.append(either(negation(s), r.guard))
+            for i, new in self.writes(r):
+                writers[i].append(s)
+                out.append(either(negation(s), same(self.post.bits[i], new)))
+        frame = (either(same(old, new), any_of(w)) for old, new, w in zip(self.pre.bits, self.post.bits, writers, strict=True))
+        return [b for b in (*out, *frame) if b is not True]
+
+    def writes(self, r: Rule) -> list[tuple[int, Bit]]:
+        """(position, new value) of each bit that a rule changes."""
+        return [change for v, value in r.after.items() for change in self.pre.changes(v, self.program.vars[v], value)]
+
+    @cached_property
+    def moves(self) -> Bit:
+        """Some rule is selected."""
+        return any_of(self.selectors)
+
+    def action(self, i: int) -> Bit:
+        """A rule of this action is selected."""
+        return any_of(s for r, s in zip(self.rules, self.selectors, strict=True) if r.action == i)
+
+    @cached_property
+    def changes(self) -> Bit:
+        """The step leads to another state."""
+        return any_of(negation(same(a, b)) for a, b in zip(self.pre.bits, self.post.bits, strict=True))
+
+    # paths
+
+    def at(self, b: Bit, step: int) -> z3.BoolRef:
+        """A term of the template, renamed for step `step` of a path (0: from the first state to the second)."""
+        return term(b) if isinstance(b, bool) else self._renaming(step)(b)
+
+    def _renaming(self, step: int) -> SymbolRenaming:
+        if step not in self._steps:
+            chosen = [variable(f"{step} {s.decl().name()}") for s in (*self.selectors, *self.ladder)]
+            new = [*self.row(step), *self.row(step + 1), *chosen]
+            self._steps[step] = SymbolRenaming(self._names, new)
+        return self._steps[step]
+
+    @cached_property
+    def _steps(self) -> dict[int, SymbolRenaming]:
+        return {}
+
+    def row(self, n: int) -> list[z3.BoolRef]:
+        """The bits of state n of a path."""
+        if n not in self._rows:
+            self._rows[n] = [variable(f"{n} {name}") for name in self._bit_names]
+        return self._rows[n]
+
+    @cached_property
+    def _rows(self) -> dict[int, list[z3.BoolRef]]:
+        return {}
+
+    @cached_property
+    def _bit_names(self) -> list[str]:
+        return [b.decl().name() for b in self.pre.bits]
+
+    def selected(self, step: int) -> list[z3.BoolRef]:
+        first = 2 * len(self.pre.bits)
+        return self._renaming(step).new[first : first + len(self.selectors)]
+
+    # models
+
+    def state(self, model: z3.ModelRef, n: int) -> State:
+        """State n of a path in a model of Z3."""
+        bits = zip(self._bit_names, self.row(n), strict=True)
+        return self.plain({name: z3.is_true(model.eval(x, model_completion=True)) for name, x in bits})
+
+    def plain(self, on: dict[str, bool]) -> State:
+        """The state that some bits encode.  on: the value of each bit, by its name."""
+        value = _Evaluator(on)
+        from spectrace.engines.smt.terms import plain
+
+        return {v: plain(value, s) for v, s in self.pre.state.items()}
+
+
+class _Evaluator:
+    """Evaluates the terms that a decoded row consists of: bits, negations and conjunctions."""
+
+    def __init__(self, on: dict[str, bool]) -> None:
+        self.on = on
+
+    def __call__(self, b: Bit) -> bool:
+        if isinstance(b, bool):
+            return b
+        if z3.is_not(b):
+            return not self(b.arg(0))
+        if z3.is_and(b):
+            return all(self(c) for c in b.children())
+        return self.on[b.decl().name()]
+
+
+def _at_most_one(bits: list[z3.BoolRef], seen: list[z3.BoolRef]) -> list[Bit]:
+    """The ladder encoding of at-most-one: seen[i] is true if any of bits[0..i] is."""
+    out: list[Bit] = [either(negation(b), s) for b, s in zip(bits, seen, strict=False)]
+    out += [either(negation(a), b) for a, b in pairwise(seen)]
+    return out + [negation(both(s, b)) for s, b in zip(seen, bits[1:], strict=True)]
+
+
+__all__ = ["Bad", "FaultRule", "Template", "term"]

@@ -1,0 +1,43 @@
+"""Non-linear arithmetic, which solvers cannot decide.
+
+The remainder by an unknown divisor d > 0 is exact for dividends x with -d <= x < 2d, as in `(n + 1) % nodes`.  Otherwise it is an
+uninterpreted function with values between 0 and the divisor.  This over-approximates, so proofs remain valid.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+import z3
+
+from spectrace.engines.smt.unbounded import names
+from spectrace.engines.smt.unbounded.shapes import Lit, Term, Value
+from spectrace.engines.smt.unbounded.values import World
+
+LINEAR: dict[str, Callable[..., Any]] = {
+    "add": lambda x, y: x + y,
+    "sub": lambda x, y: x - y,
+    "neg": lambda x: -x,
+    "max2": lambda x, y: z3.If(x < y, y, x) if z3.is_expr(x) or z3.is_expr(y) else max(x, y),
+    "min2": lambda x, y: z3.If(x < y, x, y) if z3.is_expr(x) or z3.is_expr(y) else min(x, y),
+}
+
+
+def remainder(w: World, a: Value, b: Value) -> Value:
+    """a % b, with the sign of b; arbitrary for b = 0."""
+    if isinstance(a, Lit) and isinstance(b, Lit) and b.n:
+        return Lit(a.n % b.n)
+    known = b.n if isinstance(b, Lit) else 0
+
+    def body(xs: list[Any]) -> Value:
+        return Term(xs[0] % known if known > 0 else -(-xs[0] % -known) if known < 0 else _remainder(*xs))
+
+    return w.whole_numbers([a, b], body)
+
+
+def _remainder(x: Any, y: Any) -> Any:
+    far = z3.Function(names.REMAINDER, z3.IntSort(), z3.IntSort(), z3.IntSort())(x, y)
+    some = z3.If(z3.And(far >= 0, far < y), far, z3.If(z3.And(y < far, far <= 0), far, 0))
+    once = z3.If(z3.And(y <= x, x - y < y), x - y, z3.If(z3.And(x < 0, x + y >= 0), x + y, some))
+    return z3.If(z3.And(x >= 0, x < y), x, once)

@@ -1,0 +1,239 @@
+"""Formulas with one encoding for each polarity: positive (asserted) and negative (denied).
+
+"x is the highest ballot of a" can be written with either quantifier.  Both are equivalent in every state, but the solver does
+better if asserted formulas are universal.  Invariant: in every state of the protocol, at all sizes, `pos` and `neg` are
+equivalent.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from itertools import count, product
+from math import prod
+from typing import Any
+
+import z3
+
+from spectrace.base.fast_dataclass import dataclass
+from spectrace.engines.smt import direct
+from spectrace.engines.smt.direct import CONTEXT_ADDRESS
+
+
+@dataclass(frozen=True, eq=False)
+class F:
+    """pos: the encoding for positive positions; neg: for negative ones."""
+
+    pos: Any
+    neg: Any
+
+    @property
+    def plain(self) -> bool:
+        return self.pos is self.neg
+
+
+def same(f: Any) -> F:
+    """A formula with the same encoding for both polarities."""
+    return F(f, f)
+
+
+TRUE, FALSE = same(z3.BoolVal(True)), same(z3.BoolVal(False))
+
+
+_TRUE, _FALSE = TRUE.pos.ast.value, FALSE.pos.ast.value  # Z3 shares equal terms, so comparing addresses suffices
+
+
+def is_true(f: F) -> bool:
+    return bool(f.pos.ast.value == _TRUE and f.neg.ast.value == _TRUE)
+
+
+def is_false(f: F) -> bool:
+    return bool(f.pos.ast.value == _FALSE and f.neg.ast.value == _FALSE)
+
+
+def _and(*fs: Any) -> Any:
+    return direct.connected(direct.make_and, [f.ast.value for f in fs])
+
+
+def _or(*fs: Any) -> Any:
+    return direct.connected(direct.make_or, [f.ast.value for f in fs])
+
+
+def _not(f: Any) -> Any:
+    return direct.boolean(direct.make_not(CONTEXT_ADDRESS, f.ast.value))
+
+
+def _kind(f: Any) -> int | None:
+    """The operator of a term; None for a quantifier or a bound variable."""
+    address = f.ast.value
+    return direct.operator(address) if direct.node_kind(CONTEXT_ADDRESS, address) in (z3.Z3_APP_AST, z3.Z3_NUMERAL_AST) else None
+
+
+def _operands(f: Any) -> list[Any]:
+    """The parts of a conjunction or disjunction."""
+    address = f.ast.value
+    parts = (direct.argument(CONTEXT_ADDRESS, address, i) for i in range(direct.arity(CONTEXT_ADDRESS, address)))
+    return [direct.formula(part) for part in parts]
+
+
+JUNCTORS: dict[int | None, Callable[..., Any]] = {z3.Z3_OP_AND: _and, z3.Z3_OP_OR: _or}
+
+
+def _map(f: Callable[..., Any], *fs: F) -> F:
+    pos = f(*(x.pos for x in fs))
+    return same(pos) if all(x.plain for x in fs) else F(pos, f(*(x.neg for x in fs)))
+
+
+def negation(f: F) -> F:
+    if is_true(f):
+        return FALSE
+    if is_false(f):
+        return TRUE
+    return same(_not(f.pos)) if f.plain else F(_not(f.neg), _not(f.pos))
+
+
+def all_of(fs: Iterable[F]) -> F:
+    kept = [f for f in fs if not is_true(f)]
+    if any(is_false(f) for f in kept):
+        return FALSE
+    return TRUE if not kept else kept[0] if len(kept) == 1 else _map(_and, *kept)
+
+
+def any_of(fs: Iterable[F]) -> F:
+    kept = [f for f in fs if not is_false(f)]
+    if any(is_true(f) for f in kept):
+        return TRUE
+    return FALSE if not kept else kept[0] if len(kept) == 1 else _map(_or, *kept)
+
+
+def both(a: F, b: F) -> F:
+    return all_of((a, b))
+
+
+def either(a: F, b: F) -> F:
+    return any_of((a, b))
+
+
+def implies(a: F, b: F) -> F:
+    return either(negation(a), b)
+
+
+def choose(c: F, a: F, b: F) -> F:
+    """a if c else b.  For `and`, `or` and `implies` the condition is not repeated, so chains of them stay short."""
+    if is_true(c) or a is b:
+        return a
+    if is_false(c):
+        return b
+    if is_false(b):
+        return both(c, a)
+    if is_true(b):
+        return implies(c, a)
+    if is_true(a):
+        return either(c, b)
+    if is_false(a):
+        return both(negation(c), b)
+    return both(implies(c, a), implies(negation(c), b))
+
+
+def equivalent(a: F, b: F) -> F:
+    if a.plain and b.plain and not any(f(x) for f in (is_true, is_false) for x in (a, b)):
+        return same(a.pos == b.pos)
+    return both(implies(a, b), implies(b, a))
+
+
+_names = count()
+
+
+def unknown(sort: Any, base: str = "x") -> Any:
+    """A new constant."""
+    return z3.Const(f"{base}!{next(_names)}", sort)
+
+
+def _quantified(over: Any, xs: list[Any], f: F) -> F:
+    if not xs or is_true(f) or is_false(f):
+        return f
+    return _map(lambda x: x if x.ast.value in (_TRUE, _FALSE) else over(xs, x), f)
+
+
+def every(xs: list[Any], f: F) -> F:
+    return _quantified(z3.ForAll, xs, f)
+
+
+def some(xs: list[Any], f: F) -> F:
+    return _quantified(z3.Exists, xs, f)
+
+
+# ── Skolem constants ────────────────────────────────────────────────────────────────────────────────────────────────
+
+
+def skolem(f: Any, asserted: bool = True) -> Any:
+    """The formula with new constants for outer existential variables."""
+    if (kind := _kind(f)) in JUNCTORS:
+        return JUNCTORS[kind](*(skolem(c, asserted) for c in _operands(f)))
+    if kind == z3.Z3_OP_NOT:
+        return _not(skolem(f.arg(0), not asserted))
+    if kind == z3.Z3_OP_IMPLIES:
+        return _or(_not(skolem(f.arg(0), not asserted)), skolem(f.arg(1), asserted))
+    if z3.is_quantifier(f) and f.is_exists() == asserted:
+        new = [unknown(f.var_sort(i), f.var_name(i).split("!")[0]) for i in range(f.num_vars())]
+        return skolem(z3.substitute_vars(f.body(), *reversed(new)), asserted)
+    return f
+
+
+MAX_INSTANCES = 40  # `deepen` instantiates a quantifier only if there are at most so many combinations of constants
+
+
+def deepen(f: Any, known: dict[str, list[Any]], asserted: bool = True) -> Any:
+    """The formula, with instances added to each outer `forall x. exists y`: x is a known constant, and y a new one.  known: the
+    constants, by the name of their sort."""
+    if (kind := _kind(f)) in JUNCTORS:
+        return JUNCTORS[kind](*(deepen(c, known, asserted) for c in _operands(f)))
+    if kind == z3.Z3_OP_NOT:
+        return _not(deepen(f.arg(0), known, not asserted))
+    if z3.is_quantifier(f) and f.is_exists() != asserted and alternates(f.body(), asserted):
+        choices = [known.get(f.var_sort(i).name(), []) for i in range(f.num_vars())]
+        if 0 < prod(map(len, choices)) <= MAX_INSTANCES:
+            bodies = [z3.substitute_vars(f.body(), *reversed(xs)) for xs in product(*choices)]
+            return (_and if asserted else _or)(f, *(skolem(b, asserted) for b in bodies))
+    return f
+
+
+def alternates(f: Any, asserted: bool = True) -> bool:
+    """Does the formula have a quantifier that is existential in this polarity?"""
+    if z3.is_quantifier(f):
+        return bool(f.is_exists() == asserted) or alternates(f.body(), asserted)
+    if (kind := _kind(f)) == z3.Z3_OP_NOT:
+        return alternates(f.arg(0), not asserted)
+    return kind in JUNCTORS and any(alternates(c, asserted) for c in _operands(f))
+
+
+def _applied(fs: Iterable[Any]) -> Iterator[tuple[int, int]]:
+    """The addresses of the applications in formulas, each once, with the number of their arguments."""
+    seen: set[int] = set()
+    kept = list(fs)  # the formulas keep their parts alive
+    todo = [f.ast.value for f in kept]
+    while todo:
+        address = todo.pop()
+        if address in seen:
+            continue
+        seen.add(address)
+        if (kind := direct.node_kind(CONTEXT_ADDRESS, address)) == z3.Z3_QUANTIFIER_AST:
+            todo.append(direct.body(CONTEXT_ADDRESS, address))
+        elif kind == z3.Z3_APP_AST:
+            n = direct.arity(CONTEXT_ADDRESS, address)
+            todo += [direct.argument(CONTEXT_ADDRESS, address, i) for i in range(n)]
+            yield address, n
+
+
+def applications(fs: Iterable[Any], functions: bool = True) -> list[Any]:
+    """The uninterpreted constants in formulas, and if `functions` is true also the applications of uninterpreted functions."""
+    found = (address for address, n in _applied(fs) if functions or not n)
+    return [direct.held(z3.ExprRef, address) for address in found if direct.operator(address) == z3.Z3_OP_UNINTERPRETED]
+
+
+def constants(fs: Iterable[Any]) -> dict[str, list[Any]]:
+    """The constants of uninterpreted sorts in formulas, by sort."""
+    found: dict[str, list[Any]] = {}
+    for e in applications(fs, functions=False):
+        if e.sort_kind() == z3.Z3_UNINTERPRETED_SORT:
+            found.setdefault(e.sort().name(), []).append(e)
+    return {s: sorted(cs, key=lambda e: e.decl().name()) for s, cs in found.items()}

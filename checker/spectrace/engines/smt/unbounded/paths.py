@@ -1,0 +1,55 @@
+"""The steps of a model (its actions and faults), and the paths through them, for proofs at any size."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from spectrace.base.fast_dataclass import dataclass
+from spectrace.core.typed import ir
+from spectrace.core.typed.model import Action, InstanceDecl, Model
+from spectrace.engines.smt.unbounded.expr import Env
+from spectrace.engines.smt.unbounded.formula import F, is_true
+from spectrace.engines.smt.unbounded.shapes import NotEncodable, Value
+from spectrace.engines.smt.unbounded.state import Net
+
+
+@dataclass(frozen=True)
+class ActionPath:
+    """One path through an action.  guards: its conditions.  chosen: its parameters and choices."""
+
+    guards: tuple[F, ...]
+    state: dict[str, Value]
+    net: Net
+    env: Env
+    chosen: tuple[Any, ...] = ()
+
+
+@dataclass(frozen=True)
+class SymbolicStep(ir.Node):
+    """An action of the model, or a fault of a process or of messages.  kind: "action", or the kind of the fault."""
+
+    name: str
+    kind: str
+    action: Action | None = None
+    process: str | None = None
+    messages: tuple[str, ...] = ()
+
+
+def steps(model: Model, decl: InstanceDecl) -> list[SymbolicStep]:
+    """All steps, with the names that they have in an instance (core/instantiate/bind.py).  A process that stops changes no variable, but
+    `step` properties are checked there, too."""
+    out = [SymbolicStep(a.name, "action", a, a.process, span=a.span) for a in model.actions]
+    for f in decl.faults:
+        if f.kind in ("crash", "stop"):
+            out.append(SymbolicStep(f"{f.kind} {f.target}", f.kind, None, f.target, span=f.span))
+        elif f.kind in ("loss", "duplication"):
+            name = f"{f.kind} of {f.target}" if f.target else f.kind
+            which = (f.target,) if f.target else tuple(model.messages)
+            out.append(SymbolicStep(name, f.kind, None, None, which, span=f.span))
+        else:
+            raise NotEncodable(f"the fault {f.kind}", "it can be looked at in an instance only", f)
+    return out
+
+
+def add(guards: tuple[F, ...], g: F) -> tuple[F, ...]:
+    return guards if is_true(g) else (*guards, g)

@@ -1,0 +1,153 @@
+"""Assignments and messages: the state and the network after a single write."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from typing import Any
+
+import z3
+
+from spectrace.core.typed import ir
+from spectrace.core.typed.model import InstanceDecl, Model
+from spectrace.core.typed.types import MapOf, Record, Seq, Type
+from spectrace.engines.smt.unbounded import sequences
+from spectrace.engines.smt.unbounded.expr import Env, Theory, UnboundedExpressions
+from spectrace.engines.smt.unbounded.formula import FALSE, TRUE, F, all_of, both, either, is_true, negation, same
+from spectrace.engines.smt.unbounded.paths import ActionPath, add
+from spectrace.engines.smt.unbounded.shapes import Parts, SymbolicMap, SymbolicSequence, Term, Value
+from spectrace.engines.smt.unbounded.state import Net, Pattern
+
+
+@dataclass
+class Writer:
+    """Writes to states.  `faults`: the paths that end in a spec fault."""
+
+    w: Theory
+    model: Model
+    decl: InstanceDecl
+    state: dict[str, Value]
+    net: Net
+
+    def __post_init__(self) -> None:
+        self.faults: list[ActionPath] = []
+
+    def _here(self, way: ActionPath) -> UnboundedExpressions:
+        return UnboundedExpressions(self.w, way.state, way.net)
+
+    def _safe(self, way: ActionPath, *es: ir.Expr) -> ActionPath:
+        """The path on which these expressions are defined.  The opposite case is recorded as a fault."""
+        here = self._here(way)
+        return self._unless_fault(way, all_of(here.defined(e, way.env) for e in es))
+
+    def _unless_fault(self, way: ActionPath, fine: F) -> ActionPath:
+        if is_true(fine):
+            return way
+        self.faults.append(replace(way, guards=add(way.guards, negation(fine))))
+        return replace(way, guards=add(way.guards, fine))
+
+    def _assign(self, s: ir.Assign, way: ActionPath) -> ActionPath:
+        way = self._safe(way, s.value, *(p for p in s.path if isinstance(p, ir.Expr)))
+        here, t = self._here(way), type_at(self.model.vars[s.var].type, s.path)
+        value = here.value(s.value, way.env)
+        reached = self._indices_valid(way.state[s.var], self.model.vars[s.var].type, s.path, here, way.env)
+        way = self._unless_fault(way, both(reached, here.stored(t, value)))
+        new = self._put(way.state[s.var], self.model.vars[s.var].type, s.path, here.fit(t, value), here, way.env)
+        return replace(way, state={**way.state, s.var: new})
+
+    def _put(
+        self, old: Value, t: Type, path: tuple[ir.Expr | str, ...], value: Value, here: UnboundedExpressions, env: Env
+    ) -> Value:
+        if not path:
+            return value
+        at = path[0]
+        if isinstance(at, str):
+            assert isinstance(t, Record) and isinstance(old, Parts)
+            i = t.index(at)
+            part = self._put(old.values[i], t.fields[i][1], path[1:], value, here, env)
+            return Parts((*old.values[:i], part, *old.values[i + 1 :]), old.name)
+        if isinstance(t, Seq):
+            i = here.value(at, env)
+            item = self._put(self._item(here, old, t, i), t.elem, path[1:], value, here, env)
+            return old if old.items is None else sequences.with_item(self.w, old, i, item)
+        assert isinstance(t, MapOf)
+        key = here.fit(t.key, here.value(at, env))
+        new = self._put(old.at(key), t.val, path[1:], value, here, env)
+        return SymbolicMap(t.key, lambda k: self.w.merge(self.w.equal(k, key), new, old.at(k)))
+
+    def _item(self, here: UnboundedExpressions, s: SymbolicSequence, t: Seq, i: Value) -> Value:
+        return here.junk(t.elem) if s.items is None else sequences.at(self.w, s, i)
+
+    def _indices_valid(self, old: Value, t: Type, path: tuple[ir.Expr | str, ...], here: UnboundedExpressions, env: Env) -> F:
+        """Every position in the path of an assignment is inside its sequence."""
+        if not any(isinstance(u, Seq) for u in list(_types_on(t, path))[:-1]):
+            return TRUE
+        at = path[0]
+        if isinstance(at, str):
+            assert isinstance(t, Record)
+            i = t.index(at)
+            return self._indices_valid(old.values[i], t.fields[i][1], path[1:], here, env)
+        v = here.value(at, env)
+        if isinstance(t, Seq):
+            below = self._indices_valid(self._item(here, old, t, v), t.elem, path[1:], here, env)
+            return both(here.within_sequence(old, v), below)
+        assert isinstance(t, MapOf)
+        return self._indices_valid(old.at(here.fit(t.key, v)), t.val, path[1:], here, env)
+
+    def _sent(self, s: ir.Send, way: ActionPath, env: Env, old: Net) -> Net:
+        """The network `old` with the message of this `send` added."""
+        here = self._here(way)
+        fields = self.w.relations.fields(s.message)
+        given = self._field_expressions(s)
+        values = [None if a is None else here.fit(t, here.value(a, env)) for a, (_, t) in zip(given, fields, strict=True)]
+
+        def net(m: str, pattern: Pattern, xs: list[Any]) -> F:
+            before = old(m, pattern, xs)
+            return before if m != s.message else either(before, self._matches(fields, values, pattern, xs))
+
+        return net
+
+    def _sendable(self, s: ir.Send, way: ActionPath, env: Env) -> F:
+        """The values fit the fields of the message, its receiver and its sender."""
+        here = self._here(way)
+        fields = self.w.relations.fields(s.message)
+        given = zip(self._field_expressions(s), fields, strict=True)
+        return all_of(here.given(t, a, env) for a, (_, t) in given if a is not None)
+
+    def _field_expressions(self, s: ir.Send) -> list[ir.Expr | None]:
+        """An expression for each field of the message's relation; None for a broadcast's receiver."""
+        declared = self.model.messages[s.message]
+        receiver = [s.to] if declared.to else []
+        sender = [s.sender] if declared.sender else []
+        return [*s.args, *receiver, *sender]
+
+    def _matches(self, fields: list[tuple[str, Type]], values: list[Value], pattern: Pattern, xs: list[Any]) -> F:
+        found, at = TRUE, 0
+        for (_, t), v, tag in zip(fields, values, pattern, strict=True):
+            n = len(next((s for name, s, _ in self.w.alternatives(t) if name == tag), []))
+            terms, at = xs[at : at + n], at + n
+            if tag == "_" or v is None:
+                continue
+            case = next((c for c in self.w.scalars(t, v) if c[1] == tag), None)
+            if case is None:
+                return FALSE
+            alike = (self.w.equal(a, x) for a, x in zip(case[2], map(_as_value, terms), strict=True))
+            found = all_of([found, case[0], *alike])
+        return found
+
+
+def _as_value(x: Any) -> Value:
+    return same(x) if z3.is_bool(x) else Term(x)
+
+
+def _types_on(t: Type, path: tuple[ir.Expr | str, ...]) -> Iterator[Type]:
+    """The types along the path of an assignment, from the variable to the assigned part."""
+    for p in path:
+        yield t
+        t = dict(t.fields)[p] if isinstance(p, str) else t.val if isinstance(t, MapOf) else t.elem  # type: ignore[attr-defined]
+    yield t
+
+
+def type_at(t: Type, path: tuple[ir.Expr | str, ...]) -> Type:
+    *_, last = _types_on(t, path)
+    return last

@@ -1,0 +1,12 @@
+"""Builds the syntax tree: one method per grammar rule or `->` alias, called by the parser as it reduces.
+
+`c` is everything the rule matched, tokens included.  Errors that the grammar cannot express (reserved words, chained comparisons)
+are collected in `problems`.
+"""
+
+from spectrace.language.building.declarations import Declarations
+from spectrace.language.building.expressions import ExpressionRules
+
+
+class Builder(Declarations, ExpressionRules):
+    """The parser's callbacks.  The caller reads `problems` after the parse."""

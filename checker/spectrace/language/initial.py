@@ -1,0 +1,84 @@
+"""Initial values of variables.  They may depend on other variables, but not cyclically."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from spectrace.core.typed import ir
+from spectrace.core.typed.types import Set, Unknown
+from spectrace.language import syntax as s
+from spectrace.language.infer import Infer
+from spectrace.language.names import Names, Variable
+from spectrace.language.scope import TRUE, LocalName
+
+
+def desugar_identity_params(tree: s.File) -> s.File:
+    """Rewrites `param root: Node`, for a sort Node, to a read-only variable that starts as any identity.  Several such parameters
+    get distinct identities.  Unlike a fixed identity, this keeps the symmetry of the sort."""
+    sorts: dict[str, list[str]] = {n.name: [] for d in tree.decls if isinstance(d, s.SortDecl) for n in d.names}
+
+    def changed(d: s.Decl) -> s.Decl:
+        if isinstance(d, s.ParamDecl) and isinstance(d.type, s.Named) and d.type.name in sorts and d.default is None:
+            at, earlier = d.type.span, sorts[d.type.name]
+            among: s.Expr = s.Name(at, d.type.name)
+            if earlier:
+                among = s.Binary(at, "-", among, s.SetOf(at, [s.Name(s.NOWHERE, name) for name in earlier]), at)
+            earlier.append(d.name.name)
+            return s.VarDecl(d.span, "param", d.name, d.type, among, True)
+        return d
+
+    return replace(tree, decls=[changed(d) for d in tree.decls])
+
+
+def initial_value(infer: Infer, v: Variable) -> ir.Expr:
+    """The initial value of a variable, or the set of possible ones.  `infer` has the scope of an action of its process."""
+    d, scope = v.decl, infer.scope
+    scope.ghosts = v.ghost
+    if d.init is None:
+        if not isinstance(v.cell, Unknown):
+            kind = infer.report.source.snippet(d.type.span)
+            expected = f"`{v.name}: {kind} = …`, or `in` a set of values to start from"
+            infer.report.error("E405", f"`{v.name}` has no initial value", d.name.span, expected)
+        return TRUE
+    what = f"the set of initial values of `{v.name}`"
+    if not d.choice:
+        found = infer.fitted(d.init, v.cell, f"`{v.name}`")
+    elif d.where is None:
+        found = infer.fit(infer.domain(d.init), Set(v.cell), what, d.init.span)
+    else:
+        domain = infer.fit(infer.domain(d.init), Set(v.cell), what, d.init.span)
+        x = ir.Local(v.cell, infer.names.fresh(v.name), span=d.name.span)
+        scope.locals[v.name] = LocalName(x, "the initial value", d.name.span, used=True)
+        where = infer.boolean(d.where, "the condition")
+        found = ir.SetOf(Set(v.cell), x.name, domain, where, x, span=d.init.span)
+    looks = scope.footprint
+    # Other cases are already reported.
+    if at := (looks.sent if v.process is None else None) or (looks.byzantine if v.ghost else None):
+        text = "an initial value cannot depend on what was sent, or on who is Byzantine"
+        infer.report.error("E311", text, at, "variables, parameters, sizes, and numbers")
+    v.after = tuple(looks.reads)
+    return found
+
+
+def check_cycles(names: Names) -> None:
+    """Reports variables whose initial values depend on themselves."""
+    done: set[str] = set()
+
+    def follow(v: Variable, way: list[Variable]) -> None:
+        if v in way:
+            circle = way[way.index(v) :]
+            if not done & {x.key for x in circle}:
+                through = f", through {', '.join(f'`{x.name}`' for x in circle[1:])}" if circle[1:] else ""
+                text = f"the initial value of `{v.name}` depends on itself{through}"
+                names.report.error("E405", text, v.decl.name.span, "a value that can be known first")
+            done.update(x.key for x in circle)
+        elif v.key not in done:
+            for key in v.after:
+                follow(names.by_key[key], [*way, v])
+            done.add(v.key)
+
+    for v in names.all_vars():
+        follow(v, [])
+
+
+__all__ = ["check_cycles", "initial_value"]

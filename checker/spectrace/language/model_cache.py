@@ -1,0 +1,116 @@
+"""Caches models and instances between runs (cache.py), since building them takes longer than a small search."""
+
+from __future__ import annotations
+
+import pickle
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from functools import lru_cache
+from hashlib import sha256
+from typing import TYPE_CHECKING, Any
+
+from spectrace.base import cache
+from spectrace.base.errors import UsageError
+from spectrace.base.spec_files import find_abstract_spec, find_module, read
+from spectrace.core.typed.cache_keys import code_version, set_cache_key
+from spectrace.core.typed.depth import READ_DEPTH, limit_call_depth
+from spectrace.core.typed.operators.table import advance_name_counter
+
+if TYPE_CHECKING:
+    from spectrace.base.source import Source
+    from spectrace.core.typed.instance import Instance
+    from spectrace.core.typed.model import Model
+
+MODELS_IN_MEMORY = 64  # models that are also kept in memory
+
+
+def model_of(source: Source, refined: bool = True) -> Model:
+    """The model of a text.  refined: whether to read its abstract specs.  Raises SpecErrors."""
+    if source.imported or (not refined and "refines" in source.text):  # use the stored modules, not the current files
+        return _stored_model(source, refined)
+    found = _cached_model(source)
+    if not _is_current(found):
+        _cached_model.cache_clear()
+        found = _cached_model(source)
+    return found
+
+
+def _stored_model(source: Source, refined: bool) -> Model:
+    """The model of a source that embeds its modules, or is read without its abstract specs.  Cached, as every node of a cluster
+    loads it."""
+    name = f"stored model {code_version()} {refined} {source.name}\0{source.packed}"
+    if (known := cache.read(name)) is not None:
+        found: Model = unpickle_spec(known)
+        return found
+    from spectrace.language.load import load_model
+
+    model = load_model(source, refined=refined)
+    if not model.refinements and model.source.imported == source.imported:  # it depends on no file
+        _write(name, model)
+    return model
+
+
+def _write(name: str, made: object) -> None:
+    with suppress(RecursionError):
+        cache.write(name, pickle_spec(made))
+
+
+def pickle_spec(made: object) -> bytes:
+    """A model or an instance, for another process."""
+    with limit_call_depth(2 * READ_DEPTH):
+        return pickle.dumps((made, advance_name_counter()), pickle.HIGHEST_PROTOCOL)
+
+
+def unpickle_spec(data: bytes) -> Any:
+    """The object that `pickle_spec` was given.  Advances the counter of fresh names past those that the object uses."""
+    made, names = pickle.loads(data)
+    advance_name_counter(at_least=names)
+    return made
+
+
+@lru_cache(maxsize=MODELS_IN_MEMORY)
+def _cached_model(source: Source) -> Model:
+    name = f"model {code_version()} {source.name}\0{source.text}"
+    if (known := cache.read(name)) is not None:
+        found: Model = unpickle_spec(known)
+        if _is_current(found):
+            return found
+    from spectrace.language.load import load_model
+
+    model = load_model(source)
+    _write(name, model)
+    return model
+
+
+def _is_current(model: Model) -> bool:
+    """Does every `import` and `refines` behind a cached model still lead to the same file and text?"""
+    for dependency in model.dependencies:
+        find = find_module if dependency.word == "import" else find_abstract_spec
+        path = find(dependency.user, dependency.written)
+        try:
+            if path is None or read(str(path)) != dependency.source:
+                return False
+        except UsageError:  # loading reports it, with its place
+            return False
+    return True
+
+
+def instance_of(
+    source: Source, instance: str | None, sizes: Mapping[str, int | bool | str], bind: Callable[[], Instance]
+) -> Instance:
+    """The result of `bind`, cached by the spec's text, the instance's name and the overridden sizes."""
+    given = sorted(sizes.items(), key=repr)
+    if not all(type(x) in (int, bool, str) for item in given for x in item):
+        return bind()
+    name = f"instance {code_version()} {instance!r} {given!r} {source.name}\0{source.text}"
+    known = cache.read(name)
+    found: Instance | None = unpickle_spec(known) if known is not None else None
+    if found is None or not _is_current(found.model):
+        found = bind()
+        _write(name, found)
+    files = [f"{d.source.name}\0{d.source.text}" for d in found.model.dependencies]
+    set_cache_key(found, sha256("\0".join((name, *files)).encode()).hexdigest())
+    return found
+
+
+__all__ = ["instance_of", "model_of", "pickle_spec", "unpickle_spec"]

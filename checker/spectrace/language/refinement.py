@@ -1,0 +1,287 @@
+"""`refines`: loads the abstract spec and reads the mapping of its sorts, parameters and variables.
+
+A mapping expression is typed in the scope of a property, and may also name the types of the abstract spec.  If both specs declare
+an enum member or record of the same name, the expected type decides which is meant, and a value of this spec's type is converted.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from spectrace.base import spec_files
+from spectrace.base.errors import SpecErrors, UsageError
+from spectrace.base.source import Span
+from spectrace.core.typed import ir, types
+from spectrace.core.typed import model as m
+from spectrace.core.typed.capacities import OpenSize
+from spectrace.core.typed.traversal import rewrite
+from spectrace.core.typed.types import INT, Enum, Type
+from spectrace.language import syntax as s
+from spectrace.language.conversion import CannotConvert, Converter, find_clash
+from spectrace.language.imports import nodes
+from spectrace.language.infer import Infer
+from spectrace.language.instances import value_of
+from spectrace.language.names import Names, Symbol, nearest
+from spectrace.language.scope import Scope, retype
+from spectrace.language.typenames import TypeReader
+from spectrace.language.uses import NOWHERE, ExternalDecl
+
+Load = Callable[[Path, tuple[Path, ...]], m.Model]  # loads an abstract spec, given the chain of specs that refine it
+
+
+class Refinements:
+    """Reads the refinements of one file.  `above`: the specs being loaded; each refines the next, and the last this one."""
+
+    def __init__(self, names: Names, reader: TypeReader, above: tuple[Path, ...], load: Load) -> None:
+        self.names, self.reader, self.report, self.load = names, reader, names.report, load
+        self.here = Path(names.source.name)
+        self.above = (*above, self.here.resolve())
+
+    def read(self, d: s.RefinesDecl) -> m.RefinementDecl | None:
+        """The refinement; None if the abstract spec cannot be loaded."""
+        self.report.at = d.span
+        spec = self._spec(d)
+        return Mapping(self, d, spec).read() if spec else None
+
+    def _spec(self, d: s.RefinesDecl) -> m.Model | None:
+        path = self._find(d)
+        if path is None:
+            return None
+        at = d.spec.span
+        if path.resolve() in self.above:
+            way = [f"`{p.stem}`" for p in self.above[self.above.index(path.resolve()) :]]
+            through = f", through {', '.join(way[1:])}" if way[1:] else ""
+            self.report.error("E702", f"`{path.stem}` refines itself{through}", at, "a more abstract spec")
+            return None
+        try:
+            found = self.load(path, self.above)
+        except UsageError as why:
+            self.report.error("E701", why.text, at, "the name of a shipped protocol, or the path of a spec", why.hint)
+            return None
+        except SpecErrors as inner:
+            self.report.errors += [x for x in inner.diagnostics if x not in self.report.errors]
+            return None
+        if found.messages:
+            text = f"`{d.name.name}` has messages, so it is not abstract enough"
+            self.report.error("E703", text, at, "a spec of global variables and actions")
+            return None
+        return found
+
+    def _find(self, d: s.RefinesDecl) -> Path | None:
+        """The file of the abstract spec."""
+        found = spec_files.find_abstract_spec(self.names.source.name, d.written)
+        if found is None and spec_files.is_named_spec(Path(d.written)):
+            path = self.here.parent / d.written
+            expected, known = "a path that begins in the folder of this spec", [p.name for p in spec_files.specs_in(path.parent)]
+            self.report.error("E701", f"there is no file {path}", d.spec.span, expected, nearest(path.name, known))
+        elif found is None:
+            expected = 'the name of a spec beside this one or of a shipped protocol, or a path: `"../lock/lock.spec"`'
+            known = [*spec_files.shipped_specs(), *(p.stem for p in spec_files.specs_in(self.here.parent))]
+            self.report.unknown("E701", "spec", s.Ident(d.spec.span, d.written), known, expected)
+        return found
+
+
+class Mapping:
+    """Reads the lines of one refinement."""
+
+    def __init__(self, of: Refinements, d: s.RefinesDecl, spec: m.Model) -> None:
+        self.names, self.reader, self.report, self.d, self.spec = of.names, of.reader, of.report, d, spec
+        self.lines: dict[str, s.Mapped] = {}
+        self.unmapped: list[str] = []
+        self.sorts: dict[str, Type] = {}
+        self.params: dict[str, ir.Expr] = {}
+
+    def read(self) -> m.RefinementDecl:
+        spec = self.spec
+        variables = {name: v for name, v in spec.vars.items() if not v.ghost}
+        known, uses = [*spec.sorts, *spec.params, *variables], self.names.uses
+        for x in self.d.items:
+            if x.name.name in self.lines:
+                self.report.error("E508", f"`{x.name.name}` is given twice", x.name.span, "one value")
+            elif x.name.name not in known:
+                expected = f"a sort, a parameter or a variable of {self.d.name.name}"
+                self.report.unknown("E705", "name", x.name, known, expected, self.d.name.name)
+            else:
+                uses.refer(x.name.span, ExternalDecl(self.d.written, x.name.name))
+            self.lines.setdefault(x.name.name, x)
+        self.sorts = {name: self._sort(name) for name in spec.sorts}
+        for name, p in spec.params.items():
+            self._param(name, p)
+        self._extend()
+        mapping = {name: self._variable(name, v) for name, v in variables.items()}
+        self._check_complete()
+        uses.mark_external(self.d.written, self.report.source)
+        uses.refer(self.d.spec.span, ExternalDecl(self.d.written, ""))
+        return m.RefinementDecl(self.d.name.name, self.d.written, spec, self.sorts, self.params, mapping, span=self.d.span)
+
+    def _check_complete(self) -> None:
+        if self.unmapped and not any(n in self.report.unparsed_names for n in self.unmapped):
+            what = " and ".join(f"`{n}`" for n in self.unmapped)
+            text = f"{what} of {self.d.name.name} {'is' if len(self.unmapped) == 1 else 'are'} left open"
+            self.report.error("E704", text, self.d.spec.span, ", ".join(f"`{n} = …`" for n in self.unmapped))
+
+    # ── sorts and parameters ──
+
+    def _sort(self, name: str) -> Type:
+        """The type to which a sort of the abstract spec is mapped."""
+        line = self.lines.get(name)
+        called = line.value.name if line and isinstance(line.value, s.Name) else None if line else name
+        self.names.use(called or "", line.value.span if line else None)
+        found = self.names.types.get(called) if called else None
+        if found is None and line:
+            types_ = list(self.names.types)
+            if isinstance(line.value, s.Name):
+                self.report.unknown("E204", "type", line.value, types_, "the name of a sort or type")
+            else:
+                self.report.error("E204", f"`{name}` is a sort", line.value.span, "the name of a sort or type")
+        elif found is None:
+            self.unmapped.append(name)
+        elif clash := find_clash(found, self.spec.types):
+            text = f"`{name}` holds the record `{clash}`, and {self.d.name.name} has another `{clash}`"
+            at = line.value.span if line else self.d.spec.span
+            self.report.error("E201", text, at, "another name for one of the records")
+        return found or types.Unknown()
+
+    def _param(self, name: str, p: m.ParamDecl) -> None:
+        line = self.lines.get(name)
+        if line or name in self.names.params:
+            e = line.value if line else s.Name(self.d.spec.span, name)
+            infer = MappingTyping(self.names, self.reader, Scope("constant", what="the value of a parameter"))
+            infer.expect(e, p.type)
+            infer.partial = True  # only the value that an instance gives must be a member
+            self.params[name] = value_of(infer, e, f"`{name}`", p.type)
+        elif p.default is None:
+            self.unmapped.append(name)
+
+    # ── variables ──
+
+    def _variable(self, name: str, v: m.VarDecl) -> ir.Expr:
+        line, t = self.lines.get(name), self.translated(v.type)
+        e = line.value if line else s.Name(self.d.spec.span, name)
+        if line is None and not (name in self.names.vars or name in self.names.defs or self.names.process_vars(name)):
+            self.unmapped.append(name)
+            return ir.Const(types.Unknown(), None)
+        infer = MappingTyping(self.extended, TypeReader(self.extended, self.reader.decls), Scope("property"))
+        infer.expect(e, t)
+        found = infer.expr(e) if has_unknown(t) else infer.fitted(e, t, f"`{name}` of {self.d.name.name}")
+        self.names.counter = self.extended.counter
+        return found
+
+    def translated(self, t: Type) -> Type:
+        """A type of the abstract spec, in terms of the refining spec."""
+        match t:
+            case types.Sort(name):
+                return self.sorts[name]
+            case types.Int(low, high, name):
+                return types.Int(self._translated_bound(low), self._translated_bound(high), name)
+            case types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap):
+                return type(t)(self.translated(e), self._translated_bound(cap))
+        return types.rebuild(t, self.translated)
+
+    def _translated_bound(self, bound: Any) -> Any:
+        return rewrite(bound, self._constant) if isinstance(bound, ir.Expr) else bound
+
+    def _constant(self, e: ir.Expr) -> ir.Expr:
+        """A parameter or size of the abstract spec, in terms of the refining spec."""
+        if isinstance(e, OpenSize):  # a size that the abstract spec leaves out stays open
+            return e
+        if isinstance(e, ir.Param):
+            return self.params.get(e.name) or self.spec.params[e.name].default or ir.Const(INT, 0)
+        if isinstance(e, ir.Size):
+            t = self.sorts[e.sort]
+            return ir.Apply(INT, "len", (ir.Apply(types.Set(t), "all", (), t),))
+        return e
+
+    def _extend(self) -> None:
+        """Sets `extended`: the names of this spec, plus the abstract spec's types and enum members that do not clash."""
+        names, more = self.names, dict[str, tuple[str, Type]]()
+        for name, t in self.spec.types.items():
+            kind = {Enum: "enum", types.Record: "record", types.Sort: "sort"}.get(type(t), "type")
+            more[name] = kind, self.translated(t)
+            more |= dict.fromkeys(t.members if isinstance(t, Enum) else (), ("member", t))
+        more = {name: found for name, found in more.items() if not names.declares(name)}
+        self.extended = replace(
+            names,
+            symbols=names.symbols | {n: Symbol(kind, n, NOWHERE) for n, (kind, _) in more.items()},
+            types=names.types | {n: t for n, (kind, t) in more.items() if kind != "member"},
+            members=names.members | {n: t for n, (kind, t) in more.items() if kind == "member" and isinstance(t, Enum)},
+        )
+
+
+class MappingTyping(Infer):
+    """Types an expression whose value has a type of the abstract spec."""
+
+    expected: dict[int, Type]  # see `expected_types`
+    partial: bool  # see `Converter`
+
+    def expect(self, e: s.Expr, t: Type) -> None:
+        """Prepares to type `e` as a value of t."""
+        self.expected = dict(expected_types(e, t))
+        self.partial = any(isinstance(x, s.Ternary) for x in nodes(e))
+
+    def expr(self, e: s.Expr) -> ir.Expr:
+        t = self.expected.get(id(e))
+        if t is None:
+            return super().expr(e)
+        if isinstance(e, s.Name) and isinstance(t, Enum) and e.name in t.members:
+            if e.name not in self.scope.locals:
+                self.names.uses.refer(e.place, ExternalDecl("", e.name))
+                return ir.Const(t, e.name, span=e.span)
+        elif isinstance(e, s.Call) and isinstance(t, types.Record) and e.name.name == t.name:
+            return self._abstract_record(e, t)
+        return self._convert(super().expr(e), t, e.span)
+
+    def fit(self, found: ir.Expr, t: Type, what: str, span: Span) -> ir.Expr:
+        return super().fit(self._convert(retype(found, t), t, span), t, what, span)
+
+    def _convert(self, value: ir.Expr, t: Type, span: Span) -> ir.Expr:
+        try:
+            return Converter(self.names.fresh, span, self.partial).convert(value, t)
+        except CannotConvert as why:
+            hint = "write out the abstract value, from the parts of this one"
+            self.report.error("E301", f"the types of the two specs differ: {why}", span, None, hint)
+            return self.placeholder(span)
+
+    def _abstract_record(self, e: s.Call, t: types.Record) -> ir.Expr:
+        found = self.record(e, t)
+        self.names.uses.refer(e.name.span, ExternalDecl("", e.name.name))
+        for a in e.args:
+            if isinstance(a, s.Keyword):
+                self.names.uses.refer(a.name.span, ExternalDecl("", f"{e.name.name}.{a.name.name}"))
+        return found
+
+
+def has_unknown(t: Type) -> bool:
+    """Does the type contain Unknown, left by an earlier error?"""
+    return isinstance(t, types.Unknown) or any(map(has_unknown, types.children(t)))
+
+
+def expected_types(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
+    """Pushes the expected type t into `e`.  Yields id(node) and type for each record constructor and each
+    innermost expression that forms part of the value."""
+    match e, t:
+        case _, types.Option(inner):
+            yield from expected_types(e, inner)
+        case s.Call(), types.Record(name, fields) if e.name.name == name:
+            yield id(e), t
+            for i, a in enumerate(e.args):
+                key = a.name.name if isinstance(a, s.Keyword) else fields[i][0] if i < len(fields) else ""
+                yield from expected_types(a.value if isinstance(a, s.Keyword) else a, dict(fields).get(key, types.Unknown()))
+        case s.Ternary(), _:
+            yield from expected_types(e.then, t)
+            yield from expected_types(e.orelse, t)
+        case s.Mapping(), types.MapOf(_, inner):
+            yield from expected_types(e.value, inner)
+        case s.Comprehension(), types.Set(inner):
+            yield from expected_types(e.body, inner)
+        case s.SetOf() | s.ListOf(), types.Set(inner) | types.Seq(inner):
+            for x in e.items:
+                yield from expected_types(x, inner)
+        case s.TupleOf(), types.Tuple(inners):
+            for x, inner in zip(e.items, inners, strict=False):
+                yield from expected_types(x, inner)
+        case _:
+            yield id(e), t

@@ -1,0 +1,344 @@
+"""Scenarios: steps written as a trace prints them, including the names of identities.
+
+Elsewhere in a spec the identities of a sort have no names, as they are interchangeable.  Here `RM2` is the second of the sort RM,
+and a name that the instance gives to an identity is that identity.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from functools import partial
+from types import MappingProxyType
+
+from spectrace.base.source import Span
+from spectrace.core.typed import ir, types
+from spectrace.core.typed import model as m
+from spectrace.core.typed.traversal import statements
+from spectrace.core.typed.types import Enum, Sort, Type
+from spectrace.core.typed.values import Id
+from spectrace.language import syntax as s
+from spectrace.language.infer import Infer
+from spectrace.language.names import Names
+from spectrace.language.scope import Scope
+from spectrace.language.typenames import TypeReader
+from spectrace.language.wording import describe
+
+ANY = "_"
+IdentityNames = Mapping[str, tuple[str, ...]]  # by sort: the names of its identities
+
+
+class ScenarioTyping(Infer):
+    """Types expressions in which identities have names."""
+
+    given: IdentityNames = MappingProxyType({})
+    maps: Mapping[int, types.MapOf] = MappingProxyType({})  # the types of map literals, by id(node)
+
+    def expr(self, e: s.Expr) -> ir.Expr:
+        if isinstance(e, s.Listing) and (t := self.maps.get(id(e))):
+            return self._map(e, t)
+        if isinstance(e, s.Name) and e.name not in self.scope.locals and (found := self.identity(e.name)):
+            self.refer(e.place, found)
+            return ir.Const(Sort(found.sort), found, span=e.span)
+        return super().expr(e)
+
+    def _map(self, e: s.Listing, t: types.MapOf) -> ir.Expr:
+        """A map literal as traces print it.  The last value also applies to all unlisted keys."""
+        key = ir.Local(t.key, self.names.fresh("key"))
+        pairs = [(self.fitted(k, t.key, "a key"), self.fitted(v, t.val, "a value")) for k, v in e.pairs]
+        body = pairs[-1][1]
+        for k, v in reversed(pairs[:-1]):
+            body = ir.If(t.val, ir.Apply(types.BOOL, "eq", (key, k)), v, body)
+        return ir.Mapping(t, key.name, body, span=e.span)
+
+    def refer(self, at: Span, found: Id) -> None:
+        """Notes that `RM2` names the sort RM, for editors."""
+        if found.sort not in self.given:
+            self.names.use(found.sort, Span(at.line, at.column, at.line, at.column + len(found.sort)))
+
+    def identity(self, name: str) -> Id | None:
+        """The identity that is printed as `name`, unless the spec declares that name."""
+        if self.names.declares(name):
+            return None
+        for sort, known in self.given.items():
+            if name in known:
+                return Id(sort, known.index(name))
+        for at in range(len(name) - 1, 0, -1):  # a sort may end in a digit itself
+            if not name[at].isdigit():
+                break
+            if name[at] != "0" and isinstance(self.names.types.get(name[:at]), Sort):
+                return Id(name[:at], int(name[at:]) - 1)
+        return None
+
+
+class ScenarioReader:
+    """Reads the scenarios of one file, once everything else is known."""
+
+    def __init__(
+        self,
+        names: Names,
+        types: TypeReader,
+        actions: Iterable[m.Action],
+        restarts: Mapping[str, tuple[ir.Stmt, ...]],
+        messages: Mapping[str, m.MessageDecl],
+        instances: Mapping[str, m.InstanceDecl],
+    ) -> None:
+        self.names, self.types, self.report = names, types, names.report
+        self.actions, self.restarts, self.messages, self.instances = list(actions), restarts, messages, instances
+        self.given: IdentityNames = {}
+        self.networks = {names.network}  # of the instances that the current scenario is about
+
+    def read(self, d: s.ScenarioDecl) -> m.Scenario:
+        self.report.at = d.span
+        for i in d.instances:
+            if i.name not in self.instances:
+                self.report.unknown("E502", "instance", i, self.instances, "an instance of this file")
+            elif at := self.instances[i.name].span:
+                self.names.uses.refer(i.span, at)
+        where = [i.name for i in d.instances if i.name in self.instances] or list(self.instances)[:1]
+        self.given = self.instances[where[0]].names if where else {}
+        own = self.names.network
+        self.networks = {self.instances[name].network or own for name in where} or {own}
+        events = tuple(map(self.event, d.events))
+        return m.Scenario(d.name.name, events, d.possible, tuple(where), span=d.name.span)
+
+    def infer(self) -> ScenarioTyping:
+        found = ScenarioTyping(self.names, self.types, Scope("property"))
+        found.given = self.given
+        return found
+
+    def event(self, e: s.Event) -> m.ScenarioEvent:
+        """A line of a scenario."""
+        made = partial(m.ScenarioEvent, span=e.span)
+        match e.kind:
+            case "anything":
+                return made(e.kind)
+            case "expect":
+                assert e.cond is not None
+                return made(e.kind, cond=self.infer().boolean(e.cond, "what is expected"))
+            case "action":
+                return self._action(e)
+            case "crash" | "stop":
+                faults = (f for i in self.instances.values() for f in i.faults)
+                process, identity = self._who(e.who, {f.target for f in faults if f.kind == e.kind})
+                chosen = self._chosen(e, [x for name in self._possible_processes(process) for x in self._crash_choices(name)])
+                return made(e.kind, process=process, identity=identity, chosen=chosen)
+        return self._message(e)
+
+    # ── who ──
+
+    def _who(self, w: s.Who | None, able: Collection[str | None], unique: bool = True) -> tuple[str | None, ir.Expr | None]:
+        """The kind of process and its identity; None where unspecified.  Several kinds can have the
+        same identities: then it is one of those in `able`, which must be the only one if `unique`."""
+        if w is None or w.name.name == ANY:
+            return None, None
+        name, processes = w.name.name, self.names.processes
+        if name in processes and processes[name].ident is None and w.number is None:
+            self.names.use(name)
+            self.names.uses.refer(w.name.span, processes[name].decl.name.span)
+            return name, None
+        if w.number is not None:
+            own = processes[name].ident if name in processes else None
+            if isinstance(own, types.Int):
+                self.names.use(name, w.name.span)
+                return name, ir.Const(types.INT, w.number, span=w.span)
+        elif (found := self.infer().identity(name)) or name in self.names.members:
+            t = Sort(found.sort) if found else self.names.members[name]
+            kinds = [p.name for p in processes.values() if p.ident == t]
+            kinds = [kind for kind in kinds if kind in able] or kinds
+            if unique and len(kinds) > 1:
+                self.report.error("E205", f"`{name}` is an identity of {' and of '.join(kinds)}", w.span, "`_`")
+            if kinds:
+                self.infer().refer(w.name.span, found) if found else self.names.use(name, w.name.span)
+                return kinds[0], ir.Const(t, found or name, span=w.span)
+        self._report_unknown_process(w)
+        return None, None
+
+    def _report_unknown_process(self, w: s.Who) -> None:
+        shown = w.name.name if w.number is None else f"{w.name.name} {w.number}"
+        known = [name for p in self.names.processes.values() for name in self._example_names(p.name, p.ident)]
+        expected = f"a process as it is printed: {', '.join(known[:4])}" if known else "an action without a process"
+        if w.name.name not in self.report.unparsed_names:
+            self.report.error("E208", f"no process is called `{shown}`", w.span, expected)
+
+    def _example_names(self, process: str, t: Type | None) -> list[str]:
+        """The printed names of up to two processes of a kind, for hints."""
+        match t:
+            case Sort(name):
+                return list(self.given.get(name, (f"{name}1", f"{name}2")))[:2]
+            case Enum(_, members):
+                return list(members[:2])
+            case types.Int(low):
+                return [f"{process} {low if isinstance(low, int) else 1}"]
+        return [process]
+
+    def _possible_processes(self, process: str | None) -> list[str]:
+        return [process] if process else list(self.names.processes)
+
+    # ── actions ──
+
+    def _action(self, e: s.Event) -> m.ScenarioEvent:
+        assert e.name
+        named = [a for a in self.actions if not a.receive and a.name == e.name.name]
+        process, identity = self._who(e.who, {a.process for a in named})
+        found = [a for a in named if process in (None, a.process)]
+        if not found:
+            self._no_action(e, e.name, process, named)
+            self._check_arguments(e)
+            return m.ScenarioEvent(e.kind, e.name.name, span=e.span)
+        if len(found) > 1:
+            of = [a.process or "no process" for a in found]
+            whose = [self.names.processes[a.process] for a in found if a.process]
+            hint = f"say who: {' or '.join(f'`{self._example_names(p.name, p.ident)[0]}: {e.name.name}`' for p in whose)}"
+            self.report.error("E205", f"`{e.name.name}` is an action of {' and of '.join(of)}", e.name.span, "one of them", hint)
+        a = found[0]
+        if a.span:
+            self.names.uses.refer(e.name.span, a.span)
+        params = [(ir.base_name(n), t) for n, t in a.params]
+        given = self._given(e, e.name, params)
+        chosen = self._chosen(e, _choices(a.body))
+        return m.ScenarioEvent(e.kind, a.name, a.process, identity, given, chosen=chosen, span=e.span)
+
+    def _no_action(self, e: s.Event, name: s.Ident, process: str | None, named: list[m.Action]) -> None:
+        if name.name in self.names.messages:
+            who = f"{e.who.name.name}" if e.who else self._receiver(name.name)
+            hint = f"`{who} receives {name.name}`"
+            self.report.error("E203", f"`{name.name}` is a message, not an action", name.span, "an action", hint)
+        elif named and process:
+            whose = named[0].process
+            text = f"`{name.name}` is an action of {whose}" if whose else f"`{name.name}` is an action without a process"
+            self.report.error("E203", f"{text}, not of {process}", name.span, f"an action of {process}")
+        else:
+            known = [a.name for a in self.actions if not a.receive and process in (None, a.process)]
+            self.report.unknown("E203", "action", name, known, "an action" + (f" of {process}" if process else ""))
+
+    def _receiver(self, message: str) -> str:
+        of = next((a.process for a in self.actions if a.receive and a.receive.message == message and a.process), None)
+        return self._example_names(of, self.names.processes[of].ident)[0] if of else ANY
+
+    def _check_arguments(self, e: s.Event) -> None:
+        """Checks the arguments of a step that already has an error."""
+        for a in e.args or []:
+            value = a.value if isinstance(a, s.Keyword) else a
+            if not (isinstance(value, s.Name) and value.name == ANY):
+                self.infer().expr(value)
+
+    # ── messages ──
+
+    def _message(self, e: s.Event) -> m.ScenarioEvent:
+        assert e.name
+        name, known = e.name.name, self.names.messages.get(e.name.name)
+        senders = self._senders(name)
+        receivers = {a.process for a in self.actions if a.receive and a.receive.message == name}
+        process, identity = self._who(e.who, receivers if e.kind == "handler" else senders)
+        if known is None:
+            actions = [a for a in self.actions if not a.receive and a.name == name]
+            if actions:
+                self.report.error("E207", f"`{name}` is an action, not a message", e.name.span, "a message")
+            else:
+                self.report.unknown("E207", "message", e.name, self.names.messages, "a message")
+            self._check_arguments(e)
+            return m.ScenarioEvent("handler", name, span=e.span)
+        self.names.uses.refer(e.name.span, known.decl.name.span)
+        handlers = [a for a in self.actions if a.receive and a.receive.message == name and process in (None, a.process)]
+        if e.kind == "handler" and not handlers:
+            self.report.error(
+                "E416", f"{process or 'nobody'} does not receive `{name}`", e.name.span, "a message that it handles"
+            )
+        given = self._given(e, e.name, known.fields)
+        chosen = self._chosen(e, [x for a in handlers for x in _choices(a.body)])
+        to = self._endpoint(e.to, receivers, f"receive `{name}`")
+        sender = self._endpoint(e.sender, senders, f"send `{name}`")
+        if e.sender and not e.forged and sender is not None and self.networks != {"fifo"} and self._sender(name) is None:
+            text = f"in this network nobody can tell who has sent `{name}`"
+            self.report.error("E413", text, e.sender.span, "the message without `from`")
+        return m.ScenarioEvent(e.kind, name, process, identity, given, to, sender, e.forged, chosen, span=e.span)
+
+    def _sender(self, name: str) -> Type | None:
+        return self.messages[name].sender if name in self.messages else None
+
+    def _senders(self, message: str) -> set[str | None]:
+        bodies = [*((a.process, a.body) for a in self.actions), *self.restarts.items()]
+        sends = ((p, x) for p, body in bodies for x in statements(body) if isinstance(x, ir.Send))
+        return {p for p, send in sends if send.message == message}
+
+    def _endpoint(self, w: s.Who | None, able: set[str | None], role: str) -> ir.Expr | None:
+        """A process as the sender or receiver of a message.  Only its identity is compared later,
+        which another kind of process can have, too.  So its kind must be among those in `able`."""
+        process, identity = self._who(w, able, unique=False)
+        if w and process and able and process not in able:
+            self.report.error("E416", f"{process} does not {role}", w.span, "a process that does")
+        if identity is not None or process is None:
+            return identity
+        return ir.Const(Enum(process, (process,)), process, span=w.span if w else None)
+
+    # ── values ──
+
+    def _given(self, e: s.Event, name: s.Ident, params: list[tuple[str, Type]]) -> tuple[tuple[int, ir.Expr], ...]:
+        """The values that the step gives for parameters or fields, by position or by name, as pairs (position, value)."""
+        given = e.args
+        if given is None:
+            return ()
+        what = f"{name.name}({', '.join(f'{n}: {describe(t)}' for n, t in params)})" if params else name.name
+        named = [a for a in given if isinstance(a, s.Keyword)]
+        if not named and len(given) != len(params):
+            count = f"{len(params)} value{'s' * (len(params) != 1)}"
+            hint = "`_` stands for any value, and without brackets the step may have any" if params else None
+            self.report.error("E209", f"`{name.name}` is printed with {count}, not {len(given)}", e.span, f"`{what}`", hint)
+            self._check_arguments(e)
+            return ()
+        places, found = [n for n, _ in params], []
+        for i, a in enumerate(given):
+            value, at = a, i
+            if isinstance(a, s.Keyword):
+                if a.name.name not in places:
+                    self.report.unknown("E206", "field", a.name, places, f"one of {', '.join(places)}" if places else "no field")
+                    continue
+                value, at = a.value, places.index(a.name.name)
+            if at < len(params) and (x := self._pattern_value(value, *params[at])) is not None:
+                found.append((at, x))
+        return tuple(found)
+
+    def _pattern_value(self, e: s.Expr, name: str, t: Type) -> ir.Expr | None:
+        infer = self.infer()
+        infer.maps = dict(_maps(e, t))
+        return infer._pattern(e, (name, t))
+
+    def _chosen(self, e: s.Event, known: list[tuple[str, Type]]) -> tuple[tuple[str, ir.Expr], ...]:
+        """The values that the step's `choosing` clause gives."""
+        found, names = [], dict(known)
+        for c in e.chosen:
+            if c.name.name not in names:
+                expected = f"one of {', '.join(names)}" if names else "a step without `choosing`"
+                self.report.unknown("E203", "choice", c.name, names, expected)
+            elif (x := self._pattern_value(c.value, c.name.name, names[c.name.name])) is not None:
+                found.append((c.name.name, x))
+        return tuple(found)
+
+    def _crash_choices(self, process: str) -> list[tuple[str, Type]]:
+        """The names and types of the choices that a crash and restart can make."""
+        variables = self.names.processes[process].vars.values()
+        return [(v.key, v.cell) for v in variables if v.decl.choice] + _choices(self.restarts.get(process, ()))
+
+
+def _maps(e: s.Expr, t: Type) -> Iterator[tuple[int, types.MapOf]]:
+    """The types of the map literals in a value of type t, by id(node)."""
+    match e, t:
+        case _, types.Option(inner):
+            yield from _maps(e, inner)
+        case s.Listing(), types.MapOf():
+            yield id(e), t
+            for _, v in e.pairs:
+                yield from _maps(v, t.val)
+        case s.Call(), types.Record(_, fields):
+            for a, (_, inner) in zip(e.args, fields, strict=False):
+                yield from _maps(a, inner)
+        case s.SetOf() | s.ListOf(), types.Set(inner) | types.Seq(inner):
+            for x in e.items:
+                yield from _maps(x, inner)
+        case s.TupleOf(), types.Tuple(inners):
+            for x, inner in zip(e.items, inners, strict=False):
+                yield from _maps(x, inner)
+
+
+def _choices(body: tuple[ir.Stmt, ...]) -> list[tuple[str, Type]]:
+    return [(ir.base_name(x.name), x.type) for x in statements(body) if isinstance(x, ir.Choose)]

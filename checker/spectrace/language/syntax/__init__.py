@@ -1,0 +1,16 @@
+"""The syntax tree, before names and types are resolved.
+
+One class per construct, in the order of the grammar.  Equality ignores spans, so the formatter can be tested by parsing its
+output.  Brackets are not in the tree: the parser and the formatter both go by PRECEDENCE.
+"""
+
+# ruff: noqa: F403, F405 - re-exports all names of the submodules
+
+from spectrace.language.syntax.base import *
+from spectrace.language.syntax.declarations import *
+from spectrace.language.syntax.expressions import *
+from spectrace.language.syntax.instances import *
+from spectrace.language.syntax.scenarios import *
+from spectrace.language.syntax.statements import *
+
+RESERVED = frozenset(WORDS + STATEMENTS)  # cannot be used as names

@@ -1,0 +1,297 @@
+"""Expressions and types as written, and the precedence of operators."""
+
+from __future__ import annotations
+
+from dataclasses import field
+
+from spectrace.base.fast_dataclass import dataclass
+from spectrace.base.source import Span
+from spectrace.language.syntax.base import NOWHERE, Ident, Node, words
+
+# Loosest first.  Comparisons do not chain; `implies` associates to the right, all others to the left.
+PRECEDENCE: dict[str, int] = {
+    op: level
+    for level, ops in enumerate(
+        [
+            ("implies",),
+            ("or",),
+            ("and",),
+            ("not",),
+            ("==", "!=", "<", "<=", ">", ">=", "in", "not in", "subset"),
+            ("..",),
+            ("+", "-", "|"),
+            ("&",),
+            ("*", "//", "%"),
+            ("unary -",),
+        ],
+        start=1,
+    )
+    for op in ops
+}
+COMPARISONS = frozenset(op for op, level in PRECEDENCE.items() if level == PRECEDENCE["=="])
+
+# The keywords of expressions and types.
+WORDS = words(
+    "and or not in implies if elif else for forall exists true false none self sent with subset set seq bag map bool int"
+)
+
+
+@dataclass(slots=True)
+class Expr(Node):
+    """Base of expressions.  `span` includes enclosing brackets; if there are any, `inside` is the span without them."""
+
+    inside: Span | None = field(compare=False, repr=False, default=None, kw_only=True)
+
+    @property
+    def place(self) -> Span:
+        return self.inside or self.span
+
+
+@dataclass(slots=True)
+class Name(Expr):
+    name: str
+
+
+@dataclass(slots=True)
+class Number(Expr):
+    value: int
+
+
+@dataclass(slots=True)
+class Literal(Expr):
+    """true, false, none, self"""
+
+    word: str
+
+
+@dataclass(slots=True)
+class Unary(Expr):
+    """op: "not" | "-" """
+
+    op: str
+    operand: Expr
+
+
+@dataclass(slots=True)
+class Binary(Expr):
+    op: str
+    left: Expr
+    right: Expr
+    at: Span = field(compare=False, repr=False, default=NOWHERE)  # the operator
+
+
+@dataclass(slots=True)
+class Ternary(Expr):
+    """then if cond else orelse"""
+
+    then: Expr
+    cond: Expr
+    orelse: Expr
+
+
+@dataclass(slots=True)
+class Binder(Node):
+    """`x, y: T` or `x, y in S`"""
+
+    names: list[Ident]
+    type: TypeExpr | None
+    domain: Expr | None
+
+
+@dataclass(slots=True)
+class Quantified(Expr):
+    """kind: "forall" | "exists" """
+
+    kind: str
+    binders: list[Binder]
+    body: Expr
+
+
+@dataclass(slots=True)
+class Update(Node):
+    """`f = v` or `[i] = v`"""
+
+    key: Ident | Expr
+    value: Expr
+
+
+@dataclass(slots=True)
+class With(Expr):
+    base: Expr
+    updates: list[Update]
+
+
+@dataclass(slots=True)
+class Member(Expr):
+    """base.name"""
+
+    base: Expr
+    name: Ident
+
+
+def chain(e: Expr) -> list[str]:
+    """The names in `a.b.c`; empty for any other expression."""
+    found: list[str] = []
+    while isinstance(e, Member):
+        found.insert(0, e.name.name)
+        e = e.base
+    return [e.name, *found] if isinstance(e, Name) else []
+
+
+@dataclass(slots=True)
+class Index(Expr):
+    base: Expr
+    index: Expr
+
+
+@dataclass(slots=True)
+class Slice(Expr):
+    base: Expr
+    low: Expr | None
+    high: Expr | None
+
+
+@dataclass(slots=True)
+class Prime(Expr):
+    base: Expr
+
+
+@dataclass(slots=True)
+class Generator(Node):
+    """for names in domain if where; several names take tuples apart"""
+
+    names: list[Ident]
+    domain: Expr
+    where: Expr | None
+
+
+@dataclass(slots=True)
+class Keyword(Expr):
+    """`name = value` among arguments"""
+
+    name: Ident
+    value: Expr
+
+
+@dataclass(slots=True)
+class Call(Expr):
+    """f(args), or f(e for x in S …) with `generators`"""
+
+    name: Ident
+    args: list[Expr]
+    generators: list[Generator] | None = None
+
+
+@dataclass(slots=True)
+class TupleOf(Expr):
+    items: list[Expr]
+
+
+@dataclass(slots=True)
+class SetOf(Expr):
+    items: list[Expr]
+
+
+@dataclass(slots=True)
+class ListOf(Expr):
+    items: list[Expr]
+
+
+@dataclass(slots=True)
+class Comprehension(Expr):
+    """{body for x in S if P …}"""
+
+    body: Expr
+    generators: list[Generator]
+
+
+@dataclass(slots=True)
+class Selection(Expr):
+    """[body for x in s if P …]"""
+
+    body: Expr
+    generators: list[Generator]
+
+
+@dataclass(slots=True)
+class Mapping(Expr):
+    """{key: value for k in K …}"""
+
+    key: Expr
+    value: Expr
+    generators: list[Generator]
+
+
+@dataclass(slots=True)
+class Listing(Expr):
+    """{key: value, key: value}, as maps are printed; only in scenarios"""
+
+    pairs: list[tuple[Expr, Expr]]
+
+
+@dataclass(slots=True)
+class Sent(Expr):
+    """sent M(a, _) to p from q; `args` is None if there are no brackets"""
+
+    message: Ident
+    args: list[Expr] | None
+    to: Expr | None
+    sender: Expr | None
+
+
+@dataclass(slots=True)
+class Enabled(Expr):
+    """enabled A(x, _)"""
+
+    action: Name | Call
+
+
+# ── types ──
+
+
+@dataclass(slots=True)
+class TypeExpr(Node):
+    """Base of types as written."""
+
+
+@dataclass(slots=True)
+class Named(TypeExpr):
+    name: str
+
+
+@dataclass(slots=True)
+class Either(TypeExpr):
+    """`A or B`: one of several records"""
+
+    variants: list[Named]
+
+
+@dataclass(slots=True)
+class Range(TypeExpr):
+    low: Expr
+    high: Expr
+
+
+@dataclass(slots=True)
+class OptionType(TypeExpr):
+    elem: TypeExpr
+
+
+@dataclass(slots=True)
+class TupleType(TypeExpr):
+    elems: list[TypeExpr]
+
+
+@dataclass(slots=True)
+class Collection(TypeExpr):
+    """kind: "set" | "seq" | "bag" """
+
+    kind: str
+    elem: TypeExpr
+    cap: Expr | None
+
+
+@dataclass(slots=True)
+class MapType(TypeExpr):
+    key: TypeExpr
+    val: TypeExpr

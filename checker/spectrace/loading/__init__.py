@@ -1,0 +1,1 @@
+"""Loads a spec and binds one of its instances, with caching."""

@@ -1,0 +1,95 @@
+"""The functions of the library that load, bind and check a spec.  The command line calls them, too."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from spectrace.base import arguments
+from spectrace.base.deadline import enforce_limits, memory_limit, seconds_left
+
+if TYPE_CHECKING:
+    from spectrace.core.typed.instance import Instance
+    from spectrace.core.typed.model import Model
+    from spectrace.engines.results import Limits
+
+MAX_SORT_SIZE = 1 << 20  # maximum size of a sort: the engines enumerate its identities
+
+
+@arguments.validate_arguments
+def load(spec: str | Path) -> Model:
+    """Reads a spec: the path of a file, or the name of a shipped protocol.
+
+        spectrace.load("paxos").instances
+
+    Raises UsageError (no such file) or SpecErrors (errors in its text)."""
+    from spectrace.base.spec_files import read
+    from spectrace.language.model_cache import model_of
+
+    return model_of(read(str(spec)))
+
+
+def model_of(spec: str | Path | Model) -> Model:
+    """The model of a spec that may be loaded already.  Raises what `load` does."""
+    from spectrace.core.typed.model import Model
+
+    return spec if isinstance(spec, Model) else load(spec)
+
+
+@arguments.validate_arguments
+def bind(spec: str | Path | Model, instance: str | None = None, sizes: Mapping[str, int | bool | str] | None = None) -> Instance:
+    """An instance of a spec, the first one by default, with some sizes or parameters changed.
+
+        spectrace.bind("paxos", sizes={"Acceptor": 5}).sizes
+
+    Raises what `load` does, and BindError or AssumptionFails if there can be no such instance."""
+    from spectrace.base.spec_files import read
+    from spectrace.language import model_cache
+    from spectrace.sizing import widening
+
+    if not isinstance(spec, str | Path):
+        return _bound(spec, instance, sizes)
+    source = read(str(spec))
+
+    def bound(capacities: Mapping[str, int]) -> Instance:
+        return _bound(replace(model_cache.model_of(source), capacities=capacities), instance, sizes)
+
+    return widening.bind_with_cached_capacities(source, instance, sizes or {}, bound)
+
+
+def _bound(model: Model, instance: str | None, sizes: Mapping[str, int | bool | str] | None) -> Instance:
+    from spectrace.core.instantiate.bind import bind as bind_model
+    from spectrace.language.settings import validate_instance_name, validate_sizes
+    from spectrace.loading.instances import locating_errors
+
+    given = validate_sizes(model, sizes or {})
+    with locating_errors(model, bool(given)):
+        found = bind_model(model, validate_instance_name(model, instance), given, MAX_SORT_SIZE)
+    return replace(found, expect=None) if given else found
+
+
+def bind_within(
+    spec: str | Path | Model | Instance,
+    instance: str | None,
+    sizes: Mapping[str, int | bool | str] | None,
+    limits: Limits,
+    faults: str | Sequence[str] = "",
+) -> tuple[Instance, Limits]:
+    """Binds an instance, with `faults` added to its own; a bound instance is returned as it is.  Also returns the remaining
+    limits.  Raises what `bind` does, and Late or Full if a limit is reached."""
+    from spectrace.core.typed.instance import Instance
+    from spectrace.loading.instances import with_faults
+
+    if isinstance(spec, Instance):
+        other_sizes = any(spec.sizes.get(name) != value for name, value in (sizes or {}).items())
+        if instance not in (None, spec.name) or other_sizes or faults:
+            text = f"the instance {spec.name} of {spec.model.name} is bound already: its name, sizes and faults cannot change"
+            raise arguments.InvalidArgumentError(text, "pass the spec instead of the instance")
+        return spec, limits
+    end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+    with enforce_limits(end, memory_limit(limits.max_memory)):
+        found = bind(with_faults(model_of(spec), instance, faults) if faults else spec, instance, sizes)
+    return found, limits if end is None else replace(limits, time_limit=seconds_left(end))

@@ -1,0 +1,218 @@
+"""Proofs for all sizes.  Refuted queries are checked at small sizes, where `meaning` can replay a counterexample.
+
+Invariant: the final answer "refuted" means that there is a counterexample at the reported sizes.  If no small instance confirms a
+model of the solver, the answer is "unknown".
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from dataclasses import replace
+from itertools import islice, product
+from typing import Any
+
+from spectrace.base.deadline import cap_timeout
+from spectrace.base.errors import BindError
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.lower.lowering import lower
+from spectrace.core.semantics.initial import NoInitialValue
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.ir import ErrorKind
+from spectrace.core.typed.model import InstanceDecl
+from spectrace.core.typed.subtyping import TypeMismatch
+from spectrace.core.typed.types import Infinite, Int
+from spectrace.engines.smt.cti import find
+from spectrace.engines.smt.induction import Induction
+from spectrace.engines.smt.plan import NO_START, POSSIBLE, START, STEP_BOUND, Answered, Query, distinct
+from spectrace.engines.smt.terms import TooLarge
+from spectrace.engines.smt.unbounded.induction import Unbounded, encode, initial_value_name
+from spectrace.engines.smt.unbounded.small import Small
+from spectrace.proving.induction import (
+    Attempt,
+    Proof,
+    Settings,
+    ask_all,
+    counterexample,
+    examine_counterexample,
+    stages,
+    start_timeout,
+    widen_for_initial_values,
+)
+from spectrace.proving.sizes import name_sizes, open_sizes, small_instances
+
+TIMEOUT, SMALL_SECONDS = 10.0, 30.0  # seconds: for one attempt at a query; for all counterexamples at small sizes
+SMALL_TIMEOUT = 5.0  # seconds for one query at a small size, and for the rest of that search after its first counterexample
+ATTEMPTS = 12  # a query may take this many time-outs, for all its cases and encodings
+START_INSTANCES = 40  # how many small instances are searched for an error in an initial value
+MAX_SORT_SIZE = 4  # the largest size of a sort in the search for counterexamples
+
+
+class AttemptAny(Attempt):
+    """A proof for any size.  Of the instance it uses only the switches (bool and enum parameters) and the faults."""
+
+    def encode(self) -> None:
+        self.proof, self.encoded = prepare(self.instance, self.settings)
+
+    def solve(self) -> None:
+        self.encoded.end = self.proof.settings.end
+        if self.encoded.small is not None:
+            self.encoded.small.end = self.proof.settings.end
+        self.ask_start(self.encoded.ask)
+        if _doubts_initial_values(self.proof):
+            _find_initial_error(self.proof)
+        if self.encoded.may_start(start_timeout(self.proof.settings)):
+            ask_all(self.proof, self.encoded.ask, self.progress, ATTEMPTS)
+        else:
+            self.proof.vacuous = NO_START
+
+    def explain(self) -> None:
+        _find_counterexample(self.proof, self.encoded)
+
+    def settle(self) -> None:
+        _settle(self.proof)
+
+
+def prove_any(instance: Instance, settings: Settings, progress: Callable[[Answered], None] | None = None) -> Proof:
+    """Proves a model for any size.  Raises Refused."""
+    return AttemptAny(instance, settings, progress).whole()
+
+
+def search_unread(proof: Proof) -> None:
+    """Explores the given instance if an expression that the proof had to leave out can have an error."""
+
+    def search() -> None:
+        partial = {x.name for x in lower(proof.instance).predicates if x.kind == "fault"}
+        if {STEP_BOUND, *partial}.isdisjoint(proof.unread):
+            return
+        report = counterexample(proof.instance, proof.settings)
+        if report and report.result.error_kind is not ErrorKind.NETWORK_FULL:
+            proof.found = report
+
+    if proof.unread:
+        stages(proof, explain=search)
+
+
+def _doubts_initial_values(proof: Proof) -> bool:
+    """Is it not proved that all initial values are free of errors?"""
+    if any(initial_value_name(name) in proof.unread for name in proof.instance.vars):
+        return True
+    return any(a.query.kind == START and a.status != "proved" for a in proof.answered)
+
+
+def _find_initial_error(proof: Proof) -> None:
+    """Raises the error of an initial value in the given instance or a small one, if there is one."""
+    given = proof.instance
+    _check_initial_values(given, proof.settings)
+    for small in islice(small_instances(given.model, given), START_INSTANCES):
+        try:
+            _check_initial_values(small, proof.settings)
+        except NoInitialValue as error:
+            name_sizes(error, given.model, open_sizes(small))
+            raise
+
+
+def _check_initial_values(instance: Instance, settings: Settings) -> None:
+    with suppress(TooLarge):
+        widen_for_initial_values(instance, cap_timeout(settings.end, SMALL_TIMEOUT))
+
+
+def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
+    """Looks for counterexamples of unproved queries, at small sizes and in the given instance."""
+    if not _open_queries(proof):
+        return
+    for small, q, induction, finite in _refuted(proof, encoded):
+        if proof.cti is None:
+            proof.cti = find(induction, finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT) or SMALL_TIMEOUT)
+            if proof.cti is None:
+                continue
+            proof.shown, proof.confirmed = small, {q}
+            examine_counterexample(proof)
+            if proof.found is None:
+                _explore(proof)
+        proof.confirmed.add(q)
+    if proof.cti is None:
+        _explore(proof)
+
+
+def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
+    """A proof without answers yet, and its encoding.  Raises Refused."""
+    settings = replace(settings, timeout=settings.timeout or TIMEOUT, deadlock=False)
+    proof = Proof(instance, settings, None, [], [])  # type: ignore[arg-type]
+    decl = instance.model.instances.get(instance.name, InstanceDecl(instance.name))
+    encoded = encode(instance.model, decl, proof.switches)
+    proof.plan, proof.actions = encoded.plan, distinct(encoded.steps)
+    encoded.end = settings.end
+    encoded.small = Small(instance, proof.actions, {n: len(f.pos.sexpr()) for n, f in encoded.good.items()}, settings.end)
+    proof.scope = tuple(encoded.scope())
+    proof.unread = tuple(encoded.unread)
+    return proof, encoded
+
+
+def _open_queries(proof: Proof) -> list[Query]:
+    """The queries that are neither proved nor refuted at a small size.  START has its own search."""
+    found = [a.query for a in (*proof.status("refuted"), *proof.status("unknown"))]
+    return [q for q in found if q not in proof.confirmed and q.kind != START]
+
+
+def _refuted(proof: Proof, encoded: Unbounded) -> Iterator[tuple[Instance, Query, Induction, Query]]:
+    """Yields (instance, query, encoding of the instance, query in that encoding) for each query that a small instance refutes,
+    the smallest instance first."""
+    end, decided = time.perf_counter() + SMALL_SECONDS, True
+    for small in _small_instances(proof.instance):
+        if time.perf_counter() > end or not _open_queries(proof):
+            return
+        try:
+            induction = Induction(small, deadlock=False, full=False)
+        except TooLarge:
+            decided = False
+            continue
+        for q in _open_queries(proof):
+            if time.perf_counter() > end:
+                return
+            finite = _finite_query(q, encoded, induction)
+            status = induction.ask(finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT)).status if finite else "proved"
+            decided &= status == "proved"
+            if finite and status == "refuted":
+                yield small, q, induction, finite
+                end = min(end, time.perf_counter() + SMALL_TIMEOUT)
+        if decided:
+            proof.tried = small
+
+
+def _explore(proof: Proof) -> None:
+    """Looks for a counterexample from an initial state in the given instance, by native search."""
+    proof.found = counterexample(proof.instance, proof.settings)
+
+
+def _settle(proof: Proof) -> None:
+    """Queries with a counterexample at a small size are refuted; other refuted ones become unknown."""
+    for i, a in enumerate(proof.answered):
+        if a.query in proof.confirmed:
+            proof.answered[i] = replace(a, status="refuted")
+        elif a.status == "refuted" and a.query.kind != POSSIBLE:
+            proof.answered[i] = replace(a, status="unknown")
+
+
+def _finite_query(q: Query, encoded: Unbounded, induction: Induction) -> Query | None:
+    """The same query for the instance of `induction`; None if that instance does not have the query's action."""
+    if q.action is None or q.action < len(encoded.model.actions):
+        return q
+    name = encoded.steps[q.action].name
+    return next((replace(q, action=i) for i, a in enumerate(induction.instance.actions) if a.name == name), None)
+
+
+def _small_instances(instance: Instance) -> Iterator[Instance]:
+    """The same model with the same switches at small sizes, the smallest first."""
+    model = instance.model
+    numbers = [n for n, d in model.params.items() if isinstance(d.type, Int)]
+    choices: list[list[Any]] = [list(range(1, MAX_SORT_SIZE + 1)) for _ in model.sorts] + [
+        list(range(MAX_SORT_SIZE)) for _ in numbers
+    ]
+    names = [*model.sorts, *numbers]
+    for row in sorted(product(*choices), key=lambda r: (sum(r), max(r, default=0), r)):
+        try:
+            yield bind(model, instance.name, instance.sizes | dict(zip(names, row, strict=True)))
+        except (BindError, TypeMismatch, Infinite):
+            continue

@@ -1,0 +1,359 @@
+"""Candidate atoms for lemmas, as text with slots (`$0`, `$1`, …) for quantified names.
+
+Atoms are total: keys and arguments are slots or whole values, and an option is compared with a slot instead of using `the`.
+Atoms that do not type check are discarded later (atoms.py).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from itertools import product
+
+from spectrace.base.source import Span
+from spectrace.core.typed import ir, types
+from spectrace.core.typed.model import Model
+from spectrace.core.typed.traversal import parts
+from spectrace.core.typed.tree import Tree
+
+MAX_ATOMS = 400
+MAX_PATTERNS = 24  # `sent` atoms for one kind of message
+MAX_ENUM_KEYS = 4  # in a map over an enum with at most so many members, each is tried as a key
+
+
+@dataclass(frozen=True)
+class Pattern:
+    """A text with typed slots.  cost: a measure of its complexity; cheaper atoms are preferred."""
+
+    text: str
+    slots: tuple[str, ...] = ()
+    cost: int = 1
+
+    def shifted(self, n: int) -> str:
+        """The text with its slots numbered from n."""
+        return re.sub(r"\$(\d+)", lambda m: f"${int(m[1]) + n}", self.text)
+
+    def filled(self, names: Iterable[str]) -> str:
+        """The text with names in its slots."""
+        given = list(names)
+        return re.sub(r"\$(\d+)", lambda m: given[int(m[1])], self.text)
+
+
+@dataclass(frozen=True)
+class TermTemplate(Pattern):
+    """A pattern with a value of some type."""
+
+    type: types.Type = types.Bool()
+
+
+def written(t: types.Type) -> str | None:
+    """A type as text, if it can be quantified over: a sort, a range, an enum."""
+    match t:
+        case types.Sort(name, _) | types.Enum(name, _):
+            return name
+        case types.Int(_, _, str(name)):
+            return name
+        case types.Int(lo, hi, None) if lo is not None and hi is not None:
+            low, high = _bound_text(lo), _bound_text(hi)
+            return f"{low}..{high}" if low and high else None
+    return None
+
+
+def _bound_text(b: int | Tree) -> str | None:
+    """A bound, as text."""
+    match b:
+        case int() | ir.Const(value=int()):
+            return str(b if isinstance(b, int) else b.value)
+        case ir.Param(name=name):
+            return name
+        case ir.Size(sort=sort):
+            return f"len({sort})"
+        case ir.Apply(op=("add" | "sub" | "mul") as op, args=(x, y)):
+            left, right = _bound_text(x), _bound_text(y)
+            simple = op != "mul" and isinstance(y, ir.Const | ir.Param | ir.Size)
+            return f"{left} {'+' if op == 'add' else '-'} {right}" if simple and left and right else None
+    return None
+
+
+class Vocabulary:
+    """The atoms of one model."""
+
+    def __init__(self, model: Model, byzantine: Iterable[str] = ()) -> None:
+        self.model, self.byzantine = model, byzantine
+
+    def atoms(self) -> list[Pattern]:
+        """The atoms, the simplest first."""
+        terms = list(self._terms())
+        found = dict.fromkeys(
+            [
+                *self._of_slots(),
+                *(a for t in terms for a in self._of_term(t)),
+                *self._messages(terms),
+                *self._definitions(),
+                *phrases(self.model),
+                *self._pairs(terms),
+            ]
+        )
+        plain = sorted(found, key=lambda a: a.cost)
+        return sorted([*plain, *self._quorums(plain)], key=lambda a: a.cost)[:MAX_ATOMS]
+
+    # terms
+
+    def _terms(self) -> Iterator[TermTemplate]:
+        for v in self.model.vars.values():
+            yield from self._parts(TermTemplate(v.name, (), 0, v.type))
+        for p in self.byzantine:
+            ident = self.model.processes[p].ident
+            if ident is not None:
+                yield TermTemplate(f"byzantine({p})", (), 0, types.Set(ident))
+
+    def _parts(self, t: TermTemplate) -> Iterator[TermTemplate]:
+        """The components of a term: map cells, record fields and tuple items, recursively."""
+        match t.type:
+            case types.MapOf(types.Enum(_, ms), e) if len(ms) <= MAX_ENUM_KEYS:
+                for m in ms:
+                    yield from self._parts(replace(t, text=f"{t.text}[{m}]", type=e))
+            case types.MapOf(k, e):
+                if key := written(k):
+                    yield from self._parts(TermTemplate(f"{t.text}[${len(t.slots)}]", (*t.slots, key), t.cost, e))
+            case types.Record(_, fs):
+                for f, e in fs:
+                    yield from self._parts(replace(t, text=f"{t.text}.{f}", type=e))
+            case types.Tuple(es):
+                for i, e in enumerate(es):
+                    yield from self._parts(replace(t, text=f"{t.text}[{i}]", type=e))
+            case _:
+                yield t
+
+    # atoms
+
+    def _of_slots(self) -> Iterator[Pattern]:
+        """Comparisons of quantified variables."""
+        seen = dict.fromkeys(t for t in self._slot_types() if not isinstance(t, types.Enum))
+        for t in seen:
+            name = written(t)
+            if name:
+                yield Pattern("$0 == $1", (name, name), 0)
+                if isinstance(t, types.Int):
+                    yield Pattern("$0 < $1", (name, name), 0)
+
+    def _slot_types(self) -> Iterator[types.Type]:
+        for t in self._terms():
+            yield from _scalar_types(t.type)
+        for v in self.model.vars.values():
+            yield from _scalar_types(v.type)
+        for m in self.model.messages.values():
+            yield from _scalar_types(m.payload)
+        for q in self.model.quorums.values():
+            yield types.Sort(q.sort)
+
+    def _of_term(self, t: TermTemplate) -> Iterator[Pattern]:
+        """The atoms about one term."""
+        match t.type:
+            case types.Bool():
+                yield Pattern(t.text, t.slots, t.cost + 1)
+            case types.Option():
+                yield self._followed_by(t, "== none")
+                yield from self._equal(t, t.type.elem)
+            case types.Set(e) | types.Seq(e) | types.BagOf(e):
+                yield self._followed_by(t, "== []" if isinstance(t.type, types.Seq) else "== {}")
+                for x in self._values(e):
+                    yield _joined(x, " in ", t, 1)
+                yield from self._whole(t, e)
+            case _:
+                yield from self._equal(t, t.type)
+
+    def _whole(self, t: TermTemplate, e: types.Type) -> Iterator[Pattern]:
+        """The atoms that a set is its whole type, or is a quorum."""
+        if isinstance(t.type, types.Set) and (name := written(e)):
+            yield self._followed_by(t, f"== {name}")
+            for q in self.model.quorums.values():
+                if isinstance(e, types.Sort) and q.sort == e.name:
+                    yield self._followed_by(t, f"in {q.name}")
+
+    def _equal(self, t: TermTemplate, e: types.Type) -> Iterator[Pattern]:
+        """Comparisons of a term of type e (or an option of e) with each candidate value."""
+        values = list(self._values(e))
+        for x in values[:1] if isinstance(t.type, types.Enum) and len(values) == 2 else values:
+            yield _joined(t, " == ", x, 1)
+        if isinstance(e, types.Int) and (name := written(e)):
+            yield _joined(t, " < ", Pattern("$0", (name,)), 1)
+            if isinstance(e.lo, int) and not isinstance(t.type, types.Option):
+                yield self._followed_by(t, f"== {e.lo}")
+
+    def _values(self, t: types.Type) -> Iterator[Pattern]:
+        """Values to compare with: enum members, a slot, or records and tuples of these."""
+        match t:
+            case types.Bool():
+                yield Pattern("true", (), 0)
+            case types.Enum(_, ms):
+                yield from (Pattern(m, (), 0) for m in ms)
+            case types.Record(name, fs):
+                yield from _product(name + "(", [list(self._values(f)) for _, f in fs])
+            case types.Tuple(es):
+                yield from _product("(", [list(self._values(e)) for e in es])
+            case types.Option(e):
+                yield Pattern("none", (), 0)
+                yield from self._values(e)
+            case _:
+                if kind := written(t):
+                    yield Pattern("$0", (kind,), 0)
+
+    def _followed_by(self, t: TermTemplate, what: str) -> Pattern:
+        return Pattern(f"{t.text} {what}", t.slots, t.cost + 1)
+
+    def _pairs(self, terms: list[TermTemplate]) -> Iterator[Pattern]:
+        """Comparisons of two terms of the same kind of type."""
+        for i, a in enumerate(terms):
+            for b in terms[i:]:
+                t, u = (x.type.elem if isinstance(x.type, types.Option) else x.type for x in (a, b))
+                if not (isinstance(t, types.Sort | types.Int) and type(t) is type(u)) or (a == b and not a.slots):
+                    continue
+                yield _joined(a, " == ", b, 2)
+                if isinstance(t, types.Int):
+                    yield _joined(a, " < ", b, 2)
+                    if a != b:
+                        yield _joined(b, " < ", a, 2)
+
+    def _messages(self, terms: list[TermTemplate]) -> Iterator[Pattern]:
+        for m in self.model.messages.values():
+            fields = [[*self._arguments(t, terms), Pattern("_", (), 0)] for _, t in m.payload.fields]
+            ends = [list(self._values(t)) for t in (m.to,) if t is not None], [list(self._values(t)) for t in (m.sender,) if t]
+            found = list(_product(f"sent {m.name}(", fields)) if fields else [Pattern(f"sent {m.name}", (), 0)]
+            for word, choices in zip(("to", "from"), ends, strict=True):
+                found = [
+                    replace(y, cost=x.cost)
+                    for x in found
+                    for c in [*(choices[0] if choices else []), None]
+                    for y in [x if c is None else _joined(x, f" {word} ", c, 0)]
+                ]
+            yield from sorted((replace(x, cost=x.cost + 1) for x in found), key=lambda x: x.cost)[:MAX_PATTERNS]
+
+    def _arguments(self, t: types.Type, terms: list[TermTemplate]) -> Iterator[Pattern]:
+        """The candidate arguments for a field in `sent`."""
+        if isinstance(t, types.MapOf | types.Set | types.Seq | types.BagOf):
+            return
+        yield from self._values(t)
+        for x in terms:
+            if isinstance(t, types.Sort | types.Int) and x.type == t:
+                yield replace(x, cost=x.cost + 1)
+
+    def _definitions(self) -> Iterator[Pattern]:
+        """Calls of the spec's Boolean definitions, with slots or a quorum as arguments."""
+        for d in self.model.defs.values():
+            if d.process is not None or d.name in self.model.quorums or not isinstance(d.body.type, types.Bool):
+                continue
+            slots: list[str] = []
+            args: list[str] = []
+            of: types.Sort | None = None
+            for _, t in d.params:
+                kind = written(t)
+                if isinstance(t, types.Set) and isinstance(t.elem, types.Sort) and of is None:
+                    of = t.elem
+                    args.append("q")
+                elif kind is not None:
+                    args.append(f"${len(slots)}")
+                    slots.append(kind)
+            if len(args) < len(d.params):
+                continue
+            call = f"{d.name}({', '.join(args)})" if args else d.name
+            if of is None:
+                yield Pattern(call, tuple(slots), 1)
+            else:
+                for q in self.model.quorums.values():
+                    if q.sort == of.name:
+                        yield Pattern(f"(exists q: {q.name}. {call})", tuple(slots), 3)
+
+    def _quorums(self, atoms: list[Pattern]) -> Iterator[Pattern]:
+        """For each atom, that it holds for all members of some quorum."""
+        for q in self.model.quorums.values():
+            for a in atoms:
+                for i, s in enumerate(a.slots):
+                    if s == q.sort and a.cost:
+                        rest = [f"${k - (k > i)}" if k != i else "x" for k in range(len(a.slots))]
+                        said = f"(exists q: {q.name}. forall x in q. {a.filled(rest)})"
+                        yield Pattern(said, (*a.slots[:i], *a.slots[i + 1 :]), a.cost + 3)
+
+
+def phrases(model: Model) -> Iterator[Pattern]:
+    """The quantified subformulas of properties as atoms, with their free variables as slots."""
+    for p in model.properties:
+        for e in _quantified(p.expr):
+            free = {x.name: x.type for x in _free(e, frozenset())}
+            kinds = [written(t) for t in free.values()]
+            if e.span is None or not free or None in kinds or e == p.expr:
+                continue
+            text = _slice(model, e.span)
+            for i, name in enumerate(free):
+                text = re.sub(rf"(?<![.\w]){name.partition('#')[0]}(?!\w)", f"${i}", text)
+            yield Pattern(f"({text})", tuple(k for k in kinds if k), 3)
+
+
+def bound(model: Model) -> set[str]:
+    """The names that are bound in `phrases`; lemma variables must avoid them."""
+    return {x.name.partition("#")[0] for p in model.properties for e in _quantified(p.expr) for x in _binders(e)}
+
+
+def _quantified(e: ir.Expr) -> Iterator[ir.Quant]:
+    if isinstance(e, ir.Quant):
+        yield e
+    for x in parts(e):
+        yield from _quantified(x)
+
+
+def _binders(e: ir.Expr) -> Iterator[ir.Quant | ir.SetOf | ir.Fold | ir.Mapping | ir.Let]:
+    if isinstance(e, ir.Quant | ir.SetOf | ir.Fold | ir.Mapping | ir.Let):
+        yield e
+    for x in parts(e):
+        yield from _binders(x)
+
+
+def _free(e: ir.Expr, inside: frozenset[str]) -> Iterator[ir.Local]:
+    """The names that an expression does not bind itself."""
+    if isinstance(e, ir.Local) and e.name not in inside:
+        yield e
+    own = frozenset([e.name]) if isinstance(e, ir.Quant | ir.SetOf | ir.Fold | ir.Mapping | ir.Let) else frozenset()
+    for x in parts(e):
+        yield from _free(x, inside | own)
+
+
+def _slice(model: Model, span: Span) -> str:
+    """The text at a place, as one line."""
+    lines = [model.source.line(n) for n in range(span.line, span.end_line + 1)]
+    lines[-1] = lines[-1][: span.end_column - 1]
+    lines[0] = lines[0][span.column - 1 :]
+    return " ".join(x.partition("#")[0].strip() for x in lines)
+
+
+def _scalar_types(t: types.Type) -> Iterator[types.Type]:
+    """The scalar types that occur in a type, as keys or values."""
+    match t:
+        case types.MapOf(k, e):
+            yield from (*_scalar_types(k), *_scalar_types(e))
+        case types.Option(e) | types.Set(e) | types.Seq(e) | types.BagOf(e):
+            yield from _scalar_types(e)
+        case types.Record(_, fs):
+            for _, e in fs:
+                yield from _scalar_types(e)
+        case types.Tuple(es):
+            for e in es:
+                yield from _scalar_types(e)
+        case types.Sort() | types.Int() | types.Enum():
+            yield t
+
+
+def _joined(a: Pattern, between: str, b: Pattern, cost: int) -> Pattern:
+    return Pattern(a.text + between + b.shifted(len(a.slots)), (*a.slots, *b.slots), a.cost + b.cost + cost)
+
+
+def _product(head: str, fields: list[list[Pattern]]) -> Iterator[Pattern]:
+    """Every combination of values for the fields of a record, tuple or message."""
+    for row in product(*fields):
+        out = Pattern(head, (), 0)
+        for i, x in enumerate(row):
+            out = _joined(out, ", " if i else "", x, 0)
+        yield replace(out, text=out.text + ")")
+
+
+__all__ = ["Pattern", "Vocabulary", "written"]

@@ -1,0 +1,133 @@
+"""Chooses small sizes at which a claim about all sizes can be tested."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Iterator
+from itertools import islice
+
+from spectrace.base.errors import BindError
+from spectrace.core.instantiate.bind import bind
+from spectrace.core.instantiate.binder import Binder
+from spectrace.core.instantiate.sizes import used_sizes
+from spectrace.core.semantics.initial import NoInitialValue
+from spectrace.core.typed import ir
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.model import Model
+from spectrace.core.typed.subtyping import TypeMismatch
+from spectrace.core.typed.types import Infinite, Int
+from spectrace.core.typed.uses import walk_with_definitions
+from spectrace.core.typed.values import Value
+
+Sizes = dict[str, Value]
+Ranks = tuple[int, ...]  # for each size, an index into its candidates
+
+SORT_SIZES = (1, 2, 3, 4)
+NUMBERS = (0, 1, 2, 3, -1)
+MAX_SORT_SIZE = 16  # of those that an assumption suggests
+LEVELS = 3  # how many instances come first in which all sizes grow together
+MAX_TRIES = 200  # combinations of sizes in one search for a valid one
+
+
+def small_instances(model: Model, given: Instance) -> Iterator[Instance]:
+    """Instances of `model` with the switches and faults of `given` in which the assumptions hold.
+
+    First come the smallest sizes, the second smallest and the third smallest, then those of
+    `given`, then other combinations.  Raises NoInitialValue, with a hint that names the sizes."""
+    numbers = [name for name, param in model.params.items() if isinstance(param.type, Int)]
+    candidates = {name: _candidates(given, name) for name in (*model.sorts, *numbers)}
+    tried: list[Sizes] = []
+
+    def bind_new(sizes: Sizes) -> Iterator[Instance]:
+        if sizes not in tried:
+            tried.append(sizes)
+            yield from _bind_if_valid(model, given, sizes)
+
+    def near(level: int) -> Iterator[Instance]:
+        counts = [len(values) for values in candidates.values()]
+        for ranks in islice(_nearest_first(level, counts), MAX_TRIES):
+            chosen = zip(candidates.items(), ranks, strict=True)
+            yield from bind_new({name: values[rank] for (name, values), rank in chosen})
+
+    for level in range(LEVELS):
+        yield from islice(near(level), 1)
+    yield from bind_new({name: given.sizes[name] for name in candidates})
+    yield from near(0)
+
+
+def open_sizes(instance: Instance) -> Sizes:
+    """The sizes of sorts and the values of numeric parameters, without the switches."""
+    params = instance.model.params
+    return {name: value for name, value in instance.sizes.items() if name not in params or isinstance(params[name].type, Int)}
+
+
+def sizes_text(sizes: Sizes) -> str:
+    return ", ".join(f"{name} = {value}" for name, value in sizes.items())
+
+
+def name_sizes(error: NoInitialValue, model: Model, sizes: Sizes) -> None:
+    """Says in an error at which sizes it occurs, since the user has not chosen them."""
+    error.source = model.source
+    if sizes:
+        error.hint = f"this is so at {sizes_text(sizes)}; an `assume` can exclude such sizes"
+
+
+def _bind_if_valid(model: Model, given: Instance, sizes: Sizes) -> Iterator[Instance]:
+    try:
+        instance = bind(model, given.name, {**given.sizes, **sizes})
+    except NoInitialValue as error:
+        name_sizes(error, model, sizes)
+        raise
+    except (BindError, TypeMismatch, Infinite):
+        return
+    yield instance
+
+
+def _candidates(given: Instance, name: str) -> list[int]:
+    """Values for one size: small ones, then those next to the numbers that restrict it."""
+    model = given.model
+    assumptions = [a.expr for a in model.assumes if name in used_sizes(a.expr)]
+    limits = {x.value for x in walk_with_definitions(model, *assumptions) if _is_number(x)}  # type: ignore[attr-defined]
+    declared = model.params[name].type if name in model.params else Int(1, MAX_SORT_SIZE)
+    assert isinstance(declared, Int)
+    allowed = None
+    if isinstance(declared.lo, int) and isinstance(declared.hi, int):
+        allowed = range(declared.lo, declared.hi + 1)
+        limits.add(declared.lo + 1)
+    small = NUMBERS if name in model.params else SORT_SIZES
+    beside_limits = sorted({limit + step for limit in limits for step in (-1, 0, 1)}, key=abs)
+    own = [expr for expr in assumptions if used_sizes(expr) == {name}]
+    values = [
+        value
+        for value in (*small, *beside_limits)
+        if (allowed is None or value in allowed) and _satisfies(given, name, value, own)
+    ]
+    return list(dict.fromkeys([*values, given.sizes[name]]))
+
+
+def _is_number(node: ir.Node) -> bool:
+    return isinstance(node, ir.Const) and type(node.value) is int
+
+
+def _satisfies(given: Instance, name: str, value: int, assumptions: list[ir.Expr]) -> bool:
+    binder = Binder(given.model, {**given.sizes, name: value})
+    try:
+        return all(binder.closed(expr) for expr in assumptions)
+    except (BindError, TypeMismatch, Infinite):
+        return False
+
+
+def _nearest_first(level: int, counts: list[int]) -> Iterator[Ranks]:
+    """All combinations of ranks below `counts`, by their distance from (level, level, …)."""
+    start = tuple(min(level, count - 1) for count in counts)
+    seen = {start}
+    queue = deque([start])
+    while queue:
+        ranks = queue.popleft()
+        yield ranks
+        for position, count in enumerate(counts):
+            for rank in (ranks[position] + 1, ranks[position] - 1):
+                neighbour = (*ranks[:position], rank, *ranks[position + 1 :])
+                if 0 <= rank < count and neighbour not in seen:
+                    seen.add(neighbour)
+                    queue.append(neighbour)

@@ -1,0 +1,53 @@
+"""The answer of the commands that make a text: `export`, `extract`, `fmt`, `new`, `show`, `docs` and `guide`."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from spectrace.base.command_result import CommandResult, StyledLine
+from spectrace.report.output import print_json, print_lines, write_output
+
+
+@dataclass
+class TextDocument(CommandResult):
+    """A text that a command makes.
+
+    details: what `--json` prints beside the verdict.  message: the lines that the command prints instead of the text, usually
+    because the text went into a file."""
+
+    text: str = field(repr=False)
+    details: dict[str, Any] = field(repr=False)
+    message: Sequence[str] | None = field(default=None, repr=False)
+    verdict: str = "done"
+
+    def lines(self) -> list[str]:
+        if self.message is not None:
+            return list(self.message)
+        return self.text.removesuffix("\n").split("\n") if self.text else []
+
+    def data(self) -> dict[str, Any]:
+        return {"verdict": self.verdict, **self.details}
+
+
+def document_from_lines(lines: Sequence[str], details: dict[str, Any]) -> TextDocument:
+    """A text for people.  The lines keep their colours, and a terminal wraps them."""
+    return TextDocument("".join(f"{line}\n" for line in lines), details, lines)
+
+
+def file_of(output: str | Path | None) -> Path | None:
+    """The file that `output` names.  `-` names none: the text stays in the answer, and the command prints it."""
+    return None if output is None or str(output) == "-" else Path(output)
+
+
+def print_document(document: TextDocument, json: bool) -> int:
+    """Prints a document, and returns the exit code.  Its text is printed with the bytes that a file would have."""
+    if json:
+        print_json(document.data())
+    elif document.message is None:
+        write_output(None, document.text)
+    else:
+        print_lines([line.styled if isinstance(line, StyledLine) else line for line in document.message])
+    return int(document.exit)

@@ -1,0 +1,173 @@
+"""Values for users of the library, which can be read and compared by the names that are printed.
+
+Engines know an identity only as the pair of its sort and number.  A named identity is equal to that pair too, but it has the hash
+of its name, so a hash lookup of the pair misses it.  Therefore collections of named values fall back to a linear search, and
+engines get only `strip_names` traces.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from spectrace.core.typed.values import Bag, Id, Map, Rec, Sparse, Value
+from spectrace.engines.results import State, Step, Trace
+
+
+class NamedId(Id):
+    """An identity that is equal to its name, also as a key or an element."""
+
+    given = ""  # the name that the instance gives it
+
+    @property
+    def name(self) -> str:
+        return self.given or Id.__repr__(self)
+
+    def __repr__(self) -> str:
+        return self.name
+
+    def __hash__(self) -> int:
+        return hash(self.name)
+
+    def __eq__(self, other: object) -> bool:
+        return self.name == other if isinstance(other, str) else super().__eq__(other)
+
+    def __ne__(self, other: object) -> bool:
+        return not self == other
+
+
+class NamedRec(Rec):
+    """A record or message whose fields can be read by name: `m.term` or `m["term"]`.  They are in its `__dict__`."""
+
+    def __repr__(self) -> str:
+        fields = [f"{field}={value!r}" for field, value in vars(self).items()] or map(repr, self.values)
+        return f"{self.name}({', '.join(fields)})"
+
+    def __getitem__(self, key: Any) -> Any:
+        return vars(self)[key] if isinstance(key, str) else super().__getitem__(key)
+
+
+class NamedSet(frozenset[Value]):
+    """A set of named values."""
+
+    __slots__ = ()
+
+    def __contains__(self, x: object) -> bool:
+        return super().__contains__(x) or any(_is_called(known, x) for known in self)
+
+    def __hash__(self) -> int:
+        return super().__hash__()
+
+    def __eq__(self, other: object) -> bool:
+        return super().__eq__(other) is True or bool(TraceCopier().value(self) == other)
+
+    def __ne__(self, other: object) -> bool:
+        return not self == other
+
+    def __repr__(self) -> str:
+        return repr(frozenset(self))
+
+
+class NamedMap(Map):
+    """A map with named keys or values."""
+
+    __slots__ = ()
+
+    def __missing__(self, key: object) -> Value:
+        for known, value in self.items():
+            if _is_called(known, key):
+                return value
+        raise KeyError(key)
+
+    def __contains__(self, key: object) -> bool:
+        return super().__contains__(key) or any(_is_called(known, key) for known in self)
+
+    def __hash__(self) -> int:  # type: ignore[override]
+        return super().__hash__()
+
+    def __eq__(self, other: object) -> bool:
+        return super().__eq__(other) or Map.__eq__(TraceCopier().value(self), other)
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return NamedMap, (dict(self),)
+
+
+class NamedBag(Bag):
+    """A bag of named values."""
+
+    __slots__ = ()
+
+    def __getitem__(self, x: Value) -> int:
+        return super().__getitem__(x) or next((self[known] for known in self if _is_called(known, x)), 0)
+
+    def __contains__(self, x: object) -> bool:
+        return self[x] > 0
+
+    def __hash__(self) -> int:
+        return super().__hash__()
+
+    def __eq__(self, other: object) -> bool:
+        """It is also equal to a dict of the counts."""
+        bag = Bag(other) if isinstance(other, dict) and all(isinstance(n, int) for n in other.values()) else other
+        return super().__eq__(bag) or Bag.__eq__(TraceCopier().value(self), bag)
+
+
+def _is_called(value: Value, name: object) -> bool:
+    """Does `name` denote this value?  An identity with a name of its own also keeps the numbered one: `alice` is `Client1`."""
+    if isinstance(value, Id) and isinstance(name, str):
+        return name in (repr(value), Id.__repr__(value))
+    if type(value) is tuple and isinstance(name, tuple) and len(value) == len(name):
+        return all(map(_is_called, value, name))
+    return bool(value == name)
+
+
+class TraceCopier:
+    """Copies values and traces, without names.  Values that several states share are copied once."""
+
+    set_type: type[frozenset[Value]] = frozenset
+    map_type, bag_type = Map, Bag
+
+    def __init__(self, kept: frozenset[str] = frozenset()) -> None:
+        """kept: the variables that need no copy."""
+        self.kept = kept
+        self.copies: dict[int, tuple[Value, Value]] = {}  # by id(); holding the original keeps its id from being reused
+
+    def value(self, v: Value) -> Value:
+        if isinstance(v, bool | int | str | None):
+            return v
+        if id(v) not in self.copies:
+            self.copies[id(v)] = v, self.copied(v)
+        return self.copies[id(v)][1]
+
+    def copied(self, v: Value) -> Value:
+        match v:
+            case Id():
+                return Id(v.sort, v.index)
+            case Rec():
+                return Rec(v.name, tuple(map(self.value, v.values)))
+            case Sparse():
+                return Sparse(self.value(v.rest), {k: self.value(x) for k, x in v.items()})
+            case Map():
+                return self.map_type({self.value(k): self.value(x) for k, x in v.items()})
+            case Bag():
+                return self.bag_type({self.value(x): v[x] for x in v})
+            case tuple():
+                return tuple(map(self.value, v))
+            case frozenset():
+                return self.set_type(map(self.value, v))
+        return v
+
+    def state(self, s: State) -> State:
+        return {n: v if n in self.kept else self.value(v) for n, v in s.items()}
+
+    def step(self, s: Step) -> Step:
+        choices, sent = tuple((n, self.value(v)) for n, v in s.binders), tuple(map(self.value, s.sent))
+        return replace(s, choices=choices, received=self.value(s.received), sent=sent, state=self.state(s.state))
+
+    def copy(self, t: Trace) -> Trace:
+        return replace(t, initial=self.state(t.initial), steps=tuple(map(self.step, t.steps)))
+
+
+def strip_names(t: Trace) -> Trace:
+    """A trace with the values of the engines.  Only a trace with named values has a drawer."""
+    return replace(TraceCopier(getattr(t.drawer, "plain", frozenset())).copy(t), drawer=None) if t.drawer else t

@@ -1,0 +1,32 @@
+"""Behaviours as data: plain JSON for `--json`, ITF (the Informal Trace Format of Apalache and Quint) in both directions, and
+traces of TLC.
+
+Plain JSON is easy to read: identities by name, sets sorted, maps by their keys.  ITF loses nothing:
+`decode(t, encode(t, v)) == v` for each value v of a type t.  In ITF an identity is a string; options and messages are variants,
+`{"tag": …, "value": …}`.
+"""
+
+from spectrace.report.trace.frames import Frame, itf_text, read_frames
+from spectrace.report.trace.plain import JsonEncoder
+from spectrace.report.trace.reading import begins_log, is_trace, read_itf
+from spectrace.report.trace.states import loop_of, names_in, states_from_itf
+from spectrace.report.trace.values import ITF_NONE, ItfCodec, decode_integer
+from spectrace.report.trace.writing import itf_document, to_itf
+
+__all__ = [
+    "ITF_NONE",
+    "Frame",
+    "ItfCodec",
+    "JsonEncoder",
+    "begins_log",
+    "decode_integer",
+    "is_trace",
+    "itf_document",
+    "itf_text",
+    "loop_of",
+    "names_in",
+    "read_frames",
+    "read_itf",
+    "states_from_itf",
+    "to_itf",
+]

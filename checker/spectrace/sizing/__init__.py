@@ -1,0 +1,1 @@
+"""Finds values for the sizes that a spec leaves out (core/typed/capacities.py), by searching with more and more room."""

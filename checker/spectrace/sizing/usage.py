@@ -1,0 +1,116 @@
+"""Measures how large the values of open sizes (core/typed/capacities.py) have become in the explored states.
+
+Reads the packed rows of a search (core/lower/layout.py) with vectorized operations on columns.  It descends into a part of a value only
+for the rows in which that part is present.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.lower.layout import WORD, Slot, is_number, layout
+from spectrace.core.lower.packing import StateLayout, unrank
+from spectrace.core.typed import types
+from spectrace.core.typed.capacities import Capacity, capacities_in, record_needs
+
+Rows = NDArray[np.uint64]
+MAX_ROWS = 1 << 22  # with more rows, only the last ones and a sample of the others are read
+CHUNK = 1 << 16
+
+
+def measure_sizes(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
+    """The largest value for each room (the smallest for a lower bound), by name."""
+    collector = SizeCollector()
+    for rows in blocks:
+        share = MAX_ROWS // 2 // len(blocks)
+        step = max(1, (len(rows) - share) // share)
+        for sample in (rows[:-share:step], rows[-share:]):
+            for first in range(0, len(sample), CHUNK):
+                for name, t in where.types.items():
+                    at = where.slots[name]
+                    own = sample[first : first + CHUNK, at.word : at.word + max(1, layout(t).words)]
+                    # Column-major, as each column is read many times.
+                    collector.at(np.asfortranarray(own) if _is_open(t) else own, t, Slot(0, at.shift))
+    return dict.fromkeys(collector.empty - collector.filled, 0) | collector.found
+
+
+class SizeCollector:
+    """Collects sizes.  found: by name of the room, the largest value seen (the smallest for a lower bound)."""
+
+    def __init__(self) -> None:
+        self.found: dict[str, int] = {}
+        # Rooms of bitmask sets that were seen empty, and not empty.  A set that is always empty is better stored as a list.
+        self.empty, self.filled = set[str](), set[str]()
+
+    def at(self, rows: Rows, t: types.Type, slot: Slot) -> None:
+        """Records the sizes in the value of type t that each row holds at `slot`."""
+        if not len(rows) or not _is_open(t):
+            return
+        how = layout(t)
+
+        def inner(part: Slot) -> Slot:
+            return Slot(slot.word + part.word, slot.shift + part.shift)
+
+        match t:
+            case types.Int(int(lo), hi) if how.bits <= WORD:
+                self._note((lo, hi), _bits(rows, slot, how.bits), lo)
+            case types.Option(types.Int(int(lo), hi)) if is_number(t):
+                number = _bits(rows, slot, how.bits)
+                self._note((lo, hi), number[number > 0], lo - 1)
+            case types.Option(e):
+                self._at_selected(rows, _bits(rows, inner(how.parts[0]), 1) > 0, e, inner(how.parts[1]))
+            case types.Record() | types.Tuple():
+                for part, e in zip(how.parts, types.children(t), strict=True):
+                    self.at(rows, e, inner(part))
+            case types.Union(vs):
+                tag = _bits(rows, inner(how.parts[0]), (len(vs) - 1).bit_length())
+                for i, v in enumerate(vs):
+                    self._at_selected(rows, tag == i, v, inner(how.parts[1]))
+            case types.MapOf(k, e) if how.array:
+                for i in range(types.card(k)):
+                    self.at(rows, e, inner(how.array.at(i)))
+            case types.Set() if how.kind == "mask":
+                self._mask(rows, t, slot)
+            case types.Set(e, int(cap)) | types.Seq(e, int(cap)) | types.BagOf(e, int(cap)) if how.array:
+                length = _bits(rows, inner(how.parts[0]), cap.bit_length())
+                self._note((cap,), length, 0)
+                for i in range(int(length.max()) if _is_open(e) else 0):
+                    self._at_selected(rows, length > i, e, inner(how.array.at(i)))
+
+    def _at_selected(self, rows: Rows, chosen: NDArray[np.bool_], t: types.Type, slot: Slot) -> None:
+        """`at` for the chosen rows.  Only the words of the value are copied."""
+        if _is_open(t):
+            own = rows[:, slot.word : slot.word + max(1, layout(t).words)]
+            self.at(own if chosen.all() else own.T.compress(chosen, axis=1).T, t, Slot(0, slot.shift))
+
+    def _note(self, ends: Iterable[types.Bound], values: Rows, least: int) -> None:
+        for end in ends:
+            if isinstance(end, Capacity) and len(values):
+                end.note(self.found, int(values.min()) + least)
+                end.note(self.found, int(values.max()) + least)
+
+    def _mask(self, rows: Rows, t: types.Set, slot: Slot) -> None:
+        """`at` for a set that is stored with one bit for each possible element."""
+        bits, empty = types.card(t.elem), True
+        for word in range(layout(t).words):
+            there = int(np.bitwise_or.reduce(_bits(rows, Slot(slot.word + word, slot.shift), min(WORD, bits - word * WORD))))
+            for i in (i for i in range(WORD) if there >> i & 1):
+                record_needs(unrank(t.elem, word * WORD + i), t.elem, self.found)
+            empty = empty and not there
+        if isinstance(t.cap, Capacity):
+            (self.empty if empty else self.filled).add(t.cap.name)
+
+
+def _is_open(t: types.Type) -> bool:
+    return any(True for _ in capacities_in(t))
+
+
+def _bits(rows: Rows, at: Slot, bits: int) -> Rows:
+    column: Rows = rows[:, at.word] >> np.uint64(at.shift)
+    return column & np.uint64((1 << bits) - 1)
+
+
+__all__ = ["MAX_ROWS", "measure_sizes"]

@@ -1,0 +1,1 @@
+"""Tools around the checker: editors, the explorer, sweeps, exports and the pytest plugin."""

@@ -1,0 +1,21 @@
+"""`spectrace list`: the shipped protocols."""
+
+from __future__ import annotations
+
+import re
+
+from spectrace.base import arguments, spec_files
+
+DESCRIPTION = re.compile(r'\s*protocol +\w+\s+"([^"]*)"')  # a regex, since parsing all specs takes seconds
+
+
+@arguments.validate_arguments
+def shipped() -> dict[str, str]:
+    """The shipped protocols, each with its description.
+
+        for name, description in spectrace.shipped().items():
+            print(name, "-", description)
+
+    Every function that takes a spec takes these names, too."""
+    found = {name: DESCRIPTION.match(path.read_text(encoding="utf-8")) for name, path in spec_files.shipped_specs().items()}
+    return {name: " ".join(text[1].split()) if text else "" for name, text in found.items()}

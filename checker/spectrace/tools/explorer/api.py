@@ -1,0 +1,66 @@
+"""`spectrace explore`: run a spec step by step, in a browser or in the terminal."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from spectrace.base import arguments
+from spectrace.base.errors import UsageError
+from spectrace.base.spec_files import load_bytes
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.model import Model
+from spectrace.engines.results import Limits, Trace
+from spectrace.language.settings import Size
+from spectrace.loading.api import bind_within
+from spectrace.loading.instances import locating_errors as binding_errors
+from spectrace.report.named_values import strip_names
+from spectrace.report.trace import read_itf
+from spectrace.tools.explorer.session import Explorer
+
+if TYPE_CHECKING:
+    from spectrace.conformance.events.binding import Binding
+
+
+@arguments.validate_arguments
+def explorer(
+    spec: str | Path | Model | Instance,
+    instance: str | None = None,
+    sizes: Mapping[str, Size] | None = None,
+    *,
+    start: Trace | str | Path | None = None,
+    step: int | None = None,
+    binding: str | Path | Binding | None = None,
+    faults: str | Sequence[str] = "",
+) -> Explorer:
+    """A behaviour of an instance whose steps you choose.
+
+        run = spectrace.explorer("two_phase_commit")
+        run.take("RM1: Prepare")
+        assert "TM receives Prepared(RM1)" in run.next
+        run.reach("tm == done_commit")
+
+    start: a counterexample, or an ITF file, whose steps are taken; or a log, whose lines `binding` explains.  step: go on after
+    this many steps, or after the line of this number (default: the last).  Raises what `bind` does, and Mistake."""
+    if step is not None and (start is None or step < 0):
+        raise UsageError(f"step={step!r}: it is the number of a step or line of `start`")
+    bound, _ = bind_within(spec, instance, sizes, Limits(), faults)
+    if start is None:
+        return Explorer(bound)
+    if isinstance(start, Trace):
+        run, start = Explorer(bound), strip_names(start)
+        run._begin(start.initial)
+        for s in start.steps[:step]:
+            run._follow(s.state, None)
+        return run
+    from spectrace.conformance.logs.lines import Log
+    from spectrace.conformance.validation.itf import is_itf
+
+    if binding is None and is_itf(Log(str(start))):
+        data = read_itf(load_bytes(Path(start)), str(start))
+        return Explorer(bound).replay({**data, "states": data["states"][: None if step is None else step + 1]})
+    from spectrace.tools.explorer.logs import explore_from_log
+
+    with binding_errors(bound.model, given=True):
+        return explore_from_log(bound.model, str(start), step, binding, instance)

@@ -1,0 +1,25 @@
+"""`spectrace guide`: the language on one page, for people and programs that write specs."""
+
+from __future__ import annotations
+
+import builtins
+
+from spectrace.base import arguments, spec_files
+from spectrace.report.document import TextDocument
+
+
+@arguments.validate_arguments
+def guide() -> TextDocument:
+    """The language on one page, with an example.
+
+        print(spectrace.guide())
+
+    Its `text` is Markdown."""
+    from spectrace.core.typed.operators import TABLE
+
+    calls = [row for row in TABLE.values() if "(" in row.call]
+    known = ", ".join(f"`{row.call}`" for row in calls if hasattr(builtins, row.called))
+    others = "\n".join(f"| `{row.call}` | {row.doc.partition('; ')[0]} |" for row in calls if not hasattr(builtins, row.called))
+    text = (spec_files.PACKAGE / "language" / "guide.md").read_text(encoding="utf-8")
+    text = text.replace("AS IN PYTHON", known).replace("OPERATORS", others)
+    return TextDocument(text, {"text": text})

@@ -1,0 +1,94 @@
+"""Hover text for the word at a position: a declaration with its type and comment, an operator, or a keyword."""
+
+from __future__ import annotations
+
+import re
+from textwrap import dedent
+
+from spectrace.base.source import Span
+from spectrace.core.typed.operators import TABLE, OperatorRow
+from spectrace.core.typed.types import Type
+from spectrace.language import syntax as s
+from spectrace.language.infer import COMPARE, overloaded
+from spectrace.language.wording import describe
+from spectrace.tools.lsp.document import Document, nodes
+from spectrace.tools.lsp.positions import Place
+from spectrace.tools.lsp.specs import Specs
+from spectrace.tools.lsp.words import word
+
+MAX_LINES = 8  # most lines of a declaration that are shown
+SYMBOLS = re.compile(r":=|[+\-]=|[<>=!]=|//|[+\-*%|&<>]|\w+")
+
+
+def hover(specs: Specs, document: Document, place: Place) -> tuple[str, Span] | None:
+    """The hover text as Markdown, and the span that it describes."""
+    if document.reading is None:
+        return None
+    name = document.name_at(place)
+    if name is not None:
+        return _name(specs, document, name), name
+    line, column = document.places.parsed(place)
+    text = document.source.line(line)
+    found = next((m for m in SYMBOLS.finditer(text) if m.start() < column <= m.end() + 1), None)
+    if found is None or "#" in re.sub(r'"[^"]*"', "", text[: found.start()]):
+        return None
+    at = Span(line, found.start() + 1, line, found.end() + 1)
+    row = _operator(document, at, found[0])
+    said = row.reference if row else word(found[0])
+    return (said, at) if said else None
+
+
+def _name(specs: Specs, document: Document, name: Span) -> str:
+    assert document.reading is not None
+    text = document.source.snippet(name)
+    there, declared = specs.origin(document, name) or (document, name)
+    uses = document.reading.names.uses
+    bound = there.reading.names.uses.bound.get(declared) if there.reading else None
+    t = uses.types.get(name) or (bound.type if bound else None)
+    if t is None:
+        t = declared_type(there, declared)
+    parts = []
+    if bound:
+        parts += [f"```spectrace\n{text}: {describe(bound.type)}\n```", f"{bound.what} of line {declared.line}"]
+    else:
+        block = there.block(declared.line)
+        lines = [*block[:MAX_LINES], *(["    …"] if len(block) > MAX_LINES else [])]
+        shown = dedent("\n".join(lines)).rstrip()
+        parts += [f"```spectrace\n{shown}\n```"]
+        parts += [f"`{text}`: `{describe(t)}`"] if t is not None and describe(t) != text else []
+        parts += [f"declared in {there.path}"] if there is not document else []
+        parts += [there.comment(declared.line)]
+    return "\n\n".join(filter(None, parts))
+
+
+def declared_type(document: Document, declared: Span) -> Type | None:
+    """The type of a variable, parameter, definition or field."""
+    assert document.reading is not None
+    names = document.reading.names
+    for v in names.all_vars():
+        if v.decl.name.span == declared:
+            return v.cell
+    for d in names.all_defs():
+        if d.decl.name.span == declared:
+            return d.type
+    return next((t for n, t in names.params.items() if names.symbols[n].span == declared), None)
+
+
+def _operator(document: Document, at: Span, text: str) -> OperatorRow | None:
+    """The binary operator at a span, if there is one.  Overloads are resolved by the types of the operands."""
+    assert document.reading is not None
+    types = document.reading.names.uses.types
+    for node in nodes(document.reading.tree):
+        if isinstance(node, s.Binary) and _covers(node.at, at):
+            if node.op in COMPARE:
+                return TABLE[COMPARE[node.op]]
+            if node.op in ("in", "not in"):
+                return TABLE["member"]
+            left, right = types.get(node.left.place), types.get(node.right.place)
+            if left is not None and right is not None and node.op not in ("and", "or", "implies"):
+                return TABLE[overloaded(node.op, left, right)]
+    return None
+
+
+def _covers(outer: Span, inner: Span) -> bool:
+    return outer.line == inner.line and outer.column <= inner.column and inner.end_column <= outer.end_column

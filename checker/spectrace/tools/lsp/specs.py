@@ -1,0 +1,183 @@
+"""The specs that are open in an editor, and related ones on disk.  An open buffer takes precedence over its file."""
+
+from __future__ import annotations
+
+import os
+import re
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+from spectrace.base import spec_files
+from spectrace.base.errors import SpecErrors, UsageError
+from spectrace.base.source import Source, Span
+from spectrace.core.typed.model import Model
+from spectrace.language import syntax as s
+from spectrace.language.load import read_text
+from spectrace.language.uses import ExternalDecl
+from spectrace.tools.lsp.document import Document
+
+REFINES = re.compile(r'^ *(?:refines|import)\s+(?:"([^"\n]+)"|(\w+))', re.M)
+MAX_SEARCHED = 3000  # limit on folders searched for specs, and on references followed across files
+LISTING_SECONDS = 5.0  # seconds for which a folder listing is cached
+
+
+class Specs:
+    """The specs of one editor."""
+
+    def __init__(self, encoding: str = "utf-16") -> None:
+        self.encoding = encoding
+        self.texts: dict[str, str] = {}  # of open files, by path
+        self.folders: list[Path] = []
+        self.documents: dict[str, Document] = {}
+        self.models: dict[tuple[str, str], Model] = {}  # of abstract specs, by path and text
+        # By folders: the time of the search, and the specs found.
+        self.nearby: dict[tuple[str, ...], tuple[float, list[str]]] = {}
+
+    # ── texts ──
+
+    def change(self, path: str, text: str) -> None:
+        """Records the new text of an open file."""
+        self.texts[path] = text
+        self._forget(path)
+
+    def close(self, path: str) -> None:
+        self.texts.pop(path, None)
+        self._forget(path)
+
+    def _forget(self, path: str) -> None:
+        """Drops the cached documents of a file and of the specs that refine or import it."""
+        for name, document in list(self.documents.items()):
+            if name == path or any(str(p) == path for p in self.abstract(document)):
+                del self.documents[name]
+        self.models = {key: model for key, model in self.models.items() if not model.refinements}
+
+    def text(self, path: str) -> str:
+        """The text of a file.  Raises UsageError."""
+        return self.texts[path] if path in self.texts else spec_files.read(path).text
+
+    def document(self, path: str) -> Document:
+        """The analysed document of a file, cached.  Raises UsageError."""
+        text = self.text(path)
+        known = self.documents.get(path)
+        if known is None or known.text != text:
+            known = self.documents[path] = Document(path, text, self.encoding, self.load, self.module)
+        return known
+
+    def load(self, path: Path, above: tuple[Path, ...]) -> Model:
+        """The model of an abstract spec.  above: the chain of specs that refine it.  Raises UsageError or SpecErrors."""
+        name = str(path.resolve())
+        text = self.text(name)
+        if (name, text) not in self.models:
+            found = read_text(Source(name, text), above, self.load, module=self.module)
+            if found.errors:
+                raise SpecErrors(found.errors)
+            self.models[name, text] = found.model
+        return self.models[name, text]
+
+    def module(self, path: Path) -> Source:
+        """The text of an imported module.  Raises UsageError."""
+        return Source(str(path), self.text(str(path.resolve())))
+
+    # ── refinements ──
+
+    def abstract(self, document: Document) -> dict[Path, str]:
+        """The files that a document refines or imports, each with its name as written."""
+        return dict(self._dependencies(document.path, document.text))
+
+    def _dependencies(self, path: str, text: str) -> Iterator[tuple[Path, str]]:
+        for found in REFINES.finditer(text):
+            written = found[1] or found[2]
+            if file := spec_files.find_abstract_spec(path, written):
+                yield file.resolve(), written
+
+    def refining(self, path: str) -> list[Document]:
+        """The specs that refine or import this one, among the open files and below its folder and the workspace folders."""
+        wanted, found = Path(path).resolve(), list[Document]()
+        for name in self._nearby(path):
+            try:
+                text = self.text(name)
+            except UsageError:
+                continue
+            if ("refines" in text or "import" in text) and any(file == wanted for file, _ in self._dependencies(name, text)):
+                found.append(self.document(name))
+        return found
+
+    def _nearby(self, path: str) -> list[str]:
+        """The open files, and the specs below the folder of `path` and the workspace folders."""
+        folders = (str(Path(path).parent), *map(str, self.folders))
+        if folders not in self.nearby or time.monotonic() - self.nearby[folders][0] > LISTING_SECONDS:
+            self.nearby[folders] = time.monotonic(), [str(file) for folder in folders for file in specs_below(folder)]
+        return list(dict.fromkeys([*self.texts, *self.nearby[folders][1]]))
+
+    # ── names across files ──
+
+    def origin(self, document: Document, name: Span) -> tuple[Document, Span] | None:
+        """The declaration that a name stands for, perhaps in a spec that the document refines or imports."""
+        found = document.declaration_of(name)
+        for _ in range(MAX_SEARCHED):
+            if isinstance(found, Span):
+                return document, found
+            file = spec_files.find_abstract_spec(document.path, found.spec)
+            if file is None:
+                return None
+            document = self.document(str(file.resolve()))
+            place = document.global_place(found.name)
+            if place is None:
+                return (document, Span(1, 1, 1, 1)) if not found.name else None
+            found = document.declaration_of(place)
+        return None
+
+    def references(self, document: Document, declared: Span) -> dict[str, list[Span]]:
+        """All references to a declaration of the document, by file."""
+        found = {document.path: document.uses(declared)}
+        for other in self.refining(document.path):
+            if other.path != document.path and (there := self._references_in(other, document, declared)):
+                found[other.path] = there
+        return found
+
+    def _references_in(self, other: Document, document: Document, declared: Span) -> list[Span]:
+        """The references to the declaration in `other`, which refines or imports the document."""
+        imported_as = self.abstract(other).get(Path(document.path).resolve())
+        return sorted(
+            (
+                span
+                for row in other.names.values()
+                for span in row
+                if isinstance(to := other.declaration_of(span), ExternalDecl)
+                and to.spec == imported_as
+                and document.global_place(to.name) == declared
+            ),
+            key=lambda span: (span.line, span.column),
+        )
+
+
+def specs_below(folder: str) -> Iterator[Path]:
+    """The specs below a folder, breadth first.  Skips hidden folders and those in library.SKIPPED_FOLDERS."""
+    todo = [Path(folder)]
+    for seen, here in enumerate(todo):
+        if seen >= MAX_SEARCHED:
+            return
+        try:
+            inside = sorted(os.scandir(here), key=lambda entry: entry.name)
+        except OSError:  # no permission, for example
+            continue
+        for entry in inside:
+            if entry.name.startswith(".") or entry.name in spec_files.SKIPPED_FOLDERS:
+                continue
+            if entry.is_dir(follow_symlinks=False):
+                todo.append(here / entry.name)
+            elif spec_files.is_named_spec(Path(entry.name)):
+                yield here / entry.name
+
+
+def implicit_mappings(document: Document) -> Iterator[tuple[s.RefinesDecl, str]]:
+    """The names that `refines` maps implicitly, because both specs declare them."""
+    refinements = {r.name: r for r in document.reading.model.refinements} if document.reading else {}
+    for d in document.decls:
+        if isinstance(d, s.RefinesDecl) and (found := refinements.get(d.name.name)):
+            lines = {x.name.name for x in d.items}
+            variables = (n for n, v in found.spec.vars.items() if not v.ghost)
+            for name in (*found.spec.sorts, *found.spec.params, *variables):
+                if name not in lines and document.global_place(name):
+                    yield d, name

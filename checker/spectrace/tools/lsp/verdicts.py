@@ -1,0 +1,130 @@
+"""The verdicts of instances, found in the background."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import json
+import os
+import sys
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.tools.lsp.specs import Specs
+
+WORKER = """
+import os, sys
+sys.path[:] = sys.argv[1].split(os.pathsep)
+from spectrace.tools.lsp.worker import main
+main()
+"""
+Key = tuple[str, str]  # the path of a spec, and an instance
+
+
+@dataclass(frozen=True)
+class InstanceVerdict:
+    """A check's result, with the texts of the spec and its abstract specs that it was computed from."""
+
+    texts: tuple[str, ...]
+    found: dict[str, Any]
+
+    def title(self, current: bool) -> str:
+        """The verdict in a few words: `holds, 1,234 states, 0.2 s`.  current: the texts are unchanged since the check."""
+        found = self.found
+        sizes = [f"{found[what]:,} {what}" for what in ("states", "orbits") if found.get(what)]
+        parts = [found["found"] or "no verdict", *sizes[:1], f"{found.get('seconds', 0):.1f} s"]
+        if found["status"] == "FAIL" and found.get("expected") not in ("", None, found["found"]):
+            parts.insert(1, f"expected {found['expected']}")
+        elif found["status"] != "ok" and found.get("problems"):
+            parts.insert(1, found["problems"][0].splitlines()[0])
+        text = ", ".join(parts)
+        return text if current else f"before the last changes: {text}"
+
+
+class Verdicts:
+    """Checks instances of open specs, one at a time.  seconds: the time limit of a check.  changed: called when there is
+    something new to show."""
+
+    def __init__(self, specs: Specs, seconds: float, changed: Callable[[], None]) -> None:
+        self.specs, self.seconds, self.changed = specs, seconds, changed
+        self.known: dict[Key, InstanceVerdict] = {}
+        self.running: dict[Key, asyncio.Task[None]] = {}
+        self.one_at_a_time = asyncio.Semaphore(1)
+
+    def texts(self, path: str) -> tuple[str, ...]:
+        """The texts that a verdict depends on: the spec, and transitively what it refines or imports."""
+        found, todo = dict[str, str](), [path]
+        while todo:
+            name = todo.pop()
+            with contextlib.suppress(UsageError):
+                if name not in found:
+                    found[name] = self.specs.text(name)
+                    todo += map(str, self.specs.abstract(self.specs.document(name)))
+        return tuple(found.values())
+
+    def title(self, key: Key) -> tuple[str, bool] | None:
+        """The title of an instance's last verdict, and whether that is up to date."""
+        verdict = self.known.get(key)
+        if verdict is None:
+            return None
+        current = verdict.texts == self.texts(key[0])
+        return verdict.title(current), current
+
+    def check(self, path: str, instance: str) -> None:
+        """Starts a check, unless it runs already."""
+        key = (path, instance)
+        if key not in self.running:
+            self.running[key] = asyncio.create_task(self._check(key))
+            self.changed()
+
+    def recheck(self, path: str) -> None:
+        """Reruns the checks of a spec whose verdicts are out of date."""
+        for key, verdict in self.known.items():
+            if key[0] == path and verdict.texts != self.texts(path):
+                self.check(*key)
+
+    def stop(self, path: str | None = None, instance: str | None = None) -> None:
+        """Ends the checks of an instance, of a spec, or all."""
+        for key, task in list(self.running.items()):
+            if path in (None, key[0]) and instance in (None, key[1]):
+                task.cancel()
+                del self.running[key]
+                self.changed()
+
+    async def _check(self, key: Key) -> None:
+        texts = self.texts(key[0])
+        try:
+            async with self.one_at_a_time:
+                found = await self.ask(key)
+            self.known[key] = InstanceVerdict(texts, found)
+        finally:
+            if self.running.get(key) is asyncio.current_task():
+                del self.running[key]
+        self.changed()
+
+    async def ask(self, key: Key, page: bool = False) -> dict[str, Any]:
+        """Checks an instance in a worker process, and returns its answer.  page: ask for the counterexample as HTML."""
+        texts = {path: self.specs.text(path) for path in {key[0], *self.specs.texts}}
+        request = {"path": key[0], "texts": texts, "instance": key[1], "seconds": self.seconds, "page": page}
+        process = await asyncio.create_subprocess_exec(
+            sys.executable,
+            "-P",
+            "-c",
+            WORKER,
+            os.pathsep.join(sys.path),
+            stdin=asyncio.subprocess.PIPE,
+            stdout=asyncio.subprocess.PIPE,
+            stderr=asyncio.subprocess.DEVNULL,
+        )
+        try:
+            answer, _ = await process.communicate(json.dumps(request).encode())
+        finally:
+            if process.returncode is None:
+                process.kill()
+        try:
+            found: dict[str, Any] = json.loads(answer)
+            return found
+        except ValueError:
+            return {"status": "unknown", "found": "the check ended without a verdict"}

@@ -1,0 +1,45 @@
+"""Checks one instance in a process of its own, which an edit or a time limit can end.
+
+It gets a JSON object on stdin, with the texts of all open files, and writes one on stdout."""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+from typing import Any
+
+from spectrace.base.thread_stack import with_deep_stack
+from spectrace.checking.api import check
+from spectrace.checking.testing import run_case
+from spectrace.engines.results import Limits
+from spectrace.tools.lsp.specs import Specs
+
+MAX_MEMORY = 2 << 30
+
+
+@with_deep_stack
+def main() -> None:
+    """Answers one request."""
+    answers, nothing = os.dup(1), os.open(os.devnull, os.O_WRONLY)
+    os.dup2(nothing, 1)  # keeps stray prints out of the answer
+    found = json.dumps(answer(json.load(sys.stdin))).encode()
+    while found:
+        found = found[os.write(answers, found) :]
+
+
+def answer(request: dict[str, Any]) -> dict[str, Any]:
+    """The verdict of an instance, or with `page` its counterexample as a page."""
+    specs, path = Specs(), request["path"]
+    specs.texts = request["texts"]
+    model = specs.document(path).model
+    if model is None or request["instance"] not in model.instances:
+        return {"status": "FAIL", "found": "the spec has errors"}
+    if request.get("page"):
+        result = check(model, request["instance"], time_limit=request["seconds"], max_memory=MAX_MEMORY)
+        return {"page": result.html()}
+    limits = Limits(None, None, MAX_MEMORY, request["seconds"])
+    return run_case(model, model.instances[request["instance"]], slow=True, limits=limits).data()
+
+
+__all__ = ["answer", "main"]

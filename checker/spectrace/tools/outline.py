@@ -1,0 +1,89 @@
+"""`spectrace show`: the declarations of a spec on one page, or the steps of a trace."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from spectrace.base import arguments, spec_files
+from spectrace.base.command_result import to_lines
+from spectrace.base.errors import UsageError
+from spectrace.core.typed.model import Model
+from spectrace.loading.api import model_of
+from spectrace.report import text as report
+from spectrace.report import trace
+from spectrace.report.document import TextDocument, document_from_lines, file_of
+from spectrace.report.outline import Outline
+
+if TYPE_CHECKING:
+    from spectrace.report.diagrams.diagram import Diagram
+
+
+@arguments.validate_arguments
+def show(
+    spec: str | Path | Model,
+    *,
+    form: str | None = None,
+    unused: bool = False,
+    output: str | Path | None = None,
+) -> TextDocument:
+    """The structure of a spec, or the steps of a trace (ITF, TLC).
+
+        print(spectrace.show("two_phase_commit"))
+        assert "hasty" in [i["name"] for i in spectrace.show("two_phase_commit").data()["instances"]]
+
+    form: draw the trace, or a record of `run`, as "html", "svg", "mermaid" or "plantuml"; the picture is `text`, and `output` the
+    file to write.  unused: what the spec declares and no instance needs.  Raises what `load` does."""
+    from spectrace.report.diagrams.diagram import diagram_from_itf
+
+    if unused and form:
+        raise UsageError("--unused is for specs, and --as for traces")
+    if unused:
+        return _unused(spec)
+    if output and not form:
+        raise UsageError("-o is for --as", "for example --as html")
+    path = spec_files.find(str(spec)) if isinstance(spec, str | Path) and str(spec) != "-" else None
+    if form and path is not None and (recorded := _recorded(path)):
+        return _picture(recorded, form, file_of(output))
+    named = path is None or spec_files.is_named_spec(path)
+    if path is not None and (path.suffix == ".json" or (not named and trace.is_trace(spec_files.load_bytes(path)))):
+        data = trace.read_itf(spec_files.load_bytes(path), str(path))
+        if form:
+            return _picture(diagram_from_itf(data, path.name), form, file_of(output))
+        frames = trace.read_frames(data)
+        states = [{"label": f.label, "sent": list(f.sent), "values": f.values} for f in frames]
+        return document_from_lines(to_lines(report.format_frames(frames)), {"file": str(path), "states": states})
+    if form:
+        raise UsageError(f"--as draws a trace, and {spec} is none", "`spectrace check SPEC --html FILE` draws what it finds")
+    outline = Outline(model_of(spec))
+    return document_from_lines(outline.lines(), outline.data())
+
+
+def _unused(spec: str | Path | Model) -> TextDocument:
+    from spectrace.checking.unused import unused
+
+    answer = unused(spec)
+    return document_from_lines(answer.lines(), answer.data())
+
+
+def _recorded(path: Path) -> Diagram | None:
+    """The run in a record of `spectrace run`; None if the file is something else."""
+    from spectrace.conformance.logs.lines import Log
+    from spectrace.conformance.records.record import is_record, read_in_order
+    from spectrace.report.diagrams.records import diagram_from_record
+
+    log = Log(str(path))
+    if not is_record(log):
+        return None
+    about, events = read_in_order([log])
+    return diagram_from_record((e.lines[0].data for e in events), title=f"{about.data['spec']}, {path.name}")
+
+
+def _picture(behaviour: Diagram, form: str, file: Path | None) -> TextDocument:
+    from spectrace.report.diagrams.formats import render_diagram
+
+    text = render_diagram(behaviour, form)
+    if file:
+        spec_files.write(file, text)
+    details = {"format": form, "written": [str(file)] if file else [], "picture": None if file else text}
+    return TextDocument(text, details, [] if file else None)

@@ -1,0 +1,191 @@
+"""The plugin for pytest: each instance of a spec is a test.
+
+A project switches it on by `addopts = "-p spectrace.tools.pytest_plugin"`.  There is no entry point: with one, pytest would load the
+plugin in every project of an environment, and rewrite the assertions of the whole package.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import pytest
+
+from spectrace.base.thread_stack import with_deep_stack
+
+if TYPE_CHECKING:
+    from spectrace.base.command_result import CommandResult
+    from spectrace.checking.testing import Case
+    from spectrace.core.typed.model import InstanceDecl, Model
+    from spectrace.engines.results import Limits, Result
+
+WHOLE = "(the spec)"  # name of the single test for a spec with errors
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    group = parser.getgroup("spectrace", "specs of spectrace")
+    group.addoption("--spectrace-slow", action="store_true", help="Also the instances that are marked slow.")
+    group.addoption("--spectrace-time-limit", metavar="TIME", help="Of each instance: 30s, 2m, 1h.")
+    group.addoption("--spectrace-max-memory", metavar="SIZE", help="Of each instance: 500M, 4G.")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.addinivalue_line("markers", "spectrace: an instance of a spec (each has this mark).")
+    _limits(config)
+
+
+def _limits(config: pytest.Config) -> Limits:
+    from spectrace.base.errors import UsageError
+    from spectrace.engines.results import Limits
+    from spectrace.language.settings import parse_duration, parse_memory
+
+    seconds, size = (config.getoption(f"spectrace_{name}") for name in ("time_limit", "max_memory"))
+    try:
+        return Limits(None, None, parse_memory(size) if size else None, parse_duration(seconds) if seconds else None)
+    except UsageError as why:
+        raise pytest.UsageError(f"{why.text}; {why.hint}") from None
+
+
+# ── specs as tests ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+
+def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> SpecFile | None:
+    from spectrace.base import spec_files
+
+    if spec_files.is_named_spec(file_path) and spec_files.is_spec(file_path):
+        return SpecFile.from_parent(parent, path=file_path)
+    return None
+
+
+class SpecFile(pytest.File):
+    """A spec."""
+
+    def collect(self) -> Iterator[pytest.Item]:
+        from spectrace.checking import testing
+
+        found = testing.load_for_test(str(self.path), _limits(self.config))
+        if isinstance(found, testing.Case):
+            yield BrokenSpec.from_parent(self, name=WHOLE, case=found)
+        else:
+            for declared in found.instances.values():
+                yield InstanceTest.from_parent(self, name=declared.name, model=found, declared=declared)
+
+
+class UnexpectedResult(Exception):
+    """An instance is not as the spec expects."""
+
+    def __init__(self, case: Case) -> None:
+        super().__init__(case.text)
+        self.case = case
+
+
+class SpecTest(pytest.Item):
+    """A test collected from a spec.  Its failure is shown as text, without a traceback."""
+
+    line: int | None = None
+
+    def __init__(self, **given: Any) -> None:
+        super().__init__(**given)
+        self.add_marker("spectrace")
+
+    def check(self, case: Case) -> None:
+        if case.interrupted:
+            raise KeyboardInterrupt
+        if case.status != "ok":
+            raise UnexpectedResult(case)
+
+    def repr_failure(self, excinfo: pytest.ExceptionInfo[BaseException], style: Any = None) -> Any:
+        if not isinstance(excinfo.value, UnexpectedResult):
+            return super().repr_failure(excinfo, style)
+        case = excinfo.value.case
+        place = f"{case.file}:{case.line}: " if case.file and case.line and not case.diagnostics else ""
+        return place + case.text
+
+    def reportinfo(self) -> tuple[Path, int | None, str]:
+        return self.path, None if self.line is None else self.line - 1, f"{self.path.stem} · {self.name}"
+
+
+class BrokenSpec(SpecTest):
+    """A spec that has errors, or no instances."""
+
+    def __init__(self, *, case: Case, **given: Any) -> None:
+        super().__init__(**given)
+        self.case, self.line = case, case.line
+
+    def runtest(self) -> None:
+        self.check(self.case)
+
+
+class InstanceTest(SpecTest):
+    """An instance of a spec, with what it expects."""
+
+    def __init__(self, *, model: Model, declared: InstanceDecl, **given: Any) -> None:
+        super().__init__(**given)
+        self.model, self.declared = model, declared
+        self.line = declared.span.line if declared.span else None
+        if declared.slow and not self.config.getoption("spectrace_slow"):
+            self.add_marker(pytest.mark.skip(reason="slow: --spectrace-slow runs it"))
+
+    @with_deep_stack
+    def runtest(self) -> None:
+        from spectrace.checking import testing
+
+        self.check(testing.run_case(self.model, self.declared, slow=True, limits=_limits(self.config)))
+
+
+# ── in tests of the project ──────────────────────────────────────────────────────────────────────────────────────────
+
+
+class Checker:
+    """Functions of the library that fail the test if the answer is not as it should be.
+
+    Files are looked for beside the test, then in the current folder."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+
+    def check(self, spec: str | Path, instance: str | None = None, sizes: dict[str, Any] | None = None, **options: Any) -> Result:
+        """`spectrace.check`.  The test fails unless the result is what the instance expects.  If `sizes` are given, or the
+        instance has no `expect`, the verdict must be `holds`."""
+        import spectrace
+        from spectrace.core.instantiate.sizes import find_declaration
+        from spectrace.core.typed.model import Expect
+        from spectrace.report.expectations import find_mismatches
+
+        __tracebackhide__ = True
+        model = spectrace.load(self._found(spec))
+        result = spectrace.check(model, instance, sizes, **options)
+        expect = (None if sizes else find_declaration(model, instance).expect) or Expect("holds")
+        if wrong := find_mismatches(expect, result):
+            pytest.fail("\n".join([*wrong, *result.lines()]))
+        return result
+
+    def validate(
+        self,
+        spec: str | Path,
+        traces: str | Path | Sequence[str | Path],
+        binding: str | Path | None = None,
+        instance: str | None = None,
+        **options: Any,
+    ) -> CommandResult:
+        """`spectrace.validate`.  The test fails unless the log is accepted."""
+        import spectrace
+
+        __tracebackhide__ = True
+        logs = [traces] if isinstance(traces, str | Path) else traces
+        rules = None if binding is None else self._found(binding)
+        answer = spectrace.validate(self._found(spec), [self._found(log) for log in logs], rules, instance, **options)
+        if answer.exit:
+            pytest.fail(str(answer))
+        return answer
+
+    def _found(self, file: str | Path) -> str | Path:
+        beside = self.folder / file
+        return beside if beside.is_file() else file
+
+
+@pytest.fixture
+def spectrace(request: pytest.FixtureRequest) -> Checker:
+    """Checks specs and logs: `spectrace.check("lock.spec")`, `spectrace.validate("lock.spec", log, "binding.toml")`."""
+    return Checker(request.path.parent)

@@ -1,0 +1,92 @@
+"""Mistakes in the file of a sweep: all of them, each with its line and key."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from dataclasses import dataclass, field
+
+from spectrace.base.errors import UsageError
+
+Path = tuple[str | int, ...]  # locates a value: its keys, and the index within an array of tables
+
+PART = r"""(?:[\w-]+|"[^"]*"|'[^']*')"""
+KEY = re.compile(rf"\s*({PART}(?:\s*\.\s*{PART})*)\s*=")
+TABLE = re.compile(rf"\s*(\[\[?)\s*({PART}(?:\s*\.\s*{PART})*)\s*\]\]?\s*(?:#.*)?$")
+MAX_SHOWN = 20
+
+
+@dataclass
+class ErrorCollector:
+    """Collects mistakes.  file: "" for a sweep given as a dict."""
+
+    file: str
+    text: str
+    found: list[tuple[int, str, str | None]] = field(default_factory=list)
+
+    def __post_init__(self) -> None:
+        self.lines = {(): 0} | _lines(self.text)
+
+    def note(self, path: Path, text: str, hint: str | None = None) -> None:
+        """A mistake in the value at a path."""
+        line = self._line(path)
+        where = f"{self.file}:{line}: " if line else f"{self.file}: " if self.file else ""
+        mistake = line, f"{where}{_shown(path)}{text}", hint
+        if mistake not in self.found:
+            self.found.append(mistake)
+
+    def check(self) -> None:
+        """Raises UsageError if there are any."""
+        if not self.found:
+            return
+        found = sorted(self.found, key=lambda m: m[0])
+        if len(found) == 1:
+            raise UsageError(found[0][1], found[0][2])
+        lines = [text + (f" ({hint})" if hint else "") for _, text, hint in found]
+        more = [f"and {len(lines) - MAX_SHOWN} more"] if len(lines) > MAX_SHOWN else []
+        raise UsageError("\n  ".join([f"{len(lines)} mistakes", *lines[:MAX_SHOWN], *more]))
+
+    def _line(self, path: Path) -> int:
+        """The line of a value, or of the nearest enclosing table whose line is known.  0 if unknown."""
+        known = next(path[:n] for n in range(len(path), -1, -1) if path[:n] in self.lines)
+        line = self.lines[known]
+        rest = path[len(known) :]
+        if not line or not rest or not isinstance(rest[0], str):
+            return line
+        inside = rf"(?<![\w-]){re.escape(rest[0])}(?![\w-])"  # a key of an inline table
+        following = enumerate(self.text.split("\n")[line - 1 :], line)
+        return next((n for n, text in following if re.search(inside, text)), line)
+
+
+def _lines(text: str) -> dict[Path, int]:
+    """The line number of each table and key, by its path."""
+    found: dict[Path, int] = {}
+    table: Path = ()
+    seen: Counter[str] = Counter()
+    for number, line in enumerate(text.split("\n"), 1):
+        if head := TABLE.match(line):
+            first, *rest = _parts(head[2])
+            seen[first] += head[1] == "[[" and not rest
+            table = (first, seen[first] - 1, *rest) if seen[first] else (first, *rest)
+            found.setdefault(table, number)
+        elif key := KEY.match(line):
+            parts = _parts(key[1])
+            for n in range(1, len(parts) + 1):
+                found.setdefault((*table, *parts[:n]), number)
+    return found
+
+
+def _parts(dotted: str) -> list[str]:
+    return [part.strip("\"'") for part in re.findall(PART, dotted)]
+
+
+def _shown(path: Path) -> str:
+    """A path as the prefix of a message, such as `run 2, sizes.RM: `."""
+    words, number = [str(p) for p in path if isinstance(p, str)], next((p for p in path if isinstance(p, int)), None)
+    if number is not None:
+        words = [f"{words[0]} {number + 1}", ".".join(words[1:])]
+        return ", ".join(filter(None, words)) + ": "
+    return ".".join(words) + ": " if words else ""
+
+
+__all__ = ["ErrorCollector", "Path"]

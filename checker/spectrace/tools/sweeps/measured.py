@@ -1,0 +1,249 @@
+"""The commands of the checker that a sweep can run: `check`, `prove` and `simulate`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from spectrace.base import cache
+from spectrace.base.arguments import MAX_THREADS, suggest_name
+from spectrace.base.errors import UsageError
+from spectrace.checking.api import explore
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.model import Model
+from spectrace.engines.results import Limits
+from spectrace.loading.api import bind_within
+from spectrace.loading.instances import with_faults
+from spectrace.report.trace import JsonEncoder
+from spectrace.tools.sweeps.costs import measure_costs, measure_walk_costs
+from spectrace.tools.sweeps.kind import (
+    Figure,
+    Row,
+    RunKind,
+    SweepRun,
+    SweepSetting,
+    choice_reader,
+    integer_reader,
+    read_bool,
+    read_name,
+    read_seconds,
+    read_text,
+    split_commas,
+)
+
+TRACE_LENGTH = Figure("length", "steps of the counterexample")
+DEADLOCK = SweepSetting("--no-deadlock", read_bool, False)
+FAULTS = SweepSetting("--faults", read_text, fits=lambda model, value: with_faults(model, None, value))
+
+
+def sizes_of(instance: Instance) -> Row:
+    """All sizes and parameters of an instance."""
+    plain = JsonEncoder(instance)
+    return {name: plain.value(value) for name, value in instance.sizes.items()}
+
+
+def choose_default(key: str, value: int) -> Callable[[dict[str, list[Any]], set[str]], None]:
+    """A `Kind.choose` that gives the setting a default value."""
+
+    def choose(settings: dict[str, list[Any]], measured: set[str]) -> None:
+        settings.setdefault(key, [value])
+
+    return choose
+
+
+# ── check ────────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+
+def _check(model: Model, run: SweepRun) -> Row:
+    settings = dict(run.settings)
+    limits = Limits(settings.pop("max_states", None), settings.pop("max_depth", None), run.max_memory, run.time_limit)
+    instance, rest = bind_within(model, run.instance, run.sizes, limits, settings.pop("faults", ""))
+    witness, files = settings.pop("witness", None), cache.count_writes()
+    r = explore(instance, rest, witnesses=[witness] if witness else (), **settings)
+    found = {
+        "verdict": r.verdict.value,
+        "property": r.property,
+        "message": r.message or None,
+        "stopped_by": None if r.stopped_by == "event" else r.stopped_by,
+        "exit": int(r.exit),
+        "sizes": sizes_of(instance),
+        "orbits" if settings.get("symmetry", True) and r.engine == "native" else "states": r.distinct_states,
+        "transitions": r.transitions,
+        "depth": r.depth,
+        "length": len(r.trace) if r.trace else None,
+        "compile_seconds" if cache.count_writes() > files else "load_seconds": r.seconds.get("compile"),
+        "explore_seconds": r.seconds.get("explore"),
+        "memory": r.peak_memory_bytes or None,
+    }
+    return found | {f"witness_{name}": value for name, value in measure_costs(r.witness_traces.get(witness)).items()}
+
+
+def _check_reachable(model: Model, name: str) -> None:
+    known = [p.name for p in model.properties if p.kind == "reachable"]
+    if name not in known:
+        has = f"it has {', '.join(known)}" if known else "it has none"
+        raise UsageError(f"{model.name} has no `reachable {name}`", suggest_name(name, known) or has)
+
+
+def _choose_symmetry(settings: dict[str, list[Any]], measured: set[str]) -> None:
+    """States are counted without symmetry, orbits with it."""
+    if "symmetry" not in settings and "states" in measured:
+        settings["symmetry"] = [False, True] if "orbits" in measured else [False]
+
+
+CHECK = RunKind(
+    ("check",),
+    {
+        "symmetry": SweepSetting("--no-symmetry", read_bool, False),
+        "deadlock": DEADLOCK,
+        "reduce": SweepSetting("--reduce", read_bool, True),
+        "threads": SweepSetting("--threads", integer_reader(1, MAX_THREADS)),
+        "max_states": SweepSetting("--max-states", integer_reader(1)),
+        "max_depth": SweepSetting("--max-depth", integer_reader(0)),
+        "engine": SweepSetting("--engine", choice_reader("native", "python")),
+        "witness": SweepSetting("--witness", read_name, fits=_check_reachable),
+        "faults": FAULTS,
+    },
+    (
+        Figure("states", "states"),
+        Figure("orbits", "states up to symmetry"),
+        Figure("transitions", "transitions"),
+        Figure("depth", "depth"),
+        TRACE_LENGTH,
+        Figure("compile_seconds", "time to compile", "s"),
+        Figure("load_seconds", "time to load compiled code", "s"),
+        Figure("explore_seconds", "time to explore", "s"),
+        Figure("memory", "memory", "B"),
+        Figure("witness_steps", "steps to the witness"),
+        Figure("witness_messages", "messages to the witness", by_message=True),
+        Figure("witness_delays", "message delays to the witness"),
+    ),
+    _check,
+    _choose_symmetry,
+)
+
+
+# ── prove ────────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+
+def _prove(model: Model, run: SweepRun) -> Row:
+    from spectrace.proving.api import Bounded, Inductive, prove
+
+    a = prove(model, run.instance, run.sizes, time_limit=run.time_limit, max_memory=run.max_memory, **run.settings)
+    common = {
+        "verdict": str(a.verdict),
+        "exit": int(a.exit),
+        "prove_seconds": a.total,
+        "length": len(a.trace) if a.trace else None,
+    }
+    if isinstance(a, Bounded):
+        r = a.report.result
+        stopped = None if r.stopped_by == "event" else r.stopped_by
+        return {**common, "property": r.property, "stopped_by": stopped, "steps": r.depth, "sizes": sizes_of(a.report.instance)}
+    assert isinstance(a, Inductive)
+    proof, refuted = a.proof, a.proof.status("refuted")
+    found = proof.found.result.property if proof.found else None
+    return {
+        **common,
+        "property": found or next((x.query.target for x in refuted), None),
+        "stopped_by": "time" if proof.late else None,
+        "sizes": {} if run.settings.get("unbounded") else sizes_of(proof.instance),
+        "queries": len(proof.answered),
+        "open_queries": len(proof.status("unknown")),
+        "solver_seconds": sum(x.seconds for x in proof.answered),
+    }
+
+
+PROVE = RunKind(
+    ("prove",),
+    {
+        "method": SweepSetting("--method", choice_reader("induction", "k-induction", "bmc")),
+        "depth": SweepSetting("--depth", integer_reader(0)),
+        "k": SweepSetting("--k", integer_reader(1)),
+        "jobs": SweepSetting("--jobs", integer_reader(1, MAX_THREADS)),
+        "timeout": SweepSetting("--timeout", read_seconds),
+        "max_states": SweepSetting("--max-states", integer_reader(1)),
+        "unbounded": SweepSetting("--unbounded", read_bool, True),
+        "find_lemmas": SweepSetting("--find-lemmas", read_bool, True),
+        "faults": FAULTS,
+        "deadlock": DEADLOCK,
+    },
+    (
+        TRACE_LENGTH,
+        Figure("steps", "steps that were looked at"),
+        Figure("queries", "queries"),
+        Figure("open_queries", "undecided queries"),
+        Figure("prove_seconds", "time to prove", "s"),
+        Figure("solver_seconds", "time of the solver", "s"),
+    ),
+    _prove,
+    choose_default("jobs", 1),  # several runs already execute in parallel
+)
+
+
+# ── simulate ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+
+MESSAGE_FIGURES = ("messages", "most_messages", "delays")  # figures that require replaying each walk step by step
+
+
+def _simulate(model: Model, run: SweepRun) -> Row:
+    from spectrace.checking.simulation import parse_weights, simulate
+
+    settings = {**run.settings, "weights": parse_weights(split_commas(run.settings.get("weights", "")))}
+    counts_messages = settings.pop("counts_messages", False)
+    a = simulate(model, run.instance, run.sizes, time_limit=run.time_limit, max_memory=run.max_memory, **settings)
+    r = a.result
+    return {
+        "verdict": a.verdict,
+        "property": r.property,
+        "message": r.message or None,
+        "stopped_by": None if r.stopped_by == "event" else r.stopped_by,
+        "exit": int(a.exit),
+        "sizes": sizes_of(a.report.instance),
+        "walks": len(a.traces),
+        "steps": a.steps,
+        "length": len(r.trace) if r.trace else None,
+        **(measure_walk_costs(a.traces) if counts_messages else {}),
+    }
+
+
+def _weights(value: Any) -> str:
+    """Validates a comma-separated list of --weight values."""
+    from spectrace.checking.simulation import parse_weights
+
+    parse_weights(split_commas(read_text(value)))
+    return str(value)
+
+
+def _choose_for_walks(settings: dict[str, list[Any]], measured: set[str]) -> None:
+    """Defaults the seed to 0, and turns on message counting only if a requested figure needs it."""
+    settings.setdefault("seed", [0])
+    if any(name.partition(".")[0] in MESSAGE_FIGURES for name in measured):
+        settings["counts_messages"] = [True]
+
+
+SIMULATE = RunKind(
+    ("simulate",),
+    {
+        "traces": SweepSetting("--traces", integer_reader(1)),
+        "depth": SweepSetting("--depth", integer_reader(0)),
+        "seed": SweepSetting("--seed", integer_reader(0)),
+        "weights": SweepSetting("--weight", _weights, several=True),
+        "counts_messages": SweepSetting(None, read_bool),
+        "faults": FAULTS,
+        "deadlock": DEADLOCK,
+    },
+    (
+        TRACE_LENGTH,
+        Figure("walks", "random walks"),
+        Figure("steps", "steps"),
+        Figure("messages", "messages received in a walk", by_message=True),
+        Figure("most_messages", "most messages received in a walk"),
+        Figure("delays", "message delays in a walk"),
+    ),
+    _simulate,
+    _choose_for_walks,
+)
+
+__all__ = ["CHECK", "PROVE", "SIMULATE", "sizes_of"]

@@ -1,0 +1,376 @@
+"""Turns a sweep file into runs and plots.  All mistakes are found before the first run."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from importlib import import_module
+from itertools import product
+from math import prod
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from spectrace.base.arguments import suggest_name
+from spectrace.base.errors import Error, UsageError
+from spectrace.base.spec_files import run_file
+from spectrace.conformance.events.toml_file import TomlFile, read_toml
+from spectrace.core.typed.model import Model
+from spectrace.language.settings import validate_instance_name, validate_sizes
+from spectrace.loading.api import load
+from spectrace.tools.sweeps.file_errors import ErrorCollector
+from spectrace.tools.sweeps.kind import (
+    BASE,
+    RunKind,
+    SweepRun,
+    choice_reader,
+    find_figure,
+    integer_reader,
+    quote_value,
+    read_name,
+    read_seconds,
+    read_size,
+)
+from spectrace.tools.sweeps.registry import MEASURED
+
+MAX_RUNS = 100_000
+MAX_WRONG = 10  # invalid values reported for one key
+LIMITS = {"time_limit": read_seconds, "max_memory": read_size, "repeat": integer_reader(1, 10_000)}
+RUN_KEYS = ("command", "spec", "instance", "sizes", *LIMITS)
+TOP_KEYS = ("title", "about", "measure", "run", "plot", *LIMITS)
+
+
+@dataclass(frozen=True)
+class Plot:
+    """A plot, as the file describes it.  y: the columns to draw, each as a line or bars; in a grid, the column of the vertical
+    axis.  by: columns whose values split the runs into separate lines, bars or grids.  value: the column that a grid's cells
+    show.  log: the logarithmic axes.  width, height: in cm."""
+
+    name: str
+    x: str = ""
+    y: tuple[str, ...] = ()
+    by: tuple[str, ...] = ()
+    kind: str = "line"
+    value: str = "verdict"
+    log: str = ""
+    where: Mapping[str, Any] = field(default_factory=dict)
+    title: str = ""
+    x_label: str = ""
+    y_label: str = ""
+    width: float = 12.0
+    height: float = 8.0
+
+
+@dataclass
+class SweepPlan:
+    """The runs and plots of a sweep.  measure: the figures that are wanted; empty means all."""
+
+    title: str = ""
+    about: str = ""
+    file: str = ""
+    text: str = ""
+    measure: tuple[str, ...] = ()
+    runs: dict[str, SweepRun] = field(default_factory=dict)
+    plots: list[Plot] = field(default_factory=list)
+    models: dict[str, Model] = field(default_factory=dict)
+    """Keyed by a hash of the spec's text and the texts it depends on (see `_texts`)."""
+
+
+def kind_of(command: str) -> RunKind:
+    """The Kind of a command, imported on demand."""
+    module, name = MEASURED[command].split(":")
+    found = getattr(import_module(module), name)
+    assert isinstance(found, RunKind)
+    return found
+
+
+def key_of(run: SweepRun) -> str:
+    """A hash that identifies a run.  Limits are left out: a run that finishes within its limits does not depend on them."""
+    same = run.command, run.source, run.instance, sorted(run.sizes.items()), sorted(run.settings.items()), run.repetition
+    return hashlib.sha256(msgspec.json.encode(same)).hexdigest()[:32]
+
+
+def read_plan(sweep: str | Path | Mapping[str, Any]) -> SweepPlan:
+    """The plan of a file, or of the same keys and values in a dict.  Raises UsageError."""
+    if isinstance(sweep, Mapping):
+        return PlanReader(dict(sweep), ErrorCollector("", ""), Path()).plan()
+    file, text = str(sweep), read_toml(sweep)
+    return PlanReader(TomlFile(file, text).data(), ErrorCollector(file, text), Path(sweep).parent).plan()
+
+
+class PlanReader:
+    """Reads the content of one file, and collects its mistakes."""
+
+    def __init__(self, data: dict[str, Any], places: ErrorCollector, folder: Path) -> None:
+        self.data, self.places, self.folder = data, places, folder
+        self.loaded: dict[str, tuple[str, Model] | None] = {}
+        self.columns: dict[str, None] = dict.fromkeys(BASE)
+
+    def plan(self) -> SweepPlan:
+        """Raises UsageError."""
+        data, plan = self.data, SweepPlan(file=self.places.file, text=self.places.text)
+        self._unknown((), data, TOP_KEYS)
+        plan.title, plan.about = (self._value((), data, key, read_name, "") for key in ("title", "about"))
+        commands = {c for t in _tables(data.get("run")) if isinstance(c := t.get("command", "check"), str) and c in MEASURED}
+        figures = {f.name: f for c in sorted(commands) for f in kind_of(c).figures}
+        asked = data.get("measure", [])
+        of_messages = [n for n in _flattened(asked) if isinstance(n, str) and "." in n and find_figure(n, figures)]
+        plan.measure = tuple(self._names(("measure",), asked, [*figures, *BASE, *of_messages]))
+        drawn = [x for plot in _tables(data.get("plot")) for key in ("x", "y", "value") for x in _flattened(plot.get(key, ()))]
+        wanted = {*plan.measure, *(name for name in drawn if isinstance(name, str))}
+        defaults = {key: value for key in LIMITS if (value := self._value((), data, key, LIMITS[key], None)) is not None}
+        for n, table in enumerate(self._listed("run")):
+            for run in self._runs(("run", n), table, defaults, wanted):
+                plan.runs.setdefault(key_of(run), run)
+        if data.get("run", []) in ([], ()):
+            self.places.note((), "there is nothing to run", 'begin with [[run]] and spec = "two_phase_commit"')
+        messages = sorted({name for found in self.loaded.values() if found for name in found[1].messages})
+        for name in of_messages if self.loaded else ():
+            if (message := name.partition(".")[2]) not in messages:
+                hint = suggest_name(message, messages) or (f"there are {', '.join(messages)}" if messages else None)
+                self.places.note(("measure",), f"{name}: no spec here has a message `{message}`", hint)
+        self.columns |= dict.fromkeys(figures)
+        self.columns |= dict.fromkeys(f"{name}.{m}" for name, f in figures.items() if f.by_message for m in messages)
+        plan.plots = [self._plot(("plot", n), table) for n, table in enumerate(self._listed("plot"))]
+        self._check_plot_names(plan.plots)
+        self.places.check()
+        plan.models = {found[0]: found[1] for found in self.loaded.values() if found}
+        return plan
+
+    # runs
+
+    def _runs(
+        self, at: tuple[Any, ...], table: dict[str, Any], defaults: dict[str, Any], measured: set[str]
+    ) -> Iterator[SweepRun]:
+        command = table.get("command", "check")
+        if not isinstance(command, str) or command not in MEASURED:
+            hint = suggest_name(str(command), MEASURED)
+            return self.places.note((*at, "command"), f"{quote_value(command)} is none of {', '.join(MEASURED)}", hint)
+        kind = kind_of(command)
+        known = {k: key for k, key in kind.keys.items() if key.flag}
+        self._unknown(at, table, (*RUN_KEYS, *known))
+        limits = {**defaults, **{k: v for k in LIMITS if (v := self._value(at, table, k, LIMITS[k], None)) is not None}}
+        settings = {k: self._axis((*at, k), table[k], key.read) for k, key in known.items() if k in table}
+        kind.choose(settings, measured)
+        self.columns |= dict.fromkeys(k for k in settings if k in known)
+        if "spec" not in table:
+            return self.places.note(at, "`spec` is missing", "the name of a shipped protocol, or the path of a spec")
+        repetitions = range(1, limits.pop("repeat", 1) + 1)
+        for name in self._axis((*at, "spec"), table["spec"], read_name):
+            if not (spec := self._load((*at, "spec"), name)):
+                continue
+            sizes = self._sizes((*at, "sizes"), table.get("sizes", {}), spec[1])
+            self.columns |= dict.fromkeys(map(kind.column, [*spec[1].sorts, *spec[1].params]))
+            instances = self._instances((*at, "instance"), table.get("instance"), spec[1])
+            for key, values in settings.items():
+                self._fit((*at, key), kind.keys[key].fits, spec[1], values)
+            count = prod(map(len, (instances, *sizes.values(), *settings.values(), repetitions)))
+            if count > MAX_RUNS:
+                self.places.note(at, f"{count:,} runs, and {MAX_RUNS:,} are the most")
+                continue
+            base = SweepRun(command, self._path(name), source=spec[0], **limits)
+            for instance, chosen, given, n in product(instances, _choices(sizes), _choices(settings), repetitions):
+                yield replace(base, instance=instance, sizes=chosen, settings=given, repetition=n)
+        return None
+
+    def _fit(self, at: tuple[Any, ...], fits: Callable[[Model, Any], object] | None, model: Model, values: list[Any]) -> None:
+        """Reports the values that are invalid for this spec."""
+        for value in values if fits else ():
+            try:
+                fits(model, value)  # type: ignore[misc]
+            except UsageError as why:
+                self.places.note(at, why.text.removeprefix("--faults "), why.hint)
+
+    def _path(self, spec: str) -> str:
+        """The spec's path relative to the sweep file if it exists there, otherwise the name unchanged."""
+        beside = self.folder / spec
+        return str(beside) if beside.is_file() else spec
+
+    def _load(self, at: tuple[Any, ...], spec: str) -> tuple[str, Model] | None:
+        """The hash of a spec's texts (see `_texts`), and its model; None if it cannot be loaded."""
+        if spec not in self.loaded:
+            self.loaded[spec] = None
+            try:
+                if spec == "-":
+                    raise UsageError("a sweep reads specs from files")
+                model = load(self._path(spec))
+                self.loaded[spec] = hashlib.sha256("\0".join(_texts(model)).encode()).hexdigest()[:16], model
+            except Error as why:
+                hint = f"`spectrace check {spec}` shows them" if why.kind == "spec" else None
+                self.places.note(at, why.text, why.hint or hint)
+        return self.loaded[spec]
+
+    def _instances(self, at: tuple[Any, ...], given: Any, model: Model) -> list[str | None]:
+        """The named instances; by default the first."""
+        if given == "*":
+            return list(model.instances) or [None]
+        if given is None:
+            return [next(iter(model.instances), None)]
+        return self._axis(at, given, lambda name: validate_instance_name(model, read_name(name)))
+
+    def _sizes(self, at: tuple[Any, ...], given: Any, model: Model) -> dict[str, list[Any]]:
+        if not isinstance(given, Mapping):
+            self.places.note(at, f"{quote_value(given)} is no table", "for example sizes = { N = 3 }")
+            return {}
+        return {
+            name: self._axis((*at, name), value, lambda v, name=name: validate_sizes(model, {name: v})[name])
+            for name, value in given.items()
+        }
+
+    # plots
+
+    def _plot(self, at: tuple[Any, ...], table: dict[str, Any]) -> Plot:
+        names = tuple(Plot.__dataclass_fields__)
+        self._unknown(at, table, names)
+        kind = self._value(at, table, "kind", choice_reader("line", "bar", "grid"), "line")
+        columns = {k: tuple(self._names((*at, k), table.get(k, []), self.columns)) for k in ("x", "y", "by", "value")}
+        for key in ("x", "y"):
+            if key not in table:
+                self.places.note(at, f"`{key}` is missing", "the name of a column, such as a size or a figure")
+        for key in ("x", "value", *(["y"] if kind == "grid" else [])):
+            if len(columns[key]) > 1:
+                self.places.note((*at, key), "this takes one column")
+        where = table.get("where", {})
+        if not isinstance(where, Mapping):
+            self.places.note((*at, "where"), f"{quote_value(where)} is no table", 'for example where = { verdict = "holds" }')
+            where = {}
+        self._names((*at, "where"), list(where), self.columns)
+        texts = {k: self._value(at, table, k, read_name, "") for k in ("title", "x_label", "y_label")}
+        sides = {k: self._value(at, table, k, _centimetres, getattr(Plot, k)) for k in ("width", "height")}
+        return Plot(
+            self._value(at, table, "name", _file_name, str(at[1] + 1)),
+            "".join(columns["x"][:1]),
+            columns["y"],
+            columns["by"],
+            kind,
+            "".join(columns["value"][:1]) or "verdict",
+            self._value(at, table, "log", choice_reader("x", "y", "xy"), ""),
+            dict(where),
+            **texts,
+            **sides,
+        )
+
+    def _check_plot_names(self, plots: list[Plot]) -> None:
+        names = [p.name for p in plots]
+        for n, name in enumerate(names):
+            if name in names[:n]:
+                self.places.note(("plot", n, "name"), f"two plots have the name {name}")
+
+    # values
+
+    def _listed(self, key: str) -> list[dict[str, Any]]:
+        """The tables of this name."""
+        given = self.data.get(key, [])
+        found = _tables(given)
+        if len(found) < (len(given) if isinstance(given, list | tuple) else 1):
+            self.places.note((key,), "this is a table", f"write [[{key}]] above its keys")
+        return found
+
+    def _unknown(self, at: tuple[Any, ...], table: Mapping[str, Any], known: Iterable[str]) -> None:
+        known = list(known)
+        for key in table:
+            if key not in known:
+                self.places.note(
+                    (*at, str(key)), "there is no such key", suggest_name(str(key), known) or f"there are {', '.join(known)}"
+                )
+
+    def _value(self, at: tuple[Any, ...], table: Mapping[str, Any], key: str, read: Any, default: Any) -> Any:
+        """The value of a key, validated by `read_plan`; `default` if it is missing or invalid.  Notes the mistake."""
+        if key not in table:
+            return default
+        try:
+            return read(table[key])
+        except UsageError as why:
+            self.places.note((*at, key), why.text, why.hint)
+            return default
+
+    def _axis(self, at: tuple[Any, ...], given: Any, read: Any) -> list[Any]:
+        """All values of a setting: one, a list, or a range."""
+        found: dict[tuple[type, Any], None] = {}  # keyed by type too, because True == 1
+        wrong = 0
+        for value in _flattened(given):
+            if wrong == MAX_WRONG:
+                break
+            try:
+                if isinstance(value, UsageError):
+                    raise value
+                value = read(value)
+                found[type(value), value] = None
+            except Error as why:
+                wrong += 1
+                hint = re.sub(r"-D (\w+)=", r"\1 = ", why.hint) if why.hint else None
+                if isinstance(value, str) and (ends := re.fullmatch(r"\s*(\d+)\s*(?:-|:|\.+|…|–|to)\s*(\d+)\s*", value)):
+                    hint = f'a range is written "{ends[1]}..{ends[2]}"'
+                self.places.note(at, re.sub(r"^(-D|--\w+) ", "", why.text), hint)
+        if not found and given in ([], ()):
+            self.places.note(at, "an empty list: nothing would run")
+        return [value for _, value in found]
+
+    def _names(self, at: tuple[Any, ...], given: Any, known: Iterable[str]) -> list[str]:
+        """The valid column names in `given`, a name or a list.  Notes a mistake for each other one."""
+        found, known = [given] if isinstance(given, str) else given, list(known)
+        if not isinstance(found, list | tuple) or not all(isinstance(x, str) for x in found):
+            self.places.note(at, f"{quote_value(given)} is neither a name nor a list of names")
+            return []
+        for name in found:
+            if name not in known:
+                self.places.note(at, f"there is no column `{name}`", suggest_name(name, known) or f"there are {', '.join(known)}")
+        return [name for name in found if name in known]
+
+
+def _texts(model: Model) -> list[str]:
+    """The texts of a spec, its imported modules, its run file, and the specs that it refines."""
+    beside = run_file(model.source.name)
+    return [
+        model.source.text,
+        *(module.text for module in model.source.imported),
+        *([read_toml(beside)] if beside else []),
+        *(t for r in model.refinements for t in _texts(r.spec)),
+    ]
+
+
+def _choices(axes: Mapping[str, list[Any]]) -> list[dict[str, Any]]:
+    """Each combination of the values."""
+    return [dict(zip(axes, values)) for values in product(*axes.values())]
+
+
+def _tables(given: Any) -> list[dict[str, Any]]:
+    listed = given if isinstance(given, list | tuple) else [given]
+    return [dict(t) for t in listed if isinstance(t, Mapping)]
+
+
+def _flattened(given: Any) -> Iterator[Any]:
+    """The values in `given`, with lists and ranges such as "1..5" expanded.  Yields a Mistake in place of an invalid range."""
+    if isinstance(given, list | tuple | range | set):
+        if isinstance(given, range) and given[MAX_RUNS:]:
+            count = (given[-1] - given[0]) // given.step + 1  # `len` fails for a huge range
+            yield UsageError(f"{count:,} values, and {MAX_RUNS:,} runs are the most")
+            return
+        for item in given:
+            yield from _flattened(item)
+    elif isinstance(given, str) and (ends := re.fullmatch(r"\s*(-?\d{1,18})\s*\.\.\s*(-?\d{1,18})\s*", given)):
+        first, last = int(ends[1]), int(ends[2])
+        if first > last:
+            yield UsageError(f"the range {given} is empty", f"write {last}..{first}")
+        else:
+            yield from _flattened(range(first, last + 1))
+    else:
+        yield given
+
+
+def _centimetres(value: Any) -> float:
+    if isinstance(value, bool) or not isinstance(value, int | float) or not 2 <= value <= 100:
+        raise UsageError(f"{quote_value(value)} is not a length from 2 to 100 cm")
+    return float(value)
+
+
+def _file_name(value: Any) -> str:
+    if not re.fullmatch(r"[\w-]{1,60}", str(value)):
+        raise UsageError(f"{quote_value(value)} cannot be a part of a file name", "use letters, digits, - and _")
+    return str(value)
+
+
+__all__ = ["Plot", "SweepPlan", "key_of", "kind_of", "read_plan"]

@@ -1,0 +1,314 @@
+"""Plots of a sweep, fit for print in greyscale: lines differ in dashes and markers, and grid cells are labelled."""
+
+from __future__ import annotations
+
+import io
+import math
+import re
+import threading
+from collections.abc import Iterable, Mapping, Sequence
+from importlib.util import find_spec
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.tools.sweeps.kind import Figure, Row, find_figure, format_label
+from spectrace.tools.sweeps.plan import Plot, kind_of
+from spectrace.tools.sweeps.table import Mean, axes_of, choose_scale, compute_mean, format_number
+
+MARKS = "osD^vPX*<>"
+DASHES = ("-", (0, (5, 2)), (0, (1, 1.5)), (0, (5, 1.5, 1, 1.5)))
+HATCHES = ("", "////", "....", "xxxx", "\\\\\\\\", "++++")
+MAX_TICKS = 10  # up to this many x values, each gets a tick on a logarithmic axis
+MAX_LABELS = 16  # tick labels on a categorical axis
+CHARACTERS_PER_CM = 4.5  # label characters per centimetre of width; above this, labels are slanted
+MAX_IN_PLOT = 8  # a legend with more entries is placed beside the plot
+DARKEST, LIGHTEST = 0.05, 0.8  # range used of the colour map viridis, whose lightness is monotonic
+_STYLE_LOCK = threading.Lock()  # matplotlib has one style for all threads
+STYLE: Any = {
+    "font.size": 9,
+    "font.family": "sans-serif",
+    "axes.spines.top": False,
+    "axes.spines.right": False,
+    "axes.grid": True,
+    "grid.color": "0.88",
+    "grid.linewidth": 0.6,
+    "axes.axisbelow": True,
+    "legend.frameon": False,
+    "svg.fonttype": "none",  # text stays text
+    "pdf.fonttype": 42,  # publishers refuse fonts of type 3
+    "svg.hashsalt": "spectrace",  # makes the output reproducible
+    "text.parse_math": False,  # do not treat $ in names as math
+}
+VERDICT_SHADES = {"holds": "0.94", "nothing_found": "0.94", "violated": "0.6"}
+SHADES = ("0.75", "0.65", "0.85")  # for other words in a grid
+
+
+def is_installed() -> bool:
+    """Can plots be drawn?"""
+    return find_spec("matplotlib") is not None
+
+
+def check_installed() -> None:
+    """Raises UsageError if matplotlib is missing."""
+    if not is_installed():
+        raise UsageError("plots need matplotlib", "python -m pip install 'spectrace[sweep]'")
+
+
+def draw(plot: Plot, rows: Sequence[Row], ending: str) -> bytes:
+    """A plot as a file of this format: svg, png or pdf.  Raises UsageError."""
+    check_installed()
+    from matplotlib import rc_context
+    from matplotlib.backends.backend_agg import FigureCanvasAgg
+    from matplotlib.figure import Figure as Canvas
+
+    chosen = [row for row in rows if all(row.get(k) in _list(v) for k, v in plot.where.items())]
+    with _STYLE_LOCK, rc_context(STYLE):
+        canvas = Canvas(figsize=(plot.width / 2.54, plot.height / 2.54), layout="constrained")
+        FigureCanvasAgg(canvas)
+        if plot.kind == "grid":
+            _grid(canvas, plot, chosen)
+        else:
+            _series(canvas, plot, chosen)
+        if plot.title:
+            canvas.suptitle(plot.title, fontsize=10)
+        file = io.BytesIO()
+        date = {"svg": {"Date": None}, "pdf": {"CreationDate": None}}.get(ending, {})
+        canvas.savefig(file, format=ending, dpi=300, metadata=date, bbox_inches="tight" if plot.kind == "grid" else None)
+    return file.getvalue()
+
+
+# ── lines and bars ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+
+def _series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
+    from matplotlib.ticker import MaxNLocator
+
+    axes, figures = canvas.add_subplot(), _figures(rows)
+    lines = {name: points for name, points in collect_series(plot, rows).items() if points}
+    means = [m for points in lines.values() for m in points.values()]
+    if not means:
+        return _empty(axes)
+    xs = _order(x for points in lines.values() for x in points)
+    numeric = plot.kind == "line" and all(_is_number(x) for x in xs)
+    logs = plot.log if min(m.value for m in means) > 0 else plot.log.replace("y", "")
+    units = {figures[y].unit for y in plot.y if y in figures}
+    unit = units.pop() if len(units) == 1 else ""
+    largest = max(abs(m.value) for m in means)
+    if unit == "s" and "y" in logs:
+        largest = min(largest, 1.0)  # powers of ten of a second, not of an hour
+    factor, unit_name = choose_scale(largest, unit)
+    for n, (name, points) in enumerate(lines.items()):
+        at = [x if numeric else xs.index(x) for x in points]
+        _add(axes, plot.kind, name, (n, len(lines)), at, [m.scaled(factor) for m in points.values()], "y" in logs)
+    _scales(axes, logs, xs, numeric, round(CHARACTERS_PER_CM * plot.width))
+    if "y" not in logs and all(float(m.value).is_integer() for m in means) and factor == 1:
+        axes.yaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))
+    axes.set_xlabel(plot.x_label or _label(plot.x, figures))
+    label = _label(plot.y[0], figures) if len(plot.y) == 1 else {"s": "time", "B": "memory"}.get(unit, "number")
+    axes.set_ylabel((plot.y_label or label) + (f" ({unit_name})" if unit_name else ""))
+    if len(lines) > MAX_IN_PLOT:
+        canvas.legend(fontsize=7, loc="outside right upper")
+    elif len(lines) > 1:
+        axes.legend(fontsize=8)
+    counts = {m.count for m in means}
+    if max(counts) > 1:
+        text = f"mean and standard deviation of {'up to ' * (len(counts) > 1)}{max(counts)} runs"
+        axes.annotate(text, (1, 1.01), xycoords="axes fraction", ha="right", fontsize=6.5)
+    return None
+
+
+def _add(axes: Any, kind: str, name: str, which: tuple[int, int], at: list[Any], means: list[Mean], log: bool) -> None:
+    """Draws one line, or one set of bars.  which: its index, and the number of lines.  at: the x values."""
+    n, of = which
+    at, means = map(list, zip(*sorted(zip(at, means, strict=True), key=lambda point: point[0]), strict=True))
+    values, spread = [m.value for m in means], [m.deviation or 0.0 for m in means]
+    low = [min(s, v * 0.999) if log else s for s, v in zip(spread, values, strict=True)]  # a logarithmic axis has no zero
+    bars = [low, spread] if any(spread) else None
+    if kind == "bar":
+        width = 0.8 / of
+        look = {"color": _colour(n, of), "edgecolor": "white", "hatch": HATCHES[n % len(HATCHES)], "linewidth": 0.5}
+        shifted = [x + (n - (of - 1) / 2) * width for x in at]
+        axes.bar(shifted, values, width, yerr=bars, capsize=2, error_kw={"elinewidth": 0.8}, label=name, **look)
+    else:
+        look = {"color": _colour(n, of), "marker": MARKS[n % len(MARKS)], "linestyle": DASHES[n % len(DASHES)]}
+        axes.errorbar(at, values, bars, capsize=2, elinewidth=0.8, linewidth=1.3, markersize=4.5, label=name, **look)
+
+
+def collect_series(plot: Plot, rows: Sequence[Row]) -> dict[str, dict[Any, Mean]]:
+    """The points of each line: the mean over repetitions.  Rows that differ in anything else are on different lines."""
+    found: dict[str, dict[Any, list[Any]]] = {}
+    figures = _figures(rows)
+    for y in plot.y:
+        known = [row for row in rows if row.get(y) is not None and row.get(plot.x) is not None]
+        by = [*plot.by, *(name for name in _differing(known, plot) if name not in plot.by)]
+        for row in known:
+            names = [_value(row, name) for name in by if row.get(name) is not None]
+            if len(plot.y) > 1 or not by:
+                names.insert(0, _label(y, figures))
+            found.setdefault(", ".join(names), {}).setdefault(row[plot.x], []).append(row[y])
+    means = {name: {x: compute_mean(values) for x, values in points.items()} for name, points in found.items()}
+    return {name: {x: m for x, m in points.items() if m} for name, points in means.items()}
+
+
+def _differing(rows: Sequence[Row], plot: Plot) -> list[str]:
+    """The columns that distinguish rows which would otherwise be averaged into one point."""
+    points: dict[tuple[str, ...], list[Row]] = {}
+    for row in rows:
+        points.setdefault(tuple(str(row.get(name)) for name in (plot.x, *plot.by)), []).append(row)
+    names = [name for name in ("command", "spec", *axes_of(rows)) if name != plot.x]
+    return [name for name in names if any(len({str(row.get(name)) for row in same}) > 1 for same in points.values())]
+
+
+def _scales(axes: Any, logs: str, xs: list[Any], numeric: bool, room: int) -> None:
+    """Sets the scales and ticks of both axes.  room: how many characters fit below the x axis."""
+    from matplotlib.ticker import MaxNLocator, NullLocator
+
+    if "y" in logs:
+        axes.set_yscale("log")
+        _label_powers(axes.yaxis)
+    else:
+        axes.set_ylim(bottom=0)
+    if numeric and "x" in logs and min(xs) > 0:
+        axes.set_xscale("log")
+        if len(xs) <= MAX_TICKS:
+            axes.set_xticks(xs, [format_label(x) for x in xs])
+            axes.xaxis.set_minor_locator(NullLocator())
+        else:
+            _label_powers(axes.xaxis)
+    elif numeric and all(float(x).is_integer() for x in xs):
+        axes.xaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))
+    elif not numeric:
+        step = -(-len(xs) // MAX_LABELS)
+        labels = [format_label(x) for x in xs[::step]]
+        if sum(map(len, labels)) > room:
+            labels = [re.sub(r",\s*", ",\n", label) for label in labels]
+        widths = [max(map(len, label.split("\n"))) for label in labels]
+        slanted = {"rotation": 25, "ha": "right"} if sum(widths) > room else {}
+        axes.set_xticks(range(0, len(xs), step), labels, **slanted)
+
+
+def _label_powers(axis: Any) -> None:
+    """Labels a logarithmic axis in plain text.  Minor ticks are labelled too if the axis spans few powers of ten."""
+    from matplotlib.ticker import LogFormatter
+
+    class Powers(LogFormatter):  # type: ignore[misc, unused-ignore]  # matplotlib may not be installed
+        def __call__(self, value: float, position: int | None = None) -> str:
+            return _power(value) if super().__call__(value, position) else ""
+
+    axis.set_major_formatter(Powers())
+    axis.set_minor_formatter(Powers(minor_thresholds=(1, 0.4)))
+
+
+def _power(value: float) -> str:
+    """`200`, `10⁴`, `2×10⁴`"""
+    power = math.floor(math.log10(value) + 1e-9)
+    if -3 <= power <= 3:
+        return f"{value:.4g}"
+    times, raised = value / 10.0**power, str(power).translate(str.maketrans("-0123456789", "⁻⁰¹²³⁴⁵⁶⁷⁸⁹"))
+    return f"10{raised}" if abs(times - 1) < 1e-6 else f"{times:.3g}×10{raised}"
+
+
+# ── grids ────────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+
+def _grid(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
+    """Draws a cell with its value for each x and y, and one such grid for each value of `by`."""
+    parts: dict[str, list[Row]] = {}
+    for row in rows:
+        if row["verdict"] != "impossible" and row.get(plot.x) is not None and row.get(plot.y[0]) is not None:
+            parts.setdefault(", ".join(_value(row, name) for name in plot.by), []).append(row)
+    if not parts:
+        return _empty(canvas.add_subplot())
+    figures = _figures(rows)
+    sizes = [len({row[plot.x] for row in part}) for part in parts.values()]
+    across = canvas.subplots(1, len(parts), squeeze=False, width_ratios=sizes)[0]
+    for axes, (title, part) in zip(across, parts.items(), strict=True):
+        xs, ys = _order(row[plot.x] for row in part), _order(row[plot.y[0]] for row in part)
+        fields: dict[tuple[Any, Any], list[Any]] = {}
+        for row in part:
+            fields.setdefault((row[plot.x], row[plot.y[0]]), []).append(row.get(plot.value))
+        numbers = [m.value for values in fields.values() if (m := compute_mean(values))]
+        for (x, y), values in fields.items():
+            text, shade = _field(values, numbers, figures.get(plot.value))
+            at = xs.index(x), ys.index(y)
+            axes.add_patch(_square(at, shade))
+            colour = "white" if float(shade) < 0.5 else "black"
+            axes.text(*at, text, ha="center", va="center", fontsize=7, color=colour)
+        axes.set_xlim(-0.5, len(xs) - 0.5)
+        axes.set_ylim(-0.5, len(ys) - 0.5)
+        axes.set_xticks(range(len(xs)), [format_label(x) for x in xs])
+        axes.set_yticks(range(len(ys)), [format_label(y) for y in ys])
+        axes.set_aspect("equal")
+        axes.grid(False)
+        axes.spines[:].set_visible(False)
+        axes.tick_params(length=0)
+        axes.set_title(title, fontsize=9)
+        axes.set_xlabel(plot.x_label or _label(plot.x, figures))
+    across[0].set_ylabel(plot.y_label or _label(plot.y[0], figures))
+    return None
+
+
+def _square(at: tuple[int, int], shade: str) -> Any:
+    from matplotlib.patches import Rectangle
+
+    return Rectangle((at[0] - 0.5, at[1] - 0.5), 1, 1, facecolor=shade, edgecolor="white", linewidth=1.5)
+
+
+def _field(values: list[Any], numbers: list[float], figure: Figure | None) -> tuple[str, str]:
+    """The text of a cell, and its grey level."""
+    if found := compute_mean(values):
+        factor, unit = choose_scale(found.value, figure.unit if figure else "")
+        least, most = min(numbers), max(numbers)
+        high = math.log1p(found.value - least) / math.log1p(most - least) if most > least else 0.0
+        return format_number(found.value / factor) + (f"\n{unit}" if unit else ""), f"{0.95 - 0.7 * high:.3f}"
+    words = [format_label(v) for v in dict.fromkeys(values) if v is not None]
+    if not words:
+        return "", "1"
+    shade = VERDICT_SHADES.get(words[0], SHADES[sum(map(ord, words[0])) % len(SHADES)]) if len(words) == 1 else "0.7"
+    return "\n".join(words).replace("_", "\n"), shade
+
+
+# ── names and values ─────────────────────────────────────────────────────────────────────────────────────────────────
+
+
+def _figures(rows: Sequence[Row]) -> Mapping[str, Figure]:
+    known = {f.name: f for c in dict.fromkeys(row["command"] for row in rows) for f in kind_of(c).figures}
+    return known | {name: f for name in dict.fromkeys(n for row in rows for n in row) if (f := find_figure(name, known))}
+
+
+def _label(name: str, figures: Mapping[str, Figure]) -> str:
+    return figures[name].label if name in figures else name
+
+
+def _value(row: Row, name: str) -> str:
+    """A legend entry: a string by itself, any other value as `name = value`."""
+    value = row.get(name)
+    return value if isinstance(value, str) and value else f"{name} = {format_label(value)}"
+
+
+def _order(values: Iterable[Any]) -> list[Any]:
+    """The distinct values: numbers in ascending order, then the others in their given order."""
+    found = list(dict.fromkeys(values))
+    return sorted(filter(_is_number, found)) + [v for v in found if not _is_number(v)]
+
+
+def _is_number(value: Any) -> bool:
+    return isinstance(value, int | float) and not isinstance(value, bool)
+
+
+def _list(value: Any) -> list[Any]:
+    return list(value) if isinstance(value, list | tuple) else [value]
+
+
+def _colour(n: int, of: int) -> Any:
+    import matplotlib
+
+    return matplotlib.colormaps["viridis"](DARKEST + (LIGHTEST - DARKEST) * n / max(1, of - 1))
+
+
+def _empty(axes: Any) -> None:
+    axes.set_axis_off()
+    axes.text(0.5, 0.5, "there are no runs to show", ha="center", va="center")
+
+
+__all__ = ["check_installed", "collect_series", "draw", "is_installed"]

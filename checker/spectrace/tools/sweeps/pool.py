@@ -1,0 +1,162 @@
+"""A pool of worker processes: assigns runs, and replaces workers that hang or die."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import selectors
+import signal
+import subprocess
+import sys
+import time
+from collections import deque
+from collections.abc import Generator, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+import msgspec
+
+from spectrace.base.errors import UsageError
+from spectrace.base.exits import Exit
+from spectrace.core.typed.model import Model
+from spectrace.engines.native.searching.memory import available_memory
+from spectrace.tools.sweeps.kind import Row, SweepRun
+
+# A worker imports modules from the sys.path of this process, never from the working directory.
+WORKER = """
+import os, sys
+sys.path[:] = sys.argv.pop(1).split(os.pathsep)
+from spectrace.tools.sweeps.worker import main
+main()
+"""
+GRACE = 10.0  # a worker is killed this many seconds after 1.1 times the time limit of its run
+POLL_INTERVAL = 0.5  # seconds between checks of the time limits
+MEMORY_SHARE = 0.8  # fraction of the free memory shared among runs without a limit of their own
+Task = tuple[str, SweepRun]
+
+
+@dataclass(eq=False)
+class WorkerProcess:
+    """A worker process.  task: its current run, assigned at the time `since`.  data: the part of its answer read so far."""
+
+    process: subprocess.Popen[bytes]
+    ready: bool = False  # has it reported that it is ready for requests?
+    known: set[str] = field(default_factory=set)  # hashes of the specs already sent to it
+    task: Task | None = None
+    since: float = 0.0
+    data: bytes = b""
+
+    def send(self, message: Any) -> None:
+        """Raises BrokenPipeError if the process is dead.  The caller may ignore it: the next read sees end of file."""
+        assert self.process.stdin
+        self.process.stdin.write(msgspec.json.encode(message) + b"\n")
+        self.process.stdin.flush()
+
+    def end(self) -> None:
+        """Kills the process and its children."""
+        with contextlib.suppress(ProcessLookupError, PermissionError):
+            os.killpg(self.process.pid, signal.SIGKILL)
+        self.process.wait()
+        for pipe in (self.process.stdin, self.process.stdout):
+            assert pipe
+            with contextlib.suppress(BrokenPipeError):
+                pipe.close()
+
+
+class WorkerPool:
+    """Runs tasks in `jobs` worker processes."""
+
+    def __init__(self, jobs: int, models: Mapping[str, Model]) -> None:
+        self.jobs, self.models = jobs, models
+        self.memory = int(available_memory() * MEMORY_SHARE / jobs)
+        self.selector = selectors.DefaultSelector()
+        self.workers: list[WorkerProcess] = []
+
+    def run(self, tasks: Iterable[Task]) -> Generator[tuple[str, SweepRun, Row]]:
+        """Yields each run with its measurements, in order of completion."""
+        waiting = deque(tasks)
+        try:
+            while waiting or any(w.task for w in self.workers):
+                while len(self.workers) < min(self.jobs, len(waiting) + sum(w.task is not None for w in self.workers)):
+                    self._start()
+                for worker in self.workers:
+                    if waiting and worker.ready and not worker.task:
+                        self._assign(worker, waiting.popleft())
+                for event, _ in self.selector.select(POLL_INTERVAL):
+                    yield from self._read(event.data)
+                for worker in list(self.workers):
+                    yield from self._check_time(worker)
+        finally:
+            for worker in self.workers:
+                worker.end()
+            self.selector.close()
+
+    def _start(self) -> None:
+        command = [sys.executable, "-P", "-c", WORKER, os.pathsep.join(sys.path)]
+        stderr = None if os.environ.get("SPECTRACE_DEBUG") else subprocess.DEVNULL
+        process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=stderr, start_new_session=True)
+        worker = WorkerProcess(process)
+        self.workers.append(worker)
+        assert process.stdout
+        self.selector.register(process.stdout, selectors.EVENT_READ, worker)
+
+    def _assign(self, worker: WorkerProcess, task: Task) -> None:
+        worker.task, worker.since = task, time.monotonic()
+        run = task[1]
+        try:
+            if run.source not in worker.known:
+                source = self.models[run.source].source
+                worker.send({"source": run.source, "name": source.name, "text": source.text})
+                worker.known.add(run.source)
+            worker.send(replace(run, max_memory=run.max_memory or self.memory))
+        except BrokenPipeError:
+            pass
+
+    def _read(self, worker: WorkerProcess) -> Iterator[tuple[str, SweepRun, Row]]:
+        """Reads from a worker, and yields the result if its run has finished."""
+        assert worker.process.stdout
+        data = os.read(worker.process.stdout.fileno(), 1 << 16)
+        worker.data += data
+        if data and not worker.ready:
+            worker.ready, worker.data = True, b""
+        elif worker.data.endswith(b"\n") and worker.task:
+            (key, run), worker.task = worker.task, None
+            found, worker.data = msgspec.json.decode(worker.data), b""
+            yield key, run, found
+        elif not data:
+            yield from self._remove(worker, "")
+
+    def _check_time(self, worker: WorkerProcess) -> Iterator[tuple[str, SweepRun, Row]]:
+        """Ends a worker whose run goes on after its time limit."""
+        limit = worker.task[1].time_limit if worker.task else None
+        if limit is not None and time.monotonic() - worker.since > limit * 1.1 + GRACE:
+            yield from self._remove(worker, "time")
+
+    def _remove(self, worker: WorkerProcess, stopped_by: str) -> Iterator[tuple[str, SweepRun, Row]]:
+        """Removes a worker that died or hangs, and yields its run as failed."""
+        assert worker.process.stdout
+        self.selector.unregister(worker.process.stdout)
+        self.workers.remove(worker)
+        worker.end()
+        if not worker.ready:
+            raise UsageError(f"a process for the runs does not start: {_reason(worker)}", "SPECTRACE_DEBUG=1 shows why")
+        if worker.task:
+            why = "it did not end at the time limit" if stopped_by else f"its process ended: {_reason(worker)}"
+            yield *worker.task, make_failure_row(time.monotonic() - worker.since, bool(stopped_by), why)
+
+
+def make_failure_row(seconds: float, late: bool, why: str) -> Row:
+    """The row stored for a run without an answer.  late: the run overran its time limit."""
+    verdict, code = ("unknown", Exit.UNKNOWN) if late else ("crashed", Exit.BUG)
+    stopped_by = "time" if late else None
+    return {"seconds": seconds, "started": None, "stopped_by": stopped_by, "verdict": verdict, "message": why, "exit": int(code)}
+
+
+def _reason(worker: WorkerProcess) -> str:
+    code = worker.process.returncode
+    if code == -signal.SIGKILL:
+        return "killed, perhaps since the memory was full"
+    return signal.Signals(-code).name if code < 0 else f"exit code {code}"
+
+
+__all__ = ["MEMORY_SHARE", "Task", "WorkerPool", "make_failure_row"]

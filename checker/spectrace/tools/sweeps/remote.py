@@ -1,0 +1,41 @@
+"""Executes the runs of a sweep on a Ray cluster, with the same interface as `pool.Pool`."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Generator, Iterable, Mapping
+from dataclasses import replace
+
+from spectrace.base.thread_stack import with_deep_stack
+from spectrace.checking.distributed.calls import CallFailure, CallPool, RemoteCall
+from spectrace.checking.distributed.cluster import RayCluster
+from spectrace.checking.distributed.serialization import deserialize, serialize
+from spectrace.core.typed.model import Model
+from spectrace.engines.native.searching.memory import available_memory
+from spectrace.tools.sweeps.kind import Row, SweepRun
+from spectrace.tools.sweeps.pool import MEMORY_SHARE, Task, make_failure_row
+from spectrace.tools.sweeps.store import describe_machine
+from spectrace.tools.sweeps.worker import measure_run
+
+
+class RemotePool:
+    """Runs tasks on a cluster.  jobs: how many at a time (default: one for each processor)."""
+
+    def __init__(self, cluster: RayCluster, models: Mapping[str, Model], jobs: int | None) -> None:
+        self.cluster, self.jobs = cluster, jobs
+        self.models = {source: cluster.ray.put(serialize(model)) for source, model in models.items()}
+
+    def run(self, tasks: Iterable[Task]) -> Generator[tuple[str, SweepRun, Row]]:
+        """Yields each run with its measurements, in order of completion."""
+        calls = [RemoteCall((key, run), _measured, (self.models[run.source], run), run.time_limit) for key, run in tasks]
+        for (key, run), found in CallPool(self.cluster, self.jobs or self.cluster.threads).results(calls):
+            yield key, run, make_failure_row(found.seconds, found.late, found.why) if isinstance(found, CallFailure) else found
+
+
+@with_deep_stack
+def _measured(model: bytes, run: SweepRun) -> Row:
+    memory = run.max_memory or int(available_memory() * MEMORY_SHARE / (os.cpu_count() or 1))
+    return {**measure_run(deserialize(model), replace(run, max_memory=memory)), "machine": describe_machine()}
+
+
+__all__ = ["RemotePool"]

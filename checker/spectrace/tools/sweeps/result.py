@@ -1,0 +1,129 @@
+"""The result of a sweep: its rows, and the tables, plots and files derived from them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from spectrace.base.command_result import CommandResult
+from spectrace.base.errors import UsageError
+from spectrace.base.spec_files import write
+from spectrace.report.text import format_count
+from spectrace.tools.sweeps import table
+from spectrace.tools.sweeps.kind import FAILED, Row
+from spectrace.tools.sweeps.plan import SweepPlan
+
+MAX_LINES = 60  # of a table in the terminal
+MAX_REASONS = 5  # distinct failure messages shown
+PICTURES = (".svg", ".png", ".pdf")
+ENDINGS = (".csv", ".json", ".parquet", ".html", *PICTURES)
+
+
+@dataclass
+class Sweep(CommandResult):
+    """The results of a sweep, one row for each run, in the order of the file.
+
+    `pandas.DataFrame(sweep.rows)` and `polars.DataFrame(sweep.columns)` are tables of them."""
+
+    rows: list[Row]
+    plan: SweepPlan = field(repr=False)
+    ran: int = 0
+    """The number of runs executed now rather than read from the store."""
+
+    verdict = "done"
+
+    def __len__(self) -> int:
+        return len(self.rows)
+
+    def __iter__(self) -> Iterator[Row]:
+        return iter(self.rows)
+
+    @property
+    def columns(self) -> dict[str, list[Any]]:
+        """The results by column."""
+        return table.to_columns(self.rows, table.figures_of(self.plan), bool(self.plan.measure))
+
+    def tables(self) -> list[tuple[str, list[list[str]]]]:
+        """Titles and cells, with repetitions aggregated."""
+        return table.build_tables(self.rows, table.figures_of(self.plan))
+
+    def lines(self) -> list[str]:
+        lines = [self.plan.title] if self.plan.title else []
+        for title, cells in self.tables():
+            shown, rest = cells[: MAX_LINES + 1], len(cells) - MAX_LINES - 1
+            lines += [*([""] if lines else []), title, *(f"  {line}" for line in table.align_table(shown))]
+            lines += [f"  … and {rest:,} lines more; -o FILE.csv writes all"] if rest > 0 else []
+        failed = [row for row in self.rows if row["verdict"] in FAILED]
+        reasons = {row["message"]: row for row in reversed(failed)}  # the first run with each message
+        for text, row in list(reversed(reasons.items()))[:MAX_REASONS]:
+            lines += ["", f"{row['verdict']}: {text}", f"  {row['repeated_by']}"]
+        runs = format_count(len(self.rows), "run") + (f", {len(failed):,} failed" if failed else "")
+        stored = len(self.rows) - self.ran
+        return [*lines, "", runs + (f", {stored:,} of them stored before" if stored else "")]
+
+    def data(self) -> dict[str, Any]:
+        found = self.columns
+        rows = [dict(zip(found, values, strict=True)) for values in zip(*found.values(), strict=True)]
+        return {"verdict": self.verdict, "title": self.plan.title, "ran": self.ran, "seconds": self.total, "runs": rows}
+
+    def _repr_html_(self) -> str:
+        """For notebooks."""
+        from spectrace.tools.sweeps.page import render_results
+        from spectrace.tools.sweeps.plots import is_installed
+
+        return render_results(self.plan, self.rows, self.tables(), plots=is_installed())
+
+    # files
+
+    def save(self, output: str | Path) -> list[str]:
+        """Writes a file in the format given by its extension: csv, json, parquet, html, svg, png or pdf.  `-` is csv on stdout.
+
+        With several plots, each file name also has the plot's name.  Returns the files.  Raises UsageError."""
+        path = validate_output(output, self.plan)
+        if path.suffix in PICTURES:
+            from spectrace.tools.sweeps.plots import draw
+
+            several = len(self.plan.plots) > 1
+            files = {path.with_stem(f"{path.stem}-{p.name}") if several else path: p for p in self.plan.plots}
+            for file, plot in files.items():
+                write(file, draw(plot, self.rows, path.suffix[1:]))
+            return [str(file) for file in files]
+        match path.suffix:
+            case ".csv" | "":
+                write(path, table.to_csv(self.columns))
+            case ".json":
+                write(path, msgspec.json.format(msgspec.json.encode(self.data()), indent=1) + b"\n")
+            case ".parquet":
+                write(path, table.to_parquet(self.columns))
+            case _:
+                from spectrace.tools.sweeps.page import render_page
+
+                write(path, render_page(self.plan, self.rows, self.tables(), self.columns))
+        return [str(path)]
+
+
+def validate_output(output: str | Path, plan: SweepPlan) -> Path:
+    """Checks that this output can be written for the plan, and returns its path.  Raises UsageError."""
+    path = Path(output)
+    if not path.parent.is_dir():
+        raise UsageError(f"cannot write {output}: there is no folder {path.parent}")
+    if path.suffix not in ENDINGS and str(path) != "-":
+        raise UsageError(f"{output}: the ending says what to write", f"one of {', '.join(ENDINGS)}")
+    if path.suffix in PICTURES and not plan.plots:
+        raise UsageError(f"{output}: the sweep describes no plot", "begin one with [[plot]], and name its columns x and y")
+    if path.suffix in PICTURES or (path.suffix == ".html" and plan.plots):
+        from spectrace.tools.sweeps.plots import check_installed
+
+        check_installed()
+    return path
+
+
+def rows_of(stored: Sequence[Row]) -> list[Row]:
+    return [table.flatten_row(row) for row in stored]
+
+
+__all__ = ["Sweep", "rows_of", "validate_output"]

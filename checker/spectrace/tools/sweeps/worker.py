@@ -1,0 +1,86 @@
+"""A worker process that executes runs one after another, so that start-up and imports are paid only once.
+
+It writes an empty line when it is ready.  Then it reads requests and writes answers, one JSON object per line.  It exits when its
+input is closed, even in the middle of a run.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import gc
+import os
+import queue
+import signal
+import sys
+import threading
+import time
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.base.errors import AssumptionFails
+from spectrace.base.source import Source
+from spectrace.base.stack import call_with_stack
+from spectrace.core.typed.model import Model
+from spectrace.language.model_cache import model_of
+from spectrace.report.failures import failure_from
+from spectrace.tools.sweeps.kind import Row, SweepRun
+from spectrace.tools.sweeps.plan import kind_of
+
+
+def main() -> None:
+    """Serves the process that started this one."""
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    gc.set_threshold(100_000, 5, 100)  # most objects are long-lived, so collect rarely
+    answers, nothing = os.dup(1), os.open(os.devnull, os.O_WRONLY)
+    os.dup2(nothing, 1)  # keep the output of libraries out of the answer stream
+    with contextlib.suppress(OSError):  # let the OOM killer pick this process, not the parent that holds the results
+        Path("/proc/self/oom_score_adj").write_text("500", encoding="ascii")
+    requests: queue.SimpleQueue[bytes] = queue.SimpleQueue()
+    threading.Thread(target=_listen, args=(requests,), daemon=True).start()
+    models: dict[str, Model] = {}
+    os.write(answers, b"\n")  # ready
+    while True:
+        request = msgspec.json.decode(requests.get())
+        if "text" in request:
+            models[request["source"]] = model_of(Source(request["name"], request["text"]))
+            continue
+        run = msgspec.convert(request, SweepRun)
+        answer = msgspec.json.encode(call_with_stack(partial(measure_run, models[run.source], run))) + b"\n"
+        while answer:
+            answer = answer[os.write(answers, answer) :]
+
+
+def _listen(requests: queue.SimpleQueue[bytes]) -> None:
+    for line in sys.stdin.buffer:
+        requests.put(line)
+    os._exit(0)
+
+
+def measure_run(model: Model, run: SweepRun) -> Row:
+    """Executes a run and returns its figures.  An exception becomes a verdict."""
+    started, when = time.perf_counter(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    try:
+        found = kind_of(run.command).measure(model, run)
+    except Exception as why:
+        found = _failed(why)
+    return {**found, "seconds": time.perf_counter() - started, "started": when}
+
+
+def _failed(why: Exception) -> dict[str, Any]:
+    said = failure_from(why)
+    kind = (
+        why.kind
+        if isinstance(why, TimeLimitExceeded | MemoryLimitExceeded)
+        else "memory"
+        if isinstance(why, MemoryError)
+        else None
+    )
+    verdict = "unknown" if kind else "impossible" if isinstance(why, AssumptionFails) else "error"
+    return {"verdict": verdict, "message": said.message, "stopped_by": kind, "exit": int(said.exit)}
+
+
+__all__ = ["main", "measure_run"]

@@ -1,0 +1,147 @@
+"""`spectrace new`: a small working spec to start from, or a binding for a log."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from spectrace.base import arguments, spec_files
+from spectrace.base.errors import UsageError
+from spectrace.base.spec_files import ENDINGS, is_named_spec
+from spectrace.report.document import TextDocument, file_of
+
+if TYPE_CHECKING:
+    from spectrace.core.typed.model import Model
+
+TEXT = """protocol NAME
+    "A server hands one lock to one client at a time."
+
+# Identities: as many as an instance says, and all alike.
+sort Client
+
+enum Phase = idle, waiting, holding
+
+# Each copy sent is received once, in any order; at most this many are on their way.
+network bag capacity 2 * len(Client)
+message Ask
+message Grant
+message Done
+
+single process Server
+    var owner: Client? = none
+
+    on Ask from c
+        require owner == none       # a false `require` disables the whole step
+        owner := c
+        send Grant to c
+
+    on Done from c
+        owner := none
+
+process Client
+    var phase: Phase = idle
+
+    action Request
+        require phase == idle
+        phase := waiting
+        send Ask
+
+    on Grant
+        phase := holding
+
+    action Release
+        require phase == holding
+        phase := idle
+        send Done
+
+# What must be true in every state that can be reached...
+invariant Exclusive: forall a, b: Client. phase[a] == holding and phase[b] == holding implies a == b
+
+# ...and what must be true in at least one: a protocol that does nothing is safe, too.
+reachable Held: exists c: Client. phase[c] == holding
+
+# `spectrace check FILE` explores the first instance.  Without the `require` of the server it has a counterexample.
+instance two: Client = 2
+    expect holds
+
+instance three: Client = 3
+    expect holds
+"""
+
+
+@dataclass(kw_only=True)
+class Created(TextDocument):
+    """file: what was written, if anything.  ignored_by: the rule by which git ignores the new spec, if it does."""
+
+    file: Path | None
+    ignored_by: str | None = None
+
+
+@arguments.validate_arguments
+def new(
+    name: str | Path | None = None,
+    *,
+    write: bool = False,
+    binding: str | Path | None = None,
+    spec: str | Path | Model | None = None,
+    output: str | Path | None = None,
+) -> Created:
+    """A small working spec to start from, or a commented binding for a log.
+
+        assert spectrace.new("lock").text.startswith("protocol lock")
+        assert spectrace.check(spectrace.new("lock", write=True).file).verdict == "holds"
+        print(spectrace.new(binding="run.ndjson", spec="two_phase_commit").text)
+
+    write: write the spec to NAME.spec, or to NAME if it has an ending of specs; the file must not exist.  binding: the log for
+    which a binding is wanted instead; `spec` is the spec of this binding, and `output` the file to write.  Raises UsageError."""
+    if binding:
+        if name:
+            raise UsageError("NAME is for a spec; a binding goes where -o says", f"-o {name}")
+        if write:
+            raise UsageError("write=True is for a spec; a binding goes where `output` says")
+        return _binding(str(binding), spec, file_of(output))
+    if not name or spec or output:
+        raise UsageError("missing argument 'NAME'" if not name else "--spec and -o go with --binding")
+    return _spec(str(name), write)
+
+
+def _spec(name: str, write: bool) -> Created:
+    path = Path(name if is_named_spec(Path(name)) else f"{name}{ENDINGS[0]}")
+    if not re.fullmatch(r"[A-Za-z][A-Za-z0-9_]*", path.stem):
+        raise UsageError(
+            f"`{path.stem}` cannot be the name of a protocol", "letters, digits and _, and a letter first: my_protocol"
+        )
+    text = re.sub("NAME|FILE", lambda word: path.stem if word[0] == "NAME" else path.name, TEXT)
+    if not write:
+        return Created(text, {"file": None, "ignored_by": None}, file=None)
+    if os.path.exists(path):
+        raise UsageError(f"{path} is there already", "take another name, or remove it first")
+    spec_files.write(path, text)
+    rule, message = find_ignore_rule(path), [f"wrote {path}; now `spectrace check {path}`"]
+    return Created(text, {"file": str(path), "ignored_by": rule}, message, file=path, ignored_by=rule)
+
+
+def _binding(log: str, spec: str | Path | Model | None, file: Path | None) -> Created:
+    from spectrace.conformance.validation.template import make_template
+    from spectrace.loading.api import model_of
+
+    text = make_template(log, model_of(spec) if spec else None)
+    if file:
+        spec_files.write(file, text)
+    return Created(text, {"file": str(file) if file else None, "text": text}, [] if file else None, file=file)
+
+
+def find_ignore_rule(path: Path) -> str | None:
+    """The rule by which git ignores a file, and its place.  Many repositories ignore `*.spec`, for PyInstaller."""
+    try:
+        asked = ["git", "check-ignore", "-v", "--", path.name]
+        done = subprocess.run(asked, cwd=path.parent, capture_output=True, timeout=5, check=False, stdin=subprocess.DEVNULL)
+    except (OSError, subprocess.SubprocessError):
+        return None
+    place, _, _ = done.stdout.decode(errors="replace").partition("\t")
+    file, _, rule = place.rpartition(":")
+    return f"`{rule}` ({file})" if done.returncode == 0 and rule and not rule.startswith("!") else None

@@ -1,0 +1,72 @@
+"""Finds the statistically significant differences between protocols.
+
+Each pair of protocols gets a permutation test of the difference of their means: how often is it at least as large if the runs are
+assigned to the two at random?  Holm's method then keeps the family-wise error rate, over all tables, below `SIGNIFICANCE`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cache
+from itertools import combinations
+from typing import Any
+
+import numpy as np
+
+from spectrace_impl.compare.figures import SIGNIFICANCE
+
+SHUFFLES = 50_000
+Pair = tuple[Any, str, str]  # a row, and the protocols with the lower and with the higher mean
+
+
+@cache
+def _random_splits(first: int, second: int) -> Any:
+    """A 0/1 matrix in which each row selects `first` of `first + second` runs at random."""
+    rng = np.random.default_rng(0)
+    return (rng.random((SHUFFLES, first + second), dtype=np.float32).argsort(axis=1) < first).astype(np.float32)
+
+
+def p_value(a: Sequence[float], b: Sequence[float]) -> float:
+    """The p-value: the probability of a difference of means at least this large, if `a` and `b` have the same distribution."""
+    if len(a) < 2 or len(b) < 2:
+        return 1.0
+    pooled = np.array([*a, *b], dtype=np.float64)
+    pooled -= pooled.mean()
+    seen = abs(pooled[: len(a)].sum())
+    width = float(np.abs(pooled).sum())
+    shuffled = np.abs(_random_splits(len(a), len(b)) @ pooled.astype(np.float32))
+    return float(1 + np.count_nonzero(shuffled >= seen - 1e-5 * width)) / (1 + SHUFFLES)
+
+
+def find_significant(rows: Mapping[Any, Mapping[str, Sequence[float]]]) -> set[Pair]:
+    """The significant differences.  `rows`: table row → protocol → its values, one for each run."""
+    tested: list[tuple[float, Pair]] = []
+    for row, values in rows.items():
+        for one, other in combinations([name for name, found in values.items() if found], 2):
+            low, high = sorted((one, other), key=lambda name: float(np.mean(values[name])))
+            tested.append((p_value(values[one], values[other]), (row, low, high)))
+    found = set[Pair]()
+    for n, (p, pair) in enumerate(sorted(tested, key=lambda t: t[0])):
+        if p * (len(tested) - n) > SIGNIFICANCE:
+            break
+        found.add(pair)
+    return found
+
+
+def format_ranking(names: Iterable[str], below: set[tuple[str, str]]) -> str:
+    """The supported differences of one row as text, such as `a < b, c`.  names: the protocols, the lowest mean first.  below:
+    the pairs (lower, higher) whose difference is significant."""
+    groups: list[list[str]] = []
+    for name in names:
+        if groups and not any((other, name) in below for other in groups[-1]):
+            groups[-1].append(name)
+        else:
+            groups.append([name])
+    claimed = {(a, b) for n, group in enumerate(groups) for later in groups[n + 1 :] for a in group for b in later}
+    if claimed == below:
+        return " < ".join(", ".join(group) for group in groups) if below else ""
+    higher = {a: [b for group in groups for b in group if (a, b) in below] for group in groups for a in group}
+    return "; ".join(f"{a} < {', '.join(bs)}" for a, bs in higher.items() if bs)
+
+
+__all__ = ["find_significant", "format_ranking", "p_value"]

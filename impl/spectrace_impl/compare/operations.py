@@ -1,0 +1,217 @@
+"""Protocols whose clients are processes of the spec: transactions, locks and registers.
+
+A node begins an operation by an action, and is done when its variables say so (`Operation` in runtime/protocol.py).  How often
+operations begin, and how long a lock is held, is the same for every protocol.  A transaction is a run of its own.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from spectrace_impl.compare.cluster import DELAY, DIGITS, INTERVAL, MeasuredCluster, median, quantile
+from spectrace_impl.runtime.core import Ready
+from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.runtime.protocol import Timer
+from spectrace_impl.runtime.simulation.simulator import RETRY_DELAY, SimulatedNode
+
+TRANSACTIONS = 30  # in a run of `compare`
+DEADLINE = 1000.0  # a transaction without an outcome after this many delays is blocked
+FAULT_WINDOW = 4.0  # the fault strikes at a random time within this many delays
+LOAD = {  # operation → bounds, in delays, of the pause before a node begins it
+    "acquire": (20.0, 60.0),
+    "release": (1.0, 3.0),
+    "commit": (1e9, 1e9),  # `TransactionCluster` begins it
+}
+OTHER_LOAD = {"one_client": 5.0, "full_load": 0.02}  # condition → factor for these pauses
+WARM_UP, LENGTH, DRAIN_TIME = 100.0, 800.0, 400.0  # in delays: warm-up, measurement, and time for open operations to finish
+LATENCIES = {"read": "read_latency", "write": "write_latency"}
+
+
+def with_standard_load(plan: ClusterPlan, condition: str) -> ClusterPlan:
+    """The plan with the timers that give every protocol the same load."""
+    timers = dict(plan.protocol.timers)
+    for name, operation in plan.protocol.operations.items():
+        bounds = LOAD.get(name)
+        if name in LATENCIES:  # as often as clients of a store read and write
+            mean = 2 * INTERVAL * len(plan.nodes.processes[operation.process].identities)
+            bounds = 0.5 * mean, 1.5 * mean
+        if bounds and operation.begins[0] in plan.nodes.processes[operation.process].spontaneous:
+            factor = OTHER_LOAD.get(condition, 1.0) if name not in ("release", "commit") else 1.0
+            low, high = (t * DELAY * factor for t in bounds)
+            timers[operation.begins[0]] = replace(timers.get(operation.begins[0], Timer()), low=low, high=high, eager=False)
+    return replace(plan, protocol=replace(plan.protocol, timers=timers))
+
+
+class OperationCluster(MeasuredCluster):
+    """A cluster whose operations are timed.  `waits`: the latencies of finished operations, by kind."""
+
+    def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
+        super().__init__(with_standard_load(plan, condition), seed, condition)
+        self.watched = plan.protocol.operations
+        self.begins = frozenset(name for o in self.watched.values() for name in o.begins)
+        self.asks = {o.begins[0] for name, o in self.watched.items() if name != "release"}
+        self.open: dict[tuple[str, str], float] = {}  # node and operation → when it began
+        self.waits: dict[str, list[float]] = {name: [] for name in self.watched}
+        self.results: list[Any] = []
+        self.first: float | None = None  # when the first operation began
+        self.last_end, self.silence = 0.0, 0.0
+        self.holder: str | None = None  # the node that has acquired the lock
+
+    def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
+        for name, o in self.watched.items():
+            if ready.name in o.begins and node.address.process == o.process and (self.begun is None or self.accepts()):
+                self.open.setdefault((node.address.name, name), self.now)
+                self.first = self.now if self.first is None else self.first
+        super()._take(node, ready, work)
+
+    def accepts(self) -> bool:
+        """Is an operation that begins now counted?"""
+        return self.begun is not None and self.now <= self.begun + LENGTH * DELAY
+
+    def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
+        super()._complete(node, ready, send)
+        for name, o in self.watched.items():
+            key = node.address.name, name
+            if key in self.open and (result := o.result(ready.state)) is not None:
+                self.holder = node.address.name if name == "acquire" else None if name == "release" else self.holder
+                self._finished(name, self.open.pop(key), result)
+
+    def _finished(self, name: str, began: float, result: Any) -> None:
+        if self.begun is not None and began >= self.begun and name != "release":
+            since = max(self.last_end, min([began, *(t for (_, n), t in self.open.items() if n != "release")]))
+            self.silence, self.last_end = max(self.silence, self.now - since), self.now
+            self.waits[name].append(self.now - began)
+            self.results.append(result)
+
+    def _expire(self, node: SimulatedNode, name: str, number: int) -> None:
+        if name not in self.asks or self.begun is None or self.accepts():
+            super()._expire(node, name, number)
+
+    def inject_fault(self) -> None:
+        if self.condition == "node_stops" and "acquire" in self.watched and self.holder is None:
+            self.after(DELAY, self.inject_fault)
+        else:
+            super().inject_fault()
+
+    def other(self) -> str:
+        """The machine for a fault to hit: for locks, the holder of the lock; for registers, a server."""
+        if "acquire" in self.watched and self.holder:
+            return self.machine[self.holder]
+        if LATENCIES.keys().isdisjoint(self.watched):
+            return super().other()
+        users = {self.machine[n.address.name] for n in self.nodes.values() if n.address.process in self.plan.clients}
+        return self.rng.choice([m for m in self.machines if m not in users] or list(self.machines))
+
+    def stop(self, node: SimulatedNode) -> None:
+        super().stop(node)
+        for key in [k for k in self.open if k[0] == node.address.name]:
+            del self.open[key]
+
+    def _begin(self) -> None:
+        if self.equal_delays and self.open:  # start between two operations, so that none is counted in part
+            self.after(DELAY, self._begin)
+            return
+        self.open.clear()
+        self.begun = self.last_end = self.now
+        self.inject_fault()
+
+    def measure(self) -> dict[str, Any]:
+        """Runs, and returns the figures."""
+        self.after(WARM_UP * DELAY, self._begin)
+        self.run((WARM_UP + LENGTH + DRAIN_TIME) * DELAY)
+        late = {key: t for key, t in self.open.items() if key[1] != "release"}
+        if late:
+            self.silence = max(self.silence, self.now - max(self.last_end, min(late.values())))
+        for (_, name), began in late.items():
+            self.waits[name].append(self.now - began)
+        found = {LATENCIES[name]: median(waits) / DELAY for name, waits in self.waits.items() if waits and name in LATENCIES}
+        waits = [w for ws in self.waits.values() for w in ws]
+        if self.condition != "full_load" and waits:
+            found["silence"] = self.silence / DELAY
+        return _rounded({**latency_figures(waits, len(late), [self]), **found})
+
+
+def latency_figures(waits: list[float], late: int, runs: list[Any]) -> dict[str, Any]:
+    """The figures for the latencies `waits`, of which `late` belong to operations that were unfinished at the end."""
+    done = len(waits) - late
+    found: dict[str, Any] = {"answers": done, "unanswered": late / max(1, len(waits))}
+    if not waits:
+        return found
+    if runs[0].condition == "full_load":
+        return {**found, "throughput": done / LENGTH}
+    found |= {"latency": median(waits) / DELAY, "latency_99": quantile(waits, 0.99) / DELAY}
+    if runs[0].equal_delays and done:
+        busiest = max(sum(r.handled[m] for r in runs) for m in runs[0].machines)
+        costs = {"messages": "messages", "bytes": "bytes", "syncs": "syncs"}
+        found |= {name: sum(getattr(r, of) for r in runs) / done for name, of in costs.items()}
+        found |= {"busiest": busiest / done, "rounds": found["latency"]}
+    return found
+
+
+class TransactionCluster(OperationCluster):
+    """A single transaction, or another decision.  It is over when every node that is up knows the outcome."""
+
+    def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
+        super().__init__(plan, seed, condition)
+        self.begun = 0.0
+        self.duration: float | None = None
+        (o,) = self.watched.values()
+        self.done: set[str] = set()  # the nodes that have had a result
+        for node in self.nodes.values():
+            if o.begins[0] in plan.process(node.address).spontaneous:
+                self.after(0.0, self._ask, node, o.begins[0])
+        self.after(self.rng.uniform(0, FAULT_WINDOW) * DELAY, self.inject_fault)
+
+    def _ask(self, node: SimulatedNode, action: str) -> None:
+        """Makes a node begin the transaction, once it is not waiting for its disk."""
+        if node.writing:
+            self.after(RETRY_DELAY, self._ask, node, action)
+        elif node.core and (ready := node.core.attempt(action)):
+            self._take(node, ready)
+
+    def accepts(self) -> bool:
+        return True
+
+    def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
+        super()._complete(node, ready, send)
+        (o,) = self.watched.values()
+        if node.address.process == o.process and (result := o.result(ready.state)) is not None:
+            self.done.add(node.address.name)
+            self.results.append(result)
+            self._end_if_decided()
+
+    def stop(self, node: SimulatedNode) -> None:
+        super().stop(node)
+        self._end_if_decided()
+
+    def _end_if_decided(self) -> None:
+        """Ends the run soon if the transaction is over."""
+        (o,) = self.watched.values()
+        up = [n for n in self.nodes.values() if n.core and n.address.process == o.process]
+        if self.duration is None and up and all(n.address.name in self.done for n in up):
+            self.duration = self.now - (self.first or 0.0)
+            self.end = self.now + 10 * DELAY  # for the last messages
+
+
+def measure_transactions(plan: ClusterPlan, seed: int, condition: str) -> tuple[dict[str, Any], MeasuredCluster]:
+    """The figures of TRANSACTIONS transactions, and the first run that found something wrong (else the last run)."""
+    runs = []
+    for n in range(TRANSACTIONS):
+        runs.append(TransactionCluster(plan, seed * TRANSACTIONS + n, condition))
+        runs[-1].run(DEADLINE * DELAY)
+        if runs[-1].outcome.finding or runs[-1].outcome.fault:
+            break
+    waits = [DEADLINE * DELAY if r.duration is None else r.duration for r in runs]
+    late = sum(r.duration is None for r in runs)
+    found = latency_figures(waits, late, runs)
+    if "commit" in plan.protocol.operations:
+        found["committed"] = sum(r.duration is not None and "committed" in r.results for r in runs) / len(runs)
+    return _rounded(found), runs[-1]
+
+
+def _rounded(found: dict[str, Any]) -> dict[str, Any]:
+    return {name: round(value, DIGITS) for name, value in found.items()}
+
+
+__all__ = ["OperationCluster", "measure_transactions"]

@@ -1,0 +1,270 @@
+"""Clients that read and write a replicated store, in a cluster that is measured.
+
+Under the conditions "one_client" and "full_load", and during the warm-up, the load is closed-loop: a client asks again as soon as
+it has its answer.  Otherwise it is open-loop: requests arrive at random times whether or not earlier ones were answered, so every
+request that arrives during an outage waits.  A client asks the machine that answered it last.  A machine that does not lead
+refuses at once.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from spectrace_impl.compare.cluster import (
+    DELAY,
+    DIGITS,
+    DRAIN_TIME,
+    INTERVAL,
+    MAX_START,
+    WARM_UP,
+    MeasuredCluster,
+    median,
+    quantile,
+)
+from spectrace_impl.runtime.core import Ready
+from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.runtime.simulation.clients import ClientOperation
+from spectrace_impl.runtime.simulation.simulator import SimulatedNode
+from spectrace_impl.runtime.store.kv import Command
+
+KEYS = ("a", "b", "c")
+KINDS = {"read_latency": "get", "write_latency": "put"}
+VALUE = "x" * 50  # the beginning of every value that is written
+ARRIVAL_TIMES = {"one_client": 300.0, "full_load": 100.0}  # how long requests arrive, in delays
+STOP_INTERVAL = 400.0  # delays between two stops of machines; without an answer in this time, the service has ended
+ARRIVAL_TIME = 500.0  # how long requests arrive under conditions not in ARRIVAL_TIMES
+CLIENTS = {"one_client": 1, "full_load": 16}
+USUAL_CLIENTS = 8  # clients under other conditions
+RETRY = 20.0  # delays until a client asks another machine
+
+
+class LoadClient:
+    """One client, which waits for an answer before it asks again."""
+
+    def __init__(self, name: str, cluster: StoreCluster) -> None:
+        self.name, self.cluster = name, cluster
+        self.number = self.tries = 0
+        self.arrived = 0.0
+        self.current: ClientOperation | None = None
+        self.machines = [cluster.rng.choice(role) for role in cluster.roles]  # the machines to ask, one for each role
+        self.history: list[ClientOperation] = []
+
+    def begin(self) -> None:
+        self.cluster.free(self)
+
+    def ask(self, arrived: float, op: str, args: tuple[Any, ...]) -> None:
+        """Begins an operation.  `arrived`: when the request arrived."""
+        self.number += 1
+        self.arrived, self.current = arrived, ClientOperation(self.name, op, args, self.cluster.now)
+        self.history.append(self.current)
+        self._send()
+
+    def _send(self) -> None:
+        assert self.current
+        s, self.tries = self.cluster, self.tries + 1
+        tries, command = self.tries, Command(self.name, self.number, self.current.op, self.current.args)
+        for role, machine in enumerate(self.machines):
+            answer = partial(self._after_trip, machine, self._answered, command.number, machine)
+            refuse = partial(self._after_trip, machine, self._retry, tries, role)
+            s.after(s.trip(machine), s.serve, machine, command, answer, refuse)
+        s.after(RETRY * DELAY, self._retry, tries, None)
+
+    def _after_trip(self, machine: str, act: Callable[..., None], *args: Any) -> None:
+        """Calls `act` after the network delay from a machine."""
+        self.cluster.after(self.cluster.trip(machine), act, *args)
+
+    def _retry(self, tries: int, role: int | None) -> None:
+        """Sends the command again, to another machine in this role (None: in every role).  Does nothing if the command was
+        answered or sent again since try number `tries`."""
+        if self.current is None or tries != self.tries:
+            return
+        for n, machines in enumerate(self.cluster.roles):
+            if role in (n, None):
+                self.machines[n] = self.cluster.rng.choice([m for m in machines if m != self.machines[n]] or machines)
+        self._send()
+
+    def _answered(self, number: int, machine: str, result: Any) -> None:
+        o, s = self.current, self.cluster
+        if o is None or number != self.number:
+            return
+        o.returned, o.result, self.current = s.now, result, None
+        self.machines = [machine if machine in role else m for m, role in zip(self.machines, s.roles, strict=True)]
+        s.answered(self, o, machine)
+
+
+class StoreCluster(MeasuredCluster):
+    """A cluster whose clients use the replicated store."""
+
+    def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
+        super().__init__(plan, seed, condition)
+        service = plan.protocol.service
+        assert service
+        accept, execute = ([m for m, ns in self.machines.items() if any(has(plan.process(n.address)) for n in ns)]
+                           for has in (service.accepts, service.executes))  # fmt: skip
+        # For each role, its machines: those that accept commands, and those that execute them if they are others.
+        self.roles = [accept] if set(execute) <= set(accept) else [accept, execute]
+        self.queues: dict[str, deque[Callable[[], None]]] = {name: deque() for name in self.nodes}
+        self.closed_loop = condition in CLIENTS  # closed loop: a client asks again at once
+        self.length = ARRIVAL_TIMES.get(condition, ARRIVAL_TIME) * DELAY
+        self.idle: deque[LoadClient] = deque()
+        self.arrived: deque[float] = deque()  # arrival times of the requests that wait for a free client
+        self.warm = False
+        self.survived = -1  # machines stopped so far, not counting the latest
+        self.stopped, self.served_since = 0.0, True  # time of the latest stop; has a later request been answered?
+        self.written = 0
+        self.waits: dict[str, list[float]] = {"get": [], "put": []}
+        self.answers, self.last_answer, self.silence = 0, 0.0, 0.0
+        self.clients = [LoadClient(f"client{i}", self) for i in range(CLIENTS.get(condition, USUAL_CLIENTS))]  # type: ignore[misc]
+
+    # ── load ──
+
+    def measure(self) -> dict[str, Any]:
+        """Runs, and returns the figures."""
+        self.run(MAX_START * DELAY)
+        return {name: round(value, DIGITS) for name, value in self._figures().items()}
+
+    def _figures(self) -> dict[str, float]:
+        if self.begun is None:
+            return {"answers": 0}
+        if self.condition == "stops":
+            return {"survived": self.survived, "answers": self.answers}
+        if self.condition == "full_load":
+            return {"throughput": self.answers * DELAY / self.length, "answers": self.answers}
+        answered, waiting = self.waits["get"] + self.waits["put"], [self.now - arrived for arrived in self._waiting()]
+        waits, silence = answered + waiting, max(self.silence, self._silent()) if waiting else self.silence
+        found = {
+            "answers": len(answered),
+            "unanswered": len(waiting) / max(1, len(waits)),
+            "latency": median(waits) / DELAY,
+            "latency_99": quantile(waits, 0.99) / DELAY,
+            "silence": silence / DELAY,
+        }
+        found |= {name: median(self.waits[op]) / DELAY for name, op in KINDS.items() if self.waits[op]}
+        if self.equal_delays:
+            busiest = max(self.handled.values(), default=0)
+            costs = {"messages": self.messages, "busiest": busiest, "bytes": self.bytes, "syncs": self.syncs}
+            found |= {name: n / len(waits) for name, n in costs.items()}
+            found["rounds"] = found["latency"]
+            found["other_messages"] = self.other_messages * 100 * DELAY / self.length
+        return found
+
+    def _waiting(self) -> list[float]:
+        """The arrival times of the unanswered requests."""
+        return [*(c.arrived for c in self.clients if c.current), *self.arrived]  # type: ignore[attr-defined]
+
+    def _silent(self) -> float:
+        """How long requests have been waiting without any answer."""
+        return self.now - max(self.last_answer, min(self._waiting()))
+
+    def free(self, client: LoadClient) -> None:
+        """Gives a client without a request its next one, or makes it idle.  Ends the run after the last answer."""
+        if self.equal_delays and self.begun is None and self.warm:
+            self._begin()  # start between two requests, so that none is counted in part
+        if self.arrived:
+            self._ask(client, self.arrived.popleft())
+        elif self.begun is not None and self.now >= self.begun + self.length:
+            if not self._waiting():
+                self.end = self.now
+        elif self.closed_loop or self.begun is None:
+            self._ask(client, self.now)
+        else:
+            self.idle.append(client)
+
+    def _ask(self, client: LoadClient, arrived: float) -> None:
+        key = self.rng.choice(KEYS)
+        self.written += 1
+        client.ask(arrived, *(("get", (key,)) if self.rng.random() < 0.5 else ("put", (key, f"{VALUE}{self.written}"))))
+
+    def _arrival(self) -> None:
+        """Handles the arrival of a request, and schedules the next."""
+        assert self.begun is not None
+        if self.now < self.begun + self.length:
+            self.after(self.rng.expovariate(1 / (INTERVAL * DELAY)), self._arrival)
+            if self.idle:
+                self._ask(self.idle.popleft(), self.now)
+            else:
+                self.arrived.append(self.now)
+
+    def _warmed_up(self) -> None:
+        self.warm = True
+        if not self.equal_delays:
+            self._begin()
+
+    def _begin(self) -> None:
+        """Starts the measurement and injects the fault."""
+        self.begun = self.last_answer = self.now
+        if not self.closed_loop:
+            self._arrival()
+        self.end = self.now + self.length + DRAIN_TIME * DELAY
+        if self.condition == "stops":
+            self.length, self.end = MAX_START * DELAY, MAX_START * DELAY
+            self._stop_next()
+        else:
+            self.inject_fault()
+
+    def _stop_next(self) -> None:
+        """Stops another machine if a request that arrived after the last stop was answered; otherwise ends the run."""
+        up = [m for m in self.machines if any(n.core for n in self.machines[m])]
+        if not self.served_since or not up:
+            self.end = self.now
+            return
+        self.survived, self.served_since, self.stopped = self.survived + 1, False, self.now
+        leader = self.leader()
+        self.halt(leader if leader in up else self.rng.choice(up))
+        self.after(STOP_INTERVAL * DELAY, self._stop_next)
+
+    def answered(self, client: LoadClient, o: ClientOperation, machine: str) -> None:
+        """Records the answer that a client got, and frees the client."""
+        if self.last_server is None:
+            self.after(WARM_UP * DELAY, self._warmed_up)
+        self.last_server, self.served_since = machine, self.served_since or client.arrived >= self.stopped
+        if self.begun is not None:
+            if self.now <= self.begun + self.length:
+                self.answers += 1
+            if client.arrived >= self.begun:
+                self.waits[o.op].append(self.now - client.arrived)
+            since = max(self.last_answer, min([client.arrived, *self._waiting()]))
+            self.silence, self.last_answer = max(self.silence, self.now - since), self.now
+        self.free(client)
+
+    # ── machines ──
+
+    def serve(self, machine: str, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]) -> None:
+        """A command arrives at a machine."""
+        nodes = [n for n in self.machines[machine] if n.core and n.replica]
+        accepting = [n for n in nodes if n.replica and n.replica.accepts]
+        for node in nodes:
+            if node not in accepting:
+                assert node.core and node.replica
+                node.replica.request(node.core, command, answer)
+        for node in accepting:
+            self.queues[node.address.name].append(partial(self._accept, node, command, answer, refuse))
+            if not node.writing:
+                self.work(node)
+        if not nodes:
+            refuse()  # nobody listens there
+
+    def _accept(self, node: SimulatedNode, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]) -> None:
+        assert node.core and node.replica
+        found = node.replica.request(node.core, command, answer)
+        if isinstance(found, Ready):
+            self._take(node, found)
+        elif not found:
+            refuse()
+
+    def work(self, node: SimulatedNode) -> None:
+        """Takes all possible steps, and then accepts commands."""
+        super().work(node)
+        queue = self.queues[node.address.name]
+        while queue and node.core and not node.writing:
+            queue.popleft()()
+
+    def stop(self, node: SimulatedNode) -> None:
+        super().stop(node)
+        self.queues[node.address.name].clear()
+
+
+__all__ = ["StoreCluster"]

@@ -1,0 +1,24 @@
+"""What specs/raft leaves open: the election timeout and the heartbeat (section 5.2 of the paper, with the times of section 9.3),
+and which commands clients send.  Terms, logs and commands are not bounded.  Lost messages are sent again.
+"""
+
+from spectrace.conformance.records.clients import Entries
+from spectrace_impl.runtime.protocol import COMMANDS, Protocol, Service, Timer
+
+PROTOCOL = Protocol(
+    timers={
+        "Timeout": Timer(0.15, 0.3, resets=("on AppendEntries", "on RequestVote", "Timeout")),
+        "Heartbeat": Timer(0.03, 0.05, each=True),
+    },
+    sizes={
+        "max_term": 1 << 40,
+        "max_log": 1 << 40,
+        "batch": 64,
+        "Value": COMMANDS,
+        "resend": True,
+        "full_heartbeats": True,
+        "refusals": True,
+    },
+    service=Service("ClientRequest", "v", "Value", lambda state, me: state["role"] == "leader", Entries("log", "commitIndex", 1)),
+    replaces_leader=("Timeout",),
+)

@@ -1,0 +1,280 @@
+"""A real cluster on this machine: starts a process for each node, watches them, and stops them.
+
+A node that was killed is started again.  A node with a disk error stays down, and the others go on.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import queue
+import signal
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from spectrace.base.errors import UsageError
+from spectrace.base.exits import Exit
+from spectrace.base.files import open_replacement
+from spectrace_impl.runtime.folder import (
+    ClusterConfig,
+    load_cluster_model,
+    load_cluster_plan,
+    lock_folder,
+    prepare_folder,
+    read_config,
+    runs_current_spec,
+)
+from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.runtime.records.journal import RECORD_BYTES
+from spectrace_impl.runtime.records.merge import merge_records
+
+STOP_TIMEOUT = 10.0  # seconds until a node that does not stop is killed
+RESTART_DELAY = 1.0  # seconds until a killed node is started again
+POLL_INTERVAL = 0.2  # seconds
+MAX_PROCESSES = 256  # all run on this machine
+
+# The process of a node imports modules from where this process does, never from the working directory.
+NODE_PROGRAM = """
+import gc, sys
+gc.disable()  # until the node has its plan
+sys.path[:] = sys.argv.pop(1).split({!r})
+from spectrace_impl.runtime.node.process import main
+sys.exit(main())
+"""
+
+
+def spawn_node(folder: Path, name: str) -> subprocess.Popen[bytes]:
+    """Starts one node.  It ends when this process does, and does not get its Ctrl-C."""
+    command = [sys.executable, "-P", "-c", NODE_PROGRAM.format(os.pathsep), os.pathsep.join(sys.path), str(folder), name]
+    return subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True)
+
+
+@contextlib.contextmanager
+def interruptible() -> Iterator[None]:
+    """In this block, a termination signal (Ctrl-C, SIGTERM, SIGHUP) ends only the block, not the process."""
+
+    def end(*_: Any) -> None:
+        raise KeyboardInterrupt
+
+    signs = (signal.SIGTERM, signal.SIGHUP) if threading.current_thread() is threading.main_thread() else ()
+    before = {sign: signal.signal(sign, end) for sign in signs}
+    with contextlib.suppress(KeyboardInterrupt):
+        yield
+    for sign, handler in before.items():
+        signal.signal(sign, handler)
+
+
+def stop_node(p: subprocess.Popen[bytes]) -> dict[str, Any]:
+    """Stops a node and returns its last report ({} if none)."""
+    with contextlib.suppress(ProcessLookupError):
+        p.send_signal(signal.SIGTERM)
+    try:
+        out, _ = p.communicate(timeout=STOP_TIMEOUT)
+    except subprocess.TimeoutExpired:
+        p.kill()
+        out, _ = p.communicate()
+    return _report((out.splitlines() or [b""])[-1])
+
+
+def _report(line: bytes) -> dict[str, Any]:
+    """The object in a line of a node's output ({}: there is none)."""
+    try:
+        found = msgspec.json.decode(line)
+    except msgspec.DecodeError:
+        return {}
+    return found if isinstance(found, dict) else {}
+
+
+class Supervisor:
+    """Starts the nodes of one cluster, restarts those that are killed, and stops them.  `tell` is called with lines for the
+    user."""
+
+    def __init__(self, folder: Path, plan: ClusterPlan, tell: Callable[[str], None]) -> None:
+        self.folder, self.plan, self.tell = folder, plan, tell
+        self.running: dict[str, subprocess.Popen[bytes]] = {}
+        self.reports: queue.Queue[tuple[str, subprocess.Popen[bytes], dict[str, Any] | None]] = queue.Queue()  # None: it ended
+        self.last: dict[str, dict[str, Any]] = {}  # node → its last report
+        self.listening: set[str] = set()  # nodes that have listened at least once
+        self.restarts: dict[str, float] = {}  # node → when to start it again
+        self.down: dict[str, str] = {}  # node that stays down → why
+        self.ended: set[subprocess.Popen[bytes]] = set()
+        self.started = False  # every node has listened
+        self.failure: str | None = None  # why the cluster cannot go on
+
+    def start(self) -> None:
+        """Starts every node and waits until each listens or has ended."""
+        for name in self.plan.addresses:
+            self._start(name)
+        waiting = set(self.plan.addresses)
+        while waiting and not self.failure:
+            waiting.discard(self._next(None))
+        self.started = not waiting
+
+    def _start(self, name: str) -> None:
+        p = self.running[name] = spawn_node(self.folder, name)
+        threading.Thread(target=self._read, args=(name, p), daemon=True).start()
+
+    def _read(self, name: str, p: subprocess.Popen[bytes]) -> None:
+        """Puts the output of a node into the queue."""
+        assert p.stdout is not None
+        for line in p.stdout:
+            self.reports.put((name, p, _report(line)))
+        p.wait()
+        self.reports.put((name, p, None))
+
+    def watch(self, seconds: float | None) -> None:
+        """Keeps the nodes running for `seconds` (None: forever), or until a spec fault or a `failure`."""
+        end = time.monotonic() + seconds if seconds is not None else float("inf")
+        while (now := time.monotonic()) < end and not self.failure and not self._fault():
+            for name in [n for n, at in self.restarts.items() if at <= now]:
+                del self.restarts[name]
+                self._start(name)
+            self._next(min(end - now, POLL_INTERVAL))
+
+    def _next(self, timeout: float | None) -> str | None:
+        """Handles the next report.  Returns the node's name if it has just started listening or has ended."""
+        try:
+            name, p, report = self.reports.get(timeout=timeout)
+        except queue.Empty:
+            return None
+        if report is None:
+            self.ended.add(p)
+            self._ended(name, p)
+            return name
+        self.last[name] = report
+        if "failed" in report:
+            self._failed(name, report["failed"], report.get("alone", False))
+        elif "leads" in report:
+            self.tell(f"{name} leads" if report["leads"] else f"{name} leads no longer")
+        elif "full" in report:
+            self.tell(f"{name} takes no more requests: {report['full']}")
+        elif "odd" in report:
+            self.tell(f"{name} {report['odd']}")
+        elif "listening" in report:
+            self.listening.add(name)
+            again = ", again, with what is on its disk" if report["started"] > 1 else ""
+            self.tell(f"{name} is up, process {p.pid}{again}")
+        return name if "listening" in report else None
+
+    def _failed(self, name: str, why: str, alone: bool) -> None:
+        """Handles a node that cannot continue.  `alone`: the other nodes can."""
+        self.down[name] = why
+        if alone and len(self.down) < len(self.plan.addresses):
+            self.tell(f"{why}; {name} stays down, and the others go on")
+        else:
+            self.failure = why
+
+    def _ended(self, name: str, p: subprocess.Popen[bytes]) -> None:
+        """Handles the end of a node's process: schedules a restart, unless the node stays down or the cluster has failed."""
+        if name in self.down:
+            return
+        if p.returncode > 0 and name not in self.listening:
+            self.failure = self.failure or f"{name} cannot start: its process has stopped with code {p.returncode}"
+        if self.running.get(name) is p and not self.failure and not self._fault():
+            how = f"was killed by signal {-p.returncode}" if p.returncode < 0 else f"has stopped with code {p.returncode}"
+            self.tell(f"{name} {how}; it starts again in {RESTART_DELAY:g} s")
+            self.restarts[name] = time.monotonic() + RESTART_DELAY
+
+    def _fault(self) -> bool:
+        return any(d.get("fault") for d in self.last.values())
+
+    def stop(self) -> dict[str, dict[str, Any]]:
+        """Stops all nodes and returns the summary of each ({} if none)."""
+        for p in self.running.values():
+            with contextlib.suppress(ProcessLookupError):
+                p.send_signal(signal.SIGTERM)
+        end = time.monotonic() + STOP_TIMEOUT
+        for p in self.running.values():
+            try:
+                p.wait(max(0.0, end - time.monotonic()))
+            except subprocess.TimeoutExpired:
+                p.kill()
+        left = {name for name, p in self.running.items() if p not in self.ended}
+        while left:
+            name, p, report = self.reports.get()
+            if report is not None:
+                self.last[name] = report
+            elif p is self.running[name]:
+                left.discard(name)
+        return {name: d if "steps" in d else {} for name in self.running for d in [self.last.get(name, {})]}
+
+
+def launch(
+    plan: ClusterPlan,
+    spec: str,
+    instance: str | None,
+    define: tuple[str, ...],
+    nodes: int | None,
+    seconds: float | None,
+    data: Path | None,
+    record: Path | None,
+    whole: bool,
+    tell: Callable[[str], None] = lambda line: None,
+    most: int | None = RECORD_BYTES,
+) -> dict[str, Any]:
+    """Runs a cluster for `seconds` (None: forever), or until a spec fault or Ctrl-C, and returns a summary.  `data`: the folder
+    of the cluster (None: a temporary one).  `record`: a file for the merged records.  `whole`: record all variables in each step.
+    `most`: limit of each node's record in bytes; None: no records."""
+    if len(plan.addresses) > MAX_PROCESSES:
+        text = f"{len(plan.addresses):,} nodes, and a real cluster has at most {MAX_PROCESSES} processes"
+        raise UsageError(text, "--simulate runs more")
+    if record:
+        check_writable(record)
+    with contextlib.ExitStack() as stack:
+        folder = data or Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="spectrace-")))
+        read_config(folder)  # refuses a folder of a later version before anything is written
+        stack.enter_context(lock_folder(folder))
+        absolute = str(Path(spec).resolve()) if Path(spec).is_file() else spec
+        keep = bool(most and (record or data))
+        given = ClusterConfig(absolute, instance, list(define), nodes, {}, keep, whole, most=most or RECORD_BYTES)
+        made = prepare_folder(plan, folder, given)
+        if not runs_current_spec(made, plan.nodes.instance.model):
+            plan = load_cluster_plan(made)
+            tell(f"{folder} goes on with {plan.nodes.instance.model.name} as it was when the folder was made")
+        load_cluster_model(made)  # warms the cache, so that no node has to parse the spec
+        cluster = Supervisor(folder, plan, tell)
+        with interruptible():
+            cluster.start()
+            cluster.watch(seconds)
+        found = cluster.stop()
+        if cluster.failure:
+            raise UsageError(cluster.failure)
+        if record:
+            with open_replacement(record) as file:
+                file.writelines(merge_records([folder / f"{name}.ndjson" for name in plan.addresses]))
+    fault = next(((d["fault"], d["place"]) for d in found.values() if d.get("fault")), (None, None))
+    lost = [name for name, d in found.items() if not d and name in cluster.listening and name not in cluster.down]
+    early = [] if cluster.started else ["interrupted before every node was up"]
+    wrong = [*cluster.down.values(), *([f"{', '.join(lost)} did not stop properly"] if lost else [])]
+    return {
+        "spec": plan.nodes.instance.model.name,
+        "verdict": "spec_fault" if fault[0] else "ran" if cluster.started else "interrupted",
+        "message": fault[0] or "; ".join(wrong or early) or None,
+        "place": fault[1],
+        "steps": {name: d.get("steps", 0) for name, d in found.items()},
+        "data": str(data) if data else None,
+        "recorded": str(record) if record else None,
+        "exit": Exit.FAULT if fault[0] else Exit.USAGE if wrong else Exit.OK if cluster.started else Exit.INTERRUPTED,
+    }
+
+
+def check_writable(path: Path) -> None:
+    """Finds out before a long run whether a file can be written.  Raises UsageError."""
+    if str(path) == "-" or (path.exists() and not path.is_file()):
+        return
+    try:
+        with contextlib.suppress(KeyError), open_replacement(path, sync=False):
+            raise KeyError  # aborts the replacement
+    except OSError as why:
+        raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
+
+
+__all__ = ["Supervisor", "launch", "spawn_node", "stop_node"]

@@ -1,0 +1,256 @@
+"""One node without I/O.  A driver delivers messages, tries actions, and gets back what to persist and to send.
+
+Drivers (simulation/simulator.py, node/host.py) follow the rule of etcd/raft's `Ready`: persist and sync `persist`, then send
+`send`, then ask for the next step.  A crash in between loses the whole step, or only its messages.
+
+A message that its handler discards is dropped.  A message that no handler accepts now stays in the inbox.  In a fifo network it
+blocks later messages of the same sender; in a bag network it does not; a set network may lose messages, so old ones are dropped.
+"""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Callable, Iterable, Iterator
+from itertools import islice
+from typing import Any
+
+from spectrace.base.fast_dataclass import dataclass
+from spectrace.conformance.monitor.start import no_initial_state
+from spectrace.core.semantics.interpreter import EvaluationError
+from spectrace.core.typed.types import Sort, Type
+from spectrace.core.typed.values import Bag, Id, Map, Rec, Value
+from spectrace.engines.python.node import BlockedStep, LocalAction, LocalStep, State
+from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
+from spectrace_impl.runtime.protocol import Timer
+
+# Limits on the inbox in a set network:
+ALWAYS_KEPT = 16  # this many of the newest unhandled messages are never dropped
+KEPT_CHANGES = 12  # older ones are dropped after this many changes of the node's state
+MAX_KEPT = 4096  # at most this many older ones are kept
+
+MAX_CHOICES = 8  # outcomes of `choose` that are computed before one is drawn
+
+
+class SpecFault(Exception):
+    """A step of this node is a fault of the spec."""
+
+    def __init__(self, node: str, action: str, fault: EvaluationError) -> None:
+        super().__init__(f"{node}: {action}: {fault.text}")
+        self.node, self.action, self.fault = node, action, fault
+
+
+@dataclass(frozen=True)
+class Ready:
+    """One atomic step of a node.  `changed`: all variables that changed; `persist`: the durable ones among them; `request`:
+    session and number of the client request that the step accepts."""
+
+    node: str
+    action: LocalAction
+    params: tuple[Value, ...]
+    choices: tuple[tuple[str, Value], ...]
+    received: Envelope | None
+    state: State
+    changed: State
+    persist: State
+    send: tuple[Envelope, ...]
+    clock: dict[str, int]
+    request: tuple[str, int] | None = None
+
+    @property
+    def name(self) -> str:
+        return self.action.action.name
+
+
+class Core:
+    """The node at an address.  Call `boot` first."""
+
+    def __init__(self, plan: ClusterPlan, address: Address, rng: random.Random) -> None:
+        self.plan, self.address, self.rng = plan, address, rng
+        self.process = plan.process(address)
+        self.state: State = {}
+        self.clock: dict[str, int] = {}
+        self.inbox: list[Envelope] = []
+        self.dropped: list[Envelope] | None = None  # messages that will never be handled; set by a driver that has them on disk
+        self.boots = self.sent = 0
+        self.refused_count = 0  # messages at the start of the inbox that no handler accepts in the current state
+        self.changes = 0  # steps so far that changed the state
+        self.next_drop = 0  # value of `changes` at which old messages are dropped again
+        self.waiting_since: dict[str, int] = {}  # message id → value of `changes` when it was first left in the inbox
+
+    def boot(self, stored: State | None, boots: int, clock: dict[str, int] | None = None) -> Ready:
+        """Starts with the initial values, or with the stored ones after a crash.  `boots` counts the starts of this node.  Raises
+        SpecFault, or Mistake if the spec has no initial state."""
+        self.boots, self.clock = boots, dict(clock or {})
+        action = self.process.start if stored is None else self.process.restart
+        ready = self._run(action, stored, (), None)
+        if ready is None and stored is None:
+            blocked = next(w for w in action.ways(None, self.address.identity, (), (), None) if isinstance(w, BlockedStep))
+            raise no_initial_state(self.plan.nodes.instance, blocked.node)
+        if ready is None:
+            raise SpecFault(
+                self.address.name, action.action.name, EvaluationError(action.action, "it cannot start: a `require` is false")
+            )
+        return ready
+
+    def deliver(self, envelope: Envelope) -> None:
+        """Puts a message into the inbox."""
+        self.inbox.append(envelope)
+
+    def poll(self) -> Ready | None:
+        """Handles the first message that a handler accepts; None if there is none."""
+        blocked, fifo = set[str](), self.plan.network == "fifo"
+        for at in range(0 if fifo else self.refused_count, len(self.inbox)):
+            e = self.inbox[at]
+            if at >= self.refused_count and e.source not in blocked:
+                ready = self._handle(e)
+                if ready is not None:
+                    self.inbox.remove(e) if self.inbox[at] is not e else self.inbox.pop(at)
+                    self.refused_count = 0 if ready.changed else at
+                    return ready
+                if self._discarded(e):
+                    self._drop([self.inbox.pop(at)])
+                    self.refused_count = at
+                    return self.poll()
+            if fifo:
+                blocked.add(e.source)
+        limit = ALWAYS_KEPT if self.changes >= self.next_drop else 2 * MAX_KEPT
+        if len(self.inbox) > limit and self.plan.network == "set":
+            self._drop_old()
+        self.refused_count = len(self.inbox)
+        return None
+
+    def _drop_old(self) -> None:
+        """Drops messages that were refused for a long time."""
+        self.waiting_since = {e.id: self.waiting_since.get(e.id, self.changes) for e in self.inbox}
+        oldest = self.changes - KEPT_CHANGES
+        kept = [e for e in self.inbox[:-ALWAYS_KEPT] if self.waiting_since[e.id] > oldest][-MAX_KEPT:]
+        left = {id(e) for e in kept}
+        self._drop([e for e in self.inbox[:-ALWAYS_KEPT] if id(e) not in left])
+        self.inbox[:-ALWAYS_KEPT] = kept
+        self.next_drop = self.changes + KEPT_CHANGES // 4
+
+    def _drop(self, messages: list[Envelope]) -> None:
+        if self.dropped is not None:
+            self.dropped += messages
+
+    def attempt(self, name: str, known: dict[str, Value] | None = None) -> Ready | None:
+        """Tries a spontaneous action; None if it is not enabled.  known: fixed values for some of its parameters."""
+        action = self.process.spontaneous[name]
+        for params in action.assignments(self.rng, known or {}, self._candidates):
+            if action.chooses and action.is_blocked_at_once(self.state, self.address.identity, params):
+                continue
+            ready = self._run(action, self.state, params, None)
+            if ready is not None:
+                self.refused_count = 0 if ready.changed else self.refused_count
+                return ready
+        return None
+
+    def attempts(self, name: str, timer: Timer) -> list[dict[str, Value]]:
+        """The parameters to pass to `attempt`, one dict for each call, when a timer fires."""
+        if timer.given:
+            found = timer.given(self.state, self.process.identities, self.rng)
+            return found if isinstance(found, list) else [found]
+        if not timer.each:
+            return [{}]
+        action = self.process.spontaneous[name]
+        names = [n for n, _ in action.params]
+        return [dict(zip(names, p, strict=True)) for p in action.assignments(self.rng, {}, self._candidates)]
+
+    def take(
+        self,
+        action: LocalAction,
+        state: State | None,
+        params: tuple[Value, ...],
+        e: Envelope | None,
+        wanted: Callable[[LocalStep], bool],
+    ) -> Ready | None:
+        """Takes the first outcome of an action for which `wanted` is true; None if there is none.  Raises EvaluationError."""
+        fields, sender = (e.fields, e.sender) if e else ((), None)
+        for way in action.ways(state, self.address.identity, params, fields, sender):
+            if isinstance(way, LocalStep) and wanted(way):
+                return self._ready(action, way, params, e)
+        return None
+
+    def _handle(self, e: Envelope) -> Ready | None:
+        for handler in self.process.handlers.get(e.message, ()):
+            ready = self._run(handler, self.state, (), e)
+            if ready is not None:
+                return ready
+        return None
+
+    def _discarded(self, e: Envelope) -> bool:
+        """Does a `discard` of its only handler apply to this message?"""
+        found = self.process.handlers.get(e.message, ())
+        if len(found) != 1 or found[0].discards is None:
+            return False
+        way = next(found[0].ways(self.state, self.address.identity, (), e.fields, e.sender))
+        return isinstance(way, BlockedStep) and way.node is found[0].discards
+
+    def _run(self, action: LocalAction, state: State | None, params: tuple[Value, ...], e: Envelope | None) -> Ready | None:
+        """Runs an action once; None if it is not enabled."""
+        fields, sender = (e.fields, e.sender) if e else ((), None)
+        try:
+            if not action.chooses:
+                way = action.only(state, self.address.identity, params, fields, sender)
+                return self._ready(action, way, params, e) if way else None
+            every = action.ways(state, self.address.identity, params, fields, sender)
+            ways = list(islice((w for w in every if isinstance(w, LocalStep)), MAX_CHOICES))
+        except EvaluationError as fault:
+            raise SpecFault(self.address.name, action.action.name, fault) from None
+        if not ways:
+            return None
+        return self._ready(action, ways[0] if len(ways) == 1 else self.rng.choice(ways), params, e)
+
+    def _ready(self, action: LocalAction, way: LocalStep, params: tuple[Value, ...], e: Envelope | None) -> Ready:
+        """Applies an outcome to the state and vector clock of this node, and returns it as a step."""
+        me, before = self.address.name, self.state
+        clock = dict(self.clock)  # copy, as the messages of earlier steps share the old dict
+        for node, n in e.clock.items() if e else ():
+            if n > clock.get(node, 0):
+                clock[node] = n
+        clock[me] = clock.get(me, 0) + 1
+        self.clock, self.state = clock, way.state
+        changed = {v: x for v, x in way.state.items() if v not in before or (x is not before[v] and differ(before[v], x))}
+        self.changes += bool(changed)
+        persist = {v: x for v, x in changed.items() if v in self.process.durable}
+        return Ready(me, action, params, way.choices, e, way.state, changed, persist, tuple(self._envelopes(way)), clock)
+
+    def _envelopes(self, way: LocalStep) -> Iterator[Envelope]:
+        for s in way.sent:
+            for to in self.plan.receivers(s.message, s.to):
+                self.sent += 1
+                number = f"{self.address.name}.{self.boots}.{self.sent}"
+                yield Envelope(number, self.address.name, to.name, s.message, s.fields, self.address.party, self.clock)
+
+    def _candidates(self, t: Type) -> Iterable[Value]:
+        """Parameter values to try for a huge type: those in this node's variables, and a random one."""
+        found = [v for x in self.state.values() for v in identities_in(x, t)]
+        if isinstance(t, Sort) and isinstance(t.size, int):
+            found.append(Id(t.name, self.rng.randrange(t.size)))
+        return dict.fromkeys(found)
+
+
+def differ(old: Value, new: Value) -> bool:
+    """`old != new`, but fast for tuples of different lengths, where Python would first compare the common part."""
+    if old is new:
+        return False
+    return (type(old) is tuple and type(new) is tuple and len(old) != len(new)) or bool(old != new)
+
+
+def identities_in(v: Value, t: Type) -> Iterator[Value]:
+    """The identities of a sort that occur in a value."""
+    if isinstance(v, Id):
+        if isinstance(t, Sort) and v.sort == t.name:
+            yield v
+        return
+    parts: Iterable[Any] = ()
+    if isinstance(v, Rec):
+        parts = v.values
+    elif isinstance(v, Map):
+        parts = (*v, *v.values())
+    elif isinstance(v, tuple):
+        parts = v
+    elif isinstance(v, frozenset | Bag):
+        parts = sorted(v, key=repr)
+    for x in parts:
+        yield from identities_in(x, t)

@@ -1,0 +1,163 @@
+"""The folder of a real cluster.  `cluster.json` has the spec, its text and sizes, and the endpoint of each node.
+
+A folder keeps the text of a shipped spec, even if a later version of spectrace ships another one.  A user's own spec file
+is read again at each start.
+
+Invariant: a start that fails leaves the folder as it was.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import fcntl
+import socket
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from spectrace.base.errors import UsageError
+from spectrace.base.files import replace as replace_file
+from spectrace.conformance.records.versions import (
+    FORMAT,
+    check_format,
+    is_shipped,
+    load_stored_model,
+    sizes_from_json,
+    sizes_to_json,
+    text_of,
+)
+from spectrace.core.typed.model import Model
+from spectrace.language.settings import parse_sizes
+from spectrace.loading.api import load
+from spectrace_impl.runtime.plan import ClusterPlan, make_plan, plan_for
+from spectrace_impl.runtime.records.journal import RECORD_BYTES
+from spectrace_impl.runtime.run_file import protocol_for
+from spectrace_impl.runtime.run_file import read_run_file as beside
+
+Endpoint = tuple[str, int]
+HINT = "give an empty folder with --data"
+
+
+@dataclass
+class ClusterConfig:
+    """The content of `cluster.json`.  `record`: do the nodes keep records?  `whole`: with all variables in each step?  `most`:
+    the limit of each record in bytes.  Format 0 has neither `text` nor `parse_sizes`."""
+
+    spec: str
+    instance: str | None
+    define: list[str]
+    nodes: int | None
+    endpoints: dict[str, Endpoint]
+    record: bool = True
+    whole: bool = False
+    format: int = 0
+    text: str | None = None
+    sizes: dict[str, Any] | None = None
+    most: int = RECORD_BYTES
+    run_file: str | None = None  # the text of NAME.run.toml
+
+
+def read_config(folder: Path) -> ClusterConfig | None:
+    """The cluster of a folder; None if it has none.  Raises UsageError."""
+    file = folder / "cluster.json"
+    try:
+        data = file.read_bytes()
+    except FileNotFoundError:
+        return None
+    except OSError as why:
+        raise UsageError(f"{file} cannot be read: {(why.strerror or str(why)).lower()}") from None
+    if not data:  # format 0 left an empty file when the disk was full; the files of the nodes are valid
+        return None
+    try:
+        check_format(msgspec.json.decode(data), str(folder))
+        return msgspec.json.decode(data, type=ClusterConfig)
+    except (msgspec.DecodeError, UnicodeDecodeError) as why:
+        raise UsageError(f"{file} cannot be read: {why}", HINT) from None
+
+
+def load_cluster_model(cluster: ClusterConfig) -> Model:
+    """The spec of a cluster, with the text in its folder."""
+    return load(cluster.spec) if cluster.text is None else load_stored_model(Path(cluster.spec).stem, cluster.text, "the cluster")
+
+
+def load_cluster_plan(cluster: ClusterConfig) -> ClusterPlan:
+    """The plan of a cluster, with the text and the sizes in its folder."""
+    model = load_cluster_model(cluster)
+    if cluster.text is None or cluster.sizes is None:
+        return make_plan(model, cluster.instance, cluster.nodes, parse_sizes(model, cluster.define))
+    return plan_for(model, protocol_for(model, cluster.run_file), cluster.instance, sizes_from_json(model, cluster.sizes))
+
+
+def prepare_folder(plan: ClusterPlan, folder: Path, cluster: ClusterConfig) -> ClusterConfig:
+    """Writes `cluster.json`.  If the folder already has this cluster, its endpoints and the text of a shipped spec are kept.
+    Raises UsageError."""
+    folder.mkdir(parents=True, exist_ok=True)
+    old, model = read_config(folder), plan.nodes.instance.model
+    cluster = replace(cluster, format=FORMAT, text=model.source.packed, sizes=sizes_to_json(plan.nodes.instance))
+    cluster.run_file = beside(model)
+    if old:
+        if any(getattr(old, n) != getattr(cluster, n) for n in ("spec", "instance", "define", "nodes")):
+            raise UsageError(f"{folder} is of another cluster", HINT)
+        cluster.endpoints = old.endpoints
+        text = text_of(model.name, msgspec.to_builtins(old)) if is_shipped(model) else None
+        if text is not None:
+            cluster.text = text
+        if cluster.text == old.text:
+            cluster.sizes = old.sizes
+        elif cluster.text != model.source.packed:  # format 0: the sizes have to be computed from the old text
+            cluster.sizes = None
+            cluster.sizes = sizes_to_json(load_cluster_plan(cluster).nodes.instance)
+    else:
+        ports = find_free_ports(len(plan.addresses))
+        cluster.endpoints = {a: ("127.0.0.1", p) for a, p in zip(plan.addresses, ports, strict=True)}
+    try:
+        replace_file(folder / "cluster.json", msgspec.json.encode(cluster))
+    except OSError as why:
+        raise UsageError(f"cannot write into {folder}: {(why.strerror or str(why)).lower()}") from None
+    return cluster
+
+
+def runs_current_spec(cluster: ClusterConfig, model: Model) -> bool:
+    """Does the cluster run the current text of this spec?"""
+    return cluster.text == model.source.packed
+
+
+def find_free_ports(n: int) -> list[int]:
+    """Local ports that are free now."""
+    with contextlib.ExitStack() as stack:
+        sockets = [stack.enter_context(socket.socket()) for _ in range(n)]
+        for s in sockets:
+            s.bind(("127.0.0.1", 0))
+        return [int(s.getsockname()[1]) for s in sockets]
+
+
+@contextlib.contextmanager
+def lock_folder(folder: Path) -> Iterator[None]:
+    """Holds the lock of a folder: only one cluster may use it at a time.  Raises UsageError."""
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        file = (folder / "lock").open("ab")
+    except OSError as why:
+        raise UsageError(f"cannot write into {folder}: {(why.strerror or str(why)).lower()}") from None
+    with file:
+        try:
+            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except OSError:
+            raise UsageError(f"the cluster of {folder} is running already", "give another folder with --data") from None
+        yield
+
+
+__all__ = [
+    "ClusterConfig",
+    "Endpoint",
+    "find_free_ports",
+    "load_cluster_model",
+    "load_cluster_plan",
+    "lock_folder",
+    "prepare_folder",
+    "read_config",
+    "runs_current_spec",
+]

@@ -1,0 +1,55 @@
+"""Group commit: all steps of one turn of the event loop are one transaction, with one sync.
+
+The messages and answers of a step are sent after its sync.  After a disk error nothing more is sent.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import sqlite3
+from collections.abc import Callable
+
+from spectrace_impl.runtime.node.disk import Disk, WriteBatch
+from spectrace_impl.runtime.node.recording import Recording
+
+
+class GroupCommit:
+    """Collects steps in `batch` and commits them.  `failure` is the first disk error; `failed` is called then."""
+
+    def __init__(self, name: str, disk: Disk, recording: Recording, failed: Callable[[], None]) -> None:
+        self.name, self.disk, self.recording, self.failed = name, disk, recording, failed
+        self.batch, self.scheduled = WriteBatch(), False
+        self.failure: str | None = None
+
+    def schedule(self) -> None:
+        """Commits the batch at the end of this turn of the event loop."""
+        if not self.scheduled:
+            self.scheduled = True
+            asyncio.get_running_loop().call_soon(self.flush)
+
+    def flush(self) -> None:
+        """Commits the batch now."""
+        if self.failure is None:
+            try:
+                self._commit()
+            except (OSError, sqlite3.Error) as why:
+                self.fail(why)
+
+    def fail(self, why: Exception) -> None:
+        """Stops the node after a disk error."""
+        self.failure = self.failure or f"{self.name} cannot write to its disk: {why}"
+        self.failed()
+
+    def _commit(self) -> None:
+        batch, self.batch, self.scheduled = self.batch, WriteBatch(), False
+        lines = self.recording.lines(batch)
+        if batch.persist or batch.inbox or batch.handled or batch.outbox or self.disk.changed_counters:
+            self.disk.commit(batch)
+        else:
+            self.batch.acknowledged = batch.acknowledged  # not worth a sync: defer to the next batch
+        self.recording.write(lines)  # before any message of these steps leaves
+        for act in batch.then:
+            act()
+
+
+__all__ = ["GroupCommit"]

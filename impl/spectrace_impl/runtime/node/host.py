@@ -1,0 +1,229 @@
+"""Runs a `Core` with real connections, disk and clock.
+
+A step is persisted and synced before its messages leave.  In a reliable network (`Plan.reliable`) a message is delivered exactly
+once, in the order in which its sender sent it, across broken connections and restarts.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import random
+import sqlite3
+from collections import Counter
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from spectrace_impl.runtime.core import Core, Ready, SpecFault
+from spectrace_impl.runtime.folder import Endpoint
+from spectrace_impl.runtime.node.clients import ClientHandler
+from spectrace_impl.runtime.node.commits import GroupCommit
+from spectrace_impl.runtime.node.disk import Disk
+from spectrace_impl.runtime.node.links import LossyLink, PeerLink, ReliableLink
+from spectrace_impl.runtime.node.messages import Codec
+from spectrace_impl.runtime.node.recording import Recording
+from spectrace_impl.runtime.node.server import NodeServer
+from spectrace_impl.runtime.node.timers import PULSE, Pulses, Timers
+from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
+from spectrace_impl.runtime.records.journal import Journal
+from spectrace_impl.runtime.records.record import Recorder
+from spectrace_impl.runtime.wire import encode_frame
+
+MAX_STEPS = 100  # steps in one turn of the event loop
+
+
+class Host:
+    """A running node.  It stops when `finished` is set, by a caller, a spec fault (`fault`) or a disk error (`failure`).
+    `tell` is called with reports for the user."""
+
+    def __init__(
+        self,
+        plan: ClusterPlan,
+        address: Address,
+        endpoints: dict[str, Endpoint],
+        disk: Disk,
+        recorder: Recorder | None = None,
+        tell: Callable[[dict[str, Any]], None] = lambda report: None,
+        journal: Journal | None = None,
+    ) -> None:
+        self.plan, self.address, self.disk = plan, address, disk
+        self.listening, self.finished = asyncio.Event(), asyncio.Event()
+        self.fault: SpecFault | None = None
+        self.counts: Counter[str] = Counter()  # steps by the names of their actions
+        self.core = Core(plan, address, random.Random())
+        self.codec = Codec(plan, address)
+        self.recording = Recording(self.core, recorder, journal)
+        self.commits = GroupCommit(address.name, disk, self.recording, self.finished.set)
+        self.stored: dict[str, tuple[str, int]] = {}  # message id → its sender and number in the inbox on disk
+        self.links: dict[str, PeerLink] = {
+            name: ReliableLink(address.name, name, endpoint, self.commits)
+            if plan.reliable
+            else LossyLink(address.name, name, endpoint)
+            for name, endpoint in endpoints.items()
+            if name != address.name
+        }
+        self.pulses = Pulses(self.core, self.links)
+        self.timers = Timers(self.core, self.pulses, partial(self._guard, self._fire))
+        self.clients = ClientHandler(self.core, recorder, self._accept, tell)
+        self.server = NodeServer(
+            address.name, endpoints[address.name], self.links, self._receive, partial(self._guard, self.clients.request), tell
+        )
+
+    @property
+    def failure(self) -> str | None:
+        return self.commits.failure
+
+    async def run(self) -> None:
+        """Runs the node until `finished` is set.  Raises Failed."""
+        await self.server.start()
+        self.listening.set()
+        links = [asyncio.create_task(link.run()) for link in self.links.values()]
+        self._guard(self._boot)
+        if not self.finished.is_set():
+            self.pulses.send()
+        await self.finished.wait()
+        self.commits.flush()
+        self.timers.stop()
+        self.pulses.stop()
+        for task in links:
+            task.cancel()
+        await asyncio.gather(self.server.close(), *links, return_exceptions=True)
+
+    def _guard(self, act: Callable[..., None], *args: Any) -> None:
+        """Calls a function unless the node has stopped.  A spec fault or a disk error in it stops the node."""
+        if self.finished.is_set():
+            return
+        try:
+            act(*args)
+        except SpecFault as fault:
+            self.commits.flush()
+            self.fault = fault
+            self.finished.set()
+        except (OSError, sqlite3.Error) as why:
+            self.commits.fail(why)
+
+    def _soon(self, act: Callable[..., None], *args: Any) -> None:
+        asyncio.get_running_loop().call_soon(self._guard, act, *args)
+
+    # steps
+
+    def _boot(self) -> None:
+        boots, variables = self.recording.boot(self.disk)
+        self._take(self.core.boot(variables, boots, {self.address.name: boots << 32}))
+        for source, number, body in self.disk.inbox():
+            self._deliver_stored(source, number, self.codec.decode(source, body))
+        self.timers.start()
+        self._work()
+
+    def _work(self) -> None:
+        """Takes all steps that are possible now, yielding to the event loop after every MAX_STEPS."""
+        for _ in range(MAX_STEPS):
+            ready = self.core.poll() or self._eager()
+            self._forget_dropped()
+            if ready is None:
+                return
+            self._take(ready)
+        self._soon(self._work)
+
+    def _forget_dropped(self) -> None:
+        """Removes messages from the disk that will never be handled."""
+        dropped, self.core.dropped = self.core.dropped or [], []
+        for e in dropped:
+            if handled := self.stored.pop(e.id, None):
+                self.commits.batch.handle(*handled)
+
+    def _eager(self) -> Ready | None:
+        return next((ready for name in self.timers.eager() if (ready := self.core.attempt(name)) is not None), None)
+
+    def _fire(self, name: str) -> None:
+        """Tries an action whose timer has expired."""
+        for known in self.core.attempts(name, self.plan.protocol.timer(name)):
+            ready = self.core.attempt(name, known)
+            if ready is not None:
+                self._take(ready)
+        self._work()
+
+    def _accept(self, ready: Ready) -> None:
+        """Takes a step that accepts the command of a client, and the steps that it enables."""
+        self._take(ready)
+        self._work()
+
+    def _take(self, ready: Ready) -> None:
+        """Adds a step to the current batch.  Its messages leave after the commit."""
+        batch = self.commits.batch
+        ready, recorded = self.recording.filter(ready)
+        batch.persist |= ready.persist
+        if ready.action.action.kind == "start":
+            self.disk.started()
+        if self.plan.reliable:
+            self._store_messages(ready)
+        if recorded:
+            batch.steps.append(ready)
+        batch.then.append(partial(self._committed, ready))
+        self.counts[ready.name] += 1
+        self.timers.reset(ready.name)
+        self.commits.schedule()
+
+    def _store_messages(self, ready: Ready) -> None:
+        """In a reliable network, the batch also removes the handled message from the disk and adds the sent ones."""
+        batch = self.commits.batch
+        if ready.received and (handled := self.stored.pop(ready.received.id, None)):
+            batch.handle(*handled)
+        for e in ready.send:
+            number, body = self.disk.count(f"to {e.target}"), self.codec.encode(e)
+            if e.target == self.address.name:
+                batch.inbox[e.target, number] = body
+                batch.then.append(partial(self._soon, self._arrived_stored, e.target, number, e))
+            else:
+                batch.outbox.append((e.target, number, body))
+
+    def _committed(self, ready: Ready) -> None:
+        """Called once a step is on disk: sends its messages and answers clients."""
+        for e in ready.send:
+            if e.target != self.address.name:
+                link = self.links[e.target]
+                if isinstance(link, LossyLink):
+                    link.queue(self.codec.encode(e))
+                link.changed.set()
+            elif not self.plan.reliable:
+                self._soon(self._arrived, e)
+        self.clients.advance(ready.state)
+
+    # messages that arrive
+
+    def _receive(self, source: str, connection: asyncio.StreamWriter, number: int, body: bytes) -> None:
+        """Handles a frame from another node.  Raises BadFrame."""
+        if number == PULSE:
+            self.pulses.receive(source, body)
+            return
+        e = self.codec.decode(source, body)  # before it is stored: an invalid message on disk would break every restart
+        if not self.plan.reliable:
+            self._guard(self._arrived, e)
+            return
+        if number > self.disk.counter(f"from {source}"):
+            self.disk.count(f"from {source}", number)
+            self.commits.batch.inbox[source, number] = body
+            self._guard(self._arrived_stored, source, number, e)
+        self.commits.batch.then.append(partial(_acknowledge, connection, number))
+        self.commits.schedule()
+
+    def _arrived(self, e: Envelope) -> None:
+        self.core.deliver(e)
+        self._work()
+
+    def _arrived_stored(self, source: str, number: int, e: Envelope) -> None:
+        self._deliver_stored(source, number, e)
+        self._work()
+
+    def _deliver_stored(self, source: str, number: int, e: Envelope) -> None:
+        """Delivers a message that is in the inbox on disk."""
+        self.stored[e.id] = source, number
+        self.core.deliver(e)
+
+
+def _acknowledge(connection: asyncio.StreamWriter, number: int) -> None:
+    if not connection.is_closing():
+        connection.write(encode_frame(number))
+
+
+__all__ = ["Host"]

@@ -1,0 +1,129 @@
+"""Connections to other nodes, for sending.  Each is opened again whenever it breaks.
+
+In a reliable network (bag, fifo, or a set network with `Protocol.reliable`) a message stays in the outbox on disk until the
+receiver has it on its own disk.  Otherwise it is sent once and may be lost.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import random
+import sqlite3
+from collections import deque
+
+import msgspec
+
+from spectrace_impl.runtime.folder import Endpoint
+from spectrace_impl.runtime.node.commits import GroupCommit
+from spectrace_impl.runtime.wire import MAX_SHORT_FRAME, BadFrame, encode_frame, read_frame
+
+MAX_WAITING = 1000  # messages kept while a lossy link is down
+MAX_UNSENT = 1 << 20  # messages kept while it is up: one step may send many
+MIN_PAUSE, MAX_PAUSE = 0.05, 1.0  # seconds between two attempts to connect; the pause doubles
+NUMBER = msgspec.msgpack.Decoder(int)
+
+
+class PeerLink:
+    """The connection from the node `me` to `target`."""
+
+    def __init__(self, me: str, target: str, endpoint: Endpoint) -> None:
+        self.me, self.target, self.endpoint = me, target, endpoint
+        self.changed = asyncio.Event()  # there is something to send, or the connection is broken
+        self.writer: asyncio.StreamWriter | None = None  # None while the link is down
+
+    async def run(self) -> None:
+        """Keeps the connection open.  Ends when it is cancelled."""
+        pause = MIN_PAUSE
+        while True:
+            try:
+                reader, writer = await asyncio.open_connection(*self.endpoint)
+                pause = MIN_PAUSE
+                self.opened()
+                writer.write(encode_frame(self.me))
+                self.writer = writer
+                await self._send(reader, writer)
+            except (OSError, asyncio.IncompleteReadError, BadFrame):
+                pause = min(2 * pause, MAX_PAUSE)
+            await asyncio.sleep(pause * random.uniform(0.5, 1.0))
+
+    async def _send(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        """Sends what is due until the connection breaks."""
+        listener = asyncio.create_task(self._listen(reader))
+        listener.add_done_callback(lambda _: self.changed.set())
+        try:
+            while not listener.done() and not writer.is_closing():
+                self.changed.clear()
+                if frames := self.due():
+                    writer.write(b"".join(frames))  # one write: asyncio logs a warning for repeated writes to a broken connection
+                await writer.drain()
+                await self.changed.wait()
+        finally:
+            self.writer = None
+            listener.cancel()
+            writer.close()
+            await asyncio.gather(listener, return_exceptions=True)
+
+    async def _listen(self, reader: asyncio.StreamReader) -> None:
+        while True:
+            self.acknowledged(await read_frame(reader, MAX_SHORT_FRAME, NUMBER))
+
+    def send_now(self, data: bytes) -> None:
+        """Sends a frame if the link is up."""
+        if self.writer and not self.writer.is_closing():
+            self.writer.write(data)
+
+    def opened(self) -> None:
+        """Called when a new connection has been opened."""
+
+    def due(self) -> list[bytes]:
+        """The frames to send now."""
+        raise NotImplementedError
+
+    def acknowledged(self, number: int) -> None:
+        """Called when the receiver reports that it has all messages up to this number on disk."""
+
+
+class LossyLink(PeerLink):
+    """A link of a network that may lose messages."""
+
+    def __init__(self, me: str, target: str, endpoint: Endpoint) -> None:
+        super().__init__(me, target, endpoint)
+        self.waiting: deque[bytes] = deque()
+
+    def queue(self, body: bytes) -> None:
+        """Queues a message.  The oldest one is lost if there are too many."""
+        self.waiting.append(encode_frame([0, body]))
+        if len(self.waiting) > (MAX_UNSENT if self.writer else MAX_WAITING):
+            self.waiting.popleft()
+
+    def due(self) -> list[bytes]:
+        found = list(self.waiting)
+        self.waiting.clear()
+        return found
+
+
+class ReliableLink(PeerLink):
+    """A link of a reliable network.  It sends the outbox, again from the start after a reconnect."""
+
+    def __init__(self, me: str, target: str, endpoint: Endpoint, commits: GroupCommit) -> None:
+        super().__init__(me, target, endpoint)
+        self.commits = commits
+        self.sent = 0  # the last number sent over this connection
+
+    def opened(self) -> None:
+        self.sent = 0
+
+    def due(self) -> list[bytes]:
+        try:
+            rows = self.commits.disk.outbox(self.target, self.sent)
+        except sqlite3.Error as why:
+            self.commits.fail(why)
+            return []
+        self.sent = rows[-1][0] if rows else self.sent
+        return [encode_frame([n, body]) for n, body in rows]
+
+    def acknowledged(self, number: int) -> None:
+        self.commits.batch.acknowledged[self.target] = number
+
+
+__all__ = ["LossyLink", "PeerLink", "ReliableLink"]

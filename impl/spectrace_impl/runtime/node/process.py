@@ -1,0 +1,111 @@
+"""One node as a process: `python -m spectrace_impl.runtime.node.process DIR NAME`.
+
+It writes one JSON object a line to standard output, for the supervisor (cluster.py): that it is listening, reports for the user,
+and how it ended.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import gc
+import os
+import signal
+import stat
+import sys
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from spectrace.base.errors import UsageError
+from spectrace.base.exits import Exit
+from spectrace.base.thread_stack import with_deep_stack
+from spectrace.report.failures import failure_from
+from spectrace_impl.runtime.folder import ClusterConfig, load_cluster_plan, read_config
+from spectrace_impl.runtime.node.disk import Disk, DiskError
+from spectrace_impl.runtime.node.host import Host
+from spectrace_impl.runtime.node.server import NodeError
+from spectrace_impl.runtime.records.journal import Journal
+from spectrace_impl.runtime.records.record import Recorder
+
+
+async def serve(cluster: ClusterConfig, folder: Path, name: str) -> Host:
+    """Runs one node until a signal arrives or its parent process ends.  Raises NodeError, DiskError, OSError."""
+    plan = load_cluster_plan(cluster)
+    gc.freeze()  # modules and the plan stay: neither later collections nor the exit need to search them
+    gc.enable()
+    address = plan.addresses[name]
+    disk = Disk(folder / f"{name}.db", plan.process(address).vars)
+    journal = Journal(folder / f"{name}.ndjson", cluster.most) if cluster.record else None
+    recorder = Recorder(plan, journal.write, cluster.whole) if journal else None
+    host = Host(plan, address, cluster.endpoints, disk, recorder, notify_supervisor, journal)
+    loop = asyncio.get_running_loop()
+    for sign in (signal.SIGTERM, signal.SIGINT):
+        loop.add_signal_handler(sign, host.finished.set)
+    _end_with_parent(loop, host.finished)
+    running = asyncio.create_task(host.run())
+    listening = asyncio.create_task(host.listening.wait())
+    await asyncio.wait([running, listening], return_when=asyncio.FIRST_COMPLETED)
+    listening.cancel()
+    if host.listening.is_set():
+        notify_supervisor({"listening": True, "started": disk.counter("boots")})
+    await running
+    if journal:
+        journal.close()
+    disk.close()
+    return host
+
+
+def _end_with_parent(loop: asyncio.AbstractEventLoop, finished: asyncio.Event) -> None:
+    """Sets `finished` when the parent ends, which closes the pipe on standard input."""
+
+    def read() -> None:
+        if not os.read(0, 100):
+            loop.remove_reader(0)
+            finished.set()
+
+    if stat.S_ISFIFO(os.fstat(0).st_mode):
+        loop.add_reader(0, read)
+
+
+def notify_supervisor(data: dict[str, Any]) -> None:
+    """Writes one line to the supervisor, or nothing if it is gone."""
+    try:
+        sys.stdout.buffer.write(msgspec.json.encode(data) + b"\n")
+        sys.stdout.flush()
+    except BrokenPipeError:
+        os.dup2(os.open(os.devnull, os.O_WRONLY), 1)
+
+
+@with_deep_stack
+def main() -> int:
+    """Runs the node that the arguments name, and returns the exit code."""
+    folder, name = Path(sys.argv[1]), sys.argv[2]
+    try:
+        cluster = read_config(folder)
+        if cluster is None:
+            raise NodeError(f"{folder} has no cluster.json")
+        host = asyncio.run(serve(cluster, folder, name))
+    except Exception as why:
+        return _failed(name, why)
+    if host.failure:
+        notify_supervisor({"failed": host.failure, "alone": True})
+        return Exit.USAGE
+    fault = host.fault
+    place = host.plan.nodes.instance.model.place(fault.fault.node) if fault else None
+    summary = {"steps": host.counts.total(), "actions": dict(host.counts), "fault": str(fault) if fault else None, "place": place}
+    notify_supervisor(summary)
+    return Exit.FAULT if fault else Exit.OK
+
+
+def _failed(name: str, why: Exception) -> int:
+    """Reports why a node cannot run, and returns the exit code.  In the report, `alone` says that the reason is the node's disk,
+    so the other nodes can go on."""
+    known = isinstance(why, NodeError | DiskError | UsageError)
+    disk = isinstance(why, OSError) or (isinstance(why, DiskError) and why.disk)
+    notify_supervisor({"failed": str(why) if known else f"{name}: {failure_from(why).message}", "alone": disk})
+    return Exit.USAGE if known else failure_from(why).exit
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,90 @@
+"""Decides which steps of a real node are recorded, and when their lines are written.
+
+Repeated steps are left out.  In a set network messages may arrive again, so a step that changes nothing and was already taken in
+the same state simply resends the same messages with the same ids.  The record is valid without it, and an idle node writes
+nothing.
+"""
+
+from __future__ import annotations
+
+import time
+from dataclasses import replace
+from typing import Any
+
+from spectrace.engines.python.node import State
+from spectrace_impl.runtime.core import Core, Ready
+from spectrace_impl.runtime.node.disk import Disk, WriteBatch
+from spectrace_impl.runtime.plan import Envelope
+from spectrace_impl.runtime.records.journal import NO_LINES, Journal
+from spectrace_impl.runtime.records.record import Recorder
+
+MAX_REMEMBERED = 10_000  # no-op steps remembered to detect repeats
+
+
+class Recording:
+    """The record of one node.  Without `recorder` nothing is recorded; without `journal` the recorder writes elsewhere."""
+
+    def __init__(self, core: Core, recorder: Recorder | None, journal: Journal | None) -> None:
+        self.core, self.recorder, self.journal = core, recorder, journal
+        self.omits_repeats = recorder is not None and core.plan.network == "set"
+        self.unchanged: dict[Any, tuple[Envelope, ...]] = {}  # steps since the last change of the state → their messages
+        self.last_recorded: tuple[dict[str, int], int] = ({}, 0)  # vector clock and message counter after the last recorded step
+
+    def boot(self, disk: Disk) -> tuple[int, State | None]:
+        """Opens the record.  Returns the number of starts, and the variables on disk."""
+        complete = self.journal is None or self.journal.open(disk.recorded())
+        boots = disk.boot(self.journal.lines(b"") if self.journal else NO_LINES)
+        stored = disk.state()
+        if self.recorder:
+            durable = {v: x for v, x in (stored or {}).items() if v in self.core.process.durable}
+            resumed = None if complete or stored is None else durable
+            self._begin(resumed, {self.core.address.name: boots << 32}, (boots - 1, 1 << 62))
+        return boots, stored
+
+    def _begin(self, state: State | None, clock: dict[str, int], sent: tuple[int, int]) -> None:
+        """Begins a record, or a new piece that continues from `state`.  sent: as for `Recorder.resume`."""
+        assert self.recorder
+        piece = {"piece": self.journal.piece} if self.journal else {}
+        self.recorder.begin(time.time(), **piece, part=True if state is not None else None)
+        if state is not None:
+            self.recorder.resume(time.time(), self.core.address.name, state, clock, sent)
+
+    def filter(self, ready: Ready) -> tuple[Ready, bool]:
+        """The step as it takes effect, and whether to record it.  A repeated step gets the messages of the first one."""
+        if ready.changed:
+            self.unchanged.clear()
+        elif self.omits_repeats and ready.request is None and ready.action.action.kind not in ("start", "restart"):
+            e = ready.received
+            key = id(ready.action), ready.params, ready.choices, e and (e.source, e.message, e.fields)
+            if (before := self.unchanged.get(key)) is not None:
+                self.core.clock, self.core.sent = self.last_recorded
+                return replace(ready, send=before, clock=self.core.clock), False
+            if len(self.unchanged) >= MAX_REMEMBERED:
+                self.unchanged.clear()
+            self.unchanged[key] = ready.send
+        self.last_recorded = self.core.clock, self.core.sent
+        return ready, True
+
+    def lines(self, batch: WriteBatch) -> bytes:
+        """The lines of a batch, which are also added to its transaction."""
+        if not self.recorder:
+            return b""
+        now = time.time()
+        self.recorder.pending += [(now, ready) for ready in batch.steps]
+        text = self.recorder.drain()
+        if self.journal and text:
+            batch.lines = self.journal.lines(text)
+        return text
+
+    def write(self, text: bytes) -> None:
+        """Writes the lines of a committed batch.  Raises OSError."""
+        if self.recorder and text:
+            self.recorder.write(text)
+            if self.journal and self.journal.full:
+                self.journal.next()
+                self.recorder.n = 0
+                self._begin(self.core.state, self.core.clock, (self.core.boots, self.core.sent))
+                self.recorder.flush()
+
+
+__all__ = ["Recording"]

@@ -1,0 +1,117 @@
+"""Accepts connections.  A peer introduces itself, as another node or as a client, and then sends frames."""
+
+from __future__ import annotations
+
+import asyncio
+import errno
+import os
+import time
+from collections.abc import Callable, Collection
+from typing import Any
+
+import msgspec
+
+from spectrace_impl.runtime.folder import Endpoint
+from spectrace_impl.runtime.store.kv import Command
+from spectrace_impl.runtime.wire import CLIENT, MAX_SHORT_FRAME, BadFrame, read_frame
+
+LISTEN_TIMEOUT = 3.0  # seconds to wait for a port in use, by a node that is still stopping
+INTRODUCTION_TIMEOUT = 10.0  # seconds
+REPORT_INTERVAL = 10.0  # seconds between two reports of invalid connections
+MESSAGE = msgspec.msgpack.Decoder(tuple[int, bytes])  # of a node: number and body
+
+
+class NodeError(Exception):
+    """A node cannot run; the message is for the user."""
+
+
+class NodeServer:
+    """The listening socket of one node.
+
+    `nodes`: the names of the other nodes.
+    `receive`: called with the sender, the connection, and number and body of a message; raises BadFrame.
+    `request`: called with the command of a client and the connection.
+    `tell`: called with reports for the user."""
+
+    def __init__(
+        self,
+        name: str,
+        endpoint: Endpoint,
+        nodes: Collection[str],
+        receive: Callable[[str, asyncio.StreamWriter, int, bytes], None],
+        request: Callable[[Command, asyncio.StreamWriter], None],
+        tell: Callable[[dict[str, Any]], None],
+    ) -> None:
+        self.name, self.endpoint, self.nodes = name, endpoint, nodes
+        self.receive, self.request, self.tell = receive, request, tell
+        self.listener: asyncio.Server | None = None
+        self.connections: set[asyncio.Task[None]] = set()
+        self.invalid = 0  # invalid connections since the last report
+        self.next_report = 0.0
+
+    async def start(self) -> None:
+        """Listens at the endpoint.  Raises NodeError."""
+        host, port = self.endpoint
+        end = time.monotonic() + LISTEN_TIMEOUT
+        while self.listener is None:
+            try:
+                self.listener = await asyncio.start_server(self._serve, host, port)
+            except OSError as why:
+                if why.errno != errno.EADDRINUSE or time.monotonic() > end:
+                    text = os.strerror(why.errno) if why.errno else str(why)
+                    raise NodeError(f"{self.name} cannot listen at {host}:{port}: {text}") from None
+                await asyncio.sleep(0.1)
+
+    async def close(self) -> None:
+        if self.listener:
+            self.listener.close()
+        for task in self.connections:
+            task.cancel()
+        await asyncio.gather(*self.connections, return_exceptions=True)
+
+    async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        task = asyncio.current_task()
+        assert task is not None
+        self.connections.add(task)
+        peer = None
+        try:
+            async with asyncio.timeout(INTRODUCTION_TIMEOUT):
+                peer = await read_frame(reader, MAX_SHORT_FRAME)
+            if peer == CLIENT:
+                await self._serve_client(reader, writer)
+            if not isinstance(peer, str) or peer not in self.nodes:
+                raise BadFrame("it is neither a client nor another node")
+            while True:
+                self.receive(peer, writer, *await read_frame(reader, decoder=MESSAGE))
+        except (BadFrame, RecursionError) as why:
+            self._report(writer, str(why))
+        except asyncio.IncompleteReadError as why:
+            if peer is None and why.partial:
+                self._report(writer, "it ends in the middle of a frame")
+        except TimeoutError:
+            self._report(writer, "it does not say who it is")
+        except (OSError, asyncio.CancelledError):
+            pass
+        finally:  # always close, so that the peer does not wait for an answer
+            writer.close()
+            self.connections.discard(task)
+
+    async def _serve_client(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        while True:
+            match await read_frame(reader, MAX_SHORT_FRAME):
+                case [str() as session, int() as number, str() as op, *args]:
+                    self.request(Command(session, number, op, tuple(args)), writer)
+                case other:
+                    raise BadFrame(f"{str(other)[:60]} is no request")
+
+    def _report(self, writer: asyncio.StreamWriter, why: str) -> None:
+        """Reports an invalid connection, at most once in an interval."""
+        self.invalid += 1
+        if time.monotonic() >= self.next_report:
+            who = ":".join(map(str, (writer.get_extra_info("peername") or ("somebody",))[:2]))
+            more = f" ({self.invalid - 1:,} more since the last report)" if self.invalid > 1 else ""
+            self.tell({"odd": f"has closed a connection from {who}: {why}{more}"})
+            self.invalid, self.next_report = 0, time.monotonic() + REPORT_INTERVAL
+
+
+__all__ = ["NodeError", "NodeServer"]

@@ -1,0 +1,104 @@
+"""The timers of a node's spontaneous actions, and the pulses (heartbeats) on which its failure detectors depend."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any
+
+import msgspec
+
+from spectrace_impl.runtime.core import Core
+from spectrace_impl.runtime.node.links import PeerLink
+from spectrace_impl.runtime.protocol import Snapshot
+from spectrace_impl.runtime.wire import DECODER, ENCODER, BadFrame, encode_frame
+
+PULSE_INTERVAL = 0.1  # seconds
+PULSE_LIFETIME = 0.4  # seconds after which a pulse no longer counts
+PULSE = -1  # the number of a message that is a pulse
+
+
+class Pulses:
+    """Sends the pulse of a node to its peers, and keeps theirs."""
+
+    def __init__(self, core: Core, links: Mapping[str, PeerLink]) -> None:
+        self.core, self.links = core, links
+        self.received: dict[str, tuple[float, Any]] = {}  # node → time of arrival, content
+        self.timer: asyncio.TimerHandle | None = None
+
+    def send(self) -> None:
+        """Sends a pulse now, and then one in each interval."""
+        pulse = self.core.plan.protocol.pulse
+        if pulse:
+            data = encode_frame([PULSE, ENCODER.encode(pulse(self.core.state))])
+            for a in self.core.plan.peers(self.core.address):
+                self.links[a.name].send_now(data)
+            self.timer = asyncio.get_running_loop().call_later(PULSE_INTERVAL, self.send)
+
+    def receive(self, source: str, body: bytes) -> None:
+        """Keeps the pulse that the node `source` has sent.  Raises BadFrame."""
+        try:
+            self.received[source] = time.monotonic(), DECODER.decode(body)
+        except (msgspec.DecodeError, UnicodeDecodeError) as why:
+            raise BadFrame(str(why)) from None
+
+    def latest(self) -> dict[Any, Any]:
+        """The current pulses by the identities of their nodes."""
+        now = time.monotonic()
+        alive = {name: x for name, (at, x) in self.received.items() if now - at < PULSE_LIFETIME}
+        return {self.core.plan.addresses[name].identity: x for name, x in alive.items()}
+
+    def stop(self) -> None:
+        if self.timer:
+            self.timer.cancel()
+
+
+class Timers:
+    """The timers of one node.  `fire`: called with the name of an action that is due."""
+
+    def __init__(self, core: Core, pulses: Pulses, fire: Callable[[str], None]) -> None:
+        self.core, self.pulses, self.fire = core, pulses, fire
+        self.protocol = core.plan.protocol
+        self.handles: dict[str, asyncio.TimerHandle] = {}
+        self.previous: dict[str, Snapshot] = {}  # action → snapshot when it was last due
+
+    def start(self) -> None:
+        for name in self.core.process.spontaneous:
+            self._arm(name)
+
+    def stop(self) -> None:
+        for handle in self.handles.values():
+            handle.cancel()
+
+    def reset(self, done: str) -> None:
+        """Restarts the timers whose `resets` name the action or handler `done`."""
+        for name in self.core.process.spontaneous:
+            if done in self.protocol.timer(name).resets:
+                self._arm(name)
+
+    def eager(self) -> Iterator[str]:
+        """The actions without a timer, which are tried after every step."""
+        names = self.core.process.spontaneous
+        return (n for n in names if self.protocol.timer(n).eager and not self.protocol.needs_client(n))
+
+    def _arm(self, name: str) -> None:
+        timer = self.protocol.timer(name)
+        if timer.eager or self.protocol.needs_client(name):
+            return
+        if name in self.handles:
+            self.handles[name].cancel()
+        delay = self.core.rng.uniform(timer.low, timer.high)
+        self.handles[name] = asyncio.get_running_loop().call_later(delay, self._expire, name)
+
+    def _expire(self, name: str) -> None:
+        self._arm(name)
+        if unless := self.protocol.timer(name).unless:
+            before, now = self.previous.get(name), Snapshot(self.core.state, self.pulses.latest())
+            self.previous[name] = now
+            if unless(now, self.core.address.identity, before):
+                return
+        self.fire(name)
+
+
+__all__ = ["PULSE", "Pulses", "Timers"]

@@ -1,0 +1,189 @@
+"""The nodes of a cluster, their addresses, and who receives which message.
+
+An address is a name ("Acceptor1", "Proposer-0", "TM"), the same in records, files and messages.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import field
+from functools import lru_cache
+from typing import Any
+
+from spectrace.base.arguments import MAX_NODES
+from spectrace.base.errors import UsageError
+from spectrace.base.fast_dataclass import Same, dataclass
+from spectrace.core.instantiate.local import bind_local
+from spectrace.core.instantiate.sizes import used_sizes
+from spectrace.core.semantics.interpreter import render
+from spectrace.core.typed.instance import Instance
+from spectrace.core.typed.model import Model
+from spectrace.core.typed.types import Int, Sort
+from spectrace.core.typed.values import Id, Rec, Value
+from spectrace.engines.python.node import CompiledProcess, CompiledProcesses
+from spectrace_impl.runtime.protocol import Protocol
+from spectrace_impl.runtime.run_file import protocol_for, read_run_file
+
+
+@dataclass(frozen=True)
+class Address:
+    """One node of the cluster."""
+
+    name: str
+    process: str
+    identity: Value
+
+    @property
+    def party(self) -> Value:
+        """The value that stands for this node as the sender or receiver of a message."""
+        return self.process if self.identity is None else self.identity
+
+
+@dataclass(frozen=True)
+class Envelope:
+    """A message in transit.  `id` is unique in a run; `clock` is the sender's vector clock at the time of sending."""
+
+    id: str
+    source: str
+    target: str
+    message: str
+    fields: tuple[Value, ...]
+    sender: Value
+    clock: dict[str, int] = field(compare=False)
+
+
+@dataclass(frozen=True)
+class ClusterPlan:
+    """The compiled processes of a cluster and the addresses of its nodes."""
+
+    nodes: CompiledProcesses
+    protocol: Protocol
+    addresses: dict[str, Address]
+    by_identity: dict[tuple[str, Value], Address] = field(repr=False)
+    _receivers: dict[tuple[str, Value], list[Address]] = field(default_factory=dict, repr=False, compare=False)
+
+    def process(self, address: Address) -> CompiledProcess:
+        return self.nodes.processes[address.process]
+
+    def peers(self, address: Address) -> list[Address]:
+        """The nodes that exchange pulses with this one."""
+        together = self.protocol.together
+        processes = {address.process, *(together if address.process in together else ())}
+        return [a for a in self.addresses.values() if a.process in processes and a is not address]
+
+    @property
+    def clients(self) -> set[str]:
+        """The processes that are clients."""
+        return clients_of(self.nodes.instance.model, self.protocol)
+
+    @property
+    def network(self) -> str:
+        return self.nodes.instance.network
+
+    @property
+    def reliable(self) -> bool:
+        """Does the network deliver every message?"""
+        return self.network != "set" or self.protocol.reliable
+
+    def receivers(self, message: str, to: Value) -> list[Address]:
+        """The nodes that receive a message, in order."""
+        if (message, to) not in self._receivers:
+            declared = self.nodes.instance.messages[message]
+            self._receivers[message, to] = [self.by_identity[who] for who in self.nodes.receivers(declared, to)]
+        return self._receivers[message, to]
+
+    def record_of(self, e: Envelope) -> Rec:
+        """The message as a value of the whole spec: its fields, then its receiver and sender where they are declared."""
+        m = self.nodes.instance.messages[e.message]
+        receiver, sender = self.addresses[e.target].party, self.addresses[e.source].party
+        return Rec(e.message, (*e.fields, *([receiver] if m.to else []), *([sender] if m.sender else [])))
+
+    def exhausted(self, process: str, action: str, state: Mapping[str, Value]) -> str | None:
+        """A message about a variable that this action writes and that has reached a limit set by a size; None if there is
+        none."""
+        p, declared = self.nodes.processes[process], self.nodes.instance.model.vars
+        for v in sorted(p.spontaneous[action].writes & p.vars.keys()):
+            t, written = p.vars[v], declared[v].cell
+            if isinstance(t, Int) and isinstance(written, Int) and state[v] == t.hi:
+                sizes = sorted(used_sizes(written.hi) & self.nodes.instance.sizes.keys())
+                if sizes:
+                    return f"{v} has reached its limit, {t.hi}; raise it with {' or '.join(f'-D {n}=...' for n in sizes)}"
+        return None
+
+
+def size_name_of(ident: Any, model: Model) -> str | None:
+    """The sort or parameter that says how many identities there are of this type."""
+    if isinstance(ident, Sort):
+        return ident.name
+    used = sorted(used_sizes(ident.hi) & model.params.keys()) if isinstance(ident, Int) else []
+    return used[0] if len(used) == 1 else None
+
+
+def _check_node_counts(model: Model, sizes: dict[str, Any]) -> None:
+    """Raises UsageError if a size asks for more nodes than one machine can hold."""
+    for process in model.processes.values():
+        name = size_name_of(process.ident, model)
+        count = sizes.get(name) if name else None
+        if isinstance(count, int) and count > MAX_NODES:
+            raise UsageError(f"{name} = {count:,}: a cluster has at most {MAX_NODES:,} nodes of a kind")
+
+
+def clients_of(model: Model, protocol: Protocol) -> set[str]:
+    """The processes that are clients."""
+    return {p.name for p in model.processes.values() if protocol.clients and size_name_of(p.ident, model) == protocol.clients}
+
+
+def sizes_for(model: Model, nodes: int | None, protocol: Protocol, clients: int = 0) -> dict[str, Any]:
+    """Sizes of sorts and parameters.  `nodes`: the number of identities of each process.  `clients`: the number for the processes
+    that are clients."""
+    known = {n: v for n, v in protocol.sizes.items() if n in model.params or n in model.sorts}
+    known |= {n: v(nodes) for n, v in known.items() if callable(v)}
+    special = clients_of(model, protocol) if clients else set()
+    for p in model.processes.values():
+        size, many = size_name_of(p.ident, model), clients if p.name in special else nodes
+        if size and many is not None:
+            known[size] = many
+    return known
+
+
+def make_plan(
+    model: Model, instance: str | None, nodes: int | None, overrides: dict[str, Any] | None = None, clients: int = 0
+) -> ClusterPlan:
+    """A cluster with `nodes` nodes of each process (None: as in the instance), and `clients` nodes of each client process (0:
+    like the others).  Raises BindError, TooLarge, NotLocal, UsageError."""
+    protocol = protocol_for(model, read_run_file(model))
+    sizes = {**sizes_for(model, nodes, protocol, clients), **(overrides or {})}
+    _check_node_counts(model, sizes)
+    plan = plan_for(model, protocol, instance, sizes)
+    for p in plan.nodes.processes.values():
+        if clients and p.name in plan.clients:
+            continue
+        if nodes is not None and p.identities != (None,) and len(p.identities) != nodes:
+            what = f"{p.name} has {len(p.identities)} identities in every such cluster"
+            raise UsageError(f"--nodes {nodes}: {what}", "set the sizes with -D NAME=VALUE instead")
+    return plan
+
+
+def plan_for(model: Model, protocol: Protocol, instance: str | None, sizes: dict[str, Any]) -> ClusterPlan:
+    """A cluster with the given sizes.  Raises BindError, TooLarge, NotLocal."""
+    compiled = _compiled(Same(bind_local(model, instance, sizes)))
+    protocol = protocol.complete(protocol, compiled) if protocol.complete else protocol
+    found = [Address(_name(p.name, i), p.name, i) for p in compiled.processes.values() for i in p.identities]
+    return ClusterPlan(compiled, protocol, {a.name: a for a in found}, {(a.process, a.identity): a for a in found})
+
+
+@lru_cache(maxsize=16)
+def _compiled(instance: Same[Instance]) -> CompiledProcesses:
+    """Cached, as runs with many seeds need the same processes."""
+    return CompiledProcesses(instance.it)
+
+
+def _name(process: str, identity: Value) -> str:
+    if identity is None:
+        return process
+    if isinstance(identity, Id):
+        return f"{process}{identity.index + 1}"
+    return f"{process}-{render(identity)}"
+
+
+__all__ = ["Address", "ClusterPlan", "Envelope", "make_plan", "plan_for"]

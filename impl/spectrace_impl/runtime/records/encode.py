@@ -1,0 +1,172 @@
+"""Encodes values as JSON with functions that are generated and compiled once for each type, as `dataclasses` does.
+
+A generated function takes a value apart with a pattern of names and puts the names into an f-string: a record
+`Vote(bal, val)` becomes `_, [v1, v2] = given` and `{"bal":{v1},"val":{…v2…}}`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import Any
+
+import msgspec
+
+from spectrace.core.typed.sequences import common_prefix_length
+from spectrace.core.typed.types import Bool, Enum, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, Union, card, is_sparse
+from spectrace.core.typed.values import MIN_TRACKED_KEYS, REST
+from spectrace.report.display import natural_sort_key
+from spectrace.report.trace import JsonEncoder
+
+ENCODER = msgspec.json.Encoder()
+CACHED_VALUES = 10_000  # texts kept in each cache
+CACHED_SET = 8  # sets of at most this many elements are cached
+ESCAPED = str.maketrans({"{": "{{", "}": "}}", "'": "\\'", "\\": "\\\\"})  # for the constant parts of an f-string
+COMMA = ",".join
+Encode = Callable[[Any], str]
+
+
+def to_json(data: Any) -> str:
+    """Any plain data as JSON."""
+    return ENCODER.encode(data).decode()
+
+
+class BoundedCache(dict[Any, Any]):
+    """Memoizes a function of one argument.  A full cache is emptied."""
+
+    def __init__(self, compute: Callable[[Any], Any]) -> None:
+        self.compute = compute
+
+    def __missing__(self, v: Any) -> Any:
+        if len(self) >= CACHED_VALUES:
+            self.clear()
+        self[v] = found = self.compute(v)
+        return found
+
+
+class Encoders:
+    """Generates the functions."""
+
+    def __init__(self, plain: JsonEncoder) -> None:
+        self.plain = plain
+        self.expressions: dict[Type, str] = {}
+        self.namespace: dict[str, Any] = {"COMMA": COMMA, "COMMON": common_prefix_length}
+        self.names = 0
+
+    def value(self, t: Type) -> Encode:
+        """A function that encodes a value of a type."""
+        pattern, template = self._template(t)
+        return self._function(pattern, f"f'{template}'")
+
+    def fields(self, fields: Sequence[tuple[str, Type]], prefix: str = "") -> Encode:
+        """A function that encodes named fields, after a constant prefix and without braces."""
+        pattern, template = self._fields(fields)
+        return self._function(pattern, f"f'{prefix.translate(ESCAPED)}{template}'")
+
+    def message(self, name: str, fields: Sequence[tuple[str, Type]]) -> Encode:
+        """A function that encodes the name of a message and its fields."""
+        return self.fields(fields, f'"message":"{name}"{"," if fields else ""}')
+
+    def variable(self, name: str, t: Type) -> Callable[[dict[str, Any], Any], str]:
+        """A function that encodes a variable with its name.  Its first argument holds the last encoded value of each variable, so
+        that a sequence or map is encoded as a difference if at most half of it changed."""
+        name, prefix = repr(name), f'"{name}":'.translate(ESCAPED)
+        pattern, template = self._template(t)
+        if not isinstance(t, Seq | MapOf):
+            return self._define("last, given", f"{pattern} = given", f"return f'{prefix}{template}'")
+        before = f"old, last[{name}] = last.get({name}), {pattern}", "if old:"
+        return self._define("last, " + pattern, *before, *self._difference(t, prefix, pattern), f"return f'{prefix}{template}'")
+
+    def _difference(self, t: Seq | MapOf, prefix: str, v: str) -> Sequence[str]:
+        """Lines of code that return the difference between `old` and `v`, if it is small."""
+        if isinstance(t, Seq):
+            pattern, template = self._template(t.elem)
+            new = f"add = COMMA([f'{template}' for {pattern} in {v}[keep:]])"
+            result = f"""return f'{prefix}{{{{"keep":{{keep}},"add":[{{add}}]}}}}'"""
+            return f" keep = COMMON(old, {v})", f" if 2 * keep > len({v}):", f"  {new}", f"  {result}"
+        keys, (pattern, template) = self._keys(), self._template(t.val)
+        pairs = f"{v}.items()" if card(t.key) < MIN_TRACKED_KEYS else f"{v}.new(old)"
+        each = f"for k, x in {pairs} if x is not old[k] and x != old[k] for {pattern} in (x,)"
+        new = f"add = [f'[{{{keys}[k]}},{template}]' {each}]"
+        return f" {new}", f" if add and 2 * len(add) <= len({v}):", f"  return f'{prefix}[{{COMMA(add)}}]'"
+
+    def _keys(self) -> str:
+        return self._bind(BoundedCache(lambda k: to_json(self.plain.display.value(k))))
+
+    def _template(self, t: Type) -> tuple[str, str]:
+        """A pattern for values of a type, and the part of an f-string that encodes them."""
+        match t:
+            case Int():
+                name = self._name("v")
+                return name, f"{{{name}}}"
+            case Record(_, fields):
+                pattern, template = self._fields(fields)
+                return f"(_, {pattern})", f"{{{{{template}}}}}"
+        if t not in self.expressions:
+            self.expressions[t] = self._expression(t)
+        name = self._name("v")
+        return name, "{" + self.expressions[t].replace("@", name) + "}"
+
+    def _fields(self, fields: Sequence[tuple[str, Type]]) -> tuple[str, str]:
+        found = [(n, *self._template(t)) for n, t in fields]
+        return "[" + ", ".join(p for _, p, _ in found) + "]", ",".join(f'"{n}":{template}' for n, _, template in found)
+
+    def _expression(self, t: Type) -> str:
+        """An expression that encodes `@`."""
+        plain = self.plain
+        match t:
+            case Bool():
+                return self._bind({False: "false", True: "true"}) + "[@]"
+            case Enum(_, members):
+                return self._bind({m: to_json(m) for m in members}) + "[@]"
+            case Sort(name, _):
+                given = plain.instance.names.get(name)
+                identities = BoundedCache(lambda v: to_json(plain.display.identity(v)) if given else f'"{name}{v.index + 1}"')
+                return self._bind(identities) + "[@]"
+            case Option(e):
+                return f'("null" if @ is None else {self._bind(self.value(e))}(@))'
+            case Union(variants):
+                named = {r.name: self.fields(r.fields, f'"record":"{r.name}"{"," if r.fields else ""}') for r in variants}
+                return self._bind(lambda v: f"{{{named[v.name](v.values)}}}") + "(@)"
+            case Tuple(es):
+                parts = [self.value(e) for e in es]
+                return self._bind(lambda v: f"[{COMMA([f(x) for f, x in zip(parts, v, strict=True)])}]") + "(@)"
+            case Seq(e, _):
+                pattern, template = self._template(e)
+                return self._bind(self._function("v", f"'[' + COMMA([f'{template}' for {pattern} in v]) + ']'")) + "(@)"
+            case MapOf(_, e):
+                pattern, template = self._template(e)
+                each = f"[f'{{{self._keys()}[k]}}:{template}' for k, {pattern} in v.items()]"
+                if is_sparse(t):
+                    rest, listed = self.value(e), self._function("v", f"COMMA({each})")
+                    return self._bind(lambda v: f'{{"{REST}":{rest(v.rest)}{"," if v else ""}{listed(v)}}}') + "(@)"
+                return self._bind(self._function("v", f"'{{' + COMMA({each}) + '}}'")) + "(@)"
+            case Set(e, _):
+                order, element = BoundedCache(lambda x: natural_sort_key(plain.display.value(x))), self.value(e)
+
+                def elements(v: frozenset[Any]) -> str:
+                    return f"[{','.join([element(x) for x in sorted(v, key=order.__getitem__)])}]"
+
+                sets = BoundedCache(elements)
+                return self._bind(lambda v: sets[v] if len(v) <= CACHED_SET else elements(v)) + "(@)"
+        return self._bind(lambda v: to_json(plain.value(v))) + "(@)"
+
+    def _function(self, pattern: str, result: str) -> Encode:
+        return self._define("given", f"{pattern} = given", f"return {result}")
+
+    def _define(self, params: str, *lines: str) -> Callable[..., str]:
+        name = self._name("f")
+        exec("\n ".join([f"def {name}({params}):", *lines]), self.namespace)
+        return self.namespace[name]  # type: ignore[no-any-return]
+
+    def _bind(self, value: Any) -> str:
+        """Makes a value available to the generated code, and returns its name there."""
+        name = self._name("w")
+        self.namespace[name] = value
+        return name
+
+    def _name(self, letter: str) -> str:
+        self.names += 1
+        return f"{letter}{self.names}"
+
+
+__all__ = ["COMMA", "Encode", "Encoders", "to_json"]

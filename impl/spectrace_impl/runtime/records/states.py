@@ -1,0 +1,31 @@
+"""The global states of a simulated run, as an ITF trace."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from spectrace.core.typed.values import Value
+from spectrace.report.trace import ItfCodec, itf_document
+from spectrace_impl.runtime.core import Ready
+from spectrace_impl.runtime.plan import ClusterPlan
+
+
+class StateCollector:
+    """Collects the state of the whole spec after each step, without the network."""
+
+    def __init__(self, plan: ClusterPlan) -> None:
+        self.plan, self.itf = plan, ItfCodec(plan.nodes.instance)
+        self.types = {n: v.type for n, v in plan.nodes.instance.vars.items() if not v.hidden}
+        self.states: list[dict[str, Any]] = []
+
+    def step(self, r: Ready, state: dict[str, Value]) -> None:
+        """Adds the state after a step.  The starts of all nodes together make one initial state."""
+        starts = r.action.action.kind == "start"
+        if starts and len(self.states) > 1:
+            return
+        n = 0 if starts else len(self.states)
+        meta = {"index": n, **({} if starts else {"action": r.name, "label": f"{r.node}: {r.name}"})}
+        self.states[n:] = [{"#meta": meta, **{v: self.itf.encode(t, state[v]) for v, t in self.types.items()}}]
+
+    def data(self) -> dict[str, Any]:
+        return itf_document(self.plan.nodes.instance, self.types, self.states, "a simulated run")

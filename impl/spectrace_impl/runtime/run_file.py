@@ -1,0 +1,197 @@
+"""How to run a user's spec: the file NAME.run.toml beside NAME.spec, and the definition `decided` in the spec.
+
+The file has what `impl/<protocol>/` has for the shipped protocols.  `decided()` of a process says what its clients wait for:
+
+- a sequence that grows: the commands that are executed, or records with a command in one field.  Then the spec serves a store.
+- a bool or an option: a node has decided as soon as this is neither `false` nor `none`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Any
+
+from spectrace.base.arguments import suggest_name
+from spectrace.base.errors import Error, UsageError
+from spectrace.base.spec_files import RUN_FILE, run_file
+from spectrace.conformance.events.toml_file import TomlFile, read_toml
+from spectrace.core.typed.model import Action, Def, Model
+from spectrace.core.typed.types import Bool, Option, Record, Seq, Sort, Type
+from spectrace.core.typed.values import Value
+from spectrace.engines.python.node import CompiledProcesses
+from spectrace.language.settings import parse_duration, validate_sizes
+from spectrace_impl.runtime.protocol import COMMANDS, EAGER, Operation, Protocol, Service, Timer, protocol_of
+
+KEYS = ("timers", "sizes", "accepts", "begins", "replaces_leader", "one_machine")
+TIMER_KEYS = ("after", "resets", "each")
+DECIDED, LEADS = "decided", "leads"
+
+
+def read_run_file(model: Model) -> str | None:
+    """The text of the file beside a spec, if there is one.  Raises UsageError."""
+    beside = run_file(model.source.name)
+    return read_toml(beside) if beside else None
+
+
+def protocol_for(model: Model, text: str | None = None) -> Protocol:
+    """The Protocol for a spec, from its package in `impl`, the text of NAME.run.toml, and its definitions.  Raises UsageError."""
+    protocol = protocol_of(model.name)
+    table = RunFile(model, text, protocol) if text is not None else None
+    protocol = table.protocol() if table else protocol
+    decided = find_definition(model, DECIDED)
+    if protocol.service or protocol.operations or decided is None:
+        return protocol
+    served = table.accepts if table else None
+    if isinstance(decided.body.type, Seq):
+        action, sort = find_accepting_action(model, decided, served)
+        sizes = {**protocol.sizes, sort: COMMANDS}
+        return replace(protocol, sizes=sizes, complete=lambda p, nodes: _with_service(p, nodes, decided, action, sort))
+    if not isinstance(decided.body.type, Bool | Option):
+        raise UsageError(f"{model.place(decided)}: `{DECIDED}` is neither a sequence nor a bool nor an option")
+    begins = table.begins if table else ()
+    return replace(protocol, complete=lambda p, nodes: _with_operation(p, nodes, decided, begins))
+
+
+def find_definition(model: Model, name: str) -> Def | None:
+    """The definition with this name, if it belongs to a process and has no parameters."""
+    found = model.defs.get(name)
+    return found if found and found.process and all(n == "self" for n, _ in found.params) else None
+
+
+# ── decisions ────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+
+def find_accepting_action(model: Model, decided: Def, name: str | None) -> tuple[str, str]:
+    """The action that takes a command, and the sort of commands.  Raises UsageError."""
+    assert isinstance(decided.body.type, Seq)
+    held = {t.name for t in _parts(decided.body.type.elem) if isinstance(t, Sort)}
+    able = {a.name: t.name for a in model.actions if (t := _parameter_sort(a)) and t.name in held}
+    if name is not None:
+        able = {n: s for n, s in able.items() if n == name}
+    if len(able) != 1:
+        why = f"{', '.join(able)} could each take the commands" if able else "no action takes what it holds as its only parameter"
+        raise UsageError(f"{model.place(decided)}: `{DECIDED}`: {why}", f'name it in the file NAME{RUN_FILE}: accepts = "ACTION"')
+    return next(iter(able.items()))
+
+
+def _parameter_sort(a: Action) -> Sort | None:
+    """The sort of an action's only parameter; None for a handler, or for an action with other parameters."""
+    types = [t for n, t in a.params if n != "self"]
+    return types[0] if a.receive is None and len(types) == 1 and isinstance(types[0], Sort) else None
+
+
+def _parts(t: Type) -> list[Type]:
+    """The types of the fields of a record type, or else the type itself; options are replaced by their element types."""
+    inner = [f for _, f in t.fields] if isinstance(t, Record) else [t]
+    return [x.elem if isinstance(x, Option) else x for x in inner]
+
+
+def _with_service(p: Protocol, nodes: CompiledProcesses, decided: Def, action: str, sort: str) -> Protocol:
+    value, elem = nodes.definition(decided, True), decided.body.type.elem  # type: ignore[attr-defined]
+    part = next(i for i, t in enumerate(_parts(elem)) if isinstance(t, Sort) and t.name == sort)
+
+    def committed(state: dict[str, Value], after: int) -> list[Value]:
+        found = value(state, None)[after:]
+        return [x.values[part] for x in found] if isinstance(elem, Record) else list(found)
+
+    accepts = next(process for process in nodes.processes.values() if action in process.spontaneous)
+    ((param, _),) = accepts.spontaneous[action].params
+    leads = _leads(nodes) or (lambda state, me: True)  # an action that is not enabled refuses by itself
+    replica = None if accepts.name == decided.process else decided.process
+    return replace(p, service=Service(action, param, sort, leads, committed, replica), leads=p.leads or _leads(nodes))
+
+
+def _with_operation(p: Protocol, nodes: CompiledProcesses, decided: Def, begins: tuple[str, ...]) -> Protocol:
+    process, value = nodes.processes[str(decided.process)], nodes.definition(decided, True)
+    every = [*process.spontaneous, *(a.action.name for handlers in process.handlers.values() for a in handlers)]
+    operation = Operation(process.name, begins or tuple(every), lambda state: value(state, None) or None)
+    return replace(p, operations={DECIDED: operation}, leads=p.leads or _leads(nodes))
+
+
+def _leads(nodes: CompiledProcesses) -> Callable[[dict[str, Any], Any], bool] | None:
+    """`leads()` of a process as a function of the variables of any node."""
+    found = find_definition(nodes.instance.model, LEADS)
+    if found is None:
+        return None
+    value, own = nodes.definition(found), nodes.processes[str(found.process)].vars.keys()
+    return lambda state, me: own <= state.keys() and bool(value(state, me))
+
+
+# ── the file ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+
+@dataclass
+class RunFile:
+    """The content of NAME.run.toml.  `base`: the settings of the protocol's package, which the file overrides."""
+
+    model: Model
+    text: str
+    base: Protocol = field(default_factory=Protocol)
+
+    def __post_init__(self) -> None:
+        self.file = TomlFile(str(Path(self.model.source.name).with_suffix(RUN_FILE)), self.text)
+        self.data = self.file.data()
+        self._known(self.data, KEYS, "key")
+        self.accepts = next(iter(self._names("accepts", self.actions())), None)
+        self.begins = self._names("begins", [a.name for a in self.model.actions])
+
+    def actions(self) -> list[str]:
+        """The actions that timers trigger."""
+        return [a.name for a in self.model.actions if a.receive is None]
+
+    def protocol(self) -> Protocol:
+        """`base` with the settings of the file.  Raises UsageError."""
+        timers = self.data.get("timers", {})
+        if not isinstance(timers, Mapping) or not isinstance(self.data.get("sizes", {}), Mapping):
+            raise self.file.mistake("`timers` and `sizes` are tables", None, 'for example [timers] and Timeout = "150ms..300ms"')
+        self._known(timers, self.actions(), "action")
+        try:
+            sizes = validate_sizes(self.model, self.data.get("sizes", {}))
+        except Error as why:
+            raise self.file.mistake(why.text.removeprefix("-D "), "sizes", why.hint) from None
+        return replace(
+            self.base,
+            timers={**self.base.timers, **{name: self._timer(name, given) for name, given in timers.items()}},
+            sizes={**self.base.sizes, **sizes},
+            replaces_leader=self._names("replaces_leader", self.actions()) or self.base.replaces_leader,
+            one_machine=self._names("one_machine", self.model.processes) or self.base.one_machine,
+        )
+
+    def _timer(self, name: str, given: Any) -> Timer:
+        table = given if isinstance(given, Mapping) else {"after": given}
+        self._known(table, TIMER_KEYS, "key of a timer")
+        after, resets, each = table.get("after"), table.get("resets", []), table.get("each", False)
+        every = [a.name for a in self.model.actions]
+        if after == "eager":
+            return EAGER
+        try:
+            low, high = (parse_duration(part) for part in (str(after).split("..", 1) * 2)[:2])
+        except UsageError:
+            low, high = 1.0, 0.0
+        if low > high or not isinstance(each, bool) or not isinstance(resets, list):
+            hint = (
+                f'for example {name} = "50ms", "50ms..100ms", "eager" or {{ after = "150ms..300ms", resets = ["{every[-1]}"] }}'
+            )
+            raise self.file.mistake(f"{name}: this is no timer", name, hint)
+        self._known(dict.fromkeys(map(str, resets)), every, "action")
+        return Timer(low, high, tuple(resets), each=each)
+
+    def _names(self, key: str, known: Any) -> tuple[str, ...]:
+        given = self.data.get(key, [])
+        names = [given] if isinstance(given, str) else given
+        if not isinstance(names, list) or not all(isinstance(n, str) for n in names):
+            raise self.file.mistake(f"{key}: this is neither a name nor a list of names", key)
+        self._known(dict.fromkeys(names), known, "action" if key != "one_machine" else "process")
+        return tuple(names)
+
+    def _known(self, given: Mapping[str, Any], known: Any, what: str) -> None:
+        for name in given:
+            if name not in known:
+                raise self.file.mistake(
+                    f"there is no {what} `{name}`", name, suggest_name(name, known) or f"there are {', '.join(known)}"
+                )
+
+
+__all__ = ["protocol_for", "read_run_file"]

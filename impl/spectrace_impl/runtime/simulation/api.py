@@ -1,0 +1,115 @@
+"""`spectrace run`: runs a spec as a cluster, over TCP or simulated."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from contextlib import nullcontext
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from spectrace.base import arguments
+from spectrace.base.errors import BindError, UsageError
+from spectrace.base.files import open_replacement
+from spectrace.core.typed.model import Model
+from spectrace.language.settings import (
+    Size,
+    validate_instance_name,
+    validate_sizes,
+)
+from spectrace.loading.api import model_of
+from spectrace.loading.instances import locating_errors
+
+if TYPE_CHECKING:
+    from spectrace_impl.runtime.plan import ClusterPlan
+    from spectrace_impl.runtime.simulation.result import Run
+
+
+def plan_cluster(
+    model: Model, instance: str | None, nodes: int | None, sizes: Mapping[str, Size], clients: int = 0
+) -> ClusterPlan:
+    """The plan of a cluster.  clients: the number of clients, if they are processes of the spec.  Raises UsageError, BindError."""
+    from spectrace.engines.python.module import DomainTooLarge, NotLocal
+    from spectrace_impl.runtime.plan import make_plan
+
+    arguments.check_numbers(1, arguments.MAX_NODES, nodes=nodes)
+    given = validate_sizes(model, sizes)
+    try:
+        with locating_errors(model, bool(given)):
+            return make_plan(model, validate_instance_name(model, instance), nodes, given, clients)
+    except (DomainTooLarge, NotLocal) as why:
+        with locating_errors(model, False):
+            raise BindError(str(why), why.node.span) from None
+
+
+@arguments.validate_arguments
+def run(
+    spec: str | Path | Model,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    nodes: int | None = None,
+    seed: int | None = 0,
+    faults: Mapping[str, float | None] | Iterable[str] = (),
+    timers: Mapping[str, float | tuple[float, float]] | None = None,
+    duration: float = 60.0,
+    record: str | Path | None = None,
+    whole_state: bool = False,
+    check: bool = True,
+    clients: int = 0,
+    workload: str = "store",
+    bug: str | None = None,
+) -> Run:
+    """Runs a spec as a simulated cluster, with simulated time, network and disks.
+
+        assert spectrace.run("raft", faults=["crash", "loss"], duration=10).verdict == "nothing_found"
+
+    The same seed gives the same run.  nodes: the number of nodes of each kind of process.  faults: a list of some of "crash",
+    "leader", "partition", "loss", "duplicate", "torn", "delay" and "drift", or a dict with their rates.  timers: after how many
+    seconds nodes try an action: {"Timeout": (0.15, 0.3)}; other actions keep the times of the protocol.  duration: simulated
+    seconds.  record: a file for the record of the run; with `whole_state` it has all variables after each step.  check: also
+    check the properties of the spec.  clients: how many clients use the store that the protocol serves, with the `workload`
+    "store" or "lock".  bug: a known mistake to put into the runtime.  Raises the same errors as `bind`."""
+    from spectrace_impl.runtime.records.record import Recorder
+    from spectrace_impl.runtime.records.states import StateCollector
+    from spectrace_impl.runtime.simulation.bugs import simulator_class
+    from spectrace_impl.runtime.simulation.clients import WORKLOADS
+    from spectrace_impl.runtime.simulation.faults import make_fault_rates
+    from spectrace_impl.runtime.simulation.result import result_of
+    from spectrace_impl.runtime.simulation.shadow import Shadow
+    from spectrace_impl.runtime.timers import with_timers
+
+    arguments.check_numbers(0, seed=seed)
+    arguments.check_numbers(0, arguments.MAX_CLIENTS, clients=clients)
+    arguments.check_choices(WORKLOADS, workload=workload)
+    seconds, injected, simulator = arguments.validate_seconds(duration=duration), make_fault_rates(faults), simulator_class(bug)
+    assert seconds
+    plan = with_timers(plan_cluster(model_of(spec), instance, nodes, sizes or {}, clients), timers or {})
+    if plan.protocol.lossy_alone and not clients:
+        plan = replace(plan, protocol=replace(plan.protocol, reliable=False))
+    if plan.clients:
+        clients = 0  # the clients are nodes of the cluster
+    elif clients and not plan.protocol.service:
+        what = f"--clients {clients}: {plan.nodes.instance.model.name} does not serve a key-value store"
+        own = "a spec of your own does with `def decided() = …`: see `spectrace docs compare`"
+        raise UsageError(what, plan.protocol.instead or own)
+    path = None if record is None else Path(record)
+    shadow = Shadow(plan) if check else None
+    states = StateCollector(plan) if path and path.name.endswith(".json") else None
+    if states and not check:
+        raise UsageError("--record FILE.json writes the states of the whole spec, which --no-check does not compute")
+    try:
+        with open_replacement(path) if path else nullcontext() as file:
+            recorder = Recorder(plan, file.write, whole_state) if file and not states else None
+            cluster = simulator(plan, arguments.choose_seed(seed), injected, recorder, shadow, clients, WORKLOADS[workload])
+            cluster.states = states
+            outcome = cluster.run(seconds)
+            if file and states:
+                file.write(msgspec.json.encode(states.data()))
+    except BrokenPipeError:
+        raise
+    except OSError as why:
+        raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
+    return result_of(plan, outcome, shadow, bug, str(path) if path else None)

@@ -1,0 +1,236 @@
+"""Simulated clients of the key-value store.
+
+Each client runs a workload, a generator like those of store/locks.py.  It retries a command at different nodes until it is
+answered.  For the lock workload, a `LockMonitor` checks the guarantees that no single client can see.
+"""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Any, Protocol
+
+from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.runtime.simulation.faults import FaultRates
+from spectrace_impl.runtime.store.kv import Command
+from spectrace_impl.runtime.store.locks import Lease, Script, acquire, fencing_condition, release, renew
+
+RETRY_INTERVAL = 0.3  # seconds at most until a command is sent again
+PAUSE = 0.05  # mean seconds between an answer and the next command
+KEYS = ("a", "b", "c")
+LEASE_TIME = 0.6  # seconds
+
+
+@dataclass
+class ClientOperation:
+    """A command as its client saw it.  `returned`: None if it was never answered."""
+
+    client: str
+    op: str
+    args: tuple[Any, ...]
+    invoked: float
+    returned: float | None = None
+    result: Any = None
+
+
+class Environment(Protocol):
+    """The parts of the simulation that a client uses."""
+
+    now: float
+    rng: random.Random
+    faults: FaultRates
+    plan: ClusterPlan
+    clients: list[SimulatedClient]
+    monitor: LockMonitor
+
+    def after(self, delay: float, act: Callable[..., None], *args: Any) -> None: ...
+    def delay(self) -> float: ...
+    def note(self, event: str, node: str | None, **more: Any) -> None: ...
+    def request(self, node: str, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]) -> None: ...
+
+
+class SimulatedClient:
+    """One client, with a clock of its own."""
+
+    def __init__(
+        self, name: str, simulation: Environment, rng: random.Random, workload: Callable[[SimulatedClient], Script]
+    ) -> None:
+        self.name, self.simulation, self.rng, self.workload = name, simulation, rng, workload
+        self.clock_rate = 1 + rng.uniform(-simulation.faults.drift, simulation.faults.drift)
+        self.number = 0
+        self.current: ClientOperation | None = None
+        self.asked: list[str] = []  # the nodes that get the commands, as long as they do not refuse
+        self.history: list[ClientOperation] = []
+        self.lease: Lease | None = None
+        self.script: Script = iter(())  # type: ignore[assignment]
+
+    def clock(self) -> float:
+        """The time on this client's clock."""
+        return self.simulation.now * self.clock_rate
+
+    def begin(self) -> None:
+        self.script = self.workload(self)
+        self._continue(None)
+
+    def _continue(self, answer: Any) -> None:
+        """Runs the workload up to its next command or pause."""
+        try:
+            step = self.script.send(answer)
+        except StopIteration:
+            return
+        if isinstance(step, tuple):
+            self.invoke(*step)
+        else:
+            self.simulation.after(step / self.clock_rate, self._continue, None)
+
+    def invoke(self, op: str, args: tuple[Any, ...]) -> None:
+        """Begins an operation."""
+        self.number += 1
+        self.current = ClientOperation(self.name, op, args, self.simulation.now)
+        self.history.append(self.current)
+        self.simulation.note("invoke", self.name, number=self.number, op=op, args=args)
+        self._send(self.number)
+
+    def command(self) -> Command:
+        """The current operation as it is sent, with the same number each time."""
+        assert self.current
+        return Command(self.name, self.number, self.current.op, self.current.args)
+
+    def _send(self, number: int) -> None:
+        """Sends the command with this number, and again later to other nodes unless it is answered."""
+        s = self.simulation
+        if self.current is None or self.number != number:
+            return
+        self.asked = self.asked or [self.rng.choice(names) for names in self._nodes_by_role()]
+        for role in range(len(self.asked)):
+            self._ask(number, role)
+        s.after(RETRY_INTERVAL * self.rng.uniform(0.2, 1.0), self._repeat, number)
+
+    def _repeat(self, number: int) -> None:
+        if self.current is not None and self.number == number:
+            self.asked = []
+            self._send(number)
+
+    def _ask(self, number: int, role: int) -> None:
+        """Sends the command to the node that is asked in this role."""
+        s, target = self.simulation, self.asked[role]
+        if s.rng.random() >= s.faults.loss:
+            answer, refuse = partial(self._reply, number), partial(self._refuse, number, role, target)
+            s.after(s.delay(), s.request, target, self.command(), answer, refuse)
+
+    def _nodes_by_role(self) -> list[list[str]]:
+        """The nodes that execute commands, and those that accept them, if these are different processes."""
+        plan = self.simulation.plan
+        service = plan.protocol.service
+        assert service
+        roles = [service.executes] if service.replica is None else [service.executes, service.accepts]
+        return [[a.name for a in plan.addresses.values() if has_role(plan.process(a))] for has_role in roles]
+
+    def _refuse(self, number: int, role: int, node: str) -> None:
+        """A node redirects the client to another one; the reply may be lost."""
+        s = self.simulation
+        if s.rng.random() >= s.faults.loss:
+            s.after(s.delay(), self._refused, number, role, node)
+
+    def _refused(self, number: int, role: int, node: str) -> None:
+        if self.current is not None and self.number == number and self.asked and self.asked[role] == node:
+            others = [name for name in self._nodes_by_role()[role] if name != node]
+            if others:
+                self.asked[role] = self.rng.choice(others)
+                self._ask(number, role)
+
+    def _reply(self, number: int, result: Any) -> None:
+        """A node answers; the answer may be lost."""
+        s = self.simulation
+        if s.rng.random() >= s.faults.loss:
+            s.after(s.delay(), self._answered, number, result)
+
+    def _answered(self, number: int, result: Any) -> None:
+        o = self.current
+        if o is None or number != self.number:
+            return
+        o.returned, o.result, self.current = self.simulation.now, result, None
+        self.simulation.note("return", self.name, number=number, result=result)
+        self._continue(result)
+
+
+# ── workloads ────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+
+def store_workload(client: SimulatedClient) -> Script:
+    """Reads, writes, compares and runs transactions on a few keys.  No value is written twice."""
+    rng, seen = client.rng, dict[str, Any]()
+    while True:
+        key, other = rng.sample(KEYS, 2)
+        new = f"{client.name}.{client.number + 1}"
+        kind = rng.choice(("get", "put", "cas", "all", "both"))
+        if kind == "get":
+            seen[key] = yield "get", (key,)
+        elif kind == "put":
+            yield "put", (key, new)
+            seen[key] = new
+        elif kind == "cas":
+            if (yield "cas", (key, seen.get(key), new)):
+                seen[key] = new
+        elif kind == "all":
+            seen.update(zip(KEYS, (yield "txn", ([], [["get", k] for k in KEYS])), strict=True))
+        elif (yield "txn", ([[key, seen.get(key)]], [["put", key, new], ["put", other, new]])):
+            seen[key] = seen[other] = new
+        yield rng.expovariate(1 / PAUSE)
+
+
+def lock_workload(client: SimulatedClient) -> Script:
+    """Increments a counter under a lock.  Sometimes the client is suspended for longer than its lease, and then goes on."""
+    rng, monitor = client.rng, client.simulation.monitor
+    while True:
+        client.lease = yield from acquire("l", client.name, LEASE_TIME, client.clock)
+        monitor.granted(client)
+        count = (yield "get", ("count",)) or 0
+        if rng.random() < 0.3:
+            yield LEASE_TIME * rng.uniform(0.2, 3.0)
+        elif rng.random() < 0.3:
+            client.lease = (yield from renew(client.lease, client.clock)) or client.lease
+        token = client.lease.token
+        if (yield "txn", ([fencing_condition("l", token)], [["put", "count", count + 1]])):
+            monitor.incremented(client, count + 1)
+        client.lease = None
+        yield from release("l", token)
+        yield rng.expovariate(1 / PAUSE)
+
+
+WORKLOADS: dict[str, Callable[[SimulatedClient], Script]] = {"store": store_workload, "lock": lock_workload}
+
+
+@dataclass
+class LockMonitor:
+    """Checks the guarantees of the lock across all clients.  `report`: called with the name of a violated guarantee and a
+    message."""
+
+    clients: list[SimulatedClient]
+    report: Callable[[str, str], None]
+    tokens: set[int] = field(default_factory=set)
+    counts: set[int] = field(default_factory=set)
+
+    def granted(self, client: SimulatedClient) -> None:
+        """Checks, when a client gets the lock, that its token is new and that no other client has a valid lease."""
+        assert client.lease
+        if client.lease.token in self.tokens:
+            self.report("FencingToken", f"the token {client.lease.token} is given twice")
+        self.tokens.add(client.lease.token)
+        for other in self._holders() if client.lease.valid(client.clock()) else ():
+            if other is not client:
+                self.report("MutualExclusion", f"{other.name} and {client.name} hold the lock")
+
+    def incremented(self, client: SimulatedClient, count: int) -> None:
+        """Checks, when a client has written the counter, that this number was not written before."""
+        if count in self.counts:
+            self.report("NothingLost", f"{client.name} has counted to {count}, and so has another")
+        self.counts.add(count)
+
+    def _holders(self) -> Iterator[SimulatedClient]:
+        return (c for c in self.clients if c.lease and c.lease.valid(c.clock()))
+
+
+__all__ = ["LEASE_TIME", "WORKLOADS", "ClientOperation", "LockMonitor", "SimulatedClient", "lock_workload", "store_workload"]

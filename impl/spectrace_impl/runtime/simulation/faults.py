@@ -1,0 +1,84 @@
+"""The faults of a simulated run: `--faults crash,partition,loss=0.1`.
+
+The number after a fault is a probability (`loss`, `duplicate`, `torn`), the mean number of seconds between two faults (`crash`,
+`leader`, `partition`), the mean delay of a message in seconds (`delay`), or the largest relative error of a clock (`drift`).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+
+from spectrace.base.arguments import MIN_INTERVAL, suggest_name
+from spectrace.base.errors import UsageError
+from spectrace.base.fast_dataclass import dataclass
+
+DEFAULTS = {
+    "crash": 3.0,
+    "leader": 3.0,
+    "partition": 5.0,
+    "loss": 0.05,
+    "duplicate": 0.05,
+    "torn": 0.5,
+    "delay": 0.02,
+    "drift": 0.05,
+}
+PROBABILITIES = ("loss", "duplicate", "torn")
+
+
+@dataclass(frozen=True)
+class FaultRates:
+    """Zero means never.  `leader`: crashes of nodes that lead.  `torn`: the probability that a transaction survives a crash
+    before its sync."""
+
+    crash: float = 0.0
+    leader: float = 0.0
+    partition: float = 0.0
+    loss: float = 0.0
+    duplicate: float = 0.0
+    torn: float = 0.5
+    delay: float = 0.005
+    drift: float = 0.0
+    outage: float = 0.5  # mean seconds until a crashed node restarts or a partition heals
+
+
+def parse_faults(text: str) -> FaultRates:
+    """Reads the value of `--faults`.  Raises UsageError."""
+    return make_fault_rates(parse_rates(text))
+
+
+def parse_rates(text: str) -> dict[str, float | None]:
+    """The faults in the value of `--faults` with their numbers (None: without one).  Raises UsageError."""
+    found: dict[str, float | None] = {}
+    for item in filter(None, (part.strip() for part in text.split(","))):
+        name, equals, number = (part.strip() for part in item.partition("="))
+        try:
+            found[name] = float(number) if equals else None
+        except ValueError:
+            raise UsageError(f"--faults {item}: `{number}` is not a number", f"for example {name}=0.1") from None
+    return found
+
+
+def make_fault_rates(given: Mapping[str, float | None] | Iterable[str]) -> FaultRates:
+    """The named faults, with the given numbers or the default ones.  Raises UsageError."""
+    if not isinstance(given, Iterable):
+        raise UsageError(
+            f"faults={given!r}: it takes names of faults, or a dict with numbers", f"there are {', '.join(DEFAULTS)}"
+        )
+    found = FaultRates()
+    rates = given if isinstance(given, Mapping) else dict.fromkeys([given] if isinstance(given, str) else given)
+    for name, number in rates.items():
+        item = name if number is None else f"{name}={number}"
+        if name not in DEFAULTS:
+            raise UsageError(
+                f"--faults {item}: no such fault", suggest_name(str(name), DEFAULTS) or f"there are {', '.join(DEFAULTS)}"
+            )
+        rate = DEFAULTS[name] if number is None else number
+        if isinstance(rate, bool) or not isinstance(rate, int | float):
+            raise UsageError(f"--faults {item}: `{number}` is not a number", f"for example {name}={DEFAULTS[name]}")
+        limit = 1.0 if name in (*PROBABILITIES, "drift") else 1e9
+        too_often = name in ("crash", "leader") and 0 < rate < MIN_INTERVAL
+        if not 0 <= rate <= limit or (name == "loss" and rate == 1.0) or too_often:
+            raise UsageError(f"--faults {item}: out of range", f"for example {name}={DEFAULTS[name]}")
+        found = replace(found, **{name: rate})
+    return found

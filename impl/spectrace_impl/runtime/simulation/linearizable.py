@@ -1,0 +1,94 @@
+"""Checks that the history of the simulated clients is linearizable.  With transactions, which span several keys, the whole store
+is one object; otherwise each key is checked separately.
+
+The search is that of checker/spectrace/conformance/objects/linearize.py.  The sequential object is the state machine of the replicas,
+without network and crashes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from spectrace.conformance.logs.lines import LogLine
+from spectrace.conformance.objects import histories
+from spectrace.conformance.objects.linearize import Subhistory
+from spectrace_impl.runtime.simulation.clients import ClientOperation
+from spectrace_impl.runtime.store.kv import Command, StateMachine
+from spectrace_impl.runtime.wire import ENCODER
+
+MAX_CONFIGURATIONS = 200_000  # explored by the search
+
+
+class StoreModel:
+    """The store as `Subhistory` needs it: maps a state and an operation to the next states.  States and operations are numbered."""
+
+    def __init__(self) -> None:
+        self.numbers: dict[bytes, int] = {}
+        self.states: list[dict[str, Any]] = []
+        self.known: dict[bytes, int] = {}
+        self.calls: list[histories.ClientOperation] = []
+        self.reached: dict[tuple[int, int], tuple[int, ...]] = {}
+        self.initial = [self._number({})]
+
+    def operation(self, o: histories.ClientOperation) -> int:
+        key = ENCODER.encode([o.f, o.given, o.answer if o.known else None, o.known])
+        if key not in self.known:
+            self.known[key] = len(self.calls)
+            self.calls.append(o)
+        return self.known[key]
+
+    def reads_only(self, c: int) -> bool:
+        o = self.calls[c]
+        return o.f == "get" or (o.f == "txn" and all(x[0] == "get" for x in o.given[1]))
+
+    def after(self, s: int, c: int) -> tuple[int, ...]:
+        found = self.reached.get((s, c))
+        if found is None:
+            found = self.reached[s, c] = self._after(s, c)
+        return found
+
+    def _after(self, s: int, c: int) -> tuple[int, ...]:
+        o, machine = self.calls[c], StateMachine()
+        machine.pairs = dict(self.states[s])
+        answer = machine.apply(Command("one", 1, o.f, o.given))
+        return (self._number(machine.pairs),) if not o.known or answer == o.answer else ()
+
+    def hides(self, c: int, before: int) -> bool:
+        """Is `before` unobservable right before `c`?  False is always correct, and only slower."""
+        return False
+
+    def _number(self, pairs: dict[str, Any]) -> int:
+        key = ENCODER.encode(sorted(pairs.items()))
+        if key not in self.numbers:
+            self.numbers[key] = len(self.states)
+            self.states.append(pairs)
+        return self.numbers[key]
+
+
+def find_nonlinearizable(history: Iterable[ClientOperation]) -> ClientOperation | None:
+    """An operation whose answer no order explains; None if the history is linearizable, or too large to decide."""
+    operations = sorted(history, key=lambda o: o.invoked)
+    if any(o.op == "txn" for o in operations):
+        return _unexplained(operations)
+    parts: dict[Any, list[ClientOperation]] = {}
+    for o in operations:
+        parts.setdefault(o.args[0], []).append(o)
+    return next(filter(None, map(_unexplained, parts.values())), None)
+
+
+def _unexplained(operations: list[ClientOperation]) -> ClientOperation | None:
+    """`find_nonlinearizable` for the operations on one object, sorted by call time."""
+    times = sorted({t for o in operations for t in (o.invoked, o.returned) if t is not None})
+    place = {t: 2 * i for i, t in enumerate(times)}
+    part = Subhistory(StoreModel(), [_converted(o, place) for o in operations])
+    result = part.search(MAX_CONFIGURATIONS)
+    return operations[part.levels[result.level].number] if result.verdict == "reject" else None
+
+
+def _converted(o: ClientOperation, place: dict[float, int]) -> histories.ClientOperation:
+    ret = histories.NEVER if o.returned is None else place[o.returned] + 1
+    return histories.ClientOperation(o.op, None, o.args, o.client, place[o.invoked], LogLine("", 0, {}), o.result, True, ret)
+
+
+__all__ = ["find_nonlinearizable"]

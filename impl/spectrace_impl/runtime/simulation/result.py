@@ -1,0 +1,156 @@
+"""The result of a simulated run, as text and as data."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Any
+
+from rich.text import Text
+
+from spectrace.base.command_result import CommandResult, to_lines
+from spectrace.engines.results import Trace
+from spectrace.report import liveness
+from spectrace.report import text as report
+from spectrace.report.names import TraceNamer
+from spectrace.report.trace import JsonEncoder
+from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.runtime.simulation.shadow import Shadow
+from spectrace_impl.runtime.simulation.simulator import RunOutcome
+
+MAX_LINE = 400  # characters of a line that shows a step
+VERDICTS = {  # kind of a finding → verdict
+    "invariant": "violated",
+    "step": "violated",
+    "service": "violated",
+    "divergence": "diverged",
+    "fault": "spec_fault",
+}
+EVENTS = {  # event in a record → its name in the text, for one and for several
+    "crash": ("crash", "crashes"),
+    "partition": ("partition", "partitions"),
+    "lost": ("message lost", "messages lost"),
+    "duplicated": ("message duplicated", "messages duplicated"),
+    "invoke": ("request", "requests"),
+    "return": ("answer", "answers"),
+}
+
+
+@dataclass
+class Run(CommandResult):
+    """The result of a simulated run.
+
+    verdict: "nothing_found", "violated", "spec_fault", or "diverged" (a node did what the spec does not allow).
+    property: the violated property.
+    place: file and line of a spec fault.
+    trace: the last steps before a violation.
+    unchecked: properties that were not checked, as they range over too many values or compute numbers that are too large."""
+
+    verdict: str
+    property: str | None
+    message: str | None
+    place: str | None
+    trace: Trace | None
+    unchecked: list[str]
+    bug: str | None
+    recorded: str | None
+    plan: ClusterPlan = field(repr=False)
+    outcome: RunOutcome = field(repr=False)
+
+    def lines(self) -> list[str]:
+        o, instance = self.outcome, self.plan.nodes.instance
+        seconds, place = f"{round(o.seconds, 6):g} simulated seconds", f" ({self.place})" if self.place else ""
+        verdicts = {
+            "nothing_found": f"nothing wrong seen in {seconds}, which proves nothing",
+            "violated": f"{self.property} is violated after {seconds}" + (f": {self.message}" if self.message else ""),
+            "diverged": f"a node does what the spec does not do, after {seconds}: {self.message}",
+            "spec_fault": f"spec fault: {self.message}{place}",
+        }
+        events = "".join(f", {report.format_count(o.counts[e], *names)}" for e, names in EVENTS.items() if o.counts[e])
+        bug = f"; with the bug {self.bug}" if self.bug else ""
+        lines: list[str | Text] = [f"{instance.model.name} · {instance.name}: {', '.join(self.plan.addresses)}"]
+        lines += [verdicts[self.verdict], f"  {report.format_count(o.steps, 'step')}{events}; seed {o.seed}{bug}"]
+        lines += [f"  {name} was reached by step {n:,}" for name, n in o.witnesses.items()]
+        if self.unchecked:
+            lines.append(f"  not checked, as it needs too many or too large values: {', '.join(self.unchecked)}")
+        lines += [f"  {line}" for line in liveness.skipped_lines(instance)]
+        if self.recorded:
+            lines.append(f"  recorded in {self.recorded}")
+        return to_lines([*lines, *self._behaviour()])
+
+    def _behaviour(self) -> list[Text]:
+        """The last steps, as `check` shows a trace."""
+        if not self.trace:
+            return []
+        first, *steps = report.format_trace(self.plan.nodes.instance, self.trace)
+        taken = self.outcome.steps - len(self.plan.addresses)  # without the starts of the nodes
+        if taken > len(self.trace):
+            first = Text(f"the last {len(self.trace)} steps, of {taken:,}; before them")
+        return [first, *map(_shortened, steps)]
+
+    def pictured(self) -> bool:
+        return bool(self.trace)
+
+    def draw(self, form: str = "html") -> str:
+        from spectrace.report.diagrams.diagram import Diagram, diagram_from_trace
+        from spectrace.report.diagrams.formats import render_diagram
+
+        instance, (title, claim, *facts) = self.plan.nodes.instance, self.lines()
+        if not self.trace:
+            return render_diagram(Diagram(title, claim, self.verdict != "nothing_found", facts), form)
+        return render_diagram(
+            diagram_from_trace(instance, self.trace, title=title, claim=claim, wrong=True, facts=facts[:1]), form
+        )
+
+    def data(self) -> dict[str, Any]:
+        o, instance = self.outcome, self.plan.nodes.instance
+        return {
+            "spec": instance.model.name,
+            "instance": instance.name,
+            "verdict": self.verdict,
+            "property": self.property,
+            "message": self.message,
+            "place": self.place,
+            "nodes": list(self.plan.addresses),
+            "seed": o.seed,
+            "bug": self.bug,
+            "seconds": round(o.seconds, 6),
+            "steps": o.steps,
+            "events": {e: o.counts[e] for e in EVENTS},
+            "actions": {a: n for a, n in sorted(o.counts.items()) if a not in (*EVENTS, "heal")},
+            "witnesses": o.witnesses,
+            "unchecked": self.unchecked,
+            "recorded": self.recorded,
+            "trace": JsonEncoder(instance).trace(self.trace),
+        }
+
+
+def result_of(plan: ClusterPlan, outcome: RunOutcome, shadow: Shadow | None, bug: str | None, recorded: str | None) -> Run:
+    """The result of a run that `shadow` followed."""
+    finding, fault = outcome.finding, outcome.fault
+    verdict = "spec_fault" if fault else VERDICTS[finding.kind] if finding else "nothing_found"
+    in_spec = fault or (finding and finding.kind in ("invariant", "step", "fault"))
+    message, node = (str(fault), fault.fault.node) if fault else (None, None)
+    if finding and not fault:
+        message = finding.text or None
+        if finding.fault:
+            message, node = f"{finding.name}: {message}", finding.fault.node
+    return Run(
+        verdict,
+        property=finding.name if finding and verdict == "violated" else None,
+        message=message,
+        place=plan.nodes.instance.model.place(node) if node else None,
+        trace=TraceNamer(plan.nodes.instance).trace(shadow.behaviour()) if shadow and in_spec else None,
+        unchecked=shadow.unchecked() if shadow else [],
+        bug=bug,
+        recorded=recorded,
+        plan=plan,
+        outcome=outcome,
+    )
+
+
+def _shortened(line: Text) -> Text:
+    """A long line without its middle."""
+    return line if len(line) <= MAX_LINE else line[: MAX_LINE - 50] + " … " + line[-40:]
+
+
+__all__ = ["Run", "result_of"]

@@ -1,0 +1,424 @@
+"""A whole cluster in one thread with simulated time.  Network, disks, clocks and faults are drawn from one seed, so a run can
+be repeated byte for byte.
+
+A step that changes durable variables occupies its node until the disk has synced; then its messages leave.  A crash in between
+loses the step, or with the probability `torn` only its messages.  In a reliable network (`Plan.reliable`) a lost message is sent
+again until it arrives, and messages that a node had not handled before a crash are delivered again.
+"""
+
+from __future__ import annotations
+
+import heapq
+import random
+from collections import Counter, deque
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import Any
+
+from spectrace.core.semantics.interpreter import EvaluationError
+from spectrace_impl.runtime.core import Core, Ready, SpecFault
+from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
+from spectrace_impl.runtime.protocol import Snapshot
+from spectrace_impl.runtime.records.record import Recorder
+from spectrace_impl.runtime.records.states import StateCollector
+from spectrace_impl.runtime.simulation.clients import LockMonitor, SimulatedClient, store_workload
+from spectrace_impl.runtime.simulation.faults import FaultRates
+from spectrace_impl.runtime.simulation.linearizable import find_nonlinearizable
+from spectrace_impl.runtime.simulation.shadow import Divergence, PropertyFinding, Shadow
+from spectrace_impl.runtime.store.kv import Command, Replica
+from spectrace_impl.runtime.store.locks import Script
+
+RESEND_DELAY = 0.05  # seconds until a reliable network repeats a lost message
+RETRY_DELAY = 0.001  # seconds until a busy node is asked again
+MAX_STEPS = 1000  # steps of one node at one instant; more are a loop of eager actions
+
+
+@dataclass
+class SimulatedNode:
+    """A node, its disk and its timers.  `core` is None while it is down.  `writing`: a step that is not synced yet."""
+
+    address: Address
+    clock_rate: float
+    core: Core | None = None
+    disk: dict[str, Any] | None = None  # synced variables
+    boots: int = 0
+    clock: dict[str, int] = field(default_factory=dict)
+    writing: Ready | None = None
+    undelivered: list[Envelope] = field(default_factory=list)  # messages for the next start
+    replica: Replica | None = None
+    timers: dict[str, int] = field(default_factory=dict)  # action → number of its current timer
+    previous: dict[str, Snapshot] = field(default_factory=dict)  # action → snapshot when it was last due
+
+
+@dataclass
+class RunOutcome:
+    """The result of a run.  `finding`: a violated property or a divergence; `fault`: a spec fault; `leaderless`: seconds from a
+    crash of the leader until another node led; `latencies`: seconds until clients were answered."""
+
+    seed: int
+    seconds: float = 0.0
+    steps: int = 0
+    counts: Counter[str] = field(default_factory=Counter)
+    finding: PropertyFinding | None = None
+    fault: SpecFault | None = None
+    witnesses: dict[str, int] = field(default_factory=dict)
+    leaderless: list[float] = field(default_factory=list)
+    latencies: list[float] = field(default_factory=list)
+
+
+class Simulator:
+    """One run.  `shadow`: checks the properties of the spec (None: they are not checked).  `clients`: how many use the
+    key-value store, each with `workload`."""
+
+    make_core, make_replica, make_client = Core, Replica, SimulatedClient  # bugs.py replaces them
+
+    def __init__(
+        self,
+        plan: ClusterPlan,
+        seed: int,
+        faults: FaultRates,
+        recorder: Recorder | None = None,
+        shadow: Shadow | None = None,
+        clients: int = 0,
+        workload: Callable[[SimulatedClient], Script] = store_workload,
+    ) -> None:
+        self.plan, self.faults, self.recorder, self.shadow = plan, faults, recorder, shadow
+        self.rng = random.Random(seed)
+        self.now, self.end, self.number = 0.0, 0.0, 0
+        self.queue: list[tuple[float, int, Callable[..., None], tuple[Any, ...]]] = []
+        drift = faults.drift
+        self.nodes = {a.name: SimulatedNode(a, 1 + self.rng.uniform(-drift, drift)) for a in plan.addresses.values()}
+        self.sides: dict[str, int] = {}  # node → its side of the current partition; empty without one
+        self.channels: dict[tuple[str, str], deque[Envelope]] = {}
+        timed = {p.name: [(n, plan.protocol.timer(n)) for n in p.spontaneous] for p in plan.nodes.processes.values()}
+        self.eager = {
+            p: [n for n, timer in timers if timer.eager and not plan.protocol.needs_client(n)] for p, timers in timed.items()
+        }
+        self.resets = {
+            (p, by): [n for n, t in timers if by in t.resets] for p, timers in timed.items() for _, t in timers for by in t.resets
+        }
+        self.outcome = RunOutcome(seed)
+        sources = [random.Random(self.rng.getrandbits(64)) for _ in range(clients)]
+        self.clients = [self.make_client(f"client{i}", self, rng, workload) for i, rng in enumerate(sources, 1)]
+        self.monitor = LockMonitor(self.clients, self.violated)
+        self.states: StateCollector | None = None  # set by a caller that wants all states
+        self.former_leaders: set[str] = set()  # the leaders at the last leader crash; cleared when another node leads
+        self.leader_crashed_at = 0.0  # time of that crash
+
+    def run(self, duration: float) -> RunOutcome:
+        """Runs for some simulated seconds, or until a property is violated."""
+        self.end = duration
+        if self.recorder:
+            self.recorder.begin(0.0)
+        try:
+            for node in self.nodes.values():
+                self.start(node)
+            self._arm_faults()
+            for client in self.clients:
+                self.after(0.0, client.begin)
+            while self.queue and not self.outcome.finding:
+                at, _, act, args = heapq.heappop(self.queue)
+                if at > self.end:
+                    break
+                self.now = at
+                act(*args)
+        except SpecFault as fault:
+            self.outcome.fault = fault
+        except EvaluationError as fault:  # in `decided` or `leads`
+            self.outcome.fault = SpecFault(self.plan.nodes.instance.model.name, "a definition", fault)
+        except Divergence as why:
+            self.outcome.finding = PropertyFinding("divergence", "the spec", str(why))
+        finally:
+            if self.recorder:
+                self.recorder.flush()
+        self._check_whole_run()
+        self.outcome.seconds = min(self.end, self.now) if self.outcome.finding or self.outcome.fault else self.end
+        self.outcome.latencies = [o.returned - o.invoked for c in self.clients for o in c.history if o.returned is not None]
+        if self.shadow:
+            self.outcome.witnesses = self.shadow.witnesses
+        return self.outcome
+
+    def _check_whole_run(self) -> None:
+        """Checks the properties that need the complete run."""
+        if self.shadow and not self.outcome.finding:
+            self.outcome.finding = self.shadow.end()
+        if not self.outcome.finding and (bad := find_nonlinearizable(o for c in self.clients for o in c.history)):
+            asked = f"{bad.client}: {bad.op} {' '.join(map(str, bad.args))}"
+            self.violated("Linearizable", f"{asked}: nothing explains the answer {bad.result}")
+
+    def violated(self, name: str, text: str) -> None:
+        """Records that clients saw a guarantee of the store violated."""
+        self.outcome.finding = self.outcome.finding or PropertyFinding("service", name, text)
+
+    def after(self, delay: float, act: Callable[..., None], *args: Any) -> None:
+        """Schedules a call."""
+        self.number += 1
+        heapq.heappush(self.queue, (self.now + delay, self.number, act, args))
+
+    def note(self, event: str, node: str | None, **more: Any) -> None:
+        """Counts and records an event that is not a step."""
+        self.outcome.counts[event] += 1
+        if self.recorder:
+            self.recorder.line(self.now, node, event, **more)
+
+    # nodes
+
+    def start(self, node: SimulatedNode) -> None:
+        """Starts a node, from its disk if it has run before."""
+        node.boots += 1
+        node.core = self.make_core(self.plan, node.address, random.Random(self.rng.getrandbits(64)))
+        service = self.plan.protocol.service
+        node.replica = self.make_replica(service, node.core.process) if service else None
+        ready = node.core.boot(self._stored(node), node.boots, node.clock)
+        for e in node.undelivered:
+            node.core.deliver(e)
+        node.undelivered = []
+        self._take(node, ready)
+        for name in node.core.process.spontaneous:
+            self._arm(node, name)
+
+    def _stored(self, node: SimulatedNode) -> dict[str, Any] | None:
+        """The variables for a restart: durable ones from the disk, volatile ones None."""
+        if node.disk is None:
+            return None
+        volatile = [v for v in self.plan.process(node.address).vars if v not in node.disk]
+        return {**dict.fromkeys(volatile), **node.disk}
+
+    def work(self, node: SimulatedNode) -> None:
+        """Takes all steps of a node that are possible now."""
+        for _ in range(MAX_STEPS):
+            core = node.core
+            if core is None or node.writing or self.outcome.finding:
+                return
+            ready = core.poll() or self._eager(core)
+            if ready is None:
+                return
+            self._take(node, ready, work=False)
+        self.after(RETRY_DELAY, self.work, node)
+
+    def _eager(self, core: Core) -> Ready | None:
+        for name in self.eager[core.process.name]:
+            ready = core.attempt(name)
+            if ready is not None:
+                return ready
+        return None
+
+    def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
+        """Persists a step, then completes it.  `work`: if there is nothing to persist, go on at once with the node's next
+        steps (after a sync it always does)."""
+        if ready.persist:
+            node.writing = ready
+            self.after(self.sync_time(node), self._synced, node, ready)
+        else:
+            self._complete(node, ready)
+            if work:
+                self.work(node)
+
+    def sync_time(self, node: SimulatedNode) -> float:
+        """Seconds until a step is on disk."""
+        return self.rng.uniform(0.0002, 0.004)
+
+    def _synced(self, node: SimulatedNode, ready: Ready) -> None:
+        if node.writing is ready:
+            node.writing = None
+            self._complete(node, ready)
+            self.work(node)
+
+    def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
+        """Called once a step is on disk: records and checks it, and sends its messages."""
+        node.disk = {**(node.disk or {}), **ready.persist}
+        node.clock = ready.clock
+        self.outcome.steps += 1
+        self.outcome.counts[ready.name] += 1
+        if self.recorder:
+            self.recorder.step(self.now, ready)
+        if self.shadow and (finding := self.shadow.step(ready)):
+            self.outcome.finding = finding
+        if self.shadow and self.states:
+            self.states.step(ready, self.shadow.state)
+        if self.former_leaders and node.address.name not in self.former_leaders and self.leads(node):
+            self.former_leaders = set()
+            self.outcome.leaderless.append(self.now - self.leader_crashed_at)
+        for name in self.resets.get((node.address.process, ready.name), ()) if node.core else ():
+            self._arm(node, name)
+        for e in ready.send if send else ():
+            self.send(e)
+        if node.replica and node.core:
+            node.replica.advance(ready.state)
+
+    def request(self, name: str, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]) -> None:
+        """A command of a client arrives at a node.  `refuse` is called if another node has to be asked."""
+        node = self.nodes[name]
+        if node.core is None or node.replica is None:
+            return
+        if node.writing:
+            self.after(RETRY_DELAY, self.request, name, command, answer, refuse)
+            return
+        found = node.replica.request(node.core, command, answer)
+        if isinstance(found, Ready):
+            self._take(node, found)
+        elif not found:
+            refuse()
+
+    # timers
+
+    def _arm(self, node: SimulatedNode, name: str) -> None:
+        timer = self.plan.protocol.timer(name)
+        if timer.eager or self.plan.protocol.needs_client(name):
+            return
+        self.number += 1
+        node.timers[name] = self.number
+        self.after(self.rng.uniform(timer.low, timer.high) * node.clock_rate, self._expire, node, name, self.number)
+
+    def _expire(self, node: SimulatedNode, name: str, number: int) -> None:
+        if node.core is None or node.timers.get(name) != number:
+            return
+        self._arm(node, name)
+        if unless := self.plan.protocol.timer(name).unless:
+            before, now = node.previous.get(name), Snapshot(node.core.state, self._pulses(node))
+            node.previous[name] = now
+            if unless(now, node.address.identity, before):
+                return
+        attempts = node.core.attempts(name, self.plan.protocol.timer(name))
+        if not node.writing:
+            self._attempt(node, name, attempts)
+
+    def _attempt(self, node: SimulatedNode, name: str, attempts: list[dict[str, Any]]) -> None:
+        """Tries an action with each of these parameters, after the disk has synced the step before."""
+        for n, known in enumerate(attempts):
+            if node.core is None:
+                return
+            if node.writing:
+                self.after(RETRY_DELAY, self._attempt, node, name, attempts[n:])
+                return
+            ready = node.core.attempt(name, known)
+            if ready is not None:
+                self._take(node, ready)
+
+    def _pulses(self, node: SimulatedNode) -> dict[Any, Any]:
+        """The pulses of the peers that run and can be reached."""
+        pulse, out = self.plan.protocol.pulse, {}
+        for a in self.plan.peers(node.address):
+            other = self.nodes[a.name]
+            if pulse and other.core and not (self.sides and self.sides[a.name] != self.sides[node.address.name]):
+                out[a.identity] = pulse(other.core.state)
+        return out
+
+    # the network
+
+    def send(self, e: Envelope) -> None:
+        """Sends a message.  It may be lost or duplicated."""
+        if self.is_local(e):
+            self.after(0.0, self._arrive, e)
+        elif self.plan.reliable:
+            self._queue(e)
+        elif self._cut(e) or self.rng.random() < self.faults.loss:
+            self.note("lost", e.target, id=e.id)
+        else:
+            self.after(self.delay(e), self._arrive, e)
+            if self.rng.random() < self.faults.duplicate:
+                self.note("duplicated", e.target, id=e.id)
+                self.after(self.delay(e), self._arrive, e)
+
+    def is_local(self, e: Envelope) -> bool:
+        """Does a message bypass the network?"""
+        return e.source == e.target
+
+    def delay(self, e: Envelope | None = None) -> float:
+        """Seconds that a message takes (None: one from or to a client)."""
+        return 0.0002 + self.rng.expovariate(1 / self.faults.delay) if self.faults.delay else 0.0
+
+    def _cut(self, e: Envelope) -> bool:
+        return bool(self.sides) and self.sides[e.source] != self.sides[e.target]
+
+    def _queue(self, e: Envelope) -> None:
+        """Sends a message over a reliable channel, which a fifo network keeps in order."""
+        self.channels.setdefault((e.source, e.target), deque()).append(e)
+        self.after(self.delay(e), self._deliver, e)
+
+    def _deliver(self, e: Envelope) -> None:
+        if self._cut(e) or self.rng.random() < self.faults.loss:
+            self.after(RESEND_DELAY, self._deliver, e)
+            return
+        channel = self.channels[e.source, e.target]
+        if self.plan.network == "fifo":
+            e = channel.popleft()
+        else:
+            channel.remove(e)
+        self._arrive(e)
+
+    def _arrive(self, e: Envelope) -> None:
+        node = self.nodes[e.target]
+        if node.core is not None:
+            node.core.deliver(e)
+            self.work(node)
+        elif self.plan.reliable:
+            node.undelivered.append(e)
+        else:
+            self.note("lost", e.target, id=e.id)
+
+    # faults
+
+    def _arm_faults(self) -> None:
+        if self.faults.crash:
+            self.after(self.rng.expovariate(1 / self.faults.crash), self._crash)
+        if self.faults.partition and len(self.nodes) > 1:
+            self.after(self.rng.expovariate(1 / self.faults.partition), self._partition)
+        if self.faults.leader:
+            self.after(self.rng.expovariate(1 / self.faults.leader), self._crash_leader)
+
+    def _crash(self) -> None:
+        self.after(self.rng.expovariate(1 / self.faults.crash), self._crash)
+        up = [n for n in self.nodes.values() if n.core is not None and n.disk is not None]
+        if up:
+            self.crash(self.rng.choice(up))
+
+    def _crash_leader(self) -> None:
+        self.after(self.rng.expovariate(1 / self.faults.leader), self._crash_leader)
+        leaders = [n for n in self.nodes.values() if n.disk is not None and self.leads(n)]
+        if leaders:
+            self.former_leaders, self.leader_crashed_at = {n.address.name for n in leaders}, self.now
+            self.crash(self.rng.choice(leaders))
+
+    def leads(self, node: SimulatedNode) -> bool:
+        """Does this node lead the others?"""
+        if node.core is None:
+            return False
+        state, me = node.core.state, node.address.identity
+        if self.plan.protocol.leads:
+            return self.plan.protocol.leads(state, me)
+        service = self.plan.protocol.service
+        return service is not None and service.accepts(node.core.process) and service.ready(state, me)
+
+    def crash(self, node: SimulatedNode) -> None:
+        """Stops a node at once, and restarts it some time later."""
+        self.stop(node)
+        self.after(self.rng.expovariate(1 / self.faults.outage), self._restart, node)
+
+    def stop(self, node: SimulatedNode) -> None:
+        """Stops a node at once."""
+        core, writing = node.core, node.writing
+        assert core is not None
+        node.core = node.writing = node.replica = None
+        node.previous.clear()
+        inbox = core.inbox if self.plan.reliable else []
+        if writing and self.rng.random() < self.faults.torn:
+            self._complete(node, writing, send=self.plan.reliable)  # a reliable network's outbox is in the same transaction
+        elif writing and writing.received and self.plan.reliable:
+            inbox = [writing.received, *inbox]
+        node.undelivered = [*inbox, *node.undelivered]
+        self.note("crash", node.address.name)
+
+    def _restart(self, node: SimulatedNode) -> None:
+        if node.core is None:
+            self.start(node)
+
+    def _partition(self) -> None:
+        self.sides = {name: self.rng.randrange(2) for name in self.nodes}
+        self.note("partition", None, sides=[[n for n, s in self.sides.items() if s == k] for k in (0, 1)])
+        self.after(self.rng.expovariate(1 / self.faults.outage), self._heal)
+
+    def _heal(self) -> None:
+        self.sides = {}
+        self.note("heal", None)
+        self.after(self.rng.expovariate(1 / self.faults.partition), self._partition)

@@ -1,0 +1,183 @@
+"""A client of a real cluster.  It sends a command to one node after another until one answers.
+
+A repeated command keeps its session and number, so it is executed once.  A refusal is final only if no node can have accepted
+the command before.
+"""
+
+from __future__ import annotations
+
+import socket
+import time
+import uuid
+from collections.abc import Iterator
+from itertools import cycle
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from spectrace.base.errors import NoReplyError, UsageError
+from spectrace_impl.runtime.folder import read_config
+from spectrace_impl.runtime.protocol import COMMAND_BYTES
+from spectrace_impl.runtime.store.kv import EXPIRED, session_name
+from spectrace_impl.runtime.store.locks import Script
+from spectrace_impl.runtime.wire import CLIENT, DECODER, encode_frame
+
+ANSWER_TIMEOUT = 1.0  # seconds for the answer of one node
+RETRY_INTERVAL = 0.05  # seconds between two nodes
+CONNECT_TIMEOUT = 3.0  # seconds without any connection after which the cluster is assumed not to run
+
+
+class RefusedByNode(Exception):
+    """A node refused a command; the message is its reason."""
+
+
+class Session:
+    """A session with the cluster in a folder.  `limit`: seconds for each command.  Raises UsageError if there is no cluster."""
+
+    def __init__(self, folder: Path, limit: float = 10.0) -> None:
+        cluster = read_config(folder)
+        if cluster is None:
+            raise UsageError(f"{folder} has no running cluster", "start one: spectrace run SPEC --data DIR")
+        self.folder, self.limit = folder, limit
+        self.endpoints = list(cluster.endpoints.values())
+        self.nodes: Iterator[tuple[str, int]] = cycle(self.endpoints)
+        self.executor: socket.socket | None = None  # the node that answered last
+        self.leader: socket.socket | None = None  # the node that accepted the last command, if another one executes it
+        self.connected = False  # a connection has succeeded at least once
+        self.name, self.number = uuid.uuid4().hex[:12], 0
+        self.session: str | None = None  # the name that the nodes know; set by the first command
+        # For the current command:
+        self.accepted = 0  # nodes that said they accepted it
+        self.unknown = 0  # times that it was sent without a reply
+        self.leader_asked = float("-inf")  # when the leader was asked last
+
+    def ask(self, op: str, *args: Any) -> Any:
+        """Executes a command and returns its answer.  Raises UsageError if it was not executed, Unanswered if that is unknown."""
+        self.number += 1
+        if self.session is None:
+            self._begin()
+        while True:
+            request = [self.session, self.number, op, *args]
+            if len(msgspec.msgpack.encode(request)) >= COMMAND_BYTES:
+                raise UsageError(f"a request of more than {COMMAND_BYTES} bytes")
+            try:
+                return self._answer(request)
+            except RefusedByNode as why:
+                if str(why) != EXPIRED.why:
+                    raise UsageError(str(why)) from None
+                self._begin()
+
+    def _begin(self) -> None:
+        """Begins a new session.  Its name includes the number of commands that some node has executed."""
+        try:
+            self.session = session_name(self.name, self._answer([self.name, 0, "begin"]))
+        except RefusedByNode as why:
+            raise UsageError(str(why)) from None
+        if not self.leader:  # a node that executes commands need not accept them
+            self.close()
+            self.nodes = cycle(self.endpoints)
+
+    def _answer(self, request: list[Any]) -> Any:
+        """Asks nodes until one answers.  Raises RefusedByNode, UsageError, NoReplyError."""
+        self.accepted = self.unknown = 0
+        self.leader_asked, why = float("-inf"), ""
+        begun = time.monotonic()
+        while time.monotonic() - begun < self.limit:
+            try:
+                done, result = self._try(request)
+                if done:
+                    return result
+            except (OSError, EOFError):
+                pass
+            except RefusedByNode as refused:
+                why = f"; {refused}"
+                expired = str(refused) == EXPIRED.why
+                if not self.unknown and self.accepted <= expired:  # no earlier attempt can have been executed
+                    raise
+                if expired:
+                    raise NoReplyError(f"{refused}, and the request may have been executed before") from None
+            self.close()
+            if not self.connected and time.monotonic() - begun > CONNECT_TIMEOUT:
+                raise UsageError(f"no node of {self.folder} can be reached", "start the cluster: spectrace run SPEC --data DIR")
+            time.sleep(RETRY_INTERVAL)
+        hint = "is the cluster running, and a majority of it?"
+        if request[1] and (self.accepted or self.unknown):
+            raise NoReplyError(f"no answer in {self.limit:g} seconds{why}; the request may have been executed, or still be", hint)
+        raise UsageError(f"no node takes the request in {self.limit:g} seconds", hint)
+
+    def close(self) -> None:
+        """Closes the connection to the node that answered last."""
+        if self.executor:
+            self.executor.close()
+        self.executor = None
+
+    def do(self, script: Script) -> Any:
+        """Runs one of the generators in locks.py, and returns its result."""
+        answer = None
+        while True:
+            try:
+                step = script.send(answer)
+            except StopIteration as end:
+                return end.value
+            answer = None
+            if isinstance(step, tuple):
+                answer = self.ask(step[0], *step[1])
+            else:
+                time.sleep(step)
+
+    def _try(self, request: list[Any]) -> tuple[bool, Any]:
+        """Asks one node.  Returns whether the command was executed, and its answer.  A known leader is asked first, at most once
+        a second."""
+        if self.leader and request[1] and time.monotonic() - self.leader_asked >= ANSWER_TIMEOUT:
+            leader, self.leader = self.leader, None
+            try:
+                if self._exchange(leader, request)[1]:
+                    self.leader = leader
+            except (OSError, EOFError):
+                pass
+            finally:
+                if not self.leader:
+                    leader.close()
+        if self.executor is None:
+            self.executor = socket.create_connection(next(self.nodes), ANSWER_TIMEOUT)
+            self.connected = True
+            self.executor.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            self.executor.sendall(encode_frame(CLIENT))
+        done, result = self._exchange(self.executor, request)
+        if result and not done and not self.leader:
+            self.leader, self.executor = self.executor, None
+        return done, result
+
+    def _exchange(self, node: socket.socket, request: list[Any]) -> tuple[bool, Any]:
+        """Sends a request and reads the reply (node/clients.py).  Raises RefusedByNode; OSError or EOFError if there is no valid
+        reply."""
+        node.settimeout(ANSWER_TIMEOUT)
+        self.unknown += 1
+        node.sendall(encode_frame(request))
+        while True:
+            try:
+                number, done, result = DECODER.decode(_receive_exactly(node, int.from_bytes(_receive_exactly(node, 4), "big")))
+            except (msgspec.DecodeError, ValueError, TypeError):  # another program listens there
+                raise EOFError from None
+            if number == request[1]:
+                break
+        self.unknown -= 1
+        if isinstance(result, str) and not done:
+            raise RefusedByNode(result)
+        if result and not done:
+            self.accepted, self.leader_asked = self.accepted + 1, time.monotonic()
+        return done, result
+
+
+def _receive_exactly(node: socket.socket, n: int) -> bytes:
+    data = b""
+    while len(data) < n:
+        more = node.recv(n - len(data))
+        if not more:
+            raise EOFError
+        data += more
+    return data
+
+
+__all__ = ["Session"]

@@ -1,0 +1,201 @@
+"""The replicated key-value store: get, put, cas and transactions over several keys, each executed exactly once.
+
+Every command, reads included, goes through the log of the protocol.  A replica executes committed commands in order.
+
+A client numbers its commands and repeats one until it is answered.  A replica remembers the last answer of each session, so a
+command that is in the log twice is executed once.  It remembers the `SESSIONS` sessions that were served last.  All replicas
+forget the same ones, as the order of the log decides.
+
+A replica cannot tell a new session from a forgotten one, so a session has the name NAME@N, where N commands had been executed
+when it began.  `floor` is the position of the last command of any forgotten session.  An unknown session with N < `floor` is
+refused.
+
+A command is a value of the protocol's sort: its index is the encoded command, read as one number.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Any
+
+import msgspec
+
+from spectrace.base.fast_dataclass import dataclass
+from spectrace.conformance.records.clients import began
+from spectrace.core.typed.values import Id, Value
+from spectrace.engines.python.node import CompiledProcess
+from spectrace_impl.runtime.core import Core, Ready
+from spectrace_impl.runtime.protocol import COMMAND_BYTES, SESSIONS, Service
+from spectrace_impl.runtime.wire import DECODER, ENCODER
+
+
+@dataclass(frozen=True)
+class Command:
+    """A request of a session.
+
+    | op | args |
+    |---|---|
+    | `get` | key |
+    | `put` | key, value |
+    | `cas` | key, old value, new value |
+    | `txn` | conditions [[key, value], …], operations [["get", key] or ["put", key, value], …] |
+
+    The value None means that the key is absent."""
+
+    session: str
+    number: int
+    op: str
+    args: tuple[Any, ...]
+
+
+@dataclass(frozen=True)
+class Refusal:
+    """The answer to a command that was not executed."""
+
+    why: str
+
+
+EXPIRED = Refusal("the session has expired, as others were served since")
+
+
+def session_name(name: str, executed: int) -> str:
+    """The name of a session that begins after `executed` commands."""
+    return f"{name}@{executed}"
+
+
+def is_valid_request(c: Command) -> bool:
+    """Are operation and arguments as `Command` describes them?"""
+    match c.op, c.args:
+        case ("get", (str(),)) | ("put", (str(), _)) | ("cas", (str(), _, _)):
+            return True
+        case "txn", (list() as conditions, list() as operations):
+            pairs = all(isinstance(x, list) and len(x) == 2 and isinstance(x[0], str) for x in conditions)
+            return pairs and all(_valid_operation(x) for x in operations)
+    return False
+
+
+def _valid_operation(x: Any) -> bool:
+    match x:
+        case ["get", str()] | ["put", str(), _]:
+            return True
+    return False
+
+
+def encode_command(c: Command, sort: str) -> Id:
+    """A command as an identity of a sort.  Raises ValueError if it is too long."""
+    data = b"\x01" + ENCODER.encode([c.session, c.number, c.op, *c.args])
+    if len(data) > COMMAND_BYTES:
+        raise ValueError(f"a command of {len(data)} bytes; at most {COMMAND_BYTES} fit")
+    return Id(sort, int.from_bytes(data, "big"))
+
+
+def decode_command(v: Value) -> Command | None:
+    """The command that an identity stands for; None if it stands for none."""
+    data = v.index.to_bytes((v.index.bit_length() + 7) // 8, "big")
+    try:
+        session, number, op, *args = DECODER.decode(data[1:])
+    except (msgspec.DecodeError, ValueError, TypeError):
+        return None
+    known = isinstance(session, str) and isinstance(number, int) and isinstance(op, str)
+    return Command(session, number, op, tuple(args)) if known else None
+
+
+class StateMachine:
+    """The replicated state machine.  `max_sessions`: sessions that it remembers."""
+
+    def __init__(self, max_sessions: int = SESSIONS) -> None:
+        self.max_sessions = max_sessions
+        self.pairs: dict[str, Any] = {}
+        # Session → number, answer and position of its last command; oldest first
+        self.sessions: dict[str, tuple[int, Any, int]] = {}
+        self.applied = 0  # commands in the log so far
+        self.floor = 0
+
+    def last(self, session: str) -> tuple[int, Any]:
+        """Number and answer of the last command of a session.  (0, EXPIRED) if the session may have been forgotten."""
+        number, answer, _ = self.sessions.get(session, (0, EXPIRED if began(session) < self.floor else None, 0))
+        return number, answer
+
+    def apply(self, c: Command) -> Any:
+        """Executes the next command of the log unless it was executed before.  Returns its answer, or EXPIRED."""
+        self.applied += 1
+        last, answer = self.last(c.session)
+        if c.number > last and answer is not EXPIRED:
+            answer = self._execute(c)
+            self.sessions.pop(c.session, None)
+            self.sessions[c.session] = c.number, answer, self.applied
+            if len(self.sessions) > self.max_sessions:
+                _, _, self.floor = self.sessions.pop(next(iter(self.sessions)))
+        return answer
+
+    def _execute(self, c: Command) -> Any:
+        if not is_valid_request(c):
+            return None
+        match c.op, c.args:
+            case "get", (key,):
+                return self.pairs.get(key)
+            case "put", (key, value):
+                return self._put(key, value)
+            case "cas", (key, old, new):
+                return self.pairs.get(key) == old and self._put(key, new)
+            case "txn", (conditions, operations):
+                return all(self.pairs.get(k) == v for k, v in conditions) and [self._operation(*x) for x in operations]
+        return None
+
+    def _put(self, key: str, value: Any) -> bool:
+        self.pairs[key] = value
+        if value is None:
+            del self.pairs[key]
+        return True
+
+    def _operation(self, op: str, key: str, *value: Any) -> Any:
+        """One operation of a transaction: the value of a `get`, True for a `put`."""
+        return self._put(key, *value) if op == "put" else self.pairs.get(key)
+
+
+class Replica:
+    """The state machine of one node, and the clients that wait for its answers.  After a crash it is rebuilt from the log."""
+
+    make_machine = StateMachine
+
+    def __init__(self, service: Service, process: CompiledProcess) -> None:
+        self.service, self.machine = service, self.make_machine()
+        self.applied = 0  # entries of the log so far
+        self.accepts, self.executes = service.accepts(process), service.executes(process)
+        self.waiting: dict[tuple[str, int], Callable[[Any], None]] = {}
+
+    def ready(self, core: Core) -> bool:
+        """Can the node accept a command now?"""
+        return self.accepts and self.service.ready(core.state, core.address.identity)
+
+    def request(self, core: Core, c: Command, answer: Callable[[Any], None]) -> Ready | bool:
+        """Handles a request.  Returns the step that puts it into the log; True if `answer` was or will be called; False if the
+        client has to ask another node.  Raises ValueError if the command is too long."""
+        last, known = self.machine.last(c.session)
+        if c.number <= last or known is EXPIRED:
+            if c.number >= last:  # the client no longer waits for an older number
+                answer(known)
+            return True
+        ready = None
+        if self.ready(core):
+            ready = core.attempt(self.service.action, {self.service.param: encode_command(c, self.service.sort)})
+            ready = ready and replace(ready, request=(c.session, c.number))
+        waits = self.executes and (ready is not None or not self.accepts)
+        if waits:
+            self.waiting[c.session, c.number] = answer
+        return ready or waits
+
+    def advance(self, state: dict[str, Value]) -> None:
+        """Executes the newly committed commands and answers their clients."""
+        for v in self.service.committed(state, self.applied) if self.executes else ():
+            self.applied += 1
+            c = decode_command(v) if v is not None else None
+            if c is not None:
+                result = self.machine.apply(c)
+                answer = self.waiting.pop((c.session, c.number), None)
+                if answer:
+                    answer(result)
+
+
+__all__ = ["EXPIRED", "Command", "Refusal", "Replica", "StateMachine", "decode_command", "encode_command", "session_name"]

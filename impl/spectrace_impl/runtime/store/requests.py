@@ -1,0 +1,95 @@
+"""Turns the arguments of `spectrace client` into requests to the replicated store."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.language.settings import parse_duration
+from spectrace_impl.runtime.store.client import Session
+from spectrace_impl.runtime.store.locks import acquire, fencing_condition, release, renew_token
+
+USAGE = {  # operation → (number of its arguments, None: any; usage)
+    "get": (1, "get KEY"),
+    "put": (2, "put KEY VALUE"),
+    "cas": (3, "cas KEY OLD NEW"),
+    "lock": (1, "lock NAME [--ttl 10s] [--wait 30s]"),
+    "renew": (2, "renew NAME TOKEN"),
+    "unlock": (2, "unlock NAME TOKEN"),
+    "txn": (None, "txn [if KEY VALUE | held NAME TOKEN]… [get KEY | put KEY VALUE]…"),
+}
+NONE = "none"  # the value of an absent key, on the command line
+Answer = tuple[Any, str]
+
+
+def perform(session: Callable[[], Session], words: list[str], ttl: str, wait: str) -> Answer:
+    """Executes a request.  Returns the answer (False if the store refused it) and its text.  Raises UsageError."""
+    op, *args = words
+    if op not in USAGE:
+        raise UsageError(f"`{op}` is no request", "; ".join(usage for _, usage in USAGE.values()))
+    count, usage = USAGE[op]
+    if count not in (None, len(args)):
+        raise UsageError(f"`{' '.join(words)}` is no request", usage)
+    match op:
+        case "txn":
+            conditions, operations = parse_transaction(args)
+            return _answer(session().ask("txn", conditions, operations))
+        case "lock":
+            return _lock(session(), args[0], parse_duration(ttl), parse_duration(wait))
+        case "renew" | "unlock":
+            name, number = args[0], parse_token(args[1])
+            script = release(name, number) if op == "unlock" else renew_token(name, number, time.monotonic)
+            done = session().do(script)
+            return bool(done), "ok" if done else "another token"
+    return _answer(session().ask(op, *map(parse_value, args)))
+
+
+def _lock(session: Session, name: str, ttl: float, wait: float) -> Answer:
+    lease = session.do(acquire(name, session.name, ttl, time.monotonic, wait))
+    return (lease.token, str(lease.token)) if lease else (False, "held by another")
+
+
+def _answer(answer: Any) -> Answer:
+    if isinstance(answer, list):
+        return answer, "\n".join(_answer(x)[1] for x in answer) or "ok"
+    if answer is None:
+        return answer, NONE
+    return answer, ("ok" if answer else "another value") if isinstance(answer, bool) else str(answer)
+
+
+def parse_value(word: str) -> str | None:
+    return None if word == NONE else word
+
+
+def parse_token(word: str) -> int:
+    if not word.isdecimal():
+        raise UsageError(f"`{word}` is not a token", "`lock NAME` gives one, a number")
+    return int(word)
+
+
+def parse_transaction(words: list[str]) -> tuple[list[Any], list[Any]]:
+    """The conditions and operations of a transaction."""
+    conditions: list[Any] = []
+    operations: list[Any] = []
+    rest = iter(words)
+    try:
+        for word in rest:
+            match word:
+                case "if":
+                    conditions.append([next(rest), parse_value(next(rest))])
+                case "held":
+                    conditions.append(fencing_condition(next(rest), parse_token(next(rest))))
+                case "get":
+                    operations.append(["get", next(rest)])
+                case "put":
+                    operations.append(["put", next(rest), parse_value(next(rest))])
+                case _:
+                    raise UsageError(f"`{word}` is no part of a transaction", USAGE["txn"][1])
+    except StopIteration:
+        raise UsageError(f"`txn {' '.join(words)}` is cut off", USAGE["txn"][1]) from None
+    return conditions, operations
+
+
+__all__ = ["perform"]

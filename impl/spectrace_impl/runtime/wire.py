@@ -1,0 +1,151 @@
+"""What nodes and clients send over TCP: values as msgpack, in frames.
+
+`unpack(pack(v, t), t) == v`.  An integer of more than 64 bits is a string of hexadecimal digits.  Sets are sorted, so equal
+values have equal bytes.  A frame is its length in four bytes, then msgpack.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import msgspec
+
+from spectrace.core.typed import types
+from spectrace.core.typed.values import Bag, Id, Map, Rec, Sparse, Value
+
+ENCODER, DECODER = msgspec.msgpack.Encoder(), msgspec.msgpack.Decoder()
+MAX_FRAME = 1 << 26  # bytes of a frame between nodes
+MAX_SHORT_FRAME = 1 << 16  # bytes of an introduction, a client's request or an acknowledgement
+CLIENT = "a client"  # the introduction of a client; a node introduces itself by its name
+
+
+class BadFrame(Exception):
+    """The peer does not follow this protocol."""
+
+
+def pack(v: Value, t: types.Type) -> Any:
+    """Converts a value to types that msgpack can encode."""
+    match t:
+        case types.Option(e):
+            return None if v is None else pack(v, e)
+        case types.Int():
+            return _number(v)
+        case types.Sort():
+            return _number(v.index)
+        case types.Record(_, fields):
+            return [pack(x, f) for x, (_, f) in zip(v.values, fields, strict=True)]
+        case types.Union(variants):
+            return [pack(v, r) if r.name == v.name else None for r in variants]
+        case types.Tuple(es):
+            return [pack(x, e) for x, e in zip(v, es, strict=True)]
+        case types.Seq(e, _):
+            return [pack(x, e) for x in v]
+        case types.Set(e, _):
+            return sorted((pack(x, e) for x in v), key=repr)
+        case types.MapOf(k, x) if isinstance(v, Sparse):
+            return [pack(v.rest, x), sorted([key, pack(val, x)] for key, val in v.items())]
+        case types.MapOf(k, x):
+            return sorted(([pack(key, k), pack(val, x)] for key, val in v.items()), key=repr)
+        case types.BagOf(e, _):
+            return sorted(([pack(x, e), v[x]] for x in v), key=repr)
+    return v
+
+
+def unpack(d: Any, t: types.Type) -> Value:
+    """The inverse of `pack`."""
+    match t:
+        case types.Option(e):
+            return None if d is None else unpack(d, e)
+        case types.Int():
+            return _number_of(d)
+        case types.Sort(name, _):
+            return Id(name, _number_of(d))
+        case types.Record(name, fields):
+            return Rec(name, tuple(unpack(x, f) for x, (_, f) in zip(d, fields, strict=True)))
+        case types.Union(variants):
+            (found,) = ((x, r) for x, r in zip(d, variants, strict=True) if x is not None)
+            return unpack(*found)
+        case types.Tuple(es):
+            return tuple(unpack(x, e) for x, e in zip(d, es, strict=True))
+        case types.Seq(e, _):
+            return tuple(unpack(x, e) for x in d)
+        case types.Set(e, _):
+            return frozenset(unpack(x, e) for x in d)
+        case types.MapOf(k, x) if types.is_sparse(t):
+            return Sparse(unpack(d[0], x), {key: unpack(val, x) for key, val in d[1]})
+        case types.MapOf(k, x):
+            return Map((unpack(key, k), unpack(val, x)) for key, val in d)
+        case types.BagOf(e, _):
+            return Bag({unpack(x, e): n for x, n in d})
+    return d
+
+
+def describe_shape(t: types.Type) -> str:
+    """A type without its sizes.  Packed values can be read as any type of the same shape."""
+    match t:
+        case types.Record(name, fields):
+            return f"{name}({', '.join(f'{n}: {describe_shape(f)}' for n, f in fields)})"
+        case types.Enum(name, members):
+            return f"{name}({', '.join(members)})"
+        case types.Sort(name):
+            return name
+        case types.MapOf(_, x) if types.is_sparse(t):
+            return f"Sparse[{describe_shape(x)}]"
+    inner = ", ".join(map(describe_shape, types.children(t)))
+    return f"{type(t).__name__}[{inner}]" if inner else type(t).__name__
+
+
+def _number(n: int) -> int | str:
+    return n if -(1 << 63) <= n < 1 << 64 else hex(n)
+
+
+def _number_of(d: int | str) -> int:
+    return int(d, 16) if isinstance(d, str) else d
+
+
+def encode_frame(data: Any) -> bytes:
+    """One frame."""
+    body = ENCODER.encode(data)
+    return len(body).to_bytes(4, "big") + body
+
+
+async def read_frame(reader: asyncio.StreamReader, limit: int = MAX_FRAME, decoder: Any = DECODER) -> Any:
+    """The next frame, of at most `limit` bytes.  Raises BadFrame, and asyncio.IncompleteReadError at the end of the stream."""
+    start = await reader.readexactly(4)
+    length = int.from_bytes(start, "big")
+    if length > limit:
+        raise BadFrame(f"it begins with {start!r}" if start.isascii() else f"a frame of {length} bytes")
+    data = await reader.readexactly(length)
+    try:
+        return decoder.decode(data)
+    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as why:
+        raise BadFrame(str(why)) from None
+
+
+def packed_type(t: types.Type) -> Any:
+    """The Python type of packed values, for a msgspec decoder that accepts nothing else."""
+    match t:
+        case types.Option(e):
+            return packed_type(e) | None
+        case types.Int() | types.Sort():
+            return int | str
+        case types.Bool():
+            return bool
+        case types.Enum():
+            return str
+        case types.Record(_, fields):
+            return tuple[tuple(packed_type(f) for _, f in fields)]  # type: ignore[misc]
+        case types.Union(variants):
+            return tuple[tuple(packed_type(r) | None for r in variants)]  # type: ignore[misc]
+        case types.Tuple(es):
+            return tuple[tuple(map(packed_type, es))]  # type: ignore[misc]
+        case types.Seq(e, _) | types.Set(e, _):
+            return list[packed_type(e)]  # type: ignore[misc]
+        case types.MapOf(_, x) if types.is_sparse(t):
+            return tuple[packed_type(x), list[tuple[int | str, packed_type(x)]]]  # type: ignore[misc]
+        case types.MapOf(k, x):
+            return list[tuple[packed_type(k), packed_type(x)]]  # type: ignore[misc]
+        case types.BagOf(e, _):
+            return list[tuple[packed_type(e), int]]  # type: ignore[misc]
+    return Any
