@@ -2,9 +2,10 @@
 
     python benchmarks/cluster.py [--seconds 20] [--clients 4] [--simulated | --real]
 
-Simulated: simulated time and steps per unit of CPU time, with sequential clients.  Runs with and without recording alternate, and
-the median is printed.  A last run checks all properties of the spec.  Real: three nodes of each kind on this machine; throughput
-and latency, again in alternating runs to even out noise.
+Simulated: simulated time and steps per unit of CPU time, with sequential clients.  Runs with and
+without recording alternate, and the median is printed.  A last run checks all properties of the
+spec.  Real: three nodes of each kind on this machine; throughput and latency, again in alternating
+runs to even out noise.
 """
 
 from __future__ import annotations
@@ -36,13 +37,16 @@ def simulated(name: str, seconds: float, clients: int, faults: str) -> None:
     plan = make_plan(load(name), None, 3)
     users = clients if plan.protocol.service else 0
 
-    def timed_run(simulated: float, recorder: Recorder | None, shadow: Shadow | None) -> tuple[float, RunOutcome]:
+    def timed_run(
+        simulated: float, recorder: Recorder | None, shadow: Shadow | None
+    ) -> tuple[float, RunOutcome]:
         run = Simulator(plan, 7, parse_faults(faults), recorder, shadow, users)
         begun = time.process_time()
         outcome = run.run(simulated)
         return time.process_time() - begun, outcome
 
-    bare, recorded = [], []
+    bare = []
+    recorded = []
     for _ in range(ROUNDS):
         spent, outcome = timed_run(seconds, None, None)
         bare.append(spent)
@@ -52,8 +56,14 @@ def simulated(name: str, seconds: float, clients: int, faults: str) -> None:
     cpu = statistics.median(bare)
     followed, _ = timed_run(CHECKED_SECONDS, None, Shadow(plan))
     answers = outcome.counts["return"]
-    speed = f"{60 * seconds / cpu:9,.0f} simulated s a minute {outcome.steps / cpu:8,.0f} steps/s {answers / cpu:7,.0f} answers/s"
-    more = f"recorded {costs:+5.0%}, followed by the spec {60 * CHECKED_SECONDS / followed:,.0f} s a minute"
+    speed = (
+        f"{60 * seconds / cpu:9,.0f} simulated s a minute {outcome.steps / cpu:8,.0f} steps/s "
+        f"{answers / cpu:7,.0f} answers/s"
+    )
+    more = (
+        f"recorded {costs:+5.0%}, followed by the spec {60 * CHECKED_SECONDS / followed:,.0f} s a "
+        "minute"
+    )
     print(f"{name:12} {'faults' if faults else '':7} {speed}   {more}", flush=True)
 
 

@@ -1,8 +1,10 @@
-"""Measures `spectrace prove --unbounded --find-lemmas` on shipped specs whose lemmas are taken away.
+"""Measures `spectrace prove --unbounded --find-lemmas` on shipped specs whose lemmas are taken
+away.
 
     python benchmarks/lemmas.py [SPEC …] [--repeat N]
 
-Each run is a new process.  Prints the least CPU seconds (user and system) and wall seconds of N runs.
+Each run is a new process.  Prints the least CPU seconds (user and system) and wall seconds of N
+runs.
 """
 
 from __future__ import annotations
@@ -29,11 +31,23 @@ def without_lemmas(text: str) -> str:
 
 def measure(spec: Path) -> tuple[float, float, int, bool]:
     """CPU and wall seconds of one run, how many lemmas were found, and whether it is proved."""
-    before, started = os.times(), time.perf_counter()
-    command = [sys.executable, "-m", "spectrace", "prove", str(spec), "--unbounded", "--find-lemmas"]
+    before = os.times()
+    started = time.perf_counter()
+    command = [
+        sys.executable,
+        "-m",
+        "spectrace",
+        "prove",
+        str(spec),
+        "--unbounded",
+        "--find-lemmas",
+    ]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
-    wall, after = time.perf_counter() - started, os.times()
-    cpu = after.children_user + after.children_system - before.children_user - before.children_system
+    wall = time.perf_counter() - started
+    after = os.times()
+    cpu = (
+        after.children_user + after.children_system - before.children_user - before.children_system
+    )
     return cpu, wall, len(re.findall(r"^lemma ", done.stdout, re.M)), done.returncode == 0
 
 
@@ -46,11 +60,17 @@ def main() -> None:
     for name in asked.specs:
         with tempfile.TemporaryDirectory() as folder:
             spec = Path(folder) / f"{name}.spec"
-            spec.write_text(without_lemmas((HOME / name / spec.name).read_text(encoding="utf-8")), encoding="utf-8")
+            spec.write_text(
+                without_lemmas((HOME / name / spec.name).read_text(encoding="utf-8")),
+                encoding="utf-8",
+            )
             runs = [measure(spec) for _ in range(asked.repeat)]
-        cpu, wall = min(r[0] for r in runs), min(r[1] for r in runs)
+        cpu = min(r[0] for r in runs)
+        wall = min(r[1] for r in runs)
         print(
-            f"{name:<20} {runs[0][2]:>6} {cpu:>7.2f} {wall:>7.2f}{'' if all(r[3] for r in runs) else '  not proved'}", flush=True
+            f"{name:<20} {runs[0][2]:>6} {cpu:>7.2f} "
+            f"{wall:>7.2f}{'' if all(r[3] for r in runs) else '  not proved'}",
+            flush=True,
         )
 
 

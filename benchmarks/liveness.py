@@ -1,10 +1,11 @@
-"""The cost of checking liveness under fairness, compared with the plain search of the same states and with TLC.
+"""The cost of checking liveness under fairness, compared with the plain search of the same states
+and with TLC.
 
     python benchmarks/liveness.py [peterson] [two_phase_commit] [--only cost|tlc]
 
-`cost` explores a large instance with its liveness property and without.  `tlc` has TLC check the exported module of a smaller
-one, with the same fairness and property.  All run without symmetry and with one thread, in processes of their own.  If a verdict
-is not "holds", the exit code is 1.
+`cost` explores a large instance with its liveness property and without.  `tlc` has TLC check the
+exported module of a smaller one, with the same fairness and property.  All run without symmetry and
+with one thread, in processes of their own.  If a verdict is not "holds", the exit code is 1.
 """
 
 from __future__ import annotations
@@ -49,19 +50,45 @@ def explore(spec: str, instance: str, size: str, liveness: bool) -> dict[str, fl
 def measured(spec: str, instance: str, size: str, liveness: bool) -> dict[str, float | str]:
     """Runs `explore` in a new process."""
     command = [sys.executable, __file__, "--one", spec, instance, size, str(int(liveness))]
-    found: dict[str, float | str] = json.loads(subprocess.run(command, check=True, capture_output=True).stdout)
+    found: dict[str, float | str] = json.loads(
+        subprocess.run(command, check=True, capture_output=True).stdout
+    )
     return found
 
 
 def tlc(spec: str, instance: str, size: str, folder: Path) -> tuple[float, bool]:
     """The CPU seconds of TLC on the exported module, and whether it found no error."""
-    export = [*spectrace(), "export", spec, "-i", instance, "-D", size, "--to", "tla", "-o", str(folder)]
+    export = [
+        *spectrace(),
+        "export",
+        spec,
+        "-i",
+        instance,
+        "-D",
+        size,
+        "--to",
+        "tla",
+        "-o",
+        str(folder),
+    ]
     subprocess.run(export, check=True, capture_output=True)
-    java = ["java", "-XX:+UseSerialGC", "-cp", str(tlc_jar(folder)), "tlc2.TLC", "-workers", "1", "-deadlock", spec]
+    java = [
+        "java",
+        "-XX:+UseSerialGC",
+        "-cp",
+        str(tlc_jar(folder)),
+        "tlc2.TLC",
+        "-workers",
+        "1",
+        "-deadlock",
+        spec,
+    ]
     before = os.times()
     ran = subprocess.run(java, check=False, capture_output=True, text=True, cwd=folder)
     after = os.times()
-    cpu = after.children_user + after.children_system - before.children_user - before.children_system
+    cpu = (
+        after.children_user + after.children_system - before.children_user - before.children_system
+    )
     return cpu, "No error has been found" in ran.stdout
 
 
@@ -84,7 +111,11 @@ def main() -> int:
             times = float(both["cpu"]) / float(alone["cpu"])
             print(f"{spec} {large}: {both['states']:,} states, {both['transitions']:,} transitions")
             print(f"    search: {alone['cpu']:.2f} s of CPU, {alone['mib']:.0f} MiB")
-            print(f"    with liveness: {both['cpu']:.2f} s of CPU ({times:.1f} times as much), {both['mib']:.0f} MiB", flush=True)
+            print(
+                f"    with liveness: {both['cpu']:.2f} s of CPU ({times:.1f} times as much), "
+                f"{both['mib']:.0f} MiB",
+                flush=True,
+            )
         if arguments.only != "cost":
             ours = measured(spec, instance, small, True)
             with tempfile.TemporaryDirectory() as folder:
@@ -92,7 +123,8 @@ def main() -> int:
             verdicts |= {ours["verdict"], "holds" if holds else "TLC does not say so"}
             print(f"{spec} {small}: {ours['states']:,} states")
             print(
-                f"    spectrace: {ours['cpu']:.2f} s of CPU; TLC: {cpu:.1f} s ({cpu / float(ours['cpu']):.0f} times as much)",
+                f"    spectrace: {ours['cpu']:.2f} s of CPU; TLC: "
+                f"{cpu:.1f} s ({cpu / float(ours['cpu']):.0f} times as much)",
                 flush=True,
             )
     return int(verdicts != {"holds"})

@@ -2,8 +2,8 @@
 
     python benchmarks/prove.py [--repeat N]
 
-Prints the wall and CPU seconds of the whole process (the least of the runs) and its verdict.  The exit code is 1 if a verdict is
-not the expected one.
+Prints the wall and CPU seconds of the whole process (the least of the runs) and its verdict.  The
+exit code is 1 if a verdict is not the expected one.
 """
 
 from __future__ import annotations
@@ -16,24 +16,40 @@ import sys
 import time
 
 RUNS = [
-    ("Paxos, 3 acceptors, 3 ballots, 2 values, to depth 15", "lamport_paxos -i three_ballots --method bmc --depth 15", "unknown"),
-    ("Paxos with processes, 3 ballots, no lemmas, to depth 14", "paxos -i three_ballots --method bmc --depth 14", "unknown"),
+    (
+        "Paxos, 3 acceptors, 3 ballots, 2 values, to depth 15",
+        "lamport_paxos -i three_ballots --method bmc --depth 15",
+        "unknown",
+    ),
+    (
+        "Paxos with processes, 3 ballots, no lemmas, to depth 14",
+        "paxos -i three_ballots --method bmc --depth 14",
+        "unknown",
+    ),
     ("two-phase commit, any size", "two_phase_commit --unbounded", "holds"),
     ("lock server, any size", "lock_server --unbounded", "holds"),
     ("Raft election, any size", "raft_election --unbounded", "holds"),
     ("Paxos, any size", "lamport_paxos --unbounded", "holds"),
     ("flexible Paxos, any size", "flexible_paxos --unbounded", "holds"),
-    ("two-phase commit, any size, lemmas found", "two_phase_commit --unbounded --find-lemmas", "holds"),
+    (
+        "two-phase commit, any size, lemmas found",
+        "two_phase_commit --unbounded --find-lemmas",
+        "holds",
+    ),
 ]
 
 
 def measured(arguments: str) -> tuple[float, float, str]:
     """Wall seconds, CPU seconds and the verdict of one run."""
-    before, started = os.times(), time.perf_counter()
+    before = os.times()
+    started = time.perf_counter()
     command = [sys.executable, "-m", "spectrace", "prove", *arguments.split(), "--json"]
     found = subprocess.run(command, capture_output=True, text=True, check=False)
-    wall, after = time.perf_counter() - started, os.times()
-    cpu = after.children_user + after.children_system - before.children_user - before.children_system
+    wall = time.perf_counter() - started
+    after = os.times()
+    cpu = (
+        after.children_user + after.children_system - before.children_user - before.children_system
+    )
     return wall, cpu, json.loads(found.stdout).get("verdict", "error")
 
 
@@ -47,7 +63,10 @@ def main() -> int:
         runs = [measured(arguments) for _ in range(repeat)]
         verdict = next((v for *_, v in runs if v != expected), expected)
         failed |= verdict != expected
-        print(f"{what:<56} {min(r[0] for r in runs):7.2f} {min(r[1] for r in runs):7.2f}  {verdict}", flush=True)
+        print(
+            f"{what:<56} {min(r[0] for r in runs):7.2f} {min(r[1] for r in runs):7.2f}  {verdict}",
+            flush=True,
+        )
     return int(failed)
 
 

@@ -1,9 +1,11 @@
-"""Measures spectrace against other explicit-state checkers, and against hand-written C, on the same work in one run.
+"""Measures spectrace against other explicit-state checkers, and against hand-written C, on the same
+work in one run.
 
     python benchmarks/run.py [INSTANCE …] [--tools c,spin,…] [--repeat N] [--symmetry] [--slow] [--timeout SECONDS]
 
-Runs the commands of tools.py in turn, measures them from outside, and compares.  Code for a single tool belongs in tools.py.
-Invariant: every number printed was measured in this run, and a ratio is printed only between tools that explored the same graph.
+Runs the commands of tools.py in turn, measures them from outside, and compares.  Code for a single
+tool belongs in tools.py.  Invariant: every number printed was measured in this run, and a ratio is
+printed only between tools that explored the same graph.
 """
 
 from __future__ import annotations
@@ -24,7 +26,18 @@ from pathlib import Path
 from tools import INSTANCES, TOOLS, Counts, Job, Unavailable
 
 DEFAULT = ["two_phase_commit-3", "two_phase_commit-8", "two_phase_commit-9", "paxos-2", "paxos-3"]
-HEADER = ["tool", "states", "transitions", "depth", "explore CPU s", "spread", "process CPU s", "wall s", "build s", "peak MiB"]
+HEADER = [
+    "tool",
+    "states",
+    "transitions",
+    "depth",
+    "explore CPU s",
+    "spread",
+    "process CPU s",
+    "wall s",
+    "build s",
+    "peak MiB",
+]
 HEADER += ["spectrace/tool"]
 
 
@@ -42,7 +55,9 @@ class Sample:
 
 @dataclass
 class Row:
-    """One tool on one instance: the command that explores, and a sample for each run or a note why there are none."""
+    """One tool on one instance: the command that explores, and a sample for each run or a note why
+    there are none.
+    """
 
     tool: str
     command: list[str] = field(default_factory=list)
@@ -69,7 +84,8 @@ class Stopped(Exception):
 
     def __init__(self, text: str, cpu: float) -> None:
         super().__init__(f"stopped after {cpu:.0f} s of CPU time")
-        self.text, self.cpu = text, cpu
+        self.text = text
+        self.cpu = cpu
 
 
 def reason_to_skip(name: str, job: Job, slow: bool) -> str:
@@ -95,13 +111,17 @@ def prepare(name: str, job: Job, slow: bool) -> Row:
     except Unavailable as missing:
         row.note = f"skipped: {missing}"
     except RuntimeError as error:
-        row.note, row.failed = f"failed: {error}", True
+        row.note = f"failed: {error}"
+        row.failed = True
     row.build = time.perf_counter() - start
     return row
 
 
 def measure(command: list[str], folder: Path, timeout: float) -> tuple[str, float, float, int]:
-    """Runs a command; returns its output, CPU seconds, wall seconds and peak bytes.  Raises RuntimeError, Stopped."""
+    """Runs a command; returns its output, CPU seconds, wall seconds and peak bytes.
+
+    Raises RuntimeError, Stopped.
+    """
     with tempfile.TemporaryFile("w+") as output, tempfile.TemporaryFile("w+") as errors:
         start = time.perf_counter()
         process = subprocess.Popen(command, cwd=folder, stdout=output, stderr=errors)
@@ -129,10 +149,12 @@ def sample(row: Row, folder: Path, timeout: float) -> None:
         row.samples.append(Sample(TOOLS[row.tool].read(text), process, wall, memory))
     except Stopped as stop:
         found = TOOLS[row.tool].partial(stop.text)
-        row.note, row.failed = f"{stop}{f', {found:,} states found' if found else ''}", True
+        row.note = f"{stop}{f', {found:,} states found' if found else ''}"
+        row.failed = True
         row.cpu_when_stopped = stop.cpu
     except (RuntimeError, KeyError) as error:
-        row.note, row.failed = f"failed: {error}", True
+        row.note = f"failed: {error}"
+        row.failed = True
 
 
 def disagreement(rows: list[Row], job: Job) -> list[str]:
@@ -143,24 +165,34 @@ def disagreement(rows: list[Row], job: Job) -> list[str]:
     transitions = {counts.transitions for _, counts in counted}
     depths = {counts.depth for _, counts in counted if counts.depth is not None}
     if len(transitions) > 1:
-        wrong.add(f"different numbers of transitions: {', '.join(f'{n:,}' for n in sorted(transitions))}")
+        wrong.add(
+            f"different numbers of transitions: {', '.join(f'{n:,}' for n in sorted(transitions))}"
+        )
     if len(depths) > 1:
         wrong.add(f"different depths: {sorted(depths)}")
     return sorted(wrong)
 
 
 def ratio(row: Row, base: Row | None) -> str:
-    same = base is not None and (base.counts.states, base.counts.transitions) == (row.counts.states, row.counts.transitions)
+    same = base is not None and (base.counts.states, base.counts.transitions) == (
+        row.counts.states,
+        row.counts.transitions,
+    )
     return f"{base.explore / row.explore:.3g}" if base and same and row.explore else "-"
 
 
 def cells(row: Row, base: Row | None) -> list[str]:
     if row.note:
-        quotient = f": spectrace/tool below {base.explore / row.cpu_when_stopped:.3g}" if base and row.cpu_when_stopped else ""
+        quotient = (
+            f": spectrace/tool below {base.explore / row.cpu_when_stopped:.3g}"
+            if base and row.cpu_when_stopped
+            else ""
+        )
         return [row.tool, row.note + quotient]
     counts = row.counts
     spread = max(sample.explore for sample in row.samples) - row.explore
-    process, wall = row.least(lambda sample: sample.process), row.least(lambda sample: sample.wall)
+    process = row.least(lambda sample: sample.process)
+    wall = row.least(lambda sample: sample.wall)
     memory = row.least(lambda sample: sample.memory) / 2**20
     return [
         row.tool, f"{counts.states:,}", f"{counts.transitions:,}", "-" if counts.depth is None else str(counts.depth),
@@ -173,26 +205,43 @@ def show(rows: list[Row]) -> None:
     base = next((row for row in rows if row.tool == "spectrace" and not row.note), None)
     table = [HEADER] + [cells(row, base) for row in rows]
     full = [line for line in table if len(line) == len(HEADER)]
-    widths = [max(len(line[0]) for line in table)] + [max(len(line[i]) for line in full) for i in range(1, len(HEADER))]
+    widths = [max(len(line[0]) for line in table)] + [
+        max(len(line[i]) for line in full) for i in range(1, len(HEADER))
+    ]
     for tool, *rest in table:
-        padded = [text.rjust(width) for text, width in zip(rest, widths[1:], strict=True)] if len(rest) > 1 else rest
+        padded = (
+            [text.rjust(width) for text, width in zip(rest, widths[1:], strict=True)]
+            if len(rest) > 1
+            else rest
+        )
         print("  ".join([tool.ljust(widths[0]), *padded]))
     print(flush=True)
 
 
 def with_reductions(job: Job, options: argparse.Namespace) -> None:
-    """Prints the time to the verdict with symmetry and `--reduce`.  That is a different workload, so it gets no ratio."""
+    """Prints the time to the verdict with symmetry and `--reduce`.
+
+    That is a different workload, so it gets no ratio.
+    """
     row = Row("spectrace", [*TOOLS["spectrace"].build(replace(job, symmetry=True)), "--reduce"])
     for _ in range(1 + options.repeat):
         sample(row, job.folder, options.timeout)
-    said = row.note or f"{row.counts.states:,} states, {row.least(lambda sample: sample.wall):.2f} s to the verdict"
+    said = row.note or (
+        f"{row.counts.states:,} states, {row.least(lambda sample: sample.wall):.2f} s to the "
+        "verdict"
+    )
     print(f"with symmetry and --reduce: {said}\n", flush=True)
 
 
 def compare(name: str, options: argparse.Namespace, folder: Path) -> bool:
-    """Measures all tools on one instance and prints the table. False if a tool failed or the counts differ."""
+    """Measures all tools on one instance and prints the table. False if a tool failed or the counts
+    differ.
+    """
     (folder / name).mkdir()
-    jobs = {tool: Job(INSTANCES[name], options.symmetry, folder, folder / name / tool) for tool in options.tools}
+    jobs = {
+        tool: Job(INSTANCES[name], options.symmetry, folder, folder / name / tool)
+        for tool in options.tools
+    }
     rows = [prepare(tool, job, options.slow) for tool, job in jobs.items()]
     for row in rows:
         if TOOLS[row.tool].warm:
@@ -214,7 +263,10 @@ def compare(name: str, options: argparse.Namespace, folder: Path) -> bool:
 def machine() -> str:
     info = Path("/proc/cpuinfo")
     models = re.findall(r"model name\s*: (.*)", info.read_text()) if info.exists() else []
-    return f"{models[0] if models else 'unknown processor'}, {os.cpu_count()} cores, load {os.getloadavg()[0]:.1f}"
+    return (
+        f"{models[0] if models else 'unknown processor'}, {os.cpu_count()} cores, "
+        f"load {os.getloadavg()[0]:.1f}"
+    )
 
 
 def one_of(names: Iterable[str]) -> Callable[[str], str]:
@@ -228,7 +280,9 @@ def one_of(names: Iterable[str]) -> Callable[[str], str]:
 
 def parse() -> argparse.Namespace:
     tool = one_of(TOOLS)
-    parser = argparse.ArgumentParser(description="Measure spectrace against other checkers on the same work.")
+    parser = argparse.ArgumentParser(
+        description="Measure spectrace against other checkers on the same work."
+    )
     add = parser.add_argument
     add(
         "instances",
@@ -252,7 +306,13 @@ def parse() -> argparse.Namespace:
     )
     add("--symmetry", action="store_true", help="explore up to symmetry, with the tools that can")
     add("--slow", action="store_true", help="also run what takes minutes")
-    add("--timeout", type=float, default=600, metavar="SECONDS", help="for one run of one tool; default: 600")
+    add(
+        "--timeout",
+        type=float,
+        default=600,
+        metavar="SECONDS",
+        help="for one run of one tool; default: 600",
+    )
     return parser.parse_args()
 
 

@@ -1,9 +1,10 @@
-"""The time and memory that it takes to validate a recorded run against its spec, including all invariants.
+"""The time and memory that it takes to validate a recorded run against its spec, including all
+invariants.
 
     python benchmarks/validate.py [PROTOCOL] [LINES...] [--clients N]        (default: raft 10000 100000 --clients 0)
 
-With clients the logs of the nodes grow; without, they only send heartbeats.  Each record is simulated (seed 1), validated in a
-separate process, and deleted.  Times are CPU seconds.
+With clients the logs of the nodes grow; without, they only send heartbeats.  Each record is
+simulated (seed 1), validated in a separate process, and deleted.  Times are CPU seconds.
 """
 
 from __future__ import annotations
@@ -22,7 +23,18 @@ def record(protocol: str, lines: int, clients: int, file: Path) -> int:
     """Records a run of at least this many lines; returns their number."""
     seconds = 10.0
     while True:
-        argv = ["run", protocol, "--simulate", "--seed", "1", "--no-check", "--duration", f"{seconds}s", "--record", str(file)]
+        argv = [
+            "run",
+            protocol,
+            "--simulate",
+            "--seed",
+            "1",
+            "--no-check",
+            "--duration",
+            f"{seconds}s",
+            "--record",
+            str(file),
+        ]
         argv += ["--clients", str(clients)] if clients else []
         subprocess.run([*SPECTRACE, *argv], check=True, stdout=subprocess.DEVNULL)
         with file.open("rb") as f:
@@ -55,7 +67,10 @@ def main() -> None:
             lines = record(args.protocol, size, args.clients, file)
             seconds, memory = measured([*SPECTRACE, "validate", args.protocol, str(file)])
             rate = f"{lines / seconds:,.0f} lines/s"
-            print(f"{args.protocol}: {lines:,} lines, {seconds:.1f} s, {rate}, {memory:.0f} MB", flush=True)
+            print(
+                f"{args.protocol}: {lines:,} lines, {seconds:.1f} s, {rate}, {memory:.0f} MB",
+                flush=True,
+            )
 
 
 if __name__ == "__main__":

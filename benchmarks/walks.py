@@ -1,4 +1,5 @@
-"""Steps per CPU second of random walks: `spectrace simulate`, and TLC with `-simulate` on the exported module.
+"""Steps per CPU second of random walks: `spectrace simulate`, and TLC with `-simulate` on the
+exported module.
 
     python benchmarks/walks.py [two_phase_commit] [raft] [paxos]
 
@@ -23,7 +24,9 @@ DEPTH = 50
 
 
 def ours(spec: str, walks: int) -> tuple[int, float]:
-    """Steps and CPU seconds, without start-up and compilation: a first run fills the cache with optimised code."""
+    """Steps and CPU seconds, without start-up and compilation: a first run fills the cache with
+    optimised code.
+    """
     instance = library.bind(spec)
     library.simulate(instance, traces=walks, depth=DEPTH, seed=1)
     started = time.process_time()
@@ -33,8 +36,23 @@ def ours(spec: str, walks: int) -> tuple[int, float]:
 
 def tlc(spec: str, walks: int, folder: Path) -> tuple[int, float]:
     """States and CPU seconds, minus those of a run with a single walk."""
-    subprocess.run([*spectrace(), "export", spec, "--to", "tla", "-o", str(folder)], check=True, capture_output=True)
-    java = ["java", "-XX:+UseSerialGC", "-cp", str(tlc_jar(folder)), "tlc2.TLC", "-workers", "1", "-deadlock", "-seed", "1"]
+    subprocess.run(
+        [*spectrace(), "export", spec, "--to", "tla", "-o", str(folder)],
+        check=True,
+        capture_output=True,
+    )
+    java = [
+        "java",
+        "-XX:+UseSerialGC",
+        "-cp",
+        str(tlc_jar(folder)),
+        "tlc2.TLC",
+        "-workers",
+        "1",
+        "-deadlock",
+        "-seed",
+        "1",
+    ]
     found = []
     for number in (1, walks):
         before = resource.getrusage(resource.RUSAGE_CHILDREN)
@@ -56,7 +74,8 @@ def main() -> None:
         steps, seconds = ours(spec, 1_000_000)
         with tempfile.TemporaryDirectory() as folder:
             states, cpu = tlc(spec, 1_000, Path(folder))
-        rate, other = steps / seconds, states / cpu
+        rate = steps / seconds
+        other = states / cpu
         print(f"{spec:<20}{rate:>20,.0f}{other:>16,.0f}{rate / other:>8.0f}")
 
 

@@ -1,7 +1,7 @@
 """Writes the TextMate grammar, which colours specs in editors: `python editors/grammar.py`.
 
-Its keywords come from the tables of the front end.  Tests check that the file is up to date, and that its colours agree with how
-the parser reads specs.
+Its keywords come from the tables of the front end.  Tests check that the file is up to date, and
+that its colours agree with how the parser reads specs.
 """
 
 from __future__ import annotations
@@ -23,8 +23,10 @@ OPERATORS = {"and", "or", "not", "in", "implies", "subset"}
 HEADS = {*DECLARATIONS, *MEMBERS}
 ITEMS = {"fault", "bound", "view", "expect", "volatile", "durable", "hide", "slow", "asks", "by"}
 ITEMS |= {"jointly", "strongly", "fair", "unfair", "on"}
-NOT_A_VARIABLE = r"(?!\s*(?::=|\+=|-=|[\[.'(]))"  # not used as a variable, whose name may be a keyword of declarations
-AFTER_OPERAND = r"(?:^\s+|(?<=[\w)\]}\"] ))"  # after an operand; a word between two operands must be a keyword
+# not used as a variable, whose name may be a keyword of declarations
+NOT_A_VARIABLE = r"(?!\s*(?::=|\+=|-=|[\[.'(]))"
+# after an operand; a word between two operands must be a keyword
+AFTER_OPERAND = r"(?:^\s+|(?<=[\w)\]}\"] ))"
 BEFORE_OPERAND = r"(?=\s+(?!(?:and|or|implies|in|not in|subset|if|else|with)\b)[\w(\"{\[])"
 
 
@@ -41,7 +43,10 @@ def match(pattern: str, *scopes: str) -> dict[str, Any]:
     """A pattern and its scope, or the scopes of its groups."""
     if len(scopes) == 1:
         return {"match": pattern, "name": f"{scopes[0]}.spectrace"}
-    return {"match": pattern, "captures": {str(i): {"name": f"{s}.spectrace"} for i, s in enumerate(scopes, 1)}}
+    return {
+        "match": pattern,
+        "captures": {str(i): {"name": f"{s}.spectrace"} for i, s in enumerate(scopes, 1)},
+    }
 
 
 def grammar() -> dict[str, Any]:
@@ -58,15 +63,28 @@ def grammar() -> dict[str, Any]:
             {"include": "#text"},
             {
                 "begin": r"^(instance)\s+(\w+)\s*:",
-                "beginCaptures": {"1": {"name": "keyword.other.spectrace"}, "2": {"name": "entity.name.section.spectrace"}},
+                "beginCaptures": {
+                    "1": {"name": "keyword.other.spectrace"},
+                    "2": {"name": "entity.name.section.spectrace"},
+                },
                 "end": r"^(?=[^\s#)\]}])",
                 "patterns": [
                     {"include": "#text"},
-                    match(rf"\b(expect)\s+({any_of(VERDICTS)})\b", "keyword.other", "constant.language"),
-                    match(rf"\b(fault)\s+({any_of(FAULTS)})\b", "keyword.other", "constant.language"),
+                    match(
+                        rf"\b(expect)\s+({any_of(VERDICTS)})\b",
+                        "keyword.other",
+                        "constant.language",
+                    ),
+                    match(
+                        rf"\b(fault)\s+({any_of(FAULTS)})\b", "keyword.other", "constant.language"
+                    ),
                     match(rf"\b({any_of(COUNTS)})(?=\s+\d)", "support.constant"),
-                    match(rf"(?:^\s+|(?<=[,:] ))(view){BEFORE_OPERAND}", "keyword.other"),  # also a common name of a variable
-                    match(rf"(?<![=<>+*/-] )\b(?:{any_of(ITEMS - {'view'})})\b(?!\s*[=<>+*/.-])", "keyword.other"),
+                    # also a common name of a variable
+                    match(rf"(?:^\s+|(?<=[,:] ))(view){BEFORE_OPERAND}", "keyword.other"),
+                    match(
+                        rf"(?<![=<>+*/-] )\b(?:{any_of(ITEMS - {'view'})})\b(?!\s*[=<>+*/.-])",
+                        "keyword.other",
+                    ),
                     {"include": "#expression"},
                 ],
             },
@@ -76,7 +94,13 @@ def grammar() -> dict[str, Any]:
                 "keyword.other",
                 "entity.name.function",
             ),
-            match(rf"^\s*{fairness}(on)\s+(?:(restart)\b|(\w+))", *fair, "keyword.other", "keyword.other", "entity.name.type"),
+            match(
+                rf"^\s*{fairness}(on)\s+(?:(restart)\b|(\w+))",
+                *fair,
+                "keyword.other",
+                "keyword.other",
+                "entity.name.type",
+            ),
             match(
                 r"^(?:(single)\s+)?(process|protocol|record|message|quorum|type|enum|refines)\s+(\w+)",
                 "keyword.other",
@@ -85,11 +109,20 @@ def grammar() -> dict[str, Any]:
             ),
             match(rf"^(network)\s+({any_of(NETWORKS)})\b", "keyword.other", "constant.language"),
             match(r"^\s*(var|durable|ghost|param)\s+(\w+)", "keyword.other", "variable.other"),
-            match(rf"^(?:({any_of(HEADS)})|\s+(expect))\b{NOT_A_VARIABLE}", "keyword.other", "keyword.other"),
+            match(
+                rf"^(?:({any_of(HEADS)})|\s+(expect))\b{NOT_A_VARIABLE}",
+                "keyword.other",
+                "keyword.other",
+            ),
             {"include": "#expression"},
         ],
         "repository": {
-            "text": {"patterns": [match("#.*$", "comment.line.number-sign"), match(r'"[^"\n]*"', "string.quoted.double")]},
+            "text": {
+                "patterns": [
+                    match("#.*$", "comment.line.number-sign"),
+                    match(r'"[^"\n]*"', "string.quoted.double"),
+                ]
+            },
             "expression": {
                 "patterns": [
                     match(rf"\b(?:{any_of(OPERATORS)})\b", "keyword.operator.word"),

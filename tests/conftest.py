@@ -26,7 +26,8 @@ if sys.dont_write_bytecode:  # each of the many processes would compile all modu
 gc.set_threshold(1_000_000, 20, 100)  # garbage is collected before each test
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 
-# Hypothesis would parse every loaded module for constants to try: slow, and the examples would depend on the other tests.
+# Hypothesis would parse every loaded module for constants to try: slow, and the examples would
+# depend on the other tests.
 if hasattr(providers, "is_local_module_file"):
     providers.is_local_module_file = lambda _: False
 
@@ -38,8 +39,9 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    """Random tests try the same examples each time, so that a new failure comes from a change and not from chance.  With
-    SPECTRACE_RANDOM they try others."""
+    """Random tests try the same examples each time, so that a new failure comes from a change and
+    not from chance.  With SPECTRACE_RANDOM they try others.
+    """
     if "SPECTRACE_RANDOM" not in os.environ:
         core.global_force_seed = zlib.crc32(item.nodeid.encode())
 
@@ -53,15 +55,18 @@ def pytest_runtest_call(item: pytest.Item) -> None:
 
 
 def pytest_runtest_logstart() -> None:
-    """Excludes long-lived objects, such as collected tests and cached specs, from garbage collection.  Scanning them again and
-    again would take a twelfth of the time."""
+    """Excludes long-lived objects, such as collected tests and cached specs, from garbage
+    collection.  Scanning them again and again would take a twelfth of the time.
+    """
     gc.collect()
     gc.freeze()
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_make_collect_report(collector: pytest.Collector) -> Generator[None, object, object]:
-    """Workers import a test file one after the other: the first compiles it and parses its specs, the others find them cached."""
+    """Workers import a test file one after the other: the first compiles it and parses its specs,
+    the others find them cached.
+    """
     if not isinstance(collector, pytest.Module):
         return (yield)
     with collector.path.open() as file:

@@ -1,4 +1,5 @@
-"""Writes the LLVM IR of kernels whose sources were changed: `python tests/generate_kernels.py`.  It needs Numba.
+"""Writes the LLVM IR of kernels whose sources were changed: `python tests/generate_kernels.py`.  It
+needs Numba.
 
 `--all` writes the IR of all kernels, which is needed only after an update of Numba.
 """
@@ -18,13 +19,27 @@ from spectrace.engines.native.kernels.kernel_code import (
 )
 from spectrace.engines.native.kernels.kernel_compiler import versions
 
-NAMES = ("bfs", "blocks", "canon", "cycles", "forget", "graph", "random_steps", "refinement", "table")
+NAMES = (
+    "bfs",
+    "blocks",
+    "canon",
+    "cycles",
+    "forget",
+    "graph",
+    "random_steps",
+    "refinement",
+    "table",
+)
 SOURCES = [HERE / f"{name}.py" for name in NAMES]
 SOURCES.append(Path(__file__).parent / "support" / "systems.py")
 
 
 def text_of(source: Path) -> str:
-    return f"{MADE_FROM}{hash_sources(source)}\n; by {versions()}; python tests/generate_kernels.py writes it again\n{compile_with_numba(source)}"
+    return (
+        f"{MADE_FROM}{hash_sources(source)}\n"
+        f"; by {versions()}; python tests/generate_kernels.py writes it again\n"
+        f"{compile_with_numba(source)}"
+    )
 
 
 def main(everything: bool) -> None:

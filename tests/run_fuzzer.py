@@ -29,7 +29,9 @@ def run(arguments: argparse.Namespace) -> int:
     except KeyboardInterrupt:
         print("interrupted")
     print("\n".join(pairs.report(campaign.covered, arguments.reasons)))
-    print("trials:", ", ".join(f"{count:,} {name}" for name, count in campaign.trials.most_common()))
+    print(
+        "trials:", ", ".join(f"{count:,} {name}" for name, count in campaign.trials.most_common())
+    )
     for kind, count in campaign.findings.most_common():
         print(f"{count:5} {kind}")
     print(campaign.summary())

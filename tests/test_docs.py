@@ -1,4 +1,6 @@
-"""The docs: generated parts are up to date, links and folders exist, and the specs in them are valid."""
+"""The docs: generated parts are up to date, links and folders exist, and the specs in them are
+valid.
+"""
 
 from __future__ import annotations
 
@@ -31,12 +33,16 @@ PAGES = [
 @pytest.mark.parametrize("page", ["commands.md", "expressions.md", "protocols.md"])
 def test_generated_parts_are_up_to_date(page: str) -> None:
     generate = runpy.run_path(str(ROOT / "tests" / "generate_docs.py"))
-    assert (DOCS / page).read_text(encoding="utf-8") == generate["generated"](page), "run: python tests/generate_docs.py"
+    assert (DOCS / page).read_text(encoding="utf-8") == generate["generated"](page), (
+        "run: python tests/generate_docs.py"
+    )
 
 
 def test_every_exit_code_is_explained() -> None:
     text = (DOCS / "commands.md").read_text(encoding="utf-8")
-    assert [int(n) for n in re.findall(r"^\| (\d+) \|", text, flags=re.M)] == [int(code) for code in Exit]
+    assert [int(n) for n in re.findall(r"^\| (\d+) \|", text, flags=re.M)] == [
+        int(code) for code in Exit
+    ]
 
 
 def test_flags_in_examples_exist() -> None:
@@ -44,7 +50,9 @@ def test_flags_in_examples_exist() -> None:
     commands: Any = typer.main.get_command(app)
     seen = 0
     for page in PAGES:
-        for name, rest in re.findall(r"\bspectrace ([a-z]+)( [^`\n#|&]*)", page.read_text(encoding="utf-8")):
+        for name, rest in re.findall(
+            r"\bspectrace ([a-z]+)( [^`\n#|&]*)", page.read_text(encoding="utf-8")
+        ):
             if name in COMMANDS:
                 known = {flag for p in commands.get_command(None, name).params for flag in p.opts}
                 used = set(re.findall(r" (--?[a-zA-Z][\w-]*)", rest))
@@ -55,7 +63,11 @@ def test_flags_in_examples_exist() -> None:
 
 def test_pages_that_messages_name_exist() -> None:
     """`spectrace docs PAGE` in the text of errors and of generated files."""
-    source = "".join(p.read_text(encoding="utf-8") for top in ("checker", "impl") for p in (ROOT / top).rglob("*.py"))
+    source = "".join(
+        p.read_text(encoding="utf-8")
+        for top in ("checker", "impl")
+        for p in (ROOT / top).rglob("*.py")
+    )
     named = set(re.findall(r"`spectrace docs ([\w#/-]+)", source))
     assert named
     for page in named:
@@ -86,7 +98,9 @@ def anchors(page: Path) -> set[str]:
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda p: str(p.relative_to(ROOT)))
 def test_links_lead_somewhere(page: Path) -> None:
-    for target, anchor in re.findall(r"\]\(([^)#:]*)(?:#([^)]*))?\)", page.read_text(encoding="utf-8")):
+    for target, anchor in re.findall(
+        r"\]\(([^)#:]*)(?:#([^)]*))?\)", page.read_text(encoding="utf-8")
+    ):
         path = page.parent / target if target else page
         assert path.exists(), target
         assert not anchor or anchor in anchors(path), f"{target}#{anchor}"
@@ -94,7 +108,9 @@ def test_links_lead_somewhere(page: Path) -> None:
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda p: str(p.relative_to(ROOT)))
 def test_named_files_and_folders_exist(page: Path) -> None:
-    """Checks each path in backticks that begins with a top-level folder of this repository, such as `checker/spectrace/core/`."""
+    """Checks each path in backticks that begins with a top-level folder of this repository, such as
+    `checker/spectrace/core/`.
+    """
     tops = "|".join(p.name for p in ROOT.iterdir() if p.is_dir() and not p.name.startswith("."))
     for name in re.findall(rf"`((?:{tops})/[\w./-]*)`", page.read_text(encoding="utf-8")):
         assert (ROOT / name).exists(), name

@@ -8,9 +8,10 @@
     for step in result.trace or ():  # the counterexample
         print(step.action, step.chosen, step.state)
 
-Each command but `lsp`, `mcp` and `completion` has a function of its name; that of `explore` is `explorer`, and that of `list`
-is `shipped`.  Results have `verdict`, `exit`, `lines()` and `data()`.  Errors that the caller can correct are instances of
-`Error`.  `print(spectrace.docs("library"))` says more.
+Each command but `lsp`, `mcp` and `completion` has a function of its name; that of `explore` is
+`explorer`, and that of `list` is `shipped`.  Results have `verdict`, `exit`, `lines()` and
+`data()`.  Errors that the caller can correct are instances of `Error`.
+`print(spectrace.docs("library"))` says more.
 """
 
 import os
@@ -197,7 +198,8 @@ if not TYPE_CHECKING:  # a type checker that sees `__getattr__` accepts every na
 
             from spectrace.system import USE_WSL, is_supported
 
-            if name.islower() and not is_supported():  # classes work: a program there can write an EventLog
+            # classes work: a program there can write an EventLog
+            if name.islower() and not is_supported():
                 raise __getattr__("UsageError")(USE_WSL)
             found = globals()[name] = getattr(importlib.import_module(_HOME[name]), name)
             return found

@@ -35,7 +35,9 @@ class Finder:
     """Finds and loads a module under its old name."""
 
     @staticmethod
-    def find_spec(name: str, path: "Sequence[str] | None" = None, target: "ModuleType | None" = None) -> "ModuleSpec | None":
+    def find_spec(
+        name: str, path: "Sequence[str] | None" = None, target: "ModuleType | None" = None
+    ) -> "ModuleSpec | None":
         new_name = translate(name)
         if new_name is None or _belongs_to_another_package(name):
             return None

@@ -1,7 +1,7 @@
 """The entry point of `spectrace`.
 
-Folders on PYTHONPATH are searched last, as they may have a `types.py` or `numpy.py` of their own.  Ctrl-C is blocked until the
-imports are done and the command line can handle it.
+Folders on PYTHONPATH are searched last, as they may have a `types.py` or `numpy.py` of their own.
+Ctrl-C is blocked until the imports are done and the command line can handle it.
 """
 
 import os  # `os` and `sys` are imported before this file, whatever is on the path
@@ -17,8 +17,10 @@ from typing import NoReturn  # noqa: E402
 
 from spectrace.system import USE_WSL, is_supported  # noqa: E402
 
-os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # NumPy starts threads for linear algebra, which nothing here uses
-gc.set_threshold(400_000, 5, 100)  # collect rarely: syntax trees of hundreds of thousands of objects are long-lived
+# NumPy starts threads for linear algebra, which nothing here uses
+os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
+# collect rarely: syntax trees of hundreds of thousands of objects are long-lived
+gc.set_threshold(400_000, 5, 100)
 
 
 def main() -> NoReturn:

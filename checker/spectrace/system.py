@@ -3,7 +3,10 @@
 import signal
 import sys
 
-USE_WSL = "spectrace needs Linux or macOS; on Windows, use WSL: run `wsl --install`, and install spectrace there"
+USE_WSL = (
+    "spectrace needs Linux or macOS; on Windows, use WSL: run `wsl --install`, "
+    "and install spectrace there"
+)
 
 
 def is_supported() -> bool:

@@ -1,4 +1,5 @@
-"""Runs specs as clusters.  `runtime` executes any runnable spec; the package of a protocol adds what its spec leaves open.
+"""Runs specs as clusters.  `runtime` executes any runnable spec; the package of a protocol adds
+what its spec leaves open.
 
 `spectrace_impl` imports `spectrace`, never the other way round.
 """

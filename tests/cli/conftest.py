@@ -1,4 +1,6 @@
-"""Fixtures that call the command line: in this process, or in a subprocess where the test needs one."""
+"""Fixtures that call the command line: in this process, or in a subprocess where the test needs
+one.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +32,14 @@ def process() -> Command:
     """Runs a command as a process."""
 
     def call(*args: object, **how: Any) -> Outcome:
-        done = subprocess.run(command(*args), capture_output=True, text=True, env=environment(), cwd=HERE / "specs", **how)
+        done = subprocess.run(
+            command(*args),
+            capture_output=True,
+            text=True,
+            env=environment(),
+            cwd=HERE / "specs",
+            **how,
+        )
         return Outcome(done.returncode, done.stdout, done.stderr)
 
     return call

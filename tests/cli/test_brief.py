@@ -16,13 +16,20 @@ from spectrace.language.resolve import NETWORKS
 
 def test_a_brief_answer(cli: Command) -> None:
     """The steps without their states, the reason, the same verdict."""
-    found, full = cli("check", "lock.spec", "-i", "careless", "--brief"), cli("check", "lock.spec", "-i", "careless")
+    found = cli("check", "lock.spec", "-i", "careless", "--brief")
+    full = cli("check", "lock.spec", "-i", "careless")
     assert found.code == full.code == 12
     lines = found.out.splitlines()
-    assert [x for x in lines if re.match(r"\d+  ", x)] == [x for x in full.out.splitlines() if re.match(r"\d+  ", x)]
+    assert [x for x in lines if re.match(r"\d+  ", x)] == [
+        x for x in full.out.splitlines() if re.match(r"\d+  ", x)
+    ]
     assert "initially" not in lines and lines[-1] == full.out.splitlines()[-1]
     data = cli("check", "lock.spec", "-i", "careless", "--brief", "--json").json
-    assert data["verdict"] == "violated" and data["exit"] == 12 and set(data) == {"verdict", "exit", "lines"}
+    assert (
+        data["verdict"] == "violated"
+        and data["exit"] == 12
+        and set(data) == {"verdict", "exit", "lines"}
+    )
 
 
 def test_a_brief_answer_is_never_long() -> None:
@@ -33,7 +40,11 @@ def test_a_brief_answer_is_never_long() -> None:
 
 def test_a_history_is_answered_briefly_by_validate_too(cli: Command) -> None:
     history = REPO / "traces" / "register" / "stale_read.ndjson"
-    assert set(cli("validate", "register", history, "--history", "--brief", "--json").json) == {"verdict", "exit", "lines"}
+    assert set(cli("validate", "register", history, "--history", "--brief", "--json").json) == {
+        "verdict",
+        "exit",
+        "lines",
+    }
 
 
 def test_brief_mistakes(cli: Command, tmp_path: Path) -> None:
@@ -46,11 +57,16 @@ def test_brief_mistakes(cli: Command, tmp_path: Path) -> None:
 def test_the_guide_has_all_of_the_language(cli: Command, tmp_path: Path) -> None:
     text = cli("guide").out
     words = {t.pattern.value for t in parser().terminals if t.pattern.value.isidentifier()}
-    missing = {w for w in (*words, *CALLS, *FAULTS, *VERDICTS, *COUNTS, *NETWORKS) if not re.search(rf"\b{w}\b", text)}
+    missing = {
+        w
+        for w in (*words, *CALLS, *FAULTS, *VERDICTS, *COUNTS, *NETWORKS)
+        if not re.search(rf"\b{w}\b", text)
+    }
     assert not missing
     example = tmp_path / "election.spec"
     block = text[text.index("    protocol") : text.index("    spectrace check")]
     example.write_text(re.sub("^    ", "", block, flags=re.M).rstrip() + "\n")
     assert cli("test", example).code == 0
     assert cli("fmt", "--check", example).code == 0
-    assert len(re.sub(r"(?m)^\| `\w+\(.*\n", "", text)) < 9_500  # without the table of calls, which grows with each operator
+    # without the table of calls, which grows with each operator
+    assert len(re.sub(r"(?m)^\| `\w+\(.*\n", "", text)) < 9_500

@@ -58,7 +58,11 @@ def test_a_spec_that_is_wrong_is_a_failure(cli):
 
 def test_states_are_counted_without_symmetry_and_orbits_with_it(cli, tmp_path):
     spec = tmp_path / "both.spec"
-    text = Path("../../../specs/two_phase_commit/two_phase_commit.spec").read_text().split("instance ")[0]
+    text = (
+        Path("../../../specs/two_phase_commit/two_phase_commit.spec")
+        .read_text()
+        .split("instance ")[0]
+    )
     text = re.sub(r"liveness .*\n", "", text)  # no fairness is declared here
     spec.write_text(text + "instance five: RM = 5\n    expect holds, states 8832, orbits 314\n")
     found = cli("test", spec, "--json")
@@ -71,7 +75,10 @@ def test_states_are_counted_without_symmetry_and_orbits_with_it(cli, tmp_path):
 
 def test_why_an_instance_has_no_verdict(cli, tmp_path):
     spec = tmp_path / "s.spec"
-    text = "protocol s\nvar x: 0..3 = 0\naction A\n    x := 1\nterminal: true\ninstance one:\n    bound x > 0\n"
+    text = (
+        "protocol s\nvar x: 0..3 = 0\naction A\n    x := 1\nterminal: true\ninstance one:\n"
+        "    bound x > 0\n"
+    )
     spec.write_text(text)
     found = cli("test", spec)
     assert found.code == 1 and "the bound excludes every initial state" in found.out
@@ -104,12 +111,18 @@ instance large: limit = 2000000000
 """.replace("10^9", str(10**9))
 
 
-@pytest.mark.parametrize(("limit", "why"), [(("--time-limit", "1s"), "the time limit"), (("--max-memory", "20M"), "on memory")])
+@pytest.mark.parametrize(
+    ("limit", "why"),
+    [(("--time-limit", "1s"), "the time limit"), (("--max-memory", "20M"), "on memory")],
+)
 @pytest.mark.parametrize("where", ["states", "initial values"])
 def test_limits_apply_to_each_instance(cli, tmp_path, limit, why, where):
     lines = ENDLESS.splitlines(keepends=True)
-    spec, report = tmp_path / "endless.spec", tmp_path / "junit.xml"
-    spec.write_text("".join(x for x in lines if where == "initial values" or not x.startswith("var s")))
+    spec = tmp_path / "endless.spec"
+    report = tmp_path / "junit.xml"
+    spec.write_text(
+        "".join(x for x in lines if where == "initial values" or not x.startswith("var s"))
+    )
     found = cli("test", spec, *limit, "--junit", report, "--json")
     quick, large = found.json["instances"]
     assert found.code == 20 and found.json["ok"] is False
@@ -129,8 +142,16 @@ def test_limits_apply_to_each_instance(cli, tmp_path, limit, why, where):
         (Expect("deadlock"), Result(Verdict.DEADLOCK), 0),
         (Expect("fault"), Result(Verdict.SPEC_FAULT), 0),
         (Expect("holds", None, {"states": Count(5)}), Result(Verdict.HOLDS, distinct_states=4), 1),
-        (Expect("holds", None, {"states": Count(5)}), Result(Verdict.HOLDS, distinct_states=4, symmetry=True), 0),
-        (Expect("holds", None, {"orbits": Count(5)}), Result(Verdict.HOLDS, distinct_states=4, symmetry=True), 1),
+        (
+            Expect("holds", None, {"states": Count(5)}),
+            Result(Verdict.HOLDS, distinct_states=4, symmetry=True),
+            0,
+        ),
+        (
+            Expect("holds", None, {"orbits": Count(5)}),
+            Result(Verdict.HOLDS, distinct_states=4, symmetry=True),
+            1,
+        ),
         (Expect("holds", None, {"depth": Count(5)}), Result(Verdict.HOLDS, depth=4), 1),
         (Expect("holds", None, {"transitions": Count(5)}), Result(Verdict.HOLDS, transitions=5), 0),
     ],
@@ -143,7 +164,9 @@ def test_expectations(expect, result, wrong):
 
 
 def test_the_same_seed_gives_the_same_walks(cli):
-    one, two = (cli("simulate", "lock.spec", "-i", "careless", "--seed", 9, "--json").json for _ in range(2))
+    one, two = (
+        cli("simulate", "lock.spec", "-i", "careless", "--seed", 9, "--json").json for _ in range(2)
+    )
     assert one.pop("seconds") and two.pop("seconds")
     assert one == two
     assert one["verdict"] == "violated" and one["reason"]["property"] == "Exclusive"
@@ -157,7 +180,9 @@ def test_walks_are_behaviours(cli):
     for trace in map(strip_names, simulation.traces):
         before = trace.initial
         for step in trace.steps:
-            (action,) = [a for a in instance.actions if (a.name, a.process) == (step.action, step.process)]
+            (action,) = [
+                a for a in instance.actions if (a.name, a.process) == (step.action, step.process)
+            ]
             assert step.state in [o.state for o in successors(instance, action, before)]
             before = step.state
 
@@ -166,18 +191,45 @@ def test_a_shown_walk_has_no_loops(cli):
     instance = spectrace.bind("lock.spec", "careless")
     for seed in range(30):
         simulation = spectrace.simulate(instance, traces=50, depth=50, seed=seed)
-        shown, walked = simulation.result.trace, simulation.traces[-1]
+        shown = simulation.result.trace
+        walked = simulation.traces[-1]
         states = [shown.initial, *(s.state for s in shown.steps)]
         assert all(a not in states[:n] for n, a in enumerate(states))
         assert len(shown) <= len(walked) and simulation.result.property == "Exclusive"
 
 
 def test_walks_as_files(cli, tmp_path):
-    found = cli("simulate", "lock.spec", "--traces", 3, "--depth", 5, "-o", tmp_path / "walk.itf.json", "--json")
-    assert [Path(f).name for f in found.json["files"]] == ["walk-1.itf.json", "walk-2.itf.json", "walk-3.itf.json"]
-    wrong = cli("simulate", "lock.spec", "-i", "careless", "--seed", 1, "-o", tmp_path / "bad.itf.json", "--json")
+    found = cli(
+        "simulate",
+        "lock.spec",
+        "--traces",
+        3,
+        "--depth",
+        5,
+        "-o",
+        tmp_path / "walk.itf.json",
+        "--json",
+    )
+    assert [Path(f).name for f in found.json["files"]] == [
+        "walk-1.itf.json",
+        "walk-2.itf.json",
+        "walk-3.itf.json",
+    ]
+    wrong = cli(
+        "simulate",
+        "lock.spec",
+        "-i",
+        "careless",
+        "--seed",
+        1,
+        "-o",
+        tmp_path / "bad.itf.json",
+        "--json",
+    )
     assert [Path(f).name for f in wrong.json["files"]] == ["bad.itf.json"]
-    assert len(json.loads((tmp_path / "bad.itf.json").read_text())["states"]) == len(wrong.json["trace"])
+    assert len(json.loads((tmp_path / "bad.itf.json").read_text())["states"]) == len(
+        wrong.json["trace"]
+    )
 
 
 # ── export and show ──
@@ -205,7 +257,12 @@ def test_the_graph_has_distinct_labels_and_marks_violations(cli):
     labels = re.findall(r'(?m)^  s\d+ \[label="([^"]*)"', found)
     assert len(set(labels)) == len(labels) and any("in the network: " in x for x in labels)
     red = [x for x in found.splitlines() if "color=red" in x]
-    assert [x.split("[")[0].strip() for x in red] == ["s0 -> s1", "s1 -> s3", "s3 -> s4", "s4 -> s3"]
+    assert [x.split("[")[0].strip() for x in red] == [
+        "s0 -> s1",
+        "s1 -> s3",
+        "s3 -> s4",
+        "s4 -> s3",
+    ]
     assert ["breaks Once" in x for x in red] == [False, False, True, True]
 
 
@@ -249,13 +306,18 @@ def test_the_hint_in_the_starter_spec_is_true(cli, tmp_path):
     from spectrace.tools.templates import TEXT
 
     spec = tmp_path / "careless.spec"
-    spec.write_text("".join(line for line in TEXT.splitlines(True) if "require owner == none" not in line))
+    spec.write_text(
+        "".join(line for line in TEXT.splitlines(True) if "require owner == none" not in line)
+    )
     assert cli("check", spec).code == 12
 
 
 def test_fmt(cli, tmp_path):
     spec = tmp_path / "untidy.spec"
-    spec.write_text("protocol untidy\nvar x : 0..3=0\naction Up\n  x:=(x+1)%4\ninvariant Small : x<=3\ninstance one:\n")
+    spec.write_text(
+        "protocol untidy\nvar x : 0..3=0\naction Up\n  x:=(x+1)%4\ninvariant Small : x<=3\n"
+        "instance one:\n"
+    )
     assert cli("fmt", spec, "--check").code == 1
     before = spec.read_text()
     assert cli("fmt", spec, "-o", tmp_path / "tidy.spec").code == 0

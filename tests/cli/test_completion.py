@@ -42,7 +42,9 @@ def complete(cli, tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
 def test_words(complete) -> None:
     assert complete("wea") == ["weaken"]
     assert complete("check", "--max-s") == ["--max-states"]
-    assert {"paxos", "raft", "lock.spec", "specs/"} <= {*complete("check", "")} and "log.ndjson" not in complete("check", "")
+    assert {"paxos", "raft", "lock.spec", "specs/"} <= {
+        *complete("check", "")
+    } and "log.ndjson" not in complete("check", "")
     assert complete("check", "specs/") == ["specs/my lock.spectrace"]
     assert complete("test", "raft", "./l") == ["./lock.spec"]
     assert complete("check", "lock.spec", "-i", "") == ["one", "other"]
@@ -51,7 +53,13 @@ def test_words(complete) -> None:
     assert complete("check", "lock.spec", "-D", "") == ["A=", "B=", "limit="]
     assert complete("validate", "lock.spec", "lo") == []  # then the shell completes files
     assert complete("scenario", "lease_lock", "old") == ["old_holder_writes"]
-    for line in (["no", ""], ["check", "nowhere.spec", "-i", ""], ["check", "-i", ""], ["check", "-", "-i", ""], []):
+    for line in (
+        ["no", ""],
+        ["check", "nowhere.spec", "-i", ""],
+        ["check", "-i", ""],
+        ["check", "-", "-i", ""],
+        [],
+    ):
         complete(*line)
 
 
@@ -60,13 +68,17 @@ def test_bash(tmp_path: Path) -> None:
 _SPECTRACE_COMPLETE=1; spectrace() { [ "$1,$2" = check,my ] && echo "my lock.spec"; }
 COMP_WORDS=(spectrace check my); COMP_CWORD=2; _spectrace; echo "${COMPREPLY[@]}"
 """
-    done = subprocess.run(["bash", "-c", SCRIPTS["bash"] + words], capture_output=True, text=True, env=environment())
+    done = subprocess.run(
+        ["bash", "-c", SCRIPTS["bash"] + words], capture_output=True, text=True, env=environment()
+    )
     assert done.stdout == "my\\ lock.spec\n", done.stderr
 
 
 def test_the_script(cli, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("SHELL", "/usr/bin/fish")
-    assert cli("completion").out == SCRIPTS["fish"] and cli("completion", "zsh").out == SCRIPTS["zsh"]
+    assert (
+        cli("completion").out == SCRIPTS["fish"] and cli("completion", "zsh").out == SCRIPTS["zsh"]
+    )
     assert "bash" in cli("completion", "bahs").err
 
 
@@ -78,10 +90,19 @@ def test_the_shipped_protocols(cli) -> None:
     assert len(cli("list").out.splitlines()) == len(found)
 
 
-def test_new_in_a_repository_that_ignores_specs(cli, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_new_in_a_repository_that_ignores_specs(
+    cli, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.chdir(tmp_path)
     subprocess.run(["git", "init", "-q", "."], check=True)
     (tmp_path / ".gitignore").write_text("*.spec\n")
-    assert "`*.spec` (.gitignore:1)" in (warning := cli("new", "lock").err) and "`spectrace new lock.spectrace`" in warning
+    assert (
+        "`*.spec` (.gitignore:1)" in (warning := cli("new", "lock").err)
+        and "`spectrace new lock.spectrace`" in warning
+    )
     found = cli("new", "lock.spectrace")
-    assert found.err == "" and "`spectrace check lock.spectrace`" in found.out + (tmp_path / "lock.spectrace").read_text()
+    assert (
+        found.err == ""
+        and "`spectrace check lock.spectrace`"
+        in found.out + (tmp_path / "lock.spectrace").read_text()
+    )

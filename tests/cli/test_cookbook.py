@@ -13,7 +13,10 @@ PAGES = sorted((REPO / "docs" / "cookbook").glob("*.md"))
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda p: p.stem)
 def test_page(page: Path, cli: Command, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Saves each spec under its name, runs each command, and compares with the lines below it.  `…` matches any text."""
+    """Saves each spec under its name, runs each command, and compares with the lines below it.
+
+    `…` matches any text.
+    """
     monkeypatch.chdir(tmp_path)
     commands = 0
     for block in re.findall(r"(?:^(?:    .*)?\n)+", page.read_text(encoding="utf-8"), flags=re.M):

@@ -19,7 +19,9 @@ def faults(cli):
 
 def labels(instance):
     """The labels of all reachable steps."""
-    display, found, seen = Display(instance), set(), set()
+    display = Display(instance)
+    found = set()
+    seen = set()
     frontier = list(initial_states(instance))
     while frontier:
         state = frontier.pop()
@@ -39,14 +41,20 @@ def test_labels_of_actions_handlers_and_faults(faults):
         *(f"Id {i} crashes and restarts" for i in (0, 1)),
         *(f"Id {i} stops for good" for i in (0, 1)),
         *(f"the network loses Ping({n}) to Id {i} from Id {1 - i}" for i in (0, 1) for n in (0, 1)),
-        *(f"the network duplicates Ping({n}) to Id {i} from Id {1 - i}" for i in (0, 1) for n in (0, 1)),
+        *(
+            f"the network duplicates Ping({n}) to Id {i} from Id {1 - i}"
+            for i in (0, 1)
+            for n in (0, 1)
+        ),
     }
 
 
 def test_only_changes_are_shown(cli):
     instance = spectrace.bind("shapes.spec")
-    display, (state, _) = Display(instance), initial_states(instance)
-    left, right = Id("Node", 0), Id("Node", 1)
+    display = Display(instance)
+    (state, _) = initial_states(instance)
+    left = Id("Node", 0)
+    right = Id("Node", 1)
     after = {
         **state,
         "pair": (right, 2),
@@ -70,11 +78,15 @@ def test_long_sets_and_sequences_show_only_the_difference(tmp_path):
     path = tmp_path / "long.spec"
     path.write_text(LONG)
     instance = spectrace.bind(str(path))
-    display, (state,) = Display(instance), initial_states(instance)
+    display = Display(instance)
+    (state,) = initial_states(instance)
     (outcome,) = successors(instance, instance.actions[0], state)
     step = as_step(instance.actions[0], outcome)
     assert display.label(step, state) == "Move((0, 1)), choosing other = {(1, 1)}"
-    assert [c.short for c in display.changes(state, step.state)] == ["loses (0, 1), gains (1, 1)", "appends (1, 1)"]
+    assert [c.short for c in display.changes(state, step.state)] == [
+        "loses (0, 1), gains (1, 1)",
+        "appends (1, 1)",
+    ]
 
 
 LONG = """
@@ -92,7 +104,13 @@ instance one:
 
 
 def test_numbers_in_names_sort_by_value():
-    assert sorted(["RM10", "RM9", "RM", "3", "x2y1"], key=natural_sort_key) == ["3", "RM", "RM9", "RM10", "x2y1"]
+    assert sorted(["RM10", "RM9", "RM", "3", "x2y1"], key=natural_sort_key) == [
+        "3",
+        "RM",
+        "RM9",
+        "RM10",
+        "x2y1",
+    ]
 
 
 def test_copies_of_a_message_are_counted(cli):
@@ -101,5 +119,7 @@ def test_copies_of_a_message_are_counted(cli):
     before = next(initial_states(lock))
     state = next(o.state for a in lock.actions for o in successors(lock, a, before) if o.state[var])
     (m,) = state[var]
-    [(_, once), *_], [(_, nine), *_] = (Display(lock).hidden({**state, var: Bag({m: n})}) for n in (1, 9))
+    [(_, once), *_], [(_, nine), *_] = (
+        Display(lock).hidden({**state, var: Bag({m: n})}) for n in (1, 9)
+    )
     assert nine == f"{once} ×9"

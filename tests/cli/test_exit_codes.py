@@ -1,4 +1,7 @@
-"""Exit codes of `check`, `simulate` and `test`.  That of `check` depends on the verdict, not on what the instance expects."""
+"""Exit codes of `check`, `simulate` and `test`.
+
+That of `check` depends on the verdict, not on what the instance expects.
+"""
 
 from __future__ import annotations
 
@@ -53,10 +56,16 @@ def test_expect_does_not_change_the_exit_code(cli):
     ],
 )
 def test_limits_end_in_unknown(cli, flag, value, reason):
-    spec = ["two_phase_commit", "-D", "RM=9", "--no-symmetry"] if reason == "time" else ["lock.spec"]
+    spec = (
+        ["two_phase_commit", "-D", "RM=9", "--no-symmetry"] if reason == "time" else ["lock.spec"]
+    )
     found = cli("check", *spec, flag, value, "--json")
     assert found.code == 20
-    assert (found.json["verdict"], found.json["stopped_by"], found.json["exhaustive"]) == ("unknown", reason, False)
+    assert (found.json["verdict"], found.json["stopped_by"], found.json["exhaustive"]) == (
+        "unknown",
+        reason,
+        False,
+    )
 
 
 def test_a_violation_before_a_limit_is_a_violation(cli):
@@ -107,11 +116,14 @@ def test_a_bug_is_reported_without_a_traceback(cli, monkeypatch):
 
 
 def test_limits_apply_before_the_search(cli, tmp_path):
-    """Limits also apply while assumptions are evaluated, and very many initial states are not listed in advance."""
+    """Limits also apply while assumptions are evaluated, and very many initial states are not
+    listed in advance.
+    """
     many = "".join(f"var x{i}: T in T\n" for i in range(40))
     spec = tmp_path / "many.spec"
     spec.write_text(
-        f"protocol many\nparam n: int\ntype T = 0..9\n{many}assume len(subsets(range(0, n))) > 0\ninstance i: n = 3\n"
+        f"protocol many\nparam n: int\ntype T = 0..9\n{many}assume len(subsets(range(0, n))) > 0\n"
+        "instance i: n = 3\n"
     )
     assert cli("simulate", spec, "--no-deadlock", "--traces", 2).code == 0
     for how in (("check", "--engine", "python"), ("simulate",)):

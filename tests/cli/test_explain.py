@@ -14,15 +14,27 @@ BUSY = (
     "busy(a)",
     True,
     {},
-    [("a in on", True, {"on": "{ben}"}, []), ("count_of[a] == x", True, {"count_of[a]": "1", "x": "1"}, [])],
+    [
+        ("a in on", True, {"on": "{ben}"}, []),
+        ("count_of[a] == x", True, {"count_of[a]": "1", "x": "1"}, []),
+    ],
 )
 REASONS = {
     "Conjunct": ({}, [("len(on) < 1", False, {"len(on)": "1"}, [])]),
-    "Disjunct": ({}, [("len(on) == 0", False, {"len(on)": "1"}, []), ("x > 2", False, {"x": "1"}, [])]),
+    "Disjunct": (
+        {},
+        [("len(on) == 0", False, {"len(on)": "1"}, []), ("x > 2", False, {"x": "1"}, [])],
+    ),
     "Implied": ({"a": "ben"}, [BUSY, ("last == none", False, {"last": "ben"}, [])]),
     "Exists": ({}, [("exists a: Node. not busy(a) and x == 2", False, {}, [])]),
-    "Chosen": ({}, [("last == none", False, {"last": "ben"}, []), ("x == 3", False, {"x": "1"}, [])]),
-    "Negated": ({}, [("x == 1", True, {"x": "1"}, []), ("(len(on) == 0)", False, {"len(on)": "1"}, [])]),
+    "Chosen": (
+        {},
+        [("last == none", False, {"last": "ben"}, []), ("x == 3", False, {"x": "1"}, [])],
+    ),
+    "Negated": (
+        {},
+        [("x == 1", True, {"x": "1"}, []), ("(len(on) == 0)", False, {"len(on)": "1"}, [])],
+    ),
     "Across": ({}, [("on == {}", False, {"on": "{ben}"}, []), ("x == 2", False, {"x": "1"}, [])]),
     "NotIn": ({"a": "ben"}, [("a not in on", False, {"on": "{ben}"}, [])]),
     "Listed": ({}, [("level not in {low, high}", False, {"level": "low"}, [])]),
@@ -43,7 +55,8 @@ def why(cli):
     from spectrace.engines.python.explore import as_step
 
     turn = instance.actions[0]
-    steps, state = [], found.initial
+    steps = []
+    state = found.initial
     for who in (1, 2):
         outcome = next(o for o in successors(instance, turn, state) if o.choices[0][1].index == who)
         steps.append(as_step(turn, outcome))
@@ -71,7 +84,9 @@ def test_a_quorum_is_named(why):
 
 
 def test_a_true_property_has_no_false_part(why):
-    """The explanation uses the given state: there the property is true, so no element refutes it."""
+    """The explanation uses the given state: there the property is true, so no element refutes
+    it.
+    """
     instance, trace = why
     with pytest.raises(StopIteration):
         Explainer(instance).property("Implied", Trace(trace.initial))
@@ -80,7 +95,9 @@ def test_a_true_property_has_no_false_part(why):
 def test_each_action_says_what_stops_it(cli):
     result = spectrace.check("stuck.spec", engine="python")
     instance = spectrace.bind("stuck.spec")
-    rows = {b.action: b.why for b in StuckStateExplainer(instance).blocked(result.trace.steps[-1].state)}
+    rows = {
+        b.action: b.why for b in StuckStateExplainer(instance).blocked(result.trace.steps[-1].state)
+    }
     assert rows["First"] == "line 11: `left == nobody` is false, as left = first"
     assert rows["SecondThen"] == "line 25: `left == nobody` is false, as left = first"
 
@@ -90,5 +107,8 @@ def test_what_cannot_be_received(cli):
     initial = strip_names(spectrace.simulate(instance, traces=1, depth=0).traces[0]).initial
     rows = {b.action: (b.who, b.why) for b in StuckStateExplainer(instance).blocked(initial)}
     assert rows["on Ask"] == (["Server"], "no Ask to receive")
-    assert rows["Release"] == (["alice", "bob"], "line 36: `phase == holding` is false, as phase = idle")
+    assert rows["Release"] == (
+        ["alice", "bob"],
+        "line 36: `phase == holding` is false, as phase = idle",
+    )
     assert "Request" not in rows

@@ -19,7 +19,10 @@ action Blink
 instance i:
 """
 DONE = "liveness Done: eventually stage == 2"
-GOAL = "protocol goal\nvar stage: 0..2 = 0\nfair action Next\n    require stage < 2\n    stage += 1\ninstance i:\n"
+GOAL = (
+    "protocol goal\nvar stage: 0..2 = 0\nfair action Next\n    require stage < 2\n"
+    "    stage += 1\ninstance i:\n"
+)
 
 
 def hint(tmp_path, text):
@@ -31,7 +34,9 @@ def hint(tmp_path, text):
 
 
 def test_an_action_that_only_keeps_busy_is_not_proposed(tmp_path):
-    assert hint(tmp_path, JOB.format(finish="Finish", guard="true", claim=DONE)) == ["`fair action Start` would exclude it."]
+    assert hint(tmp_path, JOB.format(finish="Finish", guard="true", claim=DONE)) == [
+        "`fair action Start` would exclude it."
+    ]
 
 
 def test_nothing_is_proposed_where_no_fairness_helps(tmp_path):
@@ -39,16 +44,23 @@ def test_nothing_is_proposed_where_no_fairness_helps(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("name", "is_proposed"), [("WorkerCrash", False), ("lose_job", False), ("DetectCrash", True), ("Close", True)]
+    ("name", "is_proposed"),
+    [("WorkerCrash", False), ("lose_job", False), ("DetectCrash", True), ("Close", True)],
 )
 def test_a_failure_is_not_proposed(tmp_path, name, is_proposed):
-    text = JOB.format(finish=name, guard="true", claim=DONE).replace("action Start", "fair action Start")
-    assert hint(tmp_path, text) == ([f"`fair action {name}` would exclude it."] if is_proposed else [])
+    text = JOB.format(finish=name, guard="true", claim=DONE).replace(
+        "action Start", "fair action Start"
+    )
+    assert hint(tmp_path, text) == (
+        [f"`fair action {name}` would exclude it."] if is_proposed else []
+    )
 
 
 def test_the_fairness_that_an_abstract_spec_needs_is_proposed(tmp_path):
     (tmp_path / "goal.spec").write_text(GOAL)
-    text = JOB.format(finish="Finish", guard="true", claim="refines goal").replace("action Start", "fair action Start")
+    text = JOB.format(finish="Finish", guard="true", claim="refines goal").replace(
+        "action Start", "fair action Start"
+    )
     assert hint(tmp_path, text) == ["`fair action Finish` would exclude it."]
 
 

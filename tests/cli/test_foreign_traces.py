@@ -1,5 +1,6 @@
-"""Validation of traces from Quint, Apalache and TLC: behaviours of the spec are accepted in every form, others are rejected,
-and values that cannot be compared are errors."""
+"""Validation of traces from Quint, Apalache and TLC: behaviours of the spec are accepted in every
+form, others are rejected, and values that cannot be compared are errors.
+"""
 
 from __future__ import annotations
 
@@ -84,16 +85,36 @@ def states(*rows: dict[str, Any], **other: Any) -> dict[str, Any]:
 FORMS = {
     "numbers": ("x", 0, n(1)),
     "options": ("slot", {"tag": "None", "value": UNIT}, {"tag": "Some", "value": "ann"}),
-    "options of Apalache": ("slot", {"tag": "None", "value": "U_OF_UNIT"}, {"tag": "Some", "value": "ann_OF_NODE"}),
+    "options of Apalache": (
+        "slot",
+        {"tag": "None", "value": "U_OF_UNIT"},
+        {"tag": "Some", "value": "ann_OF_NODE"},
+    ),
     "variants": ("slot", {"tag": "Free", "value": UNIT}, {"tag": "Taken", "value": "ann"}),
-    "variants of records": ("slot", {"tag": "Free", "value": {}}, {"tag": "Taken", "value": {"by": "ann"}}),
+    "variants of records": (
+        "slot",
+        {"tag": "Free", "value": {}},
+        {"tag": "Taken", "value": {"by": "ann"}},
+    ),
     "a model value for none": ("slot", "NULL", "ann"),
     "tuples": ("pair", {"#tup": ["red", n(0)]}, {"#tup": ["green", n(1)]}),
     "tuples as lists": ("pair", ["red", n(0)], ["green", n(1)]),
     "records as maps": ("mark", {"tag": "None"}, {"#map": [["at", "ann"], ["n", n(1)]]}),
-    "records as variants": ("mark", {"tag": "Nowhere"}, {"tag": "Mark", "value": {"#tup": ["ann", n(1)]}}),
-    "maps": ("seats", {"#map": [["bob", "red"], ["ann", "red"]]}, {"#map": [["ann", "green"], ["bob", "red"]]}),
-    "maps as records": ("seats", {"ann": "red", "bob": "red"}, {"ann": {"tag": "green", "value": UNIT}, "bob": "red"}),
+    "records as variants": (
+        "mark",
+        {"tag": "Nowhere"},
+        {"tag": "Mark", "value": {"#tup": ["ann", n(1)]}},
+    ),
+    "maps": (
+        "seats",
+        {"#map": [["bob", "red"], ["ann", "red"]]},
+        {"#map": [["ann", "green"], ["bob", "red"]]},
+    ),
+    "maps as records": (
+        "seats",
+        {"ann": "red", "bob": "red"},
+        {"ann": {"tag": "green", "value": UNIT}, "bob": "red"},
+    ),
     "maps as lists": ("cells", [0, 0], {"#tup": [0, 1]}),
     "lists": ("log", [], [n(1)]),
     "lists as tuples": ("log", UNIT, {"#map": [[n(1), n(1)]]}),
@@ -115,11 +136,20 @@ REFUSED = {
     "a key too few": ({"seats": {"#map": [["ann", "red"]]}}, "1 keys instead of 2"),
     "a key twice": ({"seats": {"#map": [["ann", "red"], ["ann", "red"]]}}, "a key occurs twice"),
     "another field": ({"mark": {"at": "ann", "n": 1, "of": 2}}, "`of` is no field of it"),
-    "what the tool could not say": ({"seen": {"#unserializable": "Int"}}, "could not write this value"),
-    "two variables of one name": ({"m::a::x": 0, "m::b::x": 0}, "`m::a::x` and `m::b::x` would both be the variable `x`"),
+    "what the tool could not say": (
+        {"seen": {"#unserializable": "Int"}},
+        "could not write this value",
+    ),
+    "two variables of one name": (
+        {"m::a::x": 0, "m::b::x": 0},
+        "`m::a::x` and `m::b::x` would both be the variable `x`",
+    ),
     "another one beside it": ({"x": 0, "m::a::x": 0}, "`x` and `m::a::x` would both"),
     "an unknown one in a module": ({"m::a::y": 0}, "`m::a::y` that shelf has not"),
-    "nothing to compare": ({"mbt::actionTaken": "init"}, "its variables are mbt::actionTaken; shelf has x, slot"),
+    "nothing to compare": (
+        {"mbt::actionTaken": "init"},
+        "its variables are mbt::actionTaken; shelf has x, slot",
+    ),
 }
 
 
@@ -136,7 +166,10 @@ def test_two_variants_are_not_one_value(validate: Run) -> None:
 
 
 def test_a_variable_of_an_instantiated_module_is_compared(validate: Run) -> None:
-    rows = [{"#meta": {"index": i}, "main::c::x": n(x), "mbt::nondetPicks": {}} for i, x in enumerate((0, 1, 2))]
+    rows = [
+        {"#meta": {"index": i}, "main::c::x": n(x), "mbt::nondetPicks": {}}
+        for i, x in enumerate((0, 1, 2))
+    ]
     assert validate(states(*rows))[0] == 0
     rows[1]["mbt::actionTaken"] = "main::c::Inc"
     assert validate(states(*rows))[0] == 0
@@ -167,9 +200,18 @@ def test_constants_are_read_from_the_first_state(validate: Run, listed: bool) ->
 
 @pytest.mark.parametrize(
     ("xs", "loop", "code"),
-    [((0, 1), 0, 14), ((0, 1), 1, 0), ((0, 1, 1, 1), 1, 0), ((0, 1, 1, 2), 0, 14), ((0, 1), 2, 1), ((0, 1, 3), 2, 14)],
+    [
+        ((0, 1), 0, 14),
+        ((0, 1), 1, 0),
+        ((0, 1, 1, 1), 1, 0),
+        ((0, 1, 1, 2), 0, 14),
+        ((0, 1), 2, 1),
+        ((0, 1, 3), 2, 14),
+    ],
 )
-def test_a_loop_leads_back_by_a_step(validate: Run, xs: tuple[int, ...], loop: int, code: int) -> None:
+def test_a_loop_leads_back_by_a_step(
+    validate: Run, xs: tuple[int, ...], loop: int, code: int
+) -> None:
     assert validate(states(*({"x": x} for x in xs), loop=loop))[0] == code
 
 
@@ -187,7 +229,11 @@ BYTES = {
     "half of it": (lambda t: t[: len(t) // 2].encode(), 1, "truncated"),
     "another encoding": (lambda t: t.replace("vars", "värs").encode("latin-1"), 1, "is not UTF-8"),
     "NaN": (lambda t: t.replace("1", "NaN").encode(), 1, "is not JSON"),
-    "too deep": (lambda t: t.replace("1", "[" * 50_000 + "]" * 50_000).encode(), 1, "nested too deep"),
+    "too deep": (
+        lambda t: t.replace("1", "[" * 50_000 + "]" * 50_000).encode(),
+        1,
+        "nested too deep",
+    ),
     "nothing": (lambda t: b"", 1, "is not JSON"),
 }
 
@@ -238,9 +284,18 @@ State 3: <Inc line 5, col 3 to line 9, col 20 of module shelf>
         ("State 1: <Initial predicate>\nx = 0\n" + LAST.replace("/\\ ", "").replace("2", "1"), 0),
         ("State 1: <Initial predicate>\nx = 0\n" + LAST + "\nState 4: Stuttering\n", 14),
         ("State 1: <Initial predicate>\nx = 0\n\nState 2: Stuttering\n", 0),
-        ("1: <Initial predicate>\nx = 0\n\n2: <Inc line 5, col 3 of module shelf>\nx = 1\n\n1: Back to state\n", 14),
-        ("State 1: <Initial predicate>\nx = 0\n\nState 2: <Inc>\nx = 1\n\nBack to state 2: <Free line 5, col 1>\n", 0),
-        ("State 1: <Initial predicate>\nx = 0\n\nState 2: <Inc>\nx = 1\n\nBack to state 4: <Free line 5, col 1>\n", 1),
+        ((
+            "1: <Initial predicate>\nx = 0\n\n2: <Inc line 5, col 3 of module shelf>\nx = 1\n\n"
+            "1: Back to state\n"
+        ), 14),
+        ((
+            "State 1: <Initial predicate>\nx = 0\n\nState 2: <Inc>\nx = 1\n\n"
+            "Back to state 2: <Free line 5, col 1>\n"
+        ), 0),
+        ((
+            "State 1: <Initial predicate>\nx = 0\n\nState 2: <Inc>\nx = 1\n\n"
+            "Back to state 4: <Free line 5, col 1>\n"
+        ), 1),
     ],
 )  # fmt: skip
 def test_what_tlc_prints(validate: Run, text: str, code: int) -> None:
@@ -250,7 +305,10 @@ def test_what_tlc_prints(validate: Run, text: str, code: int) -> None:
 
 
 def test_an_invalid_value_has_a_line_number(validate: Run) -> None:
-    assert "terminal.txt:14: " in validate(PRINTED.replace("[green |-> 1]", "[green |-> ?]"), "terminal.txt")[1]
+    assert (
+        "terminal.txt:14: "
+        in validate(PRINTED.replace("[green |-> 1]", "[green |-> ?]"), "terminal.txt")[1]
+    )
 
 
 STATES = [
@@ -271,14 +329,15 @@ def dumped(back: int | None) -> dict[str, Any]:
 @pytest.mark.parametrize(("back", "code"), [(None, 0), (2, 0), (1, 14)])
 def test_what_tlc_dumps(validate: Run, back: int | None, code: int) -> None:
     assert validate(dumped(back), "trace.json")[0] == code
-    assert validate({"counterexample": dumped(back), "vars": list(STATES[0])}, "trace.json")[0] == code
+    assert (
+        validate({"counterexample": dumped(back), "vars": list(STATES[0])}, "trace.json")[0] == code
+    )
 
 
 def test_what_tlc_dumps_in_tla(validate: Run) -> None:
-    first, second = "[x |-> 0, cells |-> <<0, 0>>]", "[x |-> 1, cells |-> <<0, 1>>]"
-    found = (
-        f'[action |-> {{<<<<1, {first}>>, [name |-> "Inc"], <<2, {second}>>>>}}, state |-> {{<<1, {first}>>, <<2, {second}>>}}]'
-    )
+    first = "[x |-> 0, cells |-> <<0, 0>>]"
+    second = "[x |-> 1, cells |-> <<0, 1>>]"
+    found = f'[action |-> {{<<<<1, {first}>>, [name |-> "Inc"], <<2, {second}>>>>}}, state |-> {{<<1, {first}>>, <<2, {second}>>}}]'
     text = f"---- MODULE t ----\nLOCAL INSTANCE TLC\n\nCounterExample == \n\t{found}\n\n===="
     assert validate(text, "t.tla")[0] == 0
     assert validate(text.replace("<<0, 1>>", "<<1, 1>>"), "t.tla")[0] == 14
@@ -286,9 +345,16 @@ def test_what_tlc_dumps_in_tla(validate: Run) -> None:
 
 
 def test_written_traces_follow_the_format(cli: Any, tmp_path: Any) -> None:
-    """Numbers and maps have one form, every variable has a type, and the spec's folder is not included."""
+    """Numbers and maps have one form, every variable has a type, and the spec's folder is not
+    included.
+    """
     (tmp_path / "shelf.spec").write_text(SPEC)
-    assert cli("simulate", tmp_path / "shelf.spec", "--traces", "1", "-o", tmp_path / "w.itf.json").code == 0
+    assert (
+        cli(
+            "simulate", tmp_path / "shelf.spec", "--traces", "1", "-o", tmp_path / "w.itf.json"
+        ).code
+        == 0
+    )
     text = (tmp_path / "w.itf.json").read_text()
     data = json.loads(text)
     assert str(tmp_path) not in text and data["#meta"]["source"] == "shelf.spec"

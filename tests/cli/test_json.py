@@ -1,5 +1,6 @@
-"""The shape of `--json`: every documented key of `check` with its type, and one object on stdout for `test`, `simulate`,
-`show`, `export` and `new`."""
+"""The shape of `--json`: every documented key of `check` with its type, and one object on stdout
+for `test`, `simulate`, `show`, `export` and `new`.
+"""
 
 from __future__ import annotations
 
@@ -84,7 +85,15 @@ def read(out: str) -> Check:
     return msgspec.json.decode(out, type=Check)
 
 
-SPECS = ["lock.spec", "stuck.spec", "counter.spec", "steps.spec", "unreachable.spec", "shapes.spec", "bounded.spec"]
+SPECS = [
+    "lock.spec",
+    "stuck.spec",
+    "counter.spec",
+    "steps.spec",
+    "unreachable.spec",
+    "shapes.spec",
+    "bounded.spec",
+]
 
 
 @pytest.mark.parametrize("engine", ["native", "python"])
@@ -98,7 +107,12 @@ def test_check(cli, spec, engine):
 def test_counts(cli):
     found = read(cli("check", "two_phase_commit", "-i", "three", "--no-symmetry", "--json").out)
     assert (found.spec, found.instance, found.sizes["RM"]) == ("two_phase_commit", "three", 3)
-    assert (found.verdict, found.distinct_states, found.transitions, found.depth) == ("holds", 288, 1145, 10)
+    assert (found.verdict, found.distinct_states, found.transitions, found.depth) == (
+        "holds",
+        288,
+        1145,
+        10,
+    )
     assert found.exhaustive and not found.symmetry and found.cut == 0 and found.stopped_by is None
     assert found.seconds.total >= found.seconds.explore
     assert sum(found.fired.values()) == found.transitions
@@ -130,7 +144,12 @@ def test_trace(cli):
 def test_deadlock_and_fault_say_why(cli):
     stuck = read(cli("check", "stuck.spec", "--json").out)
     assert stuck.reason is not None
-    assert {b["action"] for b in stuck.reason["blocked"]} == {"First", "FirstThen", "Second", "SecondThen"}
+    assert {b["action"] for b in stuck.reason["blocked"]} == {
+        "First",
+        "FirstThen",
+        "Second",
+        "SecondThen",
+    }
     fault = read(cli("check", "counter.spec", "--json").out)
     assert fault.reason is not None
     assert (fault.place, fault.reason["line"]) == ("counter.spec:12", 12)
@@ -149,7 +168,10 @@ def test_main_keys_of_test_simulate_show_export_and_new(cli, tmp_path):
     itf = tmp_path / "t.itf.json"
     commands: list[tuple[list[Any], set[str]]] = [
         (["test", "lock.spec"], {"ok", "instances", "seconds"}),
-        (["simulate", "lock.spec", "--traces", 2, "--seed", 1], {"verdict", "seed", "traces", "steps", "files"}),
+        (
+            ["simulate", "lock.spec", "--traces", 2, "--seed", 1],
+            {"verdict", "seed", "traces", "steps", "files"},
+        ),
         (["show", "lock.spec"], {"spec", "processes", "messages", "sends", "instances"}),
         (["export", "lock.spec", "--to", "itf", "-o", itf], {"format", "written"}),
         (["export", "stuck.spec", "--to", "dot"], {"format", "files"}),

@@ -16,7 +16,9 @@ def test_all_pages_are_listed(cli: Command) -> None:
     assert all(cli("docs", page).code == 0 for page in pages)
 
 
-@pytest.mark.parametrize("name", ["prove", "guides/prove.md", "../guides/prove.md", "docs/guides/prove.md"])
+@pytest.mark.parametrize(
+    "name", ["prove", "guides/prove.md", "../guides/prove.md", "docs/guides/prove.md"]
+)
 def test_a_page_by_name_or_link(cli: Command, name: str) -> None:
     assert cli("docs", name).out == PROVE
     assert cli("docs", name, "--json").json["text"] == PROVE

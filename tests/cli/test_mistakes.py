@@ -11,30 +11,74 @@ MISTAKES = {  # arguments, a part of the message, a part of the hint
         "no file and no shipped protocol",
         "did you mean `two_phase_commit`?",
     ),
-    "name of a file": (["check", "locks.spec"], "no file and no shipped protocol", "did you mean `lock.spec`?"),
-    "forgotten ending": (["check", "lock"], "no file and no shipped protocol", "did you mean `lock.spec`?"),
+    "name of a file": (
+        ["check", "locks.spec"],
+        "no file and no shipped protocol",
+        "did you mean `lock.spec`?",
+    ),
+    "forgotten ending": (
+        ["check", "lock"],
+        "no file and no shipped protocol",
+        "did you mean `lock.spec`?",
+    ),
     "directory": (["check", "."], ". is a directory", "lock.spec"),
-    "instance": (["check", "lock.spec", "-i", "carless"], "lock has no instance `carless`", "did you mean `careless`?"),
-    "instances there are": (["check", "lock.spec", "-i", "x"], "no instance `x`", "it has two, careless"),
-    "-D without value": (["check", "lock.spec", "-D", "Client"], "it takes NAME=VALUE", "-D Client=3"),
+    "instance": (
+        ["check", "lock.spec", "-i", "carless"],
+        "lock has no instance `carless`",
+        "did you mean `careless`?",
+    ),
+    "instances there are": (
+        ["check", "lock.spec", "-i", "x"],
+        "no instance `x`",
+        "it has two, careless",
+    ),
+    "-D without value": (
+        ["check", "lock.spec", "-D", "Client"],
+        "it takes NAME=VALUE",
+        "-D Client=3",
+    ),
     "-D unknown": (
         ["check", "lock.spec", "-D", "Clients=3"],
         "`Clients` is no sort or parameter",
         "did you mean `Client`?",
     ),
-    "-D not a size": (["check", "lock.spec", "-D", "Client=0"], "its size is a number from 1", "-D Client=3"),
-    "-D not a bool": (["check", "lock.spec", "-D", "careful=yes"], "careful is a bool", "true or false"),
+    "-D not a size": (
+        ["check", "lock.spec", "-D", "Client=0"],
+        "its size is a number from 1",
+        "-D Client=3",
+    ),
+    "-D not a bool": (
+        ["check", "lock.spec", "-D", "careful=yes"],
+        "careful is a bool",
+        "true or false",
+    ),
     "-D not a number": (["check", "counter.spec", "-D", "top=x"], "top is a number", "-D top=3"),
-    "-D twice": (["check", "counter.spec", "-D", "top=2", "-D", "top=3"], "`top` is given twice", ""),
+    "-D twice": (
+        ["check", "counter.spec", "-D", "top=2", "-D", "top=3"],
+        "`top` is given twice",
+        "",
+    ),
     "-D that cannot be": (["check", "born_wrong.spec", "-D", "n=7"], "7 does not fit", ""),
-    "memory": (["check", "lock.spec", "--max-memory", "lots"], "`lots` is not an amount of memory", "500M"),
+    "memory": (
+        ["check", "lock.spec", "--max-memory", "lots"],
+        "`lots` is not an amount of memory",
+        "500M",
+    ),
     "no memory": (["check", "lock.spec", "--max-memory", "0"], "not an amount of memory", "500M"),
     "time": (["check", "lock.spec", "--time-limit", "soon"], "`soon` is not a time", "30s"),
     "no time": (["check", "lock.spec", "--time-limit", "0s"], "a time limit of `0s`", "longer"),
     "threads": (["check", "lock.spec", "--threads", "0"], "--threads", "spectrace check --help"),
-    "states": (["check", "lock.spec", "--max-states", "-1"], "--max-states", "spectrace check --help"),
+    "states": (
+        ["check", "lock.spec", "--max-states", "-1"],
+        "--max-states",
+        "spectrace check --help",
+    ),
     "engine": (["check", "lock.spec", "--engine", "steam"], "--engine steam", ""),
-    "witness": (["check", "lock.spec", "--witness", "Hold"], "lock has no `reachable Hold`", "did you mean `Held`?"),
+    "witness": (
+        ["check", "lock.spec", "--witness", "Hold"],
+        "lock has no `reachable Hold`",
+        "did you mean `Held`?",
+    ),
     "flag": (["check", "lock.spec", "--no-simmetry"], "--no-simmetry", ""),
     "command": (["chek", "lock.spec"], "no such command 'chek'", ""),
     "no spec": (["check"], "missing argument 'SPEC'", "spectrace check --help"),
@@ -96,7 +140,12 @@ def test_mistakes_in_a_spec_have_a_place(cli):
     assert "broken.spec:6:13" in found.err and "broken.spec:7:10" in found.err
     assert "2 errors in broken.spec" in found.err
     first, second = cli("check", "broken.spec", "--json").json["error"]["diagnostics"]
-    assert (first["code"], first["line"], first["column"], first["file"]) == ("E203", 6, 13, "broken.spec")
+    assert (first["code"], first["line"], first["column"], first["file"]) == (
+        "E203",
+        6,
+        13,
+        "broken.spec",
+    )
     assert second["line"] == 7
 
 

@@ -27,19 +27,35 @@ def spec(tmp_path):
 
 @pytest.mark.parametrize(
     "command",
-    ["check --reduce", "prove", "prove --method k-induction", "prove --method bmc", "prove --unbounded", "prove --find-lemmas"],
+    [
+        "check --reduce",
+        "prove",
+        "prove --method k-induction",
+        "prove --method bmc",
+        "prove --unbounded",
+        "prove --find-lemmas",
+    ],
 )
 def test_the_verdict_is_unknown_as_in_check(cli, spec, command):
     found = cli(*command.split(), spec, "--json")
-    assert (found.code, found.json["verdict"], found.json["message"]) == (20, "unknown", "there is no initial state")
+    assert (found.code, found.json["verdict"], found.json["message"]) == (
+        20,
+        "unknown",
+        "there is no initial state",
+    )
 
 
-@pytest.mark.parametrize(("module", "flags"), [("induction", []), ("unbounded.induction", ["--unbounded"])])
+@pytest.mark.parametrize(
+    ("module", "flags"), [("induction", []), ("unbounded.induction", ["--unbounded"])]
+)
 def test_a_proof_goes_on_if_the_solver_cannot_tell(cli, spec, monkeypatch, module, flags):
     from spectrace.engines.smt.timeouts import check
 
     first = [z3.unknown]  # the first call of the solver asks for an initial state
-    monkeypatch.setattr(f"spectrace.engines.smt.{module}.check", lambda *a, **k: first.pop() if first else check(*a, **k))
+    monkeypatch.setattr(
+        f"spectrace.engines.smt.{module}.check",
+        lambda *a, **k: first.pop() if first else check(*a, **k),
+    )
     spec.write_text(SPEC.replace("x > 3", "x > 0"))
     assert cli("prove", spec, "--jobs", 1, *flags).code == 0 and not first
 

@@ -15,9 +15,13 @@ from spectrace.cli import run
 from spectrace.report import output
 
 
-def test_letters_that_an_encoding_does_not_have(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_letters_that_an_encoding_does_not_have(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     spec = tmp_path / "greek.spec"
-    spec.write_text('protocol greek\n    "λ → μ — ½"\nvar x: bool = false\nterminal: true\n', encoding="utf-8")
+    spec.write_text(
+        'protocol greek\n    "λ → μ — ½"\nvar x: bool = false\nterminal: true\n', encoding="utf-8"
+    )
 
     def shown(*how: str) -> str:
         written = io.BytesIO()
@@ -32,12 +36,18 @@ def test_letters_that_an_encoding_does_not_have(tmp_path: Path, monkeypatch: pyt
 
 
 def test_closed_streams() -> None:
-    """Output to a closed stdout is an error.  It must not go into a file that is opened later and gets the same descriptor."""
+    """Output to a closed stdout is an error.
+
+    It must not go into a file that is opened later and gets the same descriptor.
+    """
     done = subprocess.run(
         ["sh", "-c", f"{' '.join(command('show', 'lock.spec'))} <&- >&-"],
         capture_output=True, text=True, env=environment(), cwd=HERE / "specs", timeout=60, check=False,
     )  # fmt: skip
-    assert (done.returncode, done.stderr) == (1, "error: cannot write to standard output: bad file descriptor\n")
+    assert (done.returncode, done.stderr) == (
+        1,
+        "error: cannot write to standard output: bad file descriptor\n",
+    )
 
 
 def test_a_dash_as_output_file_is_refused_with_json(cli: Command) -> None:
@@ -48,9 +58,16 @@ def test_a_dash_as_output_file_is_refused_with_json(cli: Command) -> None:
 
 
 def test_tables_on_standard_output(cli: Command, tmp_path: Path) -> None:
-    """With `-o -`, standard output has only the table, as CSV.  Everything else goes to standard error."""
+    """With `-o -`, standard output has only the table, as CSV.
+
+    Everything else goes to standard error.
+    """
     (tmp_path / "small.toml").write_text('measure = ["orbits"]\n[[run]]\nspec = "die_hard"\n')
     found = cli("sweep", tmp_path / "small.toml", "-o", "-")
     head, row = found.out.splitlines()
-    assert head.startswith("command,spec,") and row.startswith("check,die_hard,") and "1 run" in found.err
+    assert (
+        head.startswith("command,spec,")
+        and row.startswith("check,die_hard,")
+        and "1 run" in found.err
+    )
     assert cli("sweep", tmp_path / "small.toml", "-o", "-", "--json").code == 1

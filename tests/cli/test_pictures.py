@@ -34,14 +34,23 @@ def test_a_trace_shows_what_the_check_shows(cli: Command, trace: Path, tmp_path:
 
 def test_the_page_on_standard_output(cli: Command) -> None:
     found = cli("check", "two_phase_commit", "-i", "hasty", "--html", "-")
-    assert found.code == 12 and found.out.startswith("<!doctype html>") and found.out.endswith("</html>\n")
+    assert (
+        found.code == 12
+        and found.out.startswith("<!doctype html>")
+        and found.out.endswith("</html>\n")
+    )
     assert "violated: Consistent" in found.err
     refused = cli("check", "two_phase_commit", "--html", "-", "--json")
     assert refused.code == 1 and "standard output" in refused.json["error"]["message"]
 
 
 def test_formats(cli: Command, trace: Path, tmp_path: Path) -> None:
-    for form, begin in (("html", "<!doctype"), ("svg", "<svg"), ("mermaid", "sequenceDiagram"), ("plantuml", "@startuml")):
+    for form, begin in (
+        ("html", "<!doctype"),
+        ("svg", "<svg"),
+        ("mermaid", "sequenceDiagram"),
+        ("plantuml", "@startuml"),
+    ):
         assert cli("show", trace, "--as", form).out.startswith(begin)
         assert cli("show", trace, "--as", form, "--json").json["picture"].startswith(begin)
         assert cli("show", trace, "--as", form, "-o", tmp_path / form).out == ""
@@ -54,7 +63,10 @@ def test_formats(cli: Command, trace: Path, tmp_path: Path) -> None:
         (("TRACE", "--as", "sgv"), "did you mean `svg`?"),
         (("TRACE", "-o", "x.svg"), "-o is for --as"),
         (("lock.spec", "--as", "svg"), "lock.spec is none"),
-        (("TRACE", "--as", "svg", "-o", "no/such/folder.svg"), "cannot write no/such/folder.svg: no such file or directory"),
+        (
+            ("TRACE", "--as", "svg", "-o", "no/such/folder.svg"),
+            "cannot write no/such/folder.svg: no such file or directory",
+        ),
     ],
 )
 def test_mistakes(cli: Command, trace: Path, args: tuple[str, ...], why: str) -> None:
@@ -63,8 +75,10 @@ def test_mistakes(cli: Command, trace: Path, args: tuple[str, ...], why: str) ->
 
 
 def test_logs_and_histories(cli: Command, tmp_path: Path) -> None:
-    traces, page = Path(__file__).parents[2] / "traces", tmp_path / "page.html"
-    log, history = traces / "two_phase_commit/rejected/aborts_on_commit.ndjson", traces / "register/stale_read.ndjson"
+    traces = Path(__file__).parents[2] / "traces"
+    page = tmp_path / "page.html"
+    log = traces / "two_phase_commit/rejected/aborts_on_commit.ndjson"
+    history = traces / "register/stale_read.ndjson"
     for command, wanted in (
         (("validate", "two_phase_commit", log), "rm2: receive Commit"),
         (("validate", "register", history, "--history"), "read() → 55"),
@@ -78,12 +92,19 @@ def test_logs_and_histories(cli: Command, tmp_path: Path) -> None:
 
 
 def test_traces_without_events(cli: Command, tmp_path: Path) -> None:
-    """Without event metadata, the process of a step is taken from its label, or from the variables that it changes."""
+    """Without event metadata, the process of a step is taken from its label, or from the variables
+    that it changes.
+    """
 
     def state(n: int, label: str, a: int, b: int) -> dict[str, object]:
         return {"#meta": {"index": n, "label": label}, "x": {"#map": [["b", b], ["a", a]]}}
 
-    states = [state(0, "", 0, 0), state(1, "b: Ask(1)", 0, 1), state(2, "a receives Ask(1) from b", 1, 1), state(3, "Next", 1, 2)]
+    states = [
+        state(0, "", 0, 0),
+        state(1, "b: Ask(1)", 0, 1),
+        state(2, "a receives Ask(1) from b", 1, 1),
+        state(3, "Next", 1, 2),
+    ]
     (tmp_path / "t.itf.json").write_text(json.dumps({"vars": ["x"], "states": states}))
     lines = cli("show", tmp_path / "t.itf.json", "--as", "mermaid").out.splitlines()
     assert lines[1:3] == ["    participant p0 as a", "    participant p1 as b"]

@@ -1,4 +1,6 @@
-"""The command as a process: Ctrl-C, terminals, closed pipes, full disks, standard input, and which modules are imported."""
+"""The command as a process: Ctrl-C, terminals, closed pipes, full disks, standard input, and which
+modules are imported.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +21,9 @@ BIG = ["check", "two_phase_commit", "-D", "RM=14", "--no-symmetry", "--max-memor
 
 @pytest.fixture(autouse=True)
 def ctrl_c() -> Iterator[None]:
-    """Restores the SIGINT handler: a shell starts background jobs with SIGINT ignored, and subprocesses inherit that."""
+    """Restores the SIGINT handler: a shell starts background jobs with SIGINT ignored, and
+    subprocesses inherit that.
+    """
     before = signal.signal(signal.SIGINT, signal.default_int_handler)
     yield
     signal.signal(signal.SIGINT, before)
@@ -27,11 +31,16 @@ def ctrl_c() -> Iterator[None]:
 
 def start(*args: object, **how: object) -> subprocess.Popen[str]:
     pipes: dict[str, object] = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, **how}
-    return subprocess.Popen(command(*args), text=True, env=environment(), cwd=HERE / "specs", **pipes)
+    return subprocess.Popen(
+        command(*args), text=True, env=environment(), cwd=HERE / "specs", **pipes
+    )
 
 
 def interrupt(*args: object) -> tuple[int, str, str]:
-    """Presses Ctrl-C at the first line of progress.  Returns the exit code, stdout, and stderr, which is a terminal."""
+    """Presses Ctrl-C at the first line of progress.
+
+    Returns the exit code, stdout, and stderr, which is a terminal.
+    """
     terminal, end = os.openpty()
     p = start(*args, stderr=end)
     os.close(end)
@@ -60,7 +69,11 @@ def test_interrupt_gives_a_partial_verdict():
     code, out, err = interrupt(*BIG, "--json")
     assert code == 130, err
     found = json.loads(out)
-    assert (found["verdict"], found["stopped_by"], found["exhaustive"]) == ("unknown", "interrupt", False)
+    assert (found["verdict"], found["stopped_by"], found["exhaustive"]) == (
+        "unknown",
+        "interrupt",
+        False,
+    )
     assert found["distinct_states"] > 0
 
 
@@ -82,18 +95,33 @@ sys.meta_path.insert(0, Pressed())
 
 
 @pytest.mark.parametrize(
-    "begin", ["from spectrace.start import main; main()", "import runpy; runpy.run_module('spectrace', {}, '__main__')"]
+    "begin",
+    [
+        "from spectrace.start import main; main()",
+        "import runpy; runpy.run_module('spectrace', {}, '__main__')",
+    ],
 )
 def test_interrupt_during_imports(begin: str):
     made = [sys.executable, "-c", EARLY + begin, "list"]
-    done = subprocess.run(made, capture_output=True, text=True, env=environment(), cwd=HERE / "specs", timeout=60)
+    done = subprocess.run(
+        made, capture_output=True, text=True, env=environment(), cwd=HERE / "specs", timeout=60
+    )
     assert (done.returncode, done.stdout, done.stderr) == (130, "", "error: interrupted\n")
 
 
 def test_interrupt_before_a_verdict_is_an_error():
     late = EARLY.replace("spectrace.cli", "spectrace.engines.native.searching.search")
-    made = [sys.executable, "-c", late + "from spectrace.start import main; main()", "check", "lock.spec", "--json"]
-    done = subprocess.run(made, capture_output=True, text=True, env=environment(), cwd=HERE / "specs", timeout=60)
+    made = [
+        sys.executable,
+        "-c",
+        late + "from spectrace.start import main; main()",
+        "check",
+        "lock.spec",
+        "--json",
+    ]
+    done = subprocess.run(
+        made, capture_output=True, text=True, env=environment(), cwd=HERE / "specs", timeout=60
+    )
     assert done.returncode == 130 and json.loads(done.stdout)["error"]["kind"] == "interrupted"
 
 
@@ -134,34 +162,73 @@ def test_a_real_exit_code(process):
 
 def test_help_imports_nothing_heavy():
     program = (
-        "import sys, spectrace.cli as c; c.run(['--help']); c.run(['check', '--help']); print(*sys.modules, file=sys.stderr)"
+        "import sys, spectrace.cli as c; c.run(['--help']); c.run(['check', '--help']); "
+        "print(*sys.modules, file=sys.stderr)"
     )
-    done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE)
+    done = subprocess.run(
+        [sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE
+    )
     loaded = set(done.stderr.split())
     assert "typer" in loaded and "check" in done.stdout
     assert not loaded & {"numba", "numpy", "llvmlite", "z3", "lark", "spectrace.language"}
 
 
 def test_show_imports_no_engine():
-    program = "import sys, spectrace.cli as c; c.run(['show', 'lock.spec']); print(*sys.modules, file=sys.stderr)"
-    done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE / "specs")
-    assert not set(done.stderr.split()) & {"numba", "llvmlite", "z3", "spectrace.engines.native.run"}
+    program = (
+        "import sys, spectrace.cli as c; c.run(['show', 'lock.spec']); print(*sys.modules, "
+        "file=sys.stderr)"
+    )
+    done = subprocess.run(
+        [sys.executable, "-c", program],
+        capture_output=True,
+        text=True,
+        env=environment(),
+        cwd=HERE / "specs",
+    )
+    assert not set(done.stderr.split()) & {
+        "numba",
+        "llvmlite",
+        "z3",
+        "spectrace.engines.native.run",
+    }
 
 
 def test_a_cached_check_imports_no_compiler():
-    program = "import sys, spectrace.cli as c; c.run(['check', 'two_phase_commit', '-D', 'RM=3', '--threads', '1'])"
+    program = (
+        "import sys, spectrace.cli as c; c.run(['check', 'two_phase_commit', '-D', 'RM=3', "
+        "'--threads', '1'])"
+    )
     program += "; print(*sys.modules, file=sys.stderr)"
     for _ in range(2):
-        done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE)
+        done = subprocess.run(
+            [sys.executable, "-c", program],
+            capture_output=True,
+            text=True,
+            env=environment(),
+            cwd=HERE,
+        )
     assert "holds" in done.stdout
-    assert not set(done.stderr.split()) & {"lark", "pydantic", "rich.console", "spectrace.engines.native.codegen.compile"}
+    assert not set(done.stderr.split()) & {
+        "lark",
+        "pydantic",
+        "rich.console",
+        "spectrace.engines.native.codegen.compile",
+    }
 
 
 def test_a_search_needs_no_numba():
-    """Numba is not installed for users.  The search from disk is loaded only when memory is full."""
-    program = "import sys, spectrace.cli as c; c.run(['check', 'peterson']); import spectrace.engines.native.searching.external"
+    """Numba is not installed for users.
+
+    The search from disk is loaded only when memory is full.
+    """
+    program = (
+        "import sys, spectrace.cli as c; c.run(['check', 'peterson']); "
+        "import spectrace.engines.native.searching.external"
+    )
     program += "; print(*sys.modules, file=sys.stderr)"
-    done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE)
+    done = subprocess.run(
+        [sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE
+    )
     loaded = set(done.stderr.split())
     assert "spectrace.engines.native.searching.external" in loaded and "holds" in done.stdout
     assert not loaded & {"numba", "z3"}
@@ -170,7 +237,18 @@ def test_a_search_needs_no_numba():
 @pytest.mark.parametrize(
     "args",
     [
-        ["simulate", "two_phase_commit", "--seed", "3", "--traces", "5", "--depth", "9", "-i", "hasty"],
+        [
+            "simulate",
+            "two_phase_commit",
+            "--seed",
+            "3",
+            "--traces",
+            "5",
+            "--depth",
+            "9",
+            "-i",
+            "hasty",
+        ],
         ["check", "two_phase_commit", "-i", "hasty", "--engine", "python"],
     ],
     ids=["simulate", "check"],
@@ -180,7 +258,9 @@ def test_the_same_output_every_time(args):
     outs = set()
     for seed in ("1", "2", "3"):
         env = {**environment(), "PYTHONHASHSEED": seed}
-        out = subprocess.run(command(*args), capture_output=True, text=True, env=env, cwd=HERE / "specs").stdout
+        out = subprocess.run(
+            command(*args), capture_output=True, text=True, env=env, cwd=HERE / "specs"
+        ).stdout
         outs.add("\n".join(line for line in out.splitlines() if ": compiled in " not in line))
     assert len(outs) == 1
     assert "violated" in outs.pop()
@@ -227,7 +307,10 @@ def test_progress_is_for_terminals(monkeypatch):
     monkeypatch.setattr(sys, "stderr", seen)
     ticker = ProgressLine()
     ticker(Progress(2_000_000, 9_000_000, 1_000, 12, 2.0, 48_000_000))
-    assert "2,000,000 states · 1.0 M/s · frontier 1,000 · depth 12 · 48.0 MB · 2.00 s" in seen.getvalue()
+    assert (
+        "2,000,000 states · 1.0 M/s · frontier 1,000 · depth 12 · 48.0 MB · 2.00 s"
+        in seen.getvalue()
+    )
     ticker.done()
     assert seen.getvalue().endswith("\x1b[2K")
 
@@ -235,10 +318,24 @@ def test_progress_is_for_terminals(monkeypatch):
 @pytest.mark.slow
 @pytest.mark.parametrize("home", [None, "/nonexistent"])
 def test_without_a_writable_cache(home: str | None, tmp_path: Path):
-    """Without a home or cache folder, as in some containers, a check works and prints one warning."""
-    env = {n: x for n, x in environment().items() if n not in ("HOME", "SPECTRACE_CACHE_DIR", "XDG_CACHE_HOME")}
-    env |= {"TMPDIR": "/nonexistent", "SPECTRACE_CACHE_DIR": "/dev/null/cache"} | ({"HOME": home} if home else {})
-    done = subprocess.run(command("check", HERE / "specs" / "lock.spec"), capture_output=True, text=True, env=env, cwd=tmp_path)
+    """Without a home or cache folder, as in some containers, a check works and prints one
+    warning.
+    """
+    env = {
+        n: x
+        for n, x in environment().items()
+        if n not in ("HOME", "SPECTRACE_CACHE_DIR", "XDG_CACHE_HOME")
+    }
+    env |= {"TMPDIR": "/nonexistent", "SPECTRACE_CACHE_DIR": "/dev/null/cache"} | (
+        {"HOME": home} if home else {}
+    )
+    done = subprocess.run(
+        command("check", HERE / "specs" / "lock.spec"),
+        capture_output=True,
+        text=True,
+        env=env,
+        cwd=tmp_path,
+    )
     assert done.returncode == 0 and "holds" in done.stdout
     (line,) = done.stderr.splitlines()
     assert line.startswith("warning: compiled code is not kept")

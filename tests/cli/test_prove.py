@@ -15,8 +15,10 @@ from spectrace.engines.smt.unbounded.induction import Unbounded
 
 @pytest.fixture
 def prove(cli):
-    """`prove` without child processes: forking the large test process costs more than a small proof.  `test_induction`
-    covers every verdict with child processes."""
+    """`prove` without child processes: forking the large test process costs more than a small
+    proof.  `test_induction`
+    covers every verdict with child processes.
+    """
     return lambda *args: cli("prove", *args, "--jobs", 1)
 
 
@@ -51,15 +53,24 @@ def test_bmc(cli, case):
 
 
 def test_bmc_says_how_far_it_looked(cli):
-    assert "no counterexample of up to 4 steps; longer" in cli("prove", "two_phase_commit", "--method", "bmc", "--depth", 4).out
-    assert "they have at most 10 steps" in cli("prove", "two_phase_commit", "--method", "bmc", "--depth", 11).out
+    assert (
+        "no counterexample of up to 4 steps; longer"
+        in cli("prove", "two_phase_commit", "--method", "bmc", "--depth", 4).out
+    )
+    assert (
+        "they have at most 10 steps"
+        in cli("prove", "two_phase_commit", "--method", "bmc", "--depth", 11).out
+    )
 
 
 def test_bmc_shows_the_trace_that_check_shows(cli):
     shown = cli("prove", "lock.spec", "-i", "careless", "--method", "bmc", "--json").json
     explored = cli("check", "lock.spec", "-i", "careless", "--json").json
     assert len(shown["trace"]) == len(explored["trace"])
-    assert shown["trace"][0].keys() == explored["trace"][0].keys() and shown["trace"][1].keys() == explored["trace"][1].keys()
+    assert (
+        shown["trace"][0].keys() == explored["trace"][0].keys()
+        and shown["trace"][1].keys() == explored["trace"][1].keys()
+    )
     assert shown["reason"]["property"] == explored["reason"]["property"]
 
 
@@ -68,7 +79,10 @@ INDUCTION = {
     "holds with more states": (["two_phase_commit", "--method", "k-induction", "--k", "2"], 0),
     "not inductive": (["lock.spec"], 15),
     "violated": (["two_phase_commit", "-i", "hasty"], 12),
-    "violated within k": (["two_phase_commit", "-i", "hasty", "--method", "k-induction", "--k", "5"], 12),
+    "violated within k": (
+        ["two_phase_commit", "-i", "hasty", "--method", "k-induction", "--k", "5"],
+        12,
+    ),
     "violated at the start": (["why.spec", "-D", "Node=1"], 12),
     "deadlock": (["stuck.spec"], 11),
     "spec fault": (["counter.spec"], 75),
@@ -84,7 +98,15 @@ def test_induction(cli, prove, case):
     found = cli("prove", *args, "--json")
     assert (found.code, found.err) == (code, "")
     if "error" not in found.json:
-        assert {"verdict", "queries", "cti", "trace", "lemmas", "implied", "seconds"} <= found.json.keys()
+        assert {
+            "verdict",
+            "queries",
+            "cti",
+            "trace",
+            "lemmas",
+            "implied",
+            "seconds",
+        } <= found.json.keys()
 
 
 def test_a_counterexample_to_induction(cli, prove):
@@ -117,11 +139,17 @@ instance two: Node = 2
 
 
 def test_a_behaviour_and_a_counterexample_to_induction_of_different_sizes(cli, tmp_path):
-    """The counterexample to induction is at the smallest size and unreachable; the instance has a real counterexample."""
+    """The counterexample to induction is at the smallest size and unreachable; the instance has a
+    real counterexample.
+    """
     path = tmp_path / "elsewhere.spec"
     path.write_text(ELSEWHERE)
     found = cli("prove", path, "--unbounded", "--json").json
-    assert (found["verdict"], found["trace_sizes"], found["trace"][-1]["action"]) == ("violated", {"Node": 2}, "Two")
+    assert (found["verdict"], found["trace_sizes"], found["trace"][-1]["action"]) == (
+        "violated",
+        {"Node": 2},
+        "Two",
+    )
     assert (found["cti"]["sizes"], found["cti"]["reachable"]) == ({"Node": 1}, False)
     assert found["cti"]["trace"][0]["state"]["odd"] is True
     said = cli("prove", path, "--unbounded").out
@@ -131,7 +159,10 @@ def test_a_behaviour_and_a_counterexample_to_induction_of_different_sizes(cli, t
 def test_a_proof_does_not_claim_that_a_reachable_property_is_reached(prove, tmp_path):
     """`prove` shows that a `reachable` property is defined everywhere, not that it is reached."""
     path = tmp_path / "valued.spec"
-    path.write_text("protocol valued\nvar n: 0..3? = 1\nreachable R: the(n) == 2\nterminal: true\ninstance one:\n")
+    path.write_text(
+        "protocol valued\nvar n: 0..3? = 1\nreachable R: the(n) == 2\nterminal: true\n"
+        "instance one:\n"
+    )
     for how in ((), ("--unbounded",)):
         said = prove(path, *how).out
         assert "no spec fault in R  proved" in said and "reachable R" not in said
@@ -158,8 +189,9 @@ instance one:
 
 
 def test_what_lies_beyond_a_bound_is_not_called_unreachable(prove, tmp_path):
-    """The counterexample to induction starts in a state that is reachable only by leaving the bound.  A proof for any size
-    ignores the bound."""
+    """The counterexample to induction starts in a state that is reachable only by leaving the
+    bound.  A proof for any size ignores the bound.
+    """
     path = tmp_path / "beyond.spec"
     path.write_text(BEYOND)
     assert "unreachable within the bound: there is only the initial one" in prove(path).out
@@ -188,11 +220,20 @@ METHODS = {
 
 @pytest.mark.parametrize("method", METHODS)
 def test_a_bound_limits_what_is_claimed(prove, tmp_path, method):
-    """The invariant fails only beyond the bound.  If the bound excludes every initial state, the verdict is unknown."""
+    """The invariant fails only beyond the bound.
+
+    If the bound excludes every initial state, the verdict is unknown.
+    """
     path = tmp_path / "climb.spec"
-    path.write_text(CLIMB.replace("BOUND", "< 3").replace("reachable High: x == 4", "reachable High: x == 2"))
+    path.write_text(
+        CLIMB.replace("BOUND", "< 3").replace("reachable High: x == 4", "reachable High: x == 2")
+    )
     found = prove(path, *METHODS[method])
-    assert found.code == 0 and "within the bound x < 3" in found.out and "all behaviours" not in found.out
+    assert (
+        found.code == 0
+        and "within the bound x < 3" in found.out
+        and "all behaviours" not in found.out
+    )
     assert prove(path, *METHODS[method], "--json").json["bound"] == "x < 3"
     path.write_text(CLIMB.replace("BOUND", "> 0"))
     found = prove(path, *METHODS[method])
@@ -242,7 +283,9 @@ def test_a_search_that_stops_early_does_not_say_unreachable(prove):
 def test_a_limit_before_the_first_state_leaves_reachability_unknown(prove, monkeypatch):
     monkeypatch.setattr("spectrace.proving.induction._limits", lambda _: Limits(time_limit=1e-9))
     found = prove("lock.spec")
-    assert found.code == 15 and "whether the first state is reachable was not looked at" in found.out
+    assert (
+        found.code == 15 and "whether the first state is reachable was not looked at" in found.out
+    )
 
 
 def test_an_action_that_the_lemmas_rule_out_gets_a_warning(prove, tmp_path):
@@ -253,7 +296,9 @@ def test_an_action_that_the_lemmas_rule_out_gets_a_warning(prove, tmp_path):
     )
     found = prove(spec, "--json")
     assert found.code == 0
-    assert found.json["warnings"] == ["action Up cannot happen where the lemmas and invariants hold"]
+    assert found.json["warnings"] == [
+        "action Up cannot happen where the lemmas and invariants hold"
+    ]
 
 
 FOUND = {
@@ -291,12 +336,14 @@ def test_the_first_proof_is_shown_if_no_lemmas_are_found(prove, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("over", "limit"), [(TimeLimitExceeded, ["--time-limit", "5m"]), (MemoryLimitExceeded, ["--max-memory", "4G"])]
+    ("over", "limit"),
+    [(TimeLimitExceeded, ["--time-limit", "5m"]), (MemoryLimitExceeded, ["--max-memory", "4G"])],
 )
 def test_what_was_proved_before_a_limit_is_shown(cli, monkeypatch, over, limit):
     found = cli("prove", "two_phase_commit", "--time-limit", "1ms")
     assert found.code == 20 and "the time was over before the questions were written" in found.err
-    ask, asked = Induction.ask, []
+    ask = Induction.ask
+    asked = []
 
     def late(self, q, timeout=None):
         asked.append(q)
@@ -312,8 +359,12 @@ def test_what_was_proved_before_a_limit_is_shown(cli, monkeypatch, over, limit):
 
 @pytest.mark.parametrize(("flags", "seconds"), [(["--timeout", "3s"], 3), ([], 10)])
 def test_an_attempt_at_any_size_has_the_whole_timeout(prove, monkeypatch, flags, seconds):
-    """As in the release, whose proofs would be lost otherwise.  The solver answers only if it is given all of the time-out."""
-    check, given = Unbounded._check, set()
+    """As in the release, whose proofs would be lost otherwise.
+
+    The solver answers only if it is given all of the time-out.
+    """
+    check = Unbounded._check
+    given = set()
 
     def slow(self, formulas, timeout, seed):
         given.add(timeout)
@@ -338,7 +389,8 @@ def test_an_interrupt_in_a_destructor_is_not_forgotten():
         def __del__(self):
             signal.raise_signal(signal.SIGINT)
 
-    before = signal.signal(signal.SIGINT, signal.default_int_handler)  # in the background of a shell it would be ignored
+    # in the background of a shell it would be ignored
+    before = signal.signal(signal.SIGINT, signal.default_int_handler)
     try:
         with pytest.raises(KeyboardInterrupt), interruptible():
             Dying()

@@ -16,7 +16,10 @@ from spectrace.base.source import Source, Span
 from spectrace.checking import ci_reports
 from spectrace.checking.testing import Case
 
-SPEC = "protocol p\nvar x: 0..1 = 0\naction Up\n    x := 1\nterminal: true\ninstance one:\n    expect holds\n"
+SPEC = (
+    "protocol p\nvar x: 0..1 = 0\naction Up\n    x := 1\nterminal: true\ninstance one:\n"
+    "    expect holds\n"
+)
 SPEC_FILES = {
     "plain.spec": SPEC.encode(),
     "sub/commented.spec": b"\n# Copyright\n\n   # protocol of\n" + SPEC.encode(),
@@ -34,12 +37,24 @@ OTHER_FILES = {
     "many.spec": b"#" + b" #" * 5000 + b"\nimport protocol\n",
     "empty.spec": b"",
 }
-HIDDEN = ("venv/pyvenv.cfg", "venv/lib/a.spec", ".tox/a.spec", "node_modules/a.spec", ".#plain.spec", "notes.txt", "spec")
+HIDDEN = (
+    "venv/pyvenv.cfg",
+    "venv/lib/a.spec",
+    ".tox/a.spec",
+    "node_modules/a.spec",
+    ".#plain.spec",
+    "notes.txt",
+    "spec",
+)
 
 
 @pytest.fixture
 def tree(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    for name, content in {**SPEC_FILES, **OTHER_FILES, **dict.fromkeys(HIDDEN, SPEC.encode())}.items():
+    for name, content in {
+        **SPEC_FILES,
+        **OTHER_FILES,
+        **dict.fromkeys(HIDDEN, SPEC.encode()),
+    }.items():
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_bytes(content)
     (tmp_path / "gone.spec").symlink_to("nowhere")
@@ -54,11 +69,15 @@ def test_specs_of_a_folder(tree: Path) -> None:
 
 
 def test_each_spec_once(tree: Path) -> None:
-    assert spec_files.specs_to_test(["sub", "./plain.spec", str(tree / "plain.spec"), "sub/commented.spec"]).specs == [
+    assert spec_files.specs_to_test(
+        ["sub", "./plain.spec", str(tree / "plain.spec"), "sub/commented.spec"]
+    ).specs == [
         "sub/commented.spec",
         "./plain.spec",
     ]
-    assert spec_files.specs_to_test(["raft", str(spec_files.shipped_specs()["raft"]), "./venv"]).specs == [
+    assert spec_files.specs_to_test(
+        ["raft", str(spec_files.shipped_specs()["raft"]), "./venv"]
+    ).specs == [
         "raft",
         "venv/lib/a.spec",
     ]
@@ -75,7 +94,12 @@ def test_a_broken_file_stops_nothing(cli, tree: Path) -> None:
     found = cli("test", tree, "--json", "--junit", "report.xml", "--github")
     assert found.code == 1 and len(found.json["left_out"]) == len(OTHER_FILES)
     status = {Path(r["file"]).name: r["status"] for r in found.json["instances"]}
-    assert {name for name, s in status.items() if s == "FAIL"} == {"broken.spec", "other.spectrace", "latin.spec", "gone.spec"}
+    assert {name for name, s in status.items() if s == "FAIL"} == {
+        "broken.spec",
+        "other.spectrace",
+        "latin.spec",
+        "gone.spec",
+    }
     assert len(status) == len(SPEC_FILES) + 1
     assert found.err.count("::error ") == 4
     assert "nowhere, which is not there" in found.err
@@ -85,7 +109,9 @@ NASTY = "\x1b[31m ]]> 100%\r\n::error::<b> & \udcff\x00 \ufffe"
 
 
 def nasty_cases() -> list[Case]:
-    mistake = Diagnostic("E203", NASTY, Span(2, 3, 2, 5), Source(f"a b/{NASTY}.spec", ""), NASTY, NASTY)
+    mistake = Diagnostic(
+        "E203", NASTY, Span(2, 3, 2, 5), Source(f"a b/{NASTY}.spec", ""), NASTY, NASTY
+    )
     return [
         Case(f"p{NASTY}", "i", "FAIL", problems=[NASTY], file=f"a b/{NASTY}.spec", line=3, counterexample=[NASTY, "2"],
              steps=[(NASTY, 7), ("the network loses", None)]),
@@ -96,19 +122,25 @@ def nasty_cases() -> list[Case]:
 
 def escaped(text: str) -> str:
     """The text with control characters escaped, as in a report."""
-    return re.sub("[\x00-\x09\x0b-\x1f\udcff\ufffe]", lambda c: c[0].encode("unicode_escape").decode(), text)
+    return re.sub(
+        "[\x00-\x09\x0b-\x1f\udcff\ufffe]", lambda c: c[0].encode("unicode_escape").decode(), text
+    )
 
 
 def test_text_is_escaped_in_xml() -> None:
     text = ci_reports.junit(nasty_cases())
     text.encode()
     root = ElementTree.fromstring(text.split("\n", 1)[1])
-    failure, error = root.find(".//failure"), root.find(".//error")
+    failure = root.find(".//failure")
+    error = root.find(".//error")
     assert failure is not None and failure.get("message") == escaped(NASTY)
     assert failure.text == "\n".join([escaped(NASTY), "", escaped(NASTY), "2"])
     assert error is not None and error.text == "the time limit"
     case = root.find(".//testcase[@name='i']")
-    assert case is not None and (case.get("line"), case.get("file")) == ("3", escaped(f"a b/{NASTY}.spec"))
+    assert case is not None and (case.get("line"), case.get("file")) == (
+        "3",
+        escaped(f"a b/{NASTY}.spec"),
+    )
 
 
 def test_text_is_escaped_in_sarif() -> None:
@@ -121,46 +153,69 @@ def test_text_is_escaped_in_sarif() -> None:
     ]
     place = first["locations"][0]["physicalLocation"]
     assert place["region"] == {"startLine": 3} and "\n" not in place["artifactLocation"]["uri"]
-    assert unquote(place["artifactLocation"]["uri"], errors="surrogateescape") == f"a b/{NASTY}.spec"
+    assert (
+        unquote(place["artifactLocation"]["uri"], errors="surrogateescape") == f"a b/{NASTY}.spec"
+    )
     steps = first["codeFlows"][0]["threadFlows"][0]["locations"]
     assert [s["location"]["physicalLocation"]["region"]["startLine"] for s in steps] == [7, 1]
     region = {"startLine": 2, "startColumn": 3, "endLine": 2, "endColumn": 5}
     assert second["locations"][0]["physicalLocation"]["region"] == region
     uri = urlsplit(third["locations"][0]["physicalLocation"]["artifactLocation"]["uri"])
     assert (uri.scheme, uri.netloc, uri.path) == ("file", "", "/elsewhere/late.spec")
-    assert {r["ruleId"] for r in run["results"]} == {r["id"] for r in run["tool"]["driver"]["rules"]}
+    assert {r["ruleId"] for r in run["results"]} == {
+        r["id"] for r in run["tool"]["driver"]["rules"]
+    }
 
 
 def test_text_is_escaped_in_annotations() -> None:
     text = ci_reports.github(nasty_cases())
     text.encode()
     lines = re.split("[\r\n]", text)
-    assert lines.pop() == "" and [re.match("::(error|warning) ", line) is not None for line in lines] == [True] * 3
+    assert (
+        lines.pop() == ""
+        and [re.match("::(error|warning) ", line) is not None for line in lines] == [True] * 3
+    )
     _, properties, message = lines[0].split("::", 2)
     given = dict(x.split("=", 1) for x in properties.partition(" ")[2].split(","))
-    assert given.keys() == {"file", "line", "title"} and unquote(given["file"]) == escaped(f"a b/{NASTY}.spec")
+    assert given.keys() == {"file", "line", "title"} and unquote(given["file"]) == escaped(
+        f"a b/{NASTY}.spec"
+    )
     assert unquote(message).startswith(escaped(NASTY))
 
 
-def test_paths_are_relative_to_the_checkout(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_paths_are_relative_to_the_checkout(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     (tmp_path / "specs").mkdir()
     monkeypatch.chdir(tmp_path / "specs")
     monkeypatch.delenv("CI_PROJECT_DIR", raising=False)
     monkeypatch.delenv("GITHUB_WORKSPACE", raising=False)
     assert ci_reports.relative("a.spec") == "a.spec"
     monkeypatch.setenv("GITHUB_WORKSPACE", str(tmp_path))
-    assert ci_reports.relative("a.spec") == ci_reports.relative(str(tmp_path / "specs" / "a.spec")) == "specs/a.spec"
+    assert (
+        ci_reports.relative("a.spec")
+        == ci_reports.relative(str(tmp_path / "specs" / "a.spec"))
+        == "specs/a.spec"
+    )
     assert ci_reports.relative("/elsewhere/a.spec") == "/elsewhere/a.spec"
 
 
-def test_a_counterexample_in_each_report(cli, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_counterexample_in_each_report(
+    cli, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("GITHUB_ACTIONS", "true")
-    xml, log = tmp_path / "junit.xml", tmp_path / "log.sarif"
+    xml = tmp_path / "junit.xml"
+    log = tmp_path / "log.sarif"
     found = cli("test", "wrong.spec", "--junit", xml, "--sarif", log)
     (failure,) = ElementTree.parse(xml).getroot().iter("failure")
     (result,) = json.loads(log.read_text())["runs"][0]["results"]
     (annotation,) = (line for line in found.out.splitlines() if line.startswith("::"))
-    for text in (str(failure.text), result["message"]["text"], annotation.replace("%0A", "\n"), found.out):
+    for text in (
+        str(failure.text),
+        result["message"]["text"],
+        annotation.replace("%0A", "\n"),
+        found.out,
+    ):
         assert "x: 0 → 1" in text and "x == 0 is false, as x = 1" in text
     assert re.match(r"::error file=\S*wrong.spec,line=10,", annotation)
     assert cli("test", "wrong.spec", "--junit", "-", "--sarif", "-").code == 1

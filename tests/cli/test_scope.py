@@ -1,5 +1,6 @@
-"""The scope of a verdict: text, JSON and the library name the faults, the bound and what it cut, and claim nothing about
-unexplored states."""
+"""The scope of a verdict: text, JSON and the library name the faults, the bound and what it cut,
+and claim nothing about unexplored states.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +33,10 @@ ENGINES = pytest.mark.parametrize("engine", ["native", "python"])
 
 
 def scope(folder: Path, instance: str) -> str:
-    """Writes SPEC with an instance of one node, and returns the path.  `instance`: more text for that instance."""
+    """Writes SPEC with an instance of one node, and returns the path.
+
+    `instance`: more text for that instance.
+    """
     file = folder / "scope.spec"
     file.write_text(SPEC + f"instance one: Node = 1{instance}\n")
     return str(file)
@@ -47,42 +51,81 @@ def asked(cli, file: str, *more: str):
 def test_a_bound_that_excludes_every_initial_state_gives_unknown(cli, tmp_path: Path, engine: str):
     file = scope(tmp_path, "\n    bound forall a: Node. n[a] > 0")
     text, data = asked(cli, file, "--engine", engine)
-    assert text.code == 20 and "the bound excludes every initial state" in text.out and "holds" not in text.out
-    assert (data["verdict"], data["exhaustive"], data["excluded"], data["warnings"]) == ("unknown", False, 1, [])
+    assert (
+        text.code == 20
+        and "the bound excludes every initial state" in text.out
+        and "holds" not in text.out
+    )
+    assert (data["verdict"], data["exhaustive"], data["excluded"], data["warnings"]) == (
+        "unknown",
+        False,
+        1,
+        [],
+    )
     assert spectrace.check(file, engine=engine).message == "the bound excludes every initial state"
 
 
 @ENGINES
-def test_a_cut_search_is_not_exhaustive_and_warns_of_no_unused_action(cli, tmp_path: Path, engine: str):
+def test_a_cut_search_is_not_exhaustive_and_warns_of_no_unused_action(
+    cli, tmp_path: Path, engine: str
+):
     """`Leave` is always enabled and always leaves the bound; `Late` could be enabled beyond it."""
     file = scope(tmp_path, "\n    bound forall a: Node. n[a] >= 0 and n[a] <= 3")
     text, data = asked(cli, file, "--engine", engine)
-    assert (data["verdict"], data["exhaustive"], data["cut"], data["beyond_bound"]) == ("holds", False, 5, "not checked")
+    assert (data["verdict"], data["exhaustive"], data["cut"], data["beyond_bound"]) == (
+        "holds",
+        False,
+        5,
+        "not checked",
+    )
     assert data["fired"] == {"Up": 4, "Leave": 4, "Late": 0}
-    assert "exhaustive" not in text.out and "never" not in text.out and "no state beyond the bound was looked at" in text.out
+    assert (
+        "exhaustive" not in text.out
+        and "never" not in text.out
+        and "no state beyond the bound was looked at" in text.out
+    )
     assert data["bound"] == "forall a: Node. n[a] >= 0 and n[a] <= 3" and data["bound"] in text.out
 
 
 def test_a_bound_that_cuts_nothing_changes_nothing(cli, tmp_path: Path):
     text, data = asked(cli, scope(tmp_path, ", most = 7\n    bound forall a: Node. n[a] <= 9"))
-    assert (data["verdict"], data["exhaustive"], data["cut"], data["beyond_bound"]) == ("holds", True, 0, None)
+    assert (data["verdict"], data["exhaustive"], data["cut"], data["beyond_bound"]) == (
+        "holds",
+        True,
+        0,
+        None,
+    )
     assert "exhaustive" in text.out and "within the bound forall a: Node. n[a] <= 9" in text.out
 
 
 def test_a_bound_that_excludes_some_initial_states(cli, tmp_path: Path):
     file = tmp_path / "half.spec"
-    file.write_text("protocol half\nvar x: 0..3 in {0, 1, 2}\naction Go\n    x := x\ninstance one:\n    bound x < 2\n")
+    file.write_text(
+        "protocol half\nvar x: 0..3 in {0, 1, 2}\naction Go\n    x := x\ninstance one:\n"
+        "    bound x < 2\n"
+    )
     text, data = asked(cli, str(file))
-    assert (data["verdict"], data["exhaustive"], data["excluded"], data["distinct_states"]) == ("holds", False, 1, 2)
+    assert (data["verdict"], data["exhaustive"], data["excluded"], data["distinct_states"]) == (
+        "holds",
+        False,
+        1,
+        2,
+    )
     assert "which cut 1 initial state" in text.out
 
 
 @pytest.mark.parametrize("command", ["check", "test", "simulate"])
 def test_the_faults_are_named(cli, tmp_path: Path, command: str):
-    file = scope(tmp_path, ", most = 9, fault crash(Node) <= 1, fault stop(Node) <= len(Node)\n    expect holds")
+    file = scope(
+        tmp_path,
+        ", most = 9, fault crash(Node) <= 1, fault stop(Node) <= len(Node)\n    expect holds",
+    )
     assert "under crash(Node) <= 1, stop(Node) <= len(Node)" in cli(command, file).out
     found = json.loads(cli(command, file, "--json").out)
-    assert found.get("instances", [found])[0]["faults"] == ["crash(Node) <= 1", "stop(Node) <= len(Node)"]
+    assert found.get("instances", [found])[0]["faults"] == [
+        "crash(Node) <= 1",
+        "stop(Node) <= len(Node)",
+    ]
 
 
 TIGHT = """protocol tight
@@ -105,10 +148,15 @@ instance fault: N = 2
 
 @ENGINES
 def test_a_bound_cuts_steps_for_which_there_is_no_room(cli, tmp_path: Path, engine: str):
-    """As with TLC's constraints, a value that does not fit its variable is a fault only if the bound does not cut the step."""
+    """As with TLC's constraints, a value that does not fit its variable is a fault only if the
+    bound does not cut the step.
+    """
     file = tmp_path / "tight.spec"
     file.write_text(TIGHT)
-    found = {name: cli("check", file, "-i", name, "--engine", engine, "--no-symmetry", "--json").json for name in ("cut", "room")}
+    found = {
+        name: cli("check", file, "-i", name, "--engine", engine, "--no-symmetry", "--json").json
+        for name in ("cut", "room")
+    }
     assert [(d["verdict"], d["distinct_states"], d["cut"] > 0) for d in found.values()] == [
         ("holds", 12, True),
         ("holds", 8, True),

@@ -1,4 +1,6 @@
-"""Parsing of flag values, finding specs by name, and what `load` and `check` of the library return and raise."""
+"""Parsing of flag values, finding specs by name, and what `load` and `check` of the library return
+and raise.
+"""
 
 from __future__ import annotations
 
@@ -13,14 +15,30 @@ from spectrace.language.settings import parse_duration, parse_memory
 
 @pytest.mark.parametrize(
     ("text", "n"),
-    [("1000", 1000), ("4K", 4096), ("500M", 500 << 20), ("4G", 4 << 30), ("1.5GiB", 3 << 29), ("2 gb", 2 << 30)],
+    [
+        ("1000", 1000),
+        ("4K", 4096),
+        ("500M", 500 << 20),
+        ("4G", 4 << 30),
+        ("1.5GiB", 3 << 29),
+        ("2 gb", 2 << 30),
+    ],
 )
 def test_memory(text, n):
     assert parse_memory(text) == n
 
 
 @pytest.mark.parametrize(
-    ("text", "s"), [("30", 30), ("30s", 30), ("2m", 120), ("1h", 3600), ("200ms", 0.2), ("1h30m", 5400), ("1.5m", 90)]
+    ("text", "s"),
+    [
+        ("30", 30),
+        ("30s", 30),
+        ("2m", 120),
+        ("1h", 3600),
+        ("200ms", 0.2),
+        ("1h30m", 5400),
+        ("1.5m", 90),
+    ],
 )
 def test_duration(text, s):
     assert parse_duration(text) == s
@@ -67,7 +85,10 @@ def test_load_check_and_errors_of_the_library(tmp_path):
     model = spectrace.load("two_phase_commit")
     result = spectrace.check(model, sizes={"RM": 4}, symmetry=False, max_depth=50, engine="python")
     assert result.verdict is spectrace.Verdict.HOLDS and result.exhaustive
-    assert result.distinct_states == spectrace.check(model, sizes={"RM": 4}, symmetry=False).distinct_states
+    assert (
+        result.distinct_states
+        == spectrace.check(model, sizes={"RM": 4}, symmetry=False).distinct_states
+    )
     with pytest.raises(spectrace.Mistake):
         spectrace.load(tmp_path / "nowhere.spec")
     with pytest.raises(spectrace.BindError):
@@ -81,10 +102,13 @@ def test_str_of_a_result_is_what_check_prints(cli):
 
     result = check("lock.spec", "careless")
     told, printed = (
-        re.sub(r"(?m)^  .* s: compiled.*$", "", text) for text in (str(result), cli("check", "lock.spec", "-i", "careless").out)
+        re.sub(r"(?m)^  .* s: compiled.*$", "", text)
+        for text in (str(result), cli("check", "lock.spec", "-i", "careless").out)
     )
     assert told.strip() == printed.strip()
-    assert [step.action for step in result.trace] and all(step.chosen == dict(step.choices) for step in result.trace)
+    assert [step.action for step in result.trace] and all(
+        step.chosen == dict(step.choices) for step in result.trace
+    )
 
 
 @pytest.mark.parametrize("engine", ["native", "python"])
@@ -102,5 +126,8 @@ instance two: N = 2
 """
     (tmp_path / "p.spec").write_text(text)
     (step,) = spectrace.check(tmp_path / "p.spec", engine=engine).trace
-    assert [n for n, _ in step.choices] == ["n", "k", "m"] and (step.chosen["k"], step.chosen["m"]) == (1, 5)
+    assert [n for n, _ in step.choices] == ["n", "k", "m"] and (
+        step.chosen["k"],
+        step.chosen["m"],
+    ) == (1, 5)
     assert "#" not in repr(step)

@@ -1,6 +1,8 @@
-"""Snapshots of the text output: the verdict with its scope, behaviours, reasons, outlines, mistakes.
+"""Snapshots of the text output: the verdict with its scope, behaviours, reasons, outlines,
+mistakes.
 
-The texts are in __snapshots__.  After an intended change, review the difference and run pytest with --snapshot-update.
+The texts are in __snapshots__.  After an intended change, review the difference and run pytest with
+--snapshot-update.
 """
 
 from __future__ import annotations
@@ -26,7 +28,16 @@ TEXTS = {
     "assumption": ["check", "counter.spec", "-D", "top=0"],
     "walks": ["simulate", "lock.spec", "--traces", "4", "--depth", "9", "--seed", "7"],
     "walk that is violated": ["simulate", "lock.spec", "-i", "careless", "--seed", "2"],
-    "walk over channels": ["simulate", "shapes.spec", "--traces", "1", "--seed", "5", "--depth", "6"],
+    "walk over channels": [
+        "simulate",
+        "shapes.spec",
+        "--traces",
+        "1",
+        "--seed",
+        "5",
+        "--depth",
+        "6",
+    ],
     "outline": ["show", "lock.spec"],
     "outline of all shapes": ["show", "shapes.spec"],
     "graph": ["export", "stuck.spec", "--to", "dot"],

@@ -9,10 +9,26 @@ import pytest
 
 import spectrace
 from spectrace.base.errors import UsageError
-from spectrace.core.typed.types import BagOf, Bool, Enum, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Union, values
+from spectrace.core.typed.types import (
+    BagOf,
+    Bool,
+    Enum,
+    Int,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Sort,
+    Tuple,
+    Union,
+    values,
+)
 from spectrace.report.trace import ItfCodec, itf_text, read_frames, states_from_itf, to_itf
 
-NODE, COLOUR, SMALL = Sort("Node", 2), Enum("Colour", ("red", "green")), Int(-1, 2)
+NODE = Sort("Node", 2)
+COLOUR = Enum("Colour", ("red", "green"))
+SMALL = Int(-1, 2)
 MARK = Record("Mark", (("at", NODE), ("n", Int(0, 3))))
 TYPES = [
     Bool(),
@@ -110,7 +126,11 @@ def test_traces_of_other_tools(cli, tmp_path):
     file.write_text(json.dumps(data))
     found = cli("show", file)
     assert found.code == 0
-    assert found.out.splitlines()[-3:] == ["1  step 1", "     balances[alice]: 0 → 10", "     q: [] → [(1, a)]"]
+    assert found.out.splitlines()[-3:] == [
+        "1  step 1",
+        "     balances[alice]: 0 → 10",
+        "     q: [] → [(1, a)]",
+    ]
 
 
 @pytest.mark.parametrize(

@@ -60,7 +60,12 @@ def test_what_no_instance_needs_is_listed_with_its_place(cli: Command, spare: Pa
     ]
     found = cli("show", spare, "--unused", "--json").json
     assert found["unused"][0].pop("file") == found["file"]
-    assert found["unused"][0] == {"kind": "member", "name": "blue of Color", "why": "is never the value of anything", "line": 4}
+    assert found["unused"][0] == {
+        "kind": "member",
+        "name": "blue of Color",
+        "why": "is never the value of anything",
+        "line": 4,
+    }
 
 
 def test_a_limit_is_reported(spare: Path) -> None:
@@ -70,7 +75,10 @@ def test_a_limit_is_reported(spare: Path) -> None:
 
 
 def test_nothing_is_unused(cli: Command) -> None:
-    assert cli("show", "two_phase_commit", "--unused").out == "two_phase_commit needs all that it declares\n"
+    assert (
+        cli("show", "two_phase_commit", "--unused").out
+        == "two_phase_commit needs all that it declares\n"
+    )
 
 
 def test_unused_is_refused_for_a_trace(cli: Command, tmp_path: Path) -> None:

@@ -44,7 +44,12 @@ def spec(tmp_path: Path) -> Path:
 def test_every_violation_is_found(spec: Path, engine: str) -> None:
     found = spectrace.check(spec, every=True, engine=engine)
     wrong = [(r.verdict, r.property, len(r.trace)) for r in (found, *found.others)]
-    assert wrong == [("violated", "Free", 1), ("violated", "Grows", 2), ("violated", "AtMostOne", 4), ("deadlock", None, 4)]
+    assert wrong == [
+        ("violated", "Free", 1),
+        ("violated", "Grows", 2),
+        ("violated", "AtMostOne", 4),
+        ("deadlock", None, 4),
+    ]
     assert [r["property"] for r in found.data()["others"]] == ["Grows", "AtMostOne", None]
     text = str(found)
     assert "also violated: AtMostOne — a shortest behaviour to it has 4 steps" in text
@@ -56,7 +61,9 @@ def test_only_the_first_violation_is_reported_by_default(spec: Path) -> None:
 
 
 def test_values_along_a_behaviour(spec: Path) -> None:
-    text = str(spectrace.check(spec, every=True, watch=["len(done)", "{c for c in Client if holder == c}"]))
+    text = str(
+        spectrace.check(spec, every=True, watch=["len(done)", "{c for c in Client if holder == c}"])
+    )
     assert "    len(done): 0\n" in text and "     len(done): 1 → 2\n" in text
     assert "{c for c in Client if holder == c}: {} → {Client1}" in text
 

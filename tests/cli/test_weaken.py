@@ -93,8 +93,12 @@ def test_what_no_property_notices(cli, tmp_path: Path) -> None:
         (12, "without `open := false`", False),
     ]
     assert found["unnoticed_changes"][0]["steps"] == ["Pay", "Pay", "Pay"]
-    assert (found["changes"], found["noticed"], found["same"]) == (6, 2, 1)  # same: `require open` only forbids a no-op
-    assert found["properties"] == [{"name": "Paid", "notices": 1, "alone": 1}, {"name": "Open", "notices": 1, "alone": 1}]
+    # same: `require open` only forbids a no-op
+    assert (found["changes"], found["noticed"], found["same"]) == (6, 2, 1)
+    assert found["properties"] == [
+        {"name": "Paid", "notices": 1, "alone": 1},
+        {"name": "Open", "notices": 1, "alone": 1},
+    ]
     text = cli("weaken", tmp_path / "gate.spec", "--kinds", "require").out
     assert "gate.spec:6  Pay: without `require coins < 2`" in text and "open := false" not in text
 
@@ -117,14 +121,21 @@ def states(instance: Instance) -> tuple[Result, set[object]]:
 
 def test_the_example_of_the_guide() -> None:
     """The spec of the README, and the properties that the guide adds to it."""
-    readme, guide = ((ROOT / name).read_text(encoding="utf-8") for name in ("README.md", "docs/guides/weaken.md"))
+    readme, guide = (
+        (ROOT / name).read_text(encoding="utf-8") for name in ("README.md", "docs/guides/weaken.md")
+    )
     (text,) = re.findall(r"^    protocol two_phase_commit\n(?:(?:    .*)?\n)+", readme, flags=re.M)
     more = re.findall(r"^    (?:step|reachable) .*\n", guide, flags=re.M)
     told = re.findall(r"^      commit.spec:(\d+)  \w+: ([^:]*): (.*)$", guide, flags=re.M)
     for added, expected in (([], told), (more, [x for x in told if x[1] == "on Prepared"])):
         spec = dedent(text + "\n" + "".join(added)).lstrip()
-        edits = [(t.change, t.change.edit) for t in spectrace.weaken(load_model(Source("commit.spec", spec))).unnoticed]
-        assert [(str(e.span.line), c.where.partition(": ")[2], e.text) for c, e in edits] == expected
+        edits = [
+            (t.change, t.change.edit)
+            for t in spectrace.weaken(load_model(Source("commit.spec", spec))).unnoticed
+        ]
+        assert [
+            (str(e.span.line), c.where.partition(": ")[2], e.text) for c, e in edits
+        ] == expected
 
 
 SMALL = ("mutex", "peterson", "lock_server", "chang_roberts", "alternating_bit")
@@ -133,13 +144,18 @@ ALL = [pytest.param(name, 1, marks=pytest.mark.slow) for name in ("everything", 
 
 @pytest.mark.parametrize(("name", "step"), [("everything", 4), *ALL])
 def test_changes_are_judged_as_the_definition_does(name: str, step: int) -> None:
-    """The reference engine explores the changed specs from scratch: all of them, or every fourth if `step` is 4."""
+    """The reference engine explores the changed specs from scratch: all of them, or every fourth if
+    `step` is 4.
+    """
     spec = load_model(Source("everything.spec", EVERYTHING)) if name == "everything" else load(name)
     instance = bind(spec)
     _, known = states(instance)
-    trials, todo = MutantRunner(instance, {}, True, 2000, None), generate_mutants(spec, find_declaration(spec, None))
+    trials = MutantRunner(instance, {}, True, 2000, None)
+    todo = generate_mutants(spec, find_declaration(spec, None))
     assert name != "everything" or {c.edit.kind for c in todo} == {*KINDS}
-    assert name != "everything" or "`len(seen) * 2 > 2` with a member less" in {c.edit.text for c in todo}
+    assert name != "everything" or "`len(seen) * 2 > 2` with a member less" in {
+        c.edit.text for c in todo
+    }
     for change in todo[::step]:
         trial = trials.run(change)
         if trial.by == ["assumption"]:
@@ -147,21 +163,28 @@ def test_changes_are_judged_as_the_definition_does(name: str, step: int) -> None
         result, found = states(bind(change.model))
         if result.verdict == "unknown":  # too large for the definition
             continue
-        if has_overflowed(result):  # a size that the spec leaves out was outgrown, which no property has noticed
+        # a size that the spec leaves out was outgrown, which no property has noticed
+        if has_overflowed(result):
             assert trial.verdict == "undecided", change.edit
             continue
         assert (trial.verdict == "noticed") == (result.verdict != "holds"), change.edit
         if result.verdict == "violated":
             assert result.property in trial.by
         if result.verdict == "holds" and instance.bound is None:
-            assert (trial.more, trial.less) == (bool(found - known), bool(known - found)), change.edit
+            assert (trial.more, trial.less) == (bool(found - known), bool(known - found)), (
+                change.edit
+            )
 
 
 def test_only_what_is_in_the_text_is_changed(tmp_path: Path) -> None:
     """Generated guards of `steps` and imported modules are not changed."""
     spec = tmp_path / "p.spec"
     text = (
-        "import queue as q\n    Item = Job\n    room = 1\nsteps at\n    while true\n        action Put\n            q.put(true)\n"
+        "import queue as q\n    Item = Job\n    room = 1\nsteps at\n    while true\n"
+        "        action Put\n            q.put(true)\n"
     )
-    spec.write_text(f"protocol p\ntype Job = bool\n{text}        action Take\n            q.take(true)\ninstance main:\n")
+    spec.write_text(
+        f"protocol p\ntype Job = bool\n{text}        action Take\n            q.take(true)\n"
+        "instance main:\n"
+    )
     assert [t.change.edit.text for t in spectrace.weaken(spec).trials] == []

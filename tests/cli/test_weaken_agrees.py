@@ -39,12 +39,24 @@ SPECS = {
     "enabled in an invariant": PUMP.format(
         fair="", claim="def busy = enabled Fill\ninvariant P: busy != (level == 2)\ninstance i:"
     ),
-    "enabled in a step property": PUMP.format(fair="", claim="step P: level == 0 implies not enabled Drain\ninstance i:"),
-    "enabled in a bound": PUMP.format(fair="", claim="invariant P: level < 2\ninstance i: bound enabled Fill"),
-    "enabled in a liveness property": PUMP.format(fair="fair ", claim="recoverable P: not enabled Fill\ninstance i:"),
-    "fairness": PUMP.format(fair="fair ", claim="liveness P: always eventually level > 0\ninstance i:"),
-    "a scenario": PUMP.format(fair="", claim="scenario P\n    Fill\n    expect level == 1\ninstance i:"),
-    "an impossible scenario": PUMP.format(fair="", claim="impossible scenario P\n    Drain\ninstance i:"),
+    "enabled in a step property": PUMP.format(
+        fair="", claim="step P: level == 0 implies not enabled Drain\ninstance i:"
+    ),
+    "enabled in a bound": PUMP.format(
+        fair="", claim="invariant P: level < 2\ninstance i: bound enabled Fill"
+    ),
+    "enabled in a liveness property": PUMP.format(
+        fair="fair ", claim="recoverable P: not enabled Fill\ninstance i:"
+    ),
+    "fairness": PUMP.format(
+        fair="fair ", claim="liveness P: always eventually level > 0\ninstance i:"
+    ),
+    "a scenario": PUMP.format(
+        fair="", claim="scenario P\n    Fill\n    expect level == 1\ninstance i:"
+    ),
+    "an impossible scenario": PUMP.format(
+        fair="", claim="impossible scenario P\n    Drain\ninstance i:"
+    ),
     "discard": MAIL,
 }
 
@@ -52,7 +64,9 @@ SPECS = {
 @pytest.mark.parametrize("name", SPECS)
 def test_a_line_that_is_left_out(name):
     lines = SPECS[name].splitlines()
-    trials = spectrace.weaken(load_model(Source("spec", SPECS[name])), kinds=["require", "assignment"]).trials
+    trials = spectrace.weaken(
+        load_model(Source("spec", SPECS[name])), kinds=["require", "assignment"]
+    ).trials
     for trial in trials:
         at = trial.change.edit.span.line - 1
         indent = lines[at].removesuffix(lines[at].lstrip())

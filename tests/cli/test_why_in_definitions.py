@@ -25,11 +25,13 @@ action Go(n: 0..0)
         ("is_idle(n)", "`load[n] == 0` is false, as load[n] = 1"),
         (
             "is_idle(n) or is_idle(n + 1)",
-            "`is_idle(n)` is false, and `is_idle(n + 1)` is false, as n = 0, load[0] = 1, load[1] = 2",
+            "`is_idle(n)` is false, and `is_idle(n + 1)` is false, as n = 0, load[0] = 1, "
+            "load[1] = 2",
         ),
         (
             "(forall k: 0..1. load[k] > 1) or (forall k: 0..1. load[k] < 2)",
-            "`(forall k: 0..1. load[k] > 1)` is false, and `(forall k: 0..1. load[k] < 2)` is false, as load[0] = 1, load[1] = 2",
+            "`(forall k: 0..1. load[k] > 1)` is false, and `(forall k: 0..1. "
+            "load[k] < 2)` is false, as load[0] = 1, load[1] = 2",
         ),
         ("is_idle(n + 1)", "`is_idle(n + 1)` is false, as n = 0, load[1] = 2"),
     ],

@@ -15,8 +15,14 @@ TEXT = """error[E103]: a line cannot begin with `Init` here, whatever stands beh
 
 def test_mistakes() -> None:
     lines = wrap_for_terminal(TEXT, 60).split("\n")
-    assert lines[:2] == ["error[E103]: a line cannot begin with `Init` here, whatever", "    stands behind it"]
-    assert "7 | Init == x = 0 and a long line of a spec, which stays as it is: the marks are below" in lines
+    assert lines[:2] == [
+        "error[E103]: a line cannot begin with `Init` here, whatever",
+        "    stands behind it",
+    ]
+    assert (
+        "7 | Init == x = 0 and a long line of a spec, which stays as it is: the marks are below"
+        in lines
+    )
     assert all(len(line) < 60 for line in lines if " | " not in line)
     assert " ".join(" ".join(lines).split()) == " ".join(TEXT.split())
 

@@ -1,6 +1,7 @@
 """What the guide says that `validate` decides, by brute force on the reference interpreter.
 
-It tries every linear extension of the order, and every step without a line wherever one is allowed.  It shares no code
+It tries every linear extension of the order, and every step without a line wherever one is allowed.
+It shares no code
 with `checker/conformance`.
 """
 
@@ -11,7 +12,13 @@ from dataclasses import dataclass, field
 from itertools import permutations
 from typing import Any, NamedTuple
 
-from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationScope, State, evaluate, messages_in_network
+from spectrace.core.semantics.interpreter import (
+    ActionOutcome,
+    EvaluationScope,
+    State,
+    evaluate,
+    messages_in_network,
+)
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.values import Rec
 
@@ -32,20 +39,43 @@ def order_of(setup: Setup, files: list[list[Line]]) -> Before:
     for (i, first), (j, second) in permutations(enumerate(lines), 2):
         is_known = i < j and first["node"] == second["node"]
         if setup.order == "file" or setup.merge:
-            is_known |= i < j and (first["ts"] < second["ts"] or file_of[first["n"]] == file_of[second["n"]])
+            is_known |= i < j and (
+                first["ts"] < second["ts"] or file_of[first["n"]] == file_of[second["n"]]
+            )
         if setup.order == "clock":
-            is_known |= all(second["vc"].get(node, 0) >= count for node, count in first["vc"].items())
+            is_known |= all(
+                second["vc"].get(node, 0) >= count for node, count in first["vc"].items()
+            )
         if setup.order == "pairs" and "id" in second:
-            senders = [x for x in lines if any(message["id"] == second["id"] for message in x.get("sent", ()))]
-            is_known |= bool(senders) and senders[0] is first and len({x["node"] for x in senders}) == 1
+            senders = [
+                x
+                for x in lines
+                if any(message["id"] == second["id"] for message in x.get("sent", ()))
+            ]
+            is_known |= (
+                bool(senders) and senders[0] is first and len({x["node"] for x in senders}) == 1
+            )
         if setup.order == "time" and i < j:
-            loose = [x for x in lines[: i + 1] if x["node"] == first["node"] and (setup.loose is None or x["ev"] in setup.loose)]
-            is_known |= not loose or second["ts"] > min(first["ts"], loose[-1]["ts"]) + setup.uncertainty
+            loose = [
+                x
+                for x in lines[: i + 1]
+                if x["node"] == first["node"] and (setup.loose is None or x["ev"] in setup.loose)
+            ]
+            is_known |= (
+                not loose or second["ts"] > min(first["ts"], loose[-1]["ts"]) + setup.uncertainty
+            )
         if is_known:
             before.add((first["n"], second["n"]))
-    for line in lines if setup.order == "clock" else ():  # the clock of a receipt includes that of its send
-        senders = [x for x in lines if any(message["id"] == line.get("id") for message in x.get("sent", ()))]
-        if senders and not any(all(line["vc"].get(node, 0) >= k for node, k in x["vc"].items()) for x in senders):
+    # the clock of a receipt includes that of its send
+    for line in lines if setup.order == "clock" else ():
+        senders = [
+            x
+            for x in lines
+            if any(message["id"] == line.get("id") for message in x.get("sent", ()))
+        ]
+        if senders and not any(
+            all(line["vc"].get(node, 0) >= k for node, k in x["vc"].items()) for x in senders
+        ):
             before.add((line["n"], line["n"]))
     return before
 
@@ -87,7 +117,10 @@ class BruteForce:
         required = {line["n"] for line in self.lines} if required is None else required
         starts = [state for state in start_states(self.instance) if self._holds(None, state)]
         zeros = (0,) * len(self.rules)
-        todo = [Point(tuple(s.values()), frozenset(), (), frozenset(), zeros, frozenset(), False) for s in starts]
+        todo = [
+            Point(tuple(s.values()), frozenset(), (), frozenset(), zeros, frozenset(), False)
+            for s in starts
+        ]
         seen = set(todo)
         while todo:
             point = todo.pop()
@@ -112,7 +145,9 @@ class BruteForce:
 
     def _holds(self, before: State | None, after: State) -> bool:
         for p in self.instance.properties if self.checks_properties else ():
-            if p.kind == "invariant" and not evaluate(p.expr, {}, EvaluationScope(self.instance, after)):
+            if p.kind == "invariant" and not evaluate(
+                p.expr, {}, EvaluationScope(self.instance, after)
+            ):
                 return False
             if (
                 p.kind == "step"
@@ -122,14 +157,20 @@ class BruteForce:
                 return False
         return True
 
-    def _steps(self, point: Point, name: str, node: str | None) -> Iterator[tuple[Point, ActionOutcome]]:
+    def _steps(
+        self, point: Point, name: str, node: str | None
+    ) -> Iterator[tuple[Point, ActionOutcome]]:
         """The steps of an action, by one node or any, that violate no property."""
         if (name, point.values) not in self.steps:
             state = self.state(point)
-            self.steps[name, point.values] = [x for x in outcomes(self.instance, name, state) if self._holds(state, x.state)]
+            self.steps[name, point.values] = [
+                x for x in outcomes(self.instance, name, state) if self._holds(state, x.state)
+            ]
         for outcome in self.steps[name, point.values]:
             if node is None or actor(outcome) == node:
-                ever_sent = point.ever_sent.union(outcome.sent if "discard" in self.setup.spec.features else ())
+                ever_sent = point.ever_sent.union(
+                    outcome.sent if "discard" in self.setup.spec.features else ()
+                )
                 values = tuple(outcome.state[v] for v in self.instance.vars)
                 yield point._replace(values=values, ever_sent=ever_sent), outcome
 
@@ -144,10 +185,18 @@ class BruteForce:
             todo += new
         return {point for point, _ in seen}
 
-    def _hidden_steps(self, point: Point, runs: tuple[int, ...], line: Line) -> Iterator[tuple[Point, tuple[int, ...]]]:
+    def _hidden_steps(
+        self, point: Point, runs: tuple[int, ...], line: Line
+    ) -> Iterator[tuple[Point, tuple[int, ...]]]:
         for i, rule in enumerate(self.rules):
-            if runs[i] < rule.run and point.used[i] < rule.limit and rule.only_before in (None, line["ev"]):
-                for after, _ in self._steps(point, rule.action, line["node"] if rule.own_node else None):
+            if (
+                runs[i] < rule.run
+                and point.used[i] < rule.limit
+                and rule.only_before in (None, line["ev"])
+            ):
+                for after, _ in self._steps(
+                    point, rule.action, line["node"] if rule.own_node else None
+                ):
                     yield after._replace(used=_plus_one(point.used, i)), _plus_one(runs, i)
         if self.duplicates_freely:
             yield from ((after, runs) for after in self._duplications(point))
@@ -159,7 +208,10 @@ class BruteForce:
                     yield after._replace(ids=ids, killed=point.killed | {node}), runs
         if self.extra_step_before == line["n"] and not point.has_extra_step:
             for name in {action.name.split("#")[0] for action in self.instance.actions}:
-                yield from ((after._replace(has_extra_step=True), runs) for after, _ in self._steps(point, name, None))
+                yield from (
+                    (after._replace(has_extra_step=True), runs)
+                    for after, _ in self._steps(point, name, None)
+                )
 
     def _ids_of(self, message: Rec) -> int:
         """A broadcast in a set network may have an id for each receiver."""
@@ -176,12 +228,20 @@ class BruteForce:
         state = self.state(point)
         if self.instance.network == "bag":
             return int(state["network"][message])
-        return messages_in_network(EvaluationScope(self.instance, state), message.name).count(message)
+        return messages_in_network(EvaluationScope(self.instance, state), message.name).count(
+            message
+        )
 
     def _about_to_restart(self, point: Point) -> Iterator[str]:
         for node in self.setup.spec.nodes if self.setup.unlogged else ():
-            own = [line for line in self.lines if line["node"] == node and line["n"] not in point.done]
-            first = [line for line in own if not any((other["n"], line["n"]) in self.before for other in own)]
+            own = [
+                line for line in self.lines if line["node"] == node and line["n"] not in point.done
+            ]
+            first = [
+                line
+                for line in own
+                if not any((other["n"], line["n"]) in self.before for other in own)
+            ]
             if node not in point.killed and any(line["ev"] == "restart" for line in first):
                 yield node
 
@@ -209,7 +269,12 @@ class BruteForce:
             names = [name.strip(" *?") for name in part.split("|")]
             reached = set(results) if part[-1] in "*?" else set()
             while results:
-                steps = ((sent, step) for p, sent in results for name in names for step in self._steps(p, name, node))
+                steps = (
+                    (sent, step)
+                    for p, sent in results
+                    for name in names
+                    for step in self._steps(p, name, node)
+                )
                 new = {(after, sent + outcome.sent) for sent, (after, outcome) in steps} - reached
                 reached |= new
                 results = new if part[-1] == "*" else set()
@@ -219,14 +284,21 @@ class BruteForce:
     def fits(self, message: Rec, line: Line) -> bool:
         """Is it a message that this line may have received?"""
         fields = as_json(self.instance, message)
-        said = {**line["msg"], "to": line["node"], **({"from": line["src"]} if "src" in line else {})}
+        said = {
+            **line["msg"],
+            "to": line["node"],
+            **({"from": line["src"]} if "src" in line else {}),
+        }
         return all(fields.get(name, value) == value for name, value in said.items())
 
     def _receipts(self, point: Point, line: Line) -> Iterator[tuple[Point, tuple[Rec, ...]]]:
         for name in HANDLERS:
             for after, outcome in self._steps(point, name, line["node"]):
                 if self.fits(outcome.received, line):
-                    yield from ((p, outcome.sent) for p in self._with_received_id(after, line, outcome.received))
+                    yield from (
+                        (p, outcome.sent)
+                        for p in self._with_received_id(after, line, outcome.received)
+                    )
         durable = self.state(point)["d"][identity(line["node"])]
         for message in point.ever_sent:
             if message.name == "M" and message.values[0] < durable and self.fits(message, line):
@@ -244,25 +316,38 @@ class BruteForce:
                 ids.remove((line["id"], message))
             yield point._replace(ids=_with((), ids))
 
-    def _with_sent_ids(self, point: Point, line: Line, sent: tuple[Rec, ...]) -> Iterator[tuple[tuple[Any, Rec], ...]]:
+    def _with_sent_ids(
+        self, point: Point, line: Line, sent: tuple[Rec, ...]
+    ) -> Iterator[tuple[tuple[Any, Rec], ...]]:
         if "sent" not in line:
             yield point.ids
             return
         for messages in permutations(sent) if len(sent) == len(line["sent"]) else ():
-            entries = [(said["id"], message) for said, message in zip(line["sent"], messages, strict=True)]
+            entries = [
+                (said["id"], message) for said, message in zip(line["sent"], messages, strict=True)
+            ]
             fields = [as_json(self.instance, message) for message in messages]
             if any(
-                own[name] != said[name] for own, said in zip(fields, line["sent"], strict=True) for name in own.keys() - {"from"}
+                own[name] != said[name]
+                for own, said in zip(fields, line["sent"], strict=True)
+                for name in own.keys() - {"from"}
             ):
                 continue
-            clashes = [old for key, new in entries for old_key, old in point.ids if key == old_key and old != new]
+            clashes = [
+                old
+                for key, new in entries
+                for old_key, old in point.ids
+                if key == old_key and old != new
+            ]
             if self.declares_duplicates:
                 clashes = [old for old in clashes if self.copies(point, old)]
             if not clashes:
                 yield _with(point.ids, entries)
 
 
-def _with(ids: tuple[tuple[Any, Rec], ...], more: list[tuple[Any, Rec]]) -> tuple[tuple[Any, Rec], ...]:
+def _with(
+    ids: tuple[tuple[Any, Rec], ...], more: list[tuple[Any, Rec]]
+) -> tuple[tuple[Any, Rec], ...]:
     return tuple(sorted((*ids, *more), key=repr))
 
 

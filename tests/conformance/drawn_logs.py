@@ -40,7 +40,10 @@ class Spec:
     def bind(self, faults: list[str]) -> Instance:
         """The instance for brute force."""
         settings = [f"Node = {len(self.nodes)}", *(f"fault {fault}" for fault in faults)]
-        return bind(load_model(Source("drawn.spec", f"{self.text}instance all: {', '.join(settings)}\n")), "all")
+        return bind(
+            load_model(Source("drawn.spec", f"{self.text}instance all: {', '.join(settings)}\n")),
+            "all",
+        )
 
     def is_global(self, action: str) -> bool:
         """Global actions share variables.  Their parameter `who` is the node."""
@@ -52,7 +55,9 @@ def start_states(instance: Instance) -> list[State]:
     states = list(initial_states(instance))
     if "root" not in instance.vars:
         return states
-    return [{**state, "root": Id("Node", i)} for state in states for i in range(instance.sizes["Node"])]
+    return [
+        {**state, "root": Id("Node", i)} for state in states for i in range(instance.sizes["Node"])
+    ]
 
 
 @dataclass
@@ -88,11 +93,22 @@ class Setup:
             "silent": bool(self.silent),
             "unlogged": bool(self.unlogged),
         }
-        return {self.order, self.spec.network, *self.spec.features, *(name for name, on in flags.items() if on)}
+        return {
+            self.order,
+            self.spec.network,
+            *self.spec.features,
+            *(name for name, on in flags.items() if on),
+        }
 
     def toml(self) -> str:
         rows = [f"faults = {json.dumps(self.spec.faults)}", "ignore = [\"ev == 'banner'\"]"]
-        rows += ["[sizes]", f"Node = {json.dumps(self.spec.nodes)}", "[names]", 'self = "Node = node"', 'who = "Node = node"']
+        rows += [
+            "[sizes]",
+            f"Node = {json.dumps(self.spec.nodes)}",
+            "[names]",
+            'self = "Node = node"',
+            'who = "Node = node"',
+        ]
         rows += ["[after]", '"x[self]" = "x"', '"d[self]" = "d"', '"g" = "g"']
         rows += ["[order]", f'by = "{self.order}"', f"uncertainty = {self.uncertainty}"]
         rows += [f"lazy = {json.dumps(self.lazy)}", f"merge = {json.dumps(self.merge)}"]
@@ -104,7 +120,12 @@ class Setup:
         for name, plan in self.plans.items():
             rows += ["[[event]]", f"when = \"ev == '{name}'\"", f'do = "{plan}"']
         for rule in self.silent:
-            rows += ["[[silent]]", f'do = "{rule.action}"', f"run = {rule.run}", f"limit = {rule.limit}"]
+            rows += [
+                "[[silent]]",
+                f'do = "{rule.action}"',
+                f"run = {rule.run}",
+                f"limit = {rule.limit}",
+            ]
             if rule.only_before:
                 rows.append(f"when = \"ev == '{rule.only_before}'\"")
             if self.spec.is_global(rule.action) and not rule.own_node:
@@ -112,7 +133,11 @@ class Setup:
             if not self.spec.is_global(rule.action) and rule.own_node:
                 rows.append('args = { self = "node" }')
         if self.unlogged:
-            rows += ["[unlogged]", "when = \"ev == 'restart'\"", f"do = {json.dumps(self.unlogged)}"]
+            rows += [
+                "[unlogged]",
+                "when = \"ev == 'restart'\"",
+                f"do = {json.dumps(self.unlogged)}",
+            ]
         return "\n".join(rows) + "\n"
 
 
@@ -121,7 +146,14 @@ class Setup:
 
 def draw_spec(rng: Random) -> Spec:
     network = rng.choice(["set", "bag", "fifo"])
-    odds = {"shared": 0.6, "root": 0.3, "invariant": 0.45, "step": 0.12, "ghost": 0.25, "reads network": 0.12}
+    odds = {
+        "shared": 0.6,
+        "root": 0.3,
+        "invariant": 0.45,
+        "step": 0.12,
+        "ghost": 0.25,
+        "reads network": 0.12,
+    }
     features = {name for name, chance in odds.items() if rng.random() < chance}
     if network == "set" and rng.random() < 0.35:
         features.add("discard")
@@ -130,7 +162,11 @@ def draw_spec(rng: Random) -> Spec:
         if rng.random() < 0.45:
             features.add(fault)
             faults.append(f"{fault} <= {rng.randint(1, 2)}")
-    rows = ["protocol drawn", "sort Node", "network set" if network == "set" else f"network {network} capacity 60"]
+    rows = [
+        "protocol drawn",
+        "sort Node",
+        "network set" if network == "set" else f"network {network} capacity 60",
+    ]
     if "root" in features:
         rows.append("param root: Node")
     rows += ["message M(v: 0..1)", "message N", "var g: 0..2 = 0", "ghost h: 0..2 = 0"]
@@ -141,14 +177,22 @@ def draw_spec(rng: Random) -> Spec:
         rows += _indent([*_draw_body(rng, features, []), send])
     discard = ["discard v < d"] if "discard" in features else []
     reply = rng.choice(["", "", "send M(1 - v) to p"])
-    rows += ["    on M(v) from p", *_indent([*discard, *_draw_body(rng, features, ["x := v + 1"]), reply])]
+    rows += [
+        "    on M(v) from p",
+        *_indent([*discard, *_draw_body(rng, features, ["x := v + 1"]), reply]),
+    ]
     rows += ["    on N", *_indent(_draw_body(rng, features, []))]
     for name in ACTIONS[2:] if "shared" in features else ():
-        rows += [f"action {name}(who: Node)", *(f"    {statement}" for statement in _draw_global_body(rng, features))]
+        rows += [
+            f"action {name}(who: Node)",
+            *(f"    {statement}" for statement in _draw_global_body(rng, features)),
+        ]
     if "invariant" in features:
         rows.append(f"invariant Safe: {rng.choice(_invariants(features))}")
     if "step" in features:
-        rows.append("step Steady: " + rng.choice(["g' >= g", "forall n: Node. g == 1 implies x'[n] != 2"]))
+        rows.append(
+            "step Steady: " + rng.choice(["g' >= g", "forall n: Node. g == 1 implies x'[n] != 2"])
+        )
     return Spec("\n".join(rows) + "\n", NAMES[: rng.choice([2, 2, 3])], network, faults, features)
 
 
@@ -171,8 +215,19 @@ def _draw_body(rng: Random, features: set[str], more_effects: list[str]) -> list
 
 def _draw_global_body(rng: Random, features: set[str]) -> list[str]:
     value = rng.randrange(3)
-    guards = [f"g == {value % 2}", f"g != {value}", f"forall n: Node. x[n] != {value or 1}", f"x[who] != {value}"]
-    effects = ["g := (g + 1) % 3", f"g := {value}", "x[who] := g", "g := x[who]", "d[who] := (d[who] + 1) % 3"]
+    guards = [
+        f"g == {value % 2}",
+        f"g != {value}",
+        f"forall n: Node. x[n] != {value or 1}",
+        f"x[who] != {value}",
+    ]
+    effects = [
+        "g := (g + 1) % 3",
+        f"g := {value}",
+        "x[who] := g",
+        "g := x[who]",
+        "d[who] := (d[who] + 1) % 3",
+    ]
     if "reads network" in features:
         guards += ["not sent M(0)", "sent M(0)"]
     body = [f"require {rng.choice(guards)}"] if rng.random() < 0.6 else []
@@ -185,7 +240,10 @@ def _draw_effects(rng: Random, effects: list[str]) -> list[str]:
 
 
 def _invariants(features: set[str]) -> list[str]:
-    invariants = ["forall m, n: Node. m == n or x[m] + x[n] < 3", "forall m, n: Node. m == n or x[m] != 1 or d[n] != 1"]
+    invariants = [
+        "forall m, n: Node. m == n or x[m] + x[n] < 3",
+        "forall m, n: Node. m == n or x[m] != 1 or d[n] != 1",
+    ]
     if "shared" in features:
         invariants.append("forall n: Node. g + x[n] < 3")
     if "ghost" in features:
@@ -218,7 +276,9 @@ def draw_setup(rng: Random, spec: Spec) -> Setup:
     for action in rng.sample(hidden, rng.choice([0, 0, 1, 1, 2])):
         only_before = rng.choice([None, None, None, "recv", "C"])
         own_node = action not in ("loss", "duplication") and rng.random() < 0.4
-        setup.silent.append(Silent(action, rng.randint(1, 2), rng.randint(1, 2), only_before, own_node))
+        setup.silent.append(
+            Silent(action, rng.randint(1, 2), rng.randint(1, 2), only_before, own_node)
+        )
     if rng.random() < 0.3:
         del setup.silent[1:]  # both together are too much for brute force
         setup.unlogged = rng.sample([*ACTIONS, "on M"], 2)
@@ -232,11 +292,19 @@ def outcomes(instance: Instance, name: str, state: State) -> Iterator[ActionOutc
     """The outcomes of the actions of a name, by the reference interpreter."""
     for action in instance.actions:
         if action.name.split("#")[0] == name:
-            yield from (outcome for outcome in successors(instance, action, state) if outcome.state is not None)
+            yield from (
+                outcome
+                for outcome in successors(instance, action, state)
+                if outcome.state is not None
+            )
 
 
 def actor(outcome: ActionOutcome) -> str | None:
-    nodes = [NAMES[value.index] for name, value in outcome.choices if name.split("#")[0] in ("self", "who")]
+    nodes = [
+        NAMES[value.index]
+        for name, value in outcome.choices
+        if name.split("#")[0] in ("self", "who")
+    ]
     return nodes[0] if nodes else None
 
 
@@ -266,7 +334,9 @@ class Run:
         self.killed: set[str] = set()
 
     def step(self) -> None:
-        hidden = [rule.action for rule in self.setup.silent] + sorted(self.setup.spec.features & {"duplication"})
+        hidden = [rule.action for rule in self.setup.silent] + sorted(
+            self.setup.spec.features & {"duplication"}
+        )
         draw = self.rng.random()
         if self.killed and draw < 0.5:
             node = min(self.killed)
@@ -285,7 +355,12 @@ class Run:
 
     def _take(self, names: list[str], nodes: set[str] | None = None) -> ActionOutcome | None:
         allowed = nodes or {None, *self.setup.spec.nodes} - self.killed
-        choices = [x for name in names for x in outcomes(self.instance, name, self.state) if actor(x) in allowed]
+        choices = [
+            x
+            for name in names
+            for x in outcomes(self.instance, name, self.state)
+            if actor(x) in allowed
+        ]
         if not choices:
             return None
         outcome = self.rng.choice(choices)
@@ -315,12 +390,20 @@ class Run:
         me = identity(node)
         values = {"x": self.state["x"][me], "d": self.state["d"][me], "g": self.state["g"]}
         shown = {"x": 0.7, "d": 0.6, "g": 0.5 if "shared" in self.setup.spec.features else 0}
-        line = {"ev": name, "node": node, **{k: v for k, v in values.items() if self.rng.random() < shown[k]}}
+        line = {
+            "ev": name,
+            "node": node,
+            **{k: v for k, v in values.items() if self.rng.random() < shown[k]},
+        }
         if self.setup.ids:
             line["sent"] = self.sent
         if outcome.received is not None:
             message = as_json(self.instance, outcome.received)
-            line["msg"] = {k: v for k, v in message.items() if k == "type" or (k == "v" and self.rng.random() < 0.8)}
+            line["msg"] = {
+                k: v
+                for k, v in message.items()
+                if k == "type" or (k == "v" and self.rng.random() < 0.8)
+            }
             if "from" in message and self.rng.random() < 0.8:
                 line["src"] = message["from"]
             if self.setup.ids and self.rng.random() < 0.93:
@@ -349,7 +432,11 @@ def draw_files(rng: Random, setup: Setup) -> list[list[Line]]:
         line["ts"] = time
     files = [lines]
     if setup.several_files:
-        files = [own for node in setup.spec.nodes if (own := [line for line in lines if line["node"] == node])]
+        files = [
+            own
+            for node in setup.spec.nodes
+            if (own := [line for line in lines if line["node"] == node])
+        ]
         rng.shuffle(files)
     elif setup.order == "time" and rng.random() < 0.3:
         for line in lines:
@@ -362,7 +449,11 @@ def draw_files(rng: Random, setup: Setup) -> list[list[Line]]:
 def _mutate(rng: Random, lines: list[Line]) -> list[Line]:
     at = rng.randrange(len(lines))
     line = lines[at]
-    changes = [[{**line, rng.choice("xxd"): rng.randrange(3)}], [line, line], [{**line, "node": rng.choice("ab")}]]
+    changes = [
+        [{**line, rng.choice("xxd"): rng.randrange(3)}],
+        [line, line],
+        [{**line, "node": rng.choice("ab")}],
+    ]
     if len(lines) > 1:
         changes.append([])
     if "msg" in line:

@@ -1,4 +1,5 @@
-"""`validate` agrees with brute force on random specs, bindings and logs, and what it says of a rejection is true.
+"""`validate` agrees with brute force on random specs, bindings and logs, and what it says of a
+rejection is true.
 
 `SPECTRACE_LOG_SEEDS=1000:3000` runs the slow test on other specs.
 """
@@ -19,7 +20,11 @@ import pytest
 
 from spectrace.conformance.api.validate import validate
 from spectrace.conformance.events.binding import parse_binding
-from spectrace.core.semantics.interpreter import EvaluationScope, deliverable_messages, messages_in_network
+from spectrace.core.semantics.interpreter import (
+    EvaluationScope,
+    deliverable_messages,
+    messages_in_network,
+)
 
 from .brute_force import BruteForce, order_of
 from .drawn_logs import Line, Setup, draw_files, draw_setup, draw_spec, identity
@@ -51,7 +56,9 @@ class Case:
         return "\n".join([self.setup.spec.text, self.setup.toml(), logs, *self.answer.lines()])
 
     def brute_force(self, **changes: Any) -> BruteForce:
-        return replace(BruteForce(self.setup, self.lines, self.before, self.setup.spec.instance), **changes)
+        return replace(
+            BruteForce(self.setup, self.lines, self.before, self.setup.spec.instance), **changes
+        )
 
     def check_verdict(self) -> None:
         assert self.answer.verdict == ("accept" if self.strict.explains() else "reject")
@@ -68,7 +75,10 @@ class Case:
             assert self.setup.order == "clock"
             return
         if diagnosis.about == "order":
-            assert any("happening before" in x for x in diagnosis.remedies) or "after it is received" in diagnosis.related[0]
+            assert (
+                any("happening before" in x for x in diagnosis.remedies)
+                or "after it is received" in diagnosis.related[0]
+            )
         seen[diagnosis.about] += 1
         assert diagnosis.reasons
         for text in diagnosis.reasons:
@@ -83,9 +93,16 @@ class Case:
         points = witness.attempts[line["n"]]
         me = identity(line["node"])
         worlds = [EvaluationScope(witness.instance, witness.state(point)) for point in points]
-        if said := re.match(r"after the step `(\w).*` is (\d) in the spec, but (\d) in the log", text):
-            unchecked = self.brute_force(checks_properties=False)  # the step may violate a property as well
-            states = (witness.state(after) for point in points for after in unchecked.after_line(point, line, compares=False))
+        if said := re.match(
+            r"after the step `(\w).*` is (\d) in the spec, but (\d) in the log", text
+        ):
+            # the step may violate a property as well
+            unchecked = self.brute_force(checks_properties=False)
+            states = (
+                witness.state(after)
+                for point in points
+                for after in unchecked.after_line(point, line, compares=False)
+            )
             values = {state["g"] if said[1] == "g" else state[said[1]][me] for state in states}
             assert int(said[2]) in values and line[said[1]] == int(said[3]) != int(said[2])
             return "differs"
@@ -94,14 +111,23 @@ class Case:
             assert self.brute_force(checks_properties=False).explains({line["n"]})
             return "property"
         if said := re.search(r"no message .*with the id (\d+) is on its way", text):
-            assert any(all(message_id != int(said[1]) for message_id, _ in point.ids) for point in points)
+            assert any(
+                all(message_id != int(said[1]) for message_id, _ in point.ids) for point in points
+            )
             return "unknown id"
         if said := re.search(r"no message (\w).* is on its way here", text):
-            assert any(not any(witness.fits(m, line) for m in messages_in_network(world, said[1])) for world in worlds)
+            assert any(
+                not any(witness.fits(m, line) for m in messages_in_network(world, said[1]))
+                for world in worlds
+            )
             return "no message"
         if said := re.search(r": (\w).* is on its way, but not the first in its channel", text):
             decl = witness.instance.messages[said[1]]
-            queued = (set(messages_in_network(world, said[1])) - set(deliverable_messages(world, decl, me)) for world in worlds)
+            queued = (
+                set(messages_in_network(world, said[1]))
+                - set(deliverable_messages(world, decl, me))
+                for world in worlds
+            )
             assert any(witness.fits(m, line) for messages in queued for m in messages)
             return "not first"
         if said := re.search(r"the message (\d+) was already received at (\S+), and", text):
@@ -110,25 +136,45 @@ class Case:
             assert ("faults = [" in text) == ("duplication" not in self.setup.spec.features)
             return "received twice"
         if re.search(r"but the log says|is not for|another receives it", text):
-            named = {m for point in points for message_id, m in point.ids if message_id == line["id"]}
-            senders = {x["node"] for x in self.lines if any(m["id"] == line["id"] for m in x.get("sent", ()))}
+            named = {
+                m for point in points for message_id, m in point.ids if message_id == line["id"]
+            }
+            senders = {
+                x["node"]
+                for x in self.lines
+                if any(m["id"] == line["id"] for m in x.get("sent", ()))
+            }
             assert any(not witness.fits(m, line) for m in named) or senders != {line.get("src")}
             return "other message"
         if "is no longer on its way" in text:
-            assert any(not witness.copies(point, m) for point in points for key, m in point.ids if key == line["id"])
+            assert any(
+                not witness.copies(point, m)
+                for point in points
+                for key, m in point.ids
+                if key == line["id"]
+            )
             return "gone"
         if said := re.search(r"the step sends (.*) in the spec, but (.*) in the log", text):
             assert said[1] != said[2] and (said[2] == "nothing") == (not line["sent"])
             return "sends"
         if said := re.search(r"the id (\d+) is that of .* and cannot be that of", text):
-            assert sum(m["id"] == int(said[1]) for x in self.lines for m in x.get("sent", ())) > 1 or self.setup.unlogged
+            assert (
+                sum(m["id"] == int(said[1]) for x in self.lines for m in x.get("sent", ())) > 1
+                or self.setup.unlogged
+            )
             return "id twice"
         if "was thrown away" in text:
             assert any(
-                m.values[0] < w.state["d"][me] for p, w in zip(points, worlds, strict=True) for m in p.ever_sent if m.name == "M"
+                m.values[0] < w.state["d"][me]
+                for p, w in zip(points, worlds, strict=True)
+                for m in p.ever_sent
+                if m.name == "M"
             )
             return "discarded"
-        said = re.match(r"(?:Node\.)?((?:on |crash )?\w+)(?:\(.*?\))?: .*(is false|is true|used up|not possible)", text)
+        said = re.match(
+            r"(?:Node\.)?((?:on |crash )?\w+)(?:\(.*?\))?: .*(is false|is true|used up|not possible)",
+            text,
+        )
         assert said, text
         assert said[1] in self.setup.plans.get(line["ev"], "on M, on N")
         return "guard"
@@ -154,7 +200,9 @@ class Case:
         """The whole log has to be explained with the change."""
         n = line["n"]
         if said := re.fullmatch(r"this happening before (\S+)|(\S+) happening before it", text):
-            first, second = (n, self.by_place[said[1]]["n"]) if said[1] else (self.by_place[said[2]]["n"], n)
+            first, second = (
+                (n, self.by_place[said[1]]["n"]) if said[1] else (self.by_place[said[2]]["n"], n)
+            )
             before = {pair for pair in self.before if pair[1] != first} | {(first, second)}
             assert self.brute_force(before=before).explains()
             return "swap"
@@ -205,5 +253,16 @@ def test_validate_agrees_with_brute_force_on_every_pair_of_features(tmp_path: Pa
     pairs = [*combinations(FEATURES, 2), *((a, b) for a in FEATURES + NETWORKS for b in ORDERS)]
     pairs += [(a, b) for a in FEATURES for b in NETWORKS if (a, b) != ("duplication", "set")]
     assert [pair for pair in pairs if not seen[frozenset(pair)]] == []
-    texts = ["order", "property", "differs", "unknown id", "no message", "received twice", "guard", "swap", "drop", "step"]
+    texts = [
+        "order",
+        "property",
+        "differs",
+        "unknown id",
+        "no message",
+        "received twice",
+        "guard",
+        "swap",
+        "drop",
+        "step",
+    ]
     assert [kind for kind in texts if not seen[kind]] == []

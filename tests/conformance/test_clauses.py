@@ -1,4 +1,6 @@
-"""Incremental checks of properties agree with the definition, whichever states were checked before."""
+"""Incremental checks of properties agree with the definition, whichever states were checked
+before.
+"""
 
 from __future__ import annotations
 
@@ -34,16 +36,31 @@ instance three: Node = 3
 """
 EACH = "forall i in indices(log[a])."
 PROPERTIES = {
-    "agree": "invariant P: forall a, b: Node. EACH i < min(done[a], min(done[b], len(log[b]))) implies log[a][i] == log[b][i]",
-    "bound": "invariant P: forall a: Node. EACH exists b: Node. i < done[b] and b != a or log[a][i] in {log[b][0], 1} or up[b]",
-    "named": "invariant P: forall a: Node. EACH exists k in range(0, 3). k == log[a][i] and (k == 1 or i <= done[a] + 3)",
+    "agree": (
+        "invariant P: forall a, b: Node. EACH i < min(done[a], min(done[b], "
+        "len(log[b]))) implies log[a][i] == log[b][i]"
+    ),
+    "bound": (
+        "invariant P: forall a: Node. EACH exists b: Node. "
+        "i < done[b] and b != a or log[a][i] in {log[b][0], 1} or up[b]"
+    ),
+    "named": (
+        "invariant P: forall a: Node. EACH exists k in range(0, 3). "
+        "k == log[a][i] and (k == 1 or i <= done[a] + 3)"
+    ),
     "neighbours": "invariant P: forall a: Node. EACH i == 0 or log[a][i - 1] <= log[a][i]",
     "later": "invariant P: forall a: Node. EACH i + 1 < len(log[a]) implies log[a][i] <= log[a][i + 1]",
-    "guarded": "invariant P: forall a, b: Node. up[a] == up[b] implies done[a] < 9 and (EACH i >= done[b] or log[a][i] > 0)",
+    "guarded": (
+        "invariant P: forall a, b: Node. up[a] == up[b] implies done[a] < 9 and (EACH i >= "
+        "done[b] or log[a][i] > 0)"
+    ),
     "whole": "invariant P: forall a: Node. EACH log[a][i] != len(log[a]) and (up[a] or i <= done[a])",
     "prefix": "invariant P: forall a, b: Node. up[a] and done[b] <= len(log[b]) implies done[b] <= len(log[a])"
     " and log[a][0:done[b]] == log[b][0:done[b]]",
-    "begins": "invariant P: forall a, b: Node. done[a] < len(log[b]) implies log[a][0:min(len(log[a]), done[a])] == log[b]",
+    "begins": (
+        "invariant P: forall a, b: Node. done[a] < len(log[b]) implies log[a][0:min(len(log[a]), "
+        "done[a])] == log[b]"
+    ),
     "named_prefix": "def same(n: 0..9, a: Node, b: Node) = n <= len(log[a]) and n <= len(log[b]) and log[a][0:n] == log[b][0:n]\n"
     "invariant P: forall a, b: Node. up[a] implies same(min(done[a], done[b]), a, b)",
     "let": "def done_of(a: Node) = log[a][0:min(done[a], len(log[a]))]\n"
@@ -52,9 +69,15 @@ PROPERTIES = {
     "counted": "invariant P: forall a: Node. EACH i < done[a] implies {b for b in Node if i < len(log[b])"
     " and log[b][i] == log[a][i]} != {a}",
     "kept": "step P: forall a: Node. up[a] implies log'[a][0:min(len(log[a]), len(log'[a]))] == log[a]",
-    "partial_prefix": "invariant P: forall a: Node. up[a] and done[a] < 4 implies log[a][0:done[a] - 1] == log[a][0:done[a] - 1]",
+    "partial_prefix": (
+        "invariant P: forall a: Node. up[a] and done[a] < 4 implies log[a][0:done[a] - 1] == "
+        "log[a][0:done[a] - 1]"
+    ),
     "moves": "step P_moves: forall a: Node. done'[a] != done[a] or up[a]",
-    "step": "step P: forall a: Node. up[a] implies len(log[a]) <= len(log'[a]) and EACH log'[a][i] == log[a][i]",
+    "step": (
+        "step P: forall a: Node. up[a] implies len(log[a]) <= len(log'[a]) and EACH log'[a][i] "
+        "== log[a][i]"
+    ),
 }
 
 
@@ -78,7 +101,11 @@ def changes(state: State, rng: random.Random) -> Iterator[State]:
         }[rng.choice(["grow", "grow", "copy", "copy", "shrink", "change"])]
         state = {**state, "log": state["log"].set(node, new)}
         if rng.random() < 0.5:
-            state = {**state, "done": state["done"].set(node, rng.randrange(10)), "up": state["up"].set(node, rng.random() < 0.5)}
+            state = {
+                **state,
+                "done": state["done"].set(node, rng.randrange(10)),
+                "up": state["up"].set(node, rng.random() < 0.5),
+            }
         yield state
 
 
@@ -95,7 +122,8 @@ def test_clauses_agree_with_the_definition(instance: Instance) -> None:
             want = bool(evaluate(p.expr, {}, EvaluationScope(instance, at, then)))
         except EvaluationError:
             want = False
-        last = before if seen[True] % 3 or p.kind == "step" else None  # sometimes check all rows, as for an initial state
+        # sometimes check all rows, as for an initial state
+        last = before if seen[True] % 3 or p.kind == "step" else None
         found = properties.breach(last, after)
         if want or last is None or p.kind == "step":
             assert (found is None) == want
@@ -106,13 +134,18 @@ def test_clauses_agree_with_the_definition(instance: Instance) -> None:
 
 def test_an_invariant_with_a_sum_is_not_cheap(tmp_path: Path) -> None:
     file = tmp_path / "logs.spec"
-    file.write_text(SPEC.format(properties="invariant P: forall a: Node. sum(x for x in {i for i in indices(log[a])}) <= 50"))
+    file.write_text(
+        SPEC.format(
+            properties="invariant P: forall a: Node. sum(x for x in {i for i in indices(log[a])}) <= 50"
+        )
+    )
     i = bind(load(str(file)), "three")
     assert not any(is_cheap(c) for c in split_into_clauses(i, i.properties[0]))
 
 
 @pytest.mark.parametrize(
-    ("a", "b", "n"), [("", "", 0), ("ab", "ab", 2), ("ab", "abc", 2), ("xbc", "abc", 0), ("abcd", "abxd", 2)]
+    ("a", "b", "n"),
+    [("", "", 0), ("ab", "ab", 2), ("ab", "abc", 2), ("xbc", "abc", 0), ("abcd", "abxd", 2)],
 )
 def test_common_prefix_length(a: str, b: str, n: int) -> None:
     assert common_prefix_length(tuple(a), tuple(b)) == common_prefix_length(tuple(b), tuple(a)) == n

@@ -25,23 +25,40 @@ def test_exit_codes(capsys: Any, tmp_path: Path) -> None:
     assert "actions taken" in capsys.readouterr().out
     without_binding = tmp_path / "lonely.ndjson"
     without_binding.write_bytes(GOOD.read_bytes())
-    assert run(["validate", "two_phase_commit", str(without_binding)]) == 0  # by the binding that is shipped with the spec
+    # by the binding that is shipped with the spec
+    assert run(["validate", "two_phase_commit", str(without_binding)]) == 0
     assert run(["validate", "peterson", str(without_binding)]) == 1
     assert "there is no binding.toml" in capsys.readouterr().err
     assert run(["validate", "two_phase_commit", str(without_binding), "--binding", BINDING]) == 0
-    assert run(["validate", "two_phase_commit", str(without_binding), "--binding", BINDING, "-i", "nothing"]) == 1
+    assert (
+        run(
+            [
+                "validate",
+                "two_phase_commit",
+                str(without_binding),
+                "--binding",
+                BINDING,
+                "-i",
+                "nothing",
+            ]
+        )
+        == 1
+    )
 
 
 def test_json(capsys: Any) -> None:
     assert run(["validate", "two_phase_commit", str(BAD), "--json"]) == 14
     data = json.loads(capsys.readouterr().out)
-    assert data["verdict"] == "reject" and data["diagnosis"]["place"].endswith("early_commit.ndjson:7")
+    assert data["verdict"] == "reject" and data["diagnosis"]["place"].endswith(
+        "early_commit.ndjson:7"
+    )
     assert run(["validate", "two_phase_commit", "nowhere", "--json"]) == 1
     assert json.loads(capsys.readouterr().out)["error"]["kind"] == "usage"
 
 
 @pytest.mark.parametrize(
-    ("limit", "why"), [("--time-limit=1ms", "time limit of 0.001 s"), ("--max-memory=1M", "memory limit of 1 MiB")]
+    ("limit", "why"),
+    [("--time-limit=1ms", "time limit of 0.001 s"), ("--max-memory=1M", "memory limit of 1 MiB")],
 )
 def test_limits(capsys: Any, limit: str, why: str) -> None:
     log = TRACES / "zookeeper/accepted/five_servers.ndjson.gz"
@@ -56,8 +73,12 @@ def test_standard_input(capsys: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     assert "<stdin>:7" in capsys.readouterr().out
 
 
-def test_an_initial_state_that_violates_an_invariant_is_rejected(capsys: Any, tmp_path: Path) -> None:
-    spec, states, log, binding = (tmp_path / n for n in ("up.spec", "up.itf.json", "up.ndjson", "binding.toml"))
+def test_an_initial_state_that_violates_an_invariant_is_rejected(
+    capsys: Any, tmp_path: Path
+) -> None:
+    spec, states, log, binding = (
+        tmp_path / n for n in ("up.spec", "up.itf.json", "up.ndjson", "binding.toml")
+    )
     spec.write_text("""protocol up
 
 var x: 0..3 = 2
@@ -88,7 +109,21 @@ when = 'event == "Up"'
 def test_itf(capsys: Any, tmp_path: Path) -> None:
     file = tmp_path / "walk.itf.json"
     assert (
-        run(["simulate", "alternating_bit", "-i", "faulty", "--traces", "1", "--seed", "4", "--no-deadlock", "-o", str(file)])
+        run(
+            [
+                "simulate",
+                "alternating_bit",
+                "-i",
+                "faulty",
+                "--traces",
+                "1",
+                "--seed",
+                "4",
+                "--no-deadlock",
+                "-o",
+                str(file),
+            ]
+        )
         == 0
     )
     assert run(["validate", "alternating_bit", str(file)]) == 0
@@ -113,12 +148,15 @@ def test_itf(capsys: Any, tmp_path: Path) -> None:
 
 
 def test_itf_of_other_tools(capsys: Any, tmp_path: Path) -> None:
-    """Quint and Apalache write enums as variants and functions over strings as records, and add variables of their own."""
+    """Quint and Apalache write enums as variants and functions over strings as records, and add
+    variables of their own.
+    """
     file = tmp_path / "walk.itf"
 
     def rms(**other: str) -> dict[str, Any]:
         return {
-            n: {"tag": s, "value": {"#tup": []}} for n, s in {**dict.fromkeys(("RM1", "RM2", "RM3"), "working"), **other}.items()
+            n: {"tag": s, "value": {"#tup": []}}
+            for n, s in {**dict.fromkeys(("RM1", "RM2", "RM3"), "working"), **other}.items()
         }
 
     states: list[dict[str, Any]] = [
@@ -127,7 +165,9 @@ def test_itf_of_other_tools(capsys: Any, tmp_path: Path) -> None:
     ]
 
     def validated() -> int:
-        file.write_text(json.dumps({"#meta": {"format": "ITF", "status": "ok"}, "vars": [], "states": states}))
+        file.write_text(
+            json.dumps({"#meta": {"format": "ITF", "status": "ok"}, "vars": [], "states": states})
+        )
         return run(["validate", "two_phase_commit", str(file)])
 
     assert validated() == 0
@@ -140,8 +180,14 @@ def test_itf_of_other_tools(capsys: Any, tmp_path: Path) -> None:
     assert "RM is RM1, RM2, RM3; RMState is working, " in capsys.readouterr().err
 
 
-def test_a_node_of_a_simulation_starts_again_only_after_a_crash(capsys: Any, tmp_path: Path) -> None:
-    lines = gzip.decompress((TRACES / "multi_paxos/accepted/run.ndjson.gz").read_bytes()).decode().splitlines()
+def test_a_node_of_a_simulation_starts_again_only_after_a_crash(
+    capsys: Any, tmp_path: Path
+) -> None:
+    lines = (
+        gzip.decompress((TRACES / "multi_paxos/accepted/run.ndjson.gz").read_bytes())
+        .decode()
+        .splitlines()
+    )
     node = next(x["node"] for x in map(json.loads, lines) if x.get("event") == "restart")
     at = next(i for i, x in enumerate(lines) if '"event":"crash"' in x and node in x)
     lines[at] = lines[at].replace(node, "Acceptor2")

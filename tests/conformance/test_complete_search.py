@@ -1,4 +1,6 @@
-"""`validate` rejects only after a complete search, which stays small where events are independent."""
+"""`validate` rejects only after a complete search, which stays small where events are
+independent.
+"""
 
 from __future__ import annotations
 
@@ -90,7 +92,9 @@ def write(path: Path, lines: list[dict[str, Any]]) -> str:
 def run(tmp_path: Path) -> Any:
     def run(lines: list[dict[str, Any]], more: str = "", head: str = "", **options: Any) -> Any:
         (tmp_path / "log").unlink(missing_ok=True)
-        return validate(MODEL, [write(tmp_path / "log", lines)], parse_binding(head + BINDING + more), **options)
+        return validate(
+            MODEL, [write(tmp_path / "log", lines)], parse_binding(head + BINDING + more), **options
+        )
 
     return run
 
@@ -118,7 +122,10 @@ def test_independent_events_are_tried_in_one_order(run: Any) -> None:
 def test_a_violation_after_a_long_prefix_is_rejected(run: Any) -> None:
     lines = concurrent([event(node, "Serve") for _ in range(50) for node in "pqrs"])
     known = dict.fromkeys("pqrs", 50)
-    lines += [event("r", "Open", vc={**known, "r": 51}), event("q", "Assist", vc={**known, "q": 51})]
+    lines += [
+        event("r", "Open", vc={**known, "r": 51}),
+        event("q", "Assist", vc={**known, "q": 51}),
+    ]
     answer = run(lines, CLOCKS)
     assert (answer.verdict, answer.diagnosis.property) == ("reject", "OneOpen")
 
@@ -156,7 +163,11 @@ def test_the_diagnosis_says_that_names_bind_silent_steps(run: Any) -> None:
 def test_a_second_receipt_names_the_first(run: Any) -> None:
     lines = [event("p", "Write", sent=[4]), event("q", "read", id=4), event("q", "read", id=4)]
     (reason,) = run(lines).diagnosis.reasons
-    assert "already received at" in reason and "log:2" in reason and 'faults = ["duplication"]' in reason
+    assert (
+        "already received at" in reason
+        and "log:2" in reason
+        and 'faults = ["duplication"]' in reason
+    )
     assert run(lines, head='faults = ["duplication <= 1"]\n').verdict == "accept"
     assert run([*lines, lines[-1]], head='faults = ["duplication <= 1"]\n').place.endswith(":4")
 
@@ -176,14 +187,18 @@ def test_a_cause_beyond_the_read_ahead_is_found(run: Any, monkeypatch: pytest.Mo
         assert run(lines, shuffled).verdict == verdict
 
 
-def test_a_growing_log_waits_for_a_concurrent_line(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_growing_log_waits_for_a_concurrent_line(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """The wrong last line ends the search without waiting, as no other node could explain it."""
     lines = concurrent([event("p", "Sell"), event("q", "Restock"), event("q", "Serve", served=5)])
     path = write(tmp_path / "log", [lines.pop(0)])
     monkeypatch.setattr(log_lines.time, "sleep", lambda _: write(tmp_path / "log", [lines.pop(0)]))
     binding = parse_binding(BINDING.replace('"shift[self]" = "shift"\n', "") + CLOCKS)
     result = Validation(MODEL, binding, [log_lines.Log(path)]).run(follow=True)
-    assert result.verdict == "reject" and result.stopped and result.stopped.event.place.endswith(":3")
+    assert (
+        result.verdict == "reject" and result.stopped and result.stopped.event.place.endswith(":3")
+    )
 
 
 def test_the_memory_limit_is_added_to_what_the_process_has(run: Any) -> None:

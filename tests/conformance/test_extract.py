@@ -1,4 +1,6 @@
-"""`spectrace extract`: fields, `learn`, pairs of messages, the order between logs, encodings and mistakes."""
+"""`spectrace extract`: fields, `learn`, pairs of messages, the order between logs, encodings and
+mistakes.
+"""
 
 from __future__ import annotations
 
@@ -71,7 +73,8 @@ def test_events_of_two_logs(folder: Path) -> None:
     assert first == {"i": 1, "ev": "meta", "impl": "toy", "nodes": ["a", "b"]}
     told = [(e["i"], e["node"], e["ev"], e["n"], e.get("to"), e.get("mid"), e["at"]) for e in rest]
     assert told == [
-        (2, "a", "Send", 255, "b", "m1", "a.log:3"),  # before its receipt, though b's log comes first
+        # before its receipt, though b's log comes first
+        (2, "a", "Send", 255, "b", "m1", "a.log:3"),
         (3, "b", "Recv", 255, None, "m1", "b.log.gz:1"),
         (4, "a", "Send", 1, None, None, "a.log:4"),  # no line has named peer 8
         (5, "b", "Send", 2, "a", "m2", "b.log.gz:3"),
@@ -123,16 +126,21 @@ def test_zookeepers_lines(tmp_path: Path) -> None:
     thread = "QuorumPeer[myid=1](plain=[0:0:0:0:0:0:0:0]:40345)(secure=disabled)"
     lines = [
         "[main:QuorumPeerMain@152] - Starting quorum peer, myid=1",
-        "[main:ZKDatabase@290] - Snapshot loaded in 30 ms, highest zxid is 0x10000001b, digest is 1371985504",
+        "[main:ZKDatabase@290] - Snapshot loaded in 30 ms, highest zxid is 0x10000001b, "
+        "digest is 1371985504",
         f"[{thread}:QuorumPeer@1455] - LOOKING",
-        f"[{thread}:FastLeaderElection@662] - About to leave FLE instance: leader=3, zxid=0x0, my id=1, my state=FOLLOWING",
+        f"[{thread}:FastLeaderElection@662] - About to leave FLE instance: leader=3, zxid=0x0, "
+        "my id=1, my state=FOLLOWING",
         f"[{thread}:ZooTrace@78] - i UNKNOWN17 100000000 null",
         f"[{thread}:ZooTrace@78] - i UPTODATE ffffffffffffffff null",
-        "[LearnerHandler-/127.0.0.1:45414:LearnerHandler@510] - Follower sid: 2 : info : 127.0.0.1:35195:35647:participant",
+        "[LearnerHandler-/127.0.0.1:45414:LearnerHandler@510] - Follower sid: 2 : info : "
+        "127.0.0.1:35195:35647:participant",
         "[Sender-/127.0.0.1:45414:ZooTrace@78] - o PROPOSAL 100000001 null",
-        "[CommitProcessor:1:FinalRequestProcessor@148] - Processing request:: sessionid:0x1 type:ping cxid:0x0 "
+        "[CommitProcessor:1:FinalRequestProcessor@148] - Processing request:: "
+        "sessionid:0x1 type:ping cxid:0x0 "
         "zxid:0xfffffffffffffffe txntype:unknown reqpath:n/a",
-        "[CommitProcessor:1:FinalRequestProcessor@148] - Processing request:: sessionid:0x1 type:create cxid:0x2 "
+        "[CommitProcessor:1:FinalRequestProcessor@148] - Processing request:: "
+        "sessionid:0x1 type:create cxid:0x2 "
         "zxid:0x100000003 txntype:1 reqpath:n/a",
     ]
     log = tmp_path / "zk1.log"
@@ -165,7 +173,8 @@ match = { text = '^user (?P<who>\w+) has (?P<n>\d+)' }
 give = { ev = "'has'", who = "who", n = "int(n)" }
 """
 LOG = (
-    "2026-11-25T13:35:11.5Z INFO user Müller has 17\n2026-11-25T13:35:12 DEBUG nothing\n2026-11-25T13:35:13 INFO user Roy has 3\n"
+    "2026-11-25T13:35:11.5Z INFO user Müller has 17\n2026-11-25T13:35:12 DEBUG nothing\n"
+    "2026-11-25T13:35:13 INFO user Roy has 3\n"
 )
 
 
@@ -177,12 +186,15 @@ def extracted(folder: Path, logs: dict[str, bytes], rules: str = PLAIN) -> list[
     return list(extract_events(read_rules(folder / "rules.toml"), [folder / name for name in logs]))
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "latin-1"])
+@pytest.mark.parametrize(
+    "encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "latin-1"]
+)
 @pytest.mark.parametrize("end", ["\n", "\r\n"])
 @pytest.mark.parametrize("pack", [bytes, gzip.compress])
 def test_encodings(tmp_path: Path, encoding: str, end: str, pack: Any) -> None:
     content = pack(LOG.replace("\n", end).encode(encoding))
-    _, *found = extracted(tmp_path, {"n1.log": content})  # compression is detected by content, not by name
+    # compression is detected by content, not by name
+    _, *found = extracted(tmp_path, {"n1.log": content})
     assert [(e["node"], e["ts"], e["who"], e["n"], e["at"]) for e in found] == [
         ("1", 1795613711.5, "Müller", 17, "n1.log:1"),
         ("1", 1795613713.0, "Roy", 3, "n1.log:3"),
@@ -192,7 +204,8 @@ def test_encodings(tmp_path: Path, encoding: str, end: str, pack: Any) -> None:
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"])
 @pytest.mark.parametrize("end", ["\n", "\r\n"])
 def test_encodings_of_the_rules(tmp_path: Path, encoding: str, end: str) -> None:
-    file, log = tmp_path / "rules.toml", tmp_path / "n1.log"
+    file = tmp_path / "rules.toml"
+    log = tmp_path / "n1.log"
     log.write_bytes(LOG.encode())
     file.write_bytes(PLAIN.replace("\n", end).encode(encoding))
     assert len(list(extract_events(read_rules(file), [log]))) == 3
@@ -202,7 +215,11 @@ def test_encodings_of_the_rules(tmp_path: Path, encoding: str, end: str) -> None
 
 
 def test_an_encoding_in_the_rules(tmp_path: Path) -> None:
-    _, *found = extracted(tmp_path, {"n1.log": "1 A user Ørsted has 1\n".encode("cp865")}, 'encoding = "cp865"\n' + PLAIN)
+    _, *found = extracted(
+        tmp_path,
+        {"n1.log": "1 A user Ørsted has 1\n".encode("cp865")},
+        'encoding = "cp865"\n' + PLAIN,
+    )
     assert [e["who"] for e in found] == ["Ørsted"]
     with pytest.raises(UsageError, match=r"rules.toml:1: `klingon` is no encoding"):
         extracted(tmp_path, {}, 'encoding = "klingon"\n' + PLAIN)
@@ -222,24 +239,41 @@ def test_a_log_from_standard_input(tmp_path: Path) -> None:
     command = [sys.executable, "-m", "spectrace", "extract", str(rules), "-"]
     for text, code in ((PLAIN, 1), (PLAIN.replace('"me"', "'7'"), 0)):
         rules.write_text(text)
-        done = subprocess.run(command, input=gzip.compress(LOG.encode()), capture_output=True, timeout=60, cwd=ROOT)
+        done = subprocess.run(
+            command, input=gzip.compress(LOG.encode()), capture_output=True, timeout=60, cwd=ROOT
+        )
         assert done.returncode == code, done.stderr
-        assert (b"standard input has no name" in done.stderr) if code else (json.loads(done.stdout.splitlines()[1])["node"] == 7)
+        assert (
+            (b"standard input has no name" in done.stderr)
+            if code
+            else (json.loads(done.stdout.splitlines()[1])["node"] == 7)
+        )
 
 
 def test_a_time_from_an_expression(tmp_path: Path) -> None:
-    rules = PLAIN.replace("zone =", "time = \"'2026 ' + time\"\ntime_format = '%Y %H:%M:%S'\nzone =")
+    rules = PLAIN.replace(
+        "zone =", "time = \"'2026 ' + time\"\ntime_format = '%Y %H:%M:%S'\nzone ="
+    )
     _, e = extracted(tmp_path, {"n1.log": b"13:35:11 INFO user u has 1\n"}, rules)
     assert e["ts"] == 1767274511.0
     rules = PLAIN.replace("zone =", 'time = "int(time, 16) / 1000"\nzone =')
     assert extracted(tmp_path, {"n1.log": b"ff INFO user u has 1\n"}, rules)[1]["ts"] == 0.255
-    assert "ts" not in extracted(tmp_path, {"n1.log": b"ff INFO user u has 1\n"}, PLAIN.replace("<time>", "<no>"))[1]
+    assert (
+        "ts"
+        not in extracted(
+            tmp_path, {"n1.log": b"ff INFO user u has 1\n"}, PLAIN.replace("<time>", "<no>")
+        )[1]
+    )
 
 
 def test_several_patterns(tmp_path: Path) -> None:
     """One pattern of `line` must match.  All patterns of a list in `match` must, in any order."""
-    rules = PLAIN.replace("line = ", r"line = ['^(?P<text>user .*) at (?P<time>\d+)$', ").replace("$'\nfile", "$']\nfile")
-    rules = rules.replace("'^user (?P<who>\\w+) has (?P<n>\\d+)'", r"['user (?P<who>\w+)', 'has (?P<n>\d+)']")
+    rules = PLAIN.replace("line = ", r"line = ['^(?P<text>user .*) at (?P<time>\d+)$', ").replace(
+        "$'\nfile", "$']\nfile"
+    )
+    rules = rules.replace(
+        "'^user (?P<who>\\w+) has (?P<n>\\d+)'", r"['user (?P<who>\w+)', 'has (?P<n>\d+)']"
+    )
     _, *found = extracted(tmp_path, {"n1.log": b"user a has 1 at 7\n8 INFO has 2, user b\n"}, rules)
     assert [(e["who"], e["n"], e["ts"]) for e in found] == [("a", 1, 7), ("b", 2, 8)]
 
@@ -274,7 +308,10 @@ def test_a_slow_pattern_is_stopped(tmp_path: Path, monkeypatch: pytest.MonkeyPat
         ("[[event]]", "[[event]]\nmatch = { text = '^(a|a)+$' }\n[[event]]"),
         ("(?P<text>.*)$", "(?P<text>(\\w+ ?)+)$"),
     ):
-        with pytest.raises(UsageError, match=r"^n1.log:2: .*rules.toml:\d+: the regular expression `.*` takes too long"):
+        with pytest.raises(
+            UsageError,
+            match=r"^n1.log:2: .*rules.toml:\d+: the regular expression `.*` takes too long",
+        ):
             extracted(tmp_path, {"n1.log": line}, PLAIN.replace(old, new, 1))
 
 
@@ -286,5 +323,7 @@ def test_learning_does_not_change_earlier_events(tmp_path: Path) -> None:
         + "[[event]]\nmatch = { text = '^tell' }\ngive = { ev = \"'all'\", all = 'all' }"
     )
     lines = "1 A user a has 1\n2 A tell\n3 A user b has 2\n4 A tell\n"
-    found = [e["all"] for e in extracted(tmp_path, {"n1.log": lines.encode()}, rules) if e["ev"] == "all"]
+    found = [
+        e["all"] for e in extracted(tmp_path, {"n1.log": lines.encode()}, rules) if e["ev"] == "all"
+    ]
     assert found == [{"a": "1"}, {"a": "1", "b": "2"}]

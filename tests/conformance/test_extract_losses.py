@@ -55,7 +55,12 @@ def test_every_line_is_counted(extract: Any, capsys: pytest.CaptureFixture[str])
         ('"size" }', '"[size]" }', "2 put x", "`size` has no value"),
         ("", "", "2 flush\t", "only without the spaces around them: 1 (first: a:2)"),
         ("", "", "0 flush", "earlier than the one before"),
-        ("give = { ev = \"'put'\"", 'when = "size + 1"\ngive = { ev = "1"', "2 put x", "`when` has no value"),
+        (
+            "give = { ev = \"'put'\"",
+            'when = "size + 1"\ngive = { ev = "1"',
+            "2 put x",
+            "`when` has no value",
+        ),
         ('size = "size"', 'at = "size"', "", "`at` is replaced"),
     ],
 )
@@ -83,7 +88,11 @@ def test_warnings_for_json(extract: Any) -> None:
         ("text = '^flush", "txt = '^flush", "r.toml:7: `txt` is no group"),
         ("[fields]", "time = 'stamp'\n[fields]", "r.toml:2: `stamp` is no group"),
         ("give = { ev = \"'f", "when = 'lvl == 1'\ngive = { ev = \"'f", "`lvl` is no group"),
-        ("[fields]", "[[pair]]\nsend = 'ev'\nreceive = 'ev'\nsent = 'id'\nreceived = 'size'\n[fields]", "`id` is no field"),
+        (
+            "[fields]",
+            "[[pair]]\nsend = 'ev'\nreceive = 'ev'\nsent = 'id'\nreceived = 'size'\n[fields]",
+            "`id` is no field",
+        ),
     ],
 )
 def test_a_name_that_no_line_can_have(extract: Any, old: str, new: str, message: str) -> None:
@@ -92,23 +101,36 @@ def test_a_name_that_no_line_can_have(extract: Any, old: str, new: str, message:
 
 
 def test_whole_lines(extract: Any) -> None:
-    rules = "[[event]]\nmatch = { line = '^(?P<time>\\d+) up' }\ngive = { ev = '1' }\n[[event]]\ngive = { ev = 'n' }"
+    rules = (
+        "[[event]]\nmatch = { line = '^(?P<time>\\d+) up' }\ngive = { ev = '1' }\n[[event]]\n"
+        "give = { ev = 'n' }"
+    )
     events = extract(rules, '7 up\nbanner\n{"n": 2, "ts": 8}\n').events
     assert [(e["ev"], e["ts"]) for e in events] == [(1, 7), (2, 8)]
 
 
 @pytest.mark.parametrize("end", ["\n", "\r\n"])
 def test_events_of_two_lines(extract: Any, end: str) -> None:
-    rules = "line = '^(?P<text>.+)\\n(?P<me>\\w+) (?P<clock>{.*})$'\n[[event]]\ngive = { ev = 'text', vc = 'json(clock)' }"
-    result = extract(rules, 'banner\n\nsend\np {"p": 1}\nstray\nstop\np {"p": 2}'.replace("\n", end))
-    assert [(e["ev"], e["vc"], e["at"]) for e in result.events] == [("send", {"p": 1}, "a:3"), ("stop", {"p": 2}, "a:6")]
+    rules = (
+        "line = '^(?P<text>.+)\\n(?P<me>\\w+) (?P<clock>{.*})$'\n[[event]]\n"
+        "give = { ev = 'text', vc = 'json(clock)' }"
+    )
+    result = extract(
+        rules, 'banner\n\nsend\np {"p": 1}\nstray\nstop\np {"p": 2}'.replace("\n", end)
+    )
+    assert [(e["ev"], e["vc"], e["at"]) for e in result.events] == [
+        ("send", {"p": 1}, "a:3"),
+        ("stop", {"p": 2}, "a:6"),
+    ]
     assert (result.counts["lines"], result.counts["unreadable"]) == (6, 2)
     with pytest.raises(UsageError, match=r"a:1: no line matches `line`.* is not in `\[1\]`"):
         extract(rules, "send\np [1]\n")
 
 
 def test_continuation_lines(extract: Any) -> None:
-    rules = "line = '^(?P<time>\\d+) (?P<text>.*(?:\\n\\t.*)*)'\n[[event]]\ngive = { text = 'text' }"
+    rules = (
+        "line = '^(?P<time>\\d+) (?P<text>.*(?:\\n\\t.*)*)'\n[[event]]\ngive = { text = 'text' }"
+    )
     events = extract(rules, "1 failed\n\tat f\n\tat g\n2 done\n").events
     assert [e["text"] for e in events] == ["failed\n\tat f\n\tat g", "done"]
     one_line = "line = '^(?P<text>[^\\n]+\\s*\\w*)'\n[[event]]\ngive = { text = 'text' }"
@@ -118,13 +140,20 @@ def test_continuation_lines(extract: Any) -> None:
 def test_indented_json(extract: Any) -> None:
     objects = [{"ts": n, "inner": [{"n": n}]} for n in (1, 2)]
     rules = "[[event]]\ngive = { n = 'inner[0].n' }"
-    for text in (json.dumps(objects, indent=2), "\n".join(json.dumps(x, indent=1) for x in objects)):
+    for text in (
+        json.dumps(objects, indent=2),
+        "\n".join(json.dumps(x, indent=1) for x in objects),
+    ):
         assert [e["n"] for e in extract(rules, text).events] == [1, 2]
 
 
 def test_batches_are_sorted_by_all_digits_of_their_times(extract: Any) -> None:
-    batches = [{"items": [{"ts": 1_800_000_000 * 10**9 + n, "n": n} for n in ns]} for ns in ([3, 1], [2])]
-    events = extract("each = 'items'\n[[event]]\ngive = { n = 'n' }", "\n".join(map(json.dumps, batches))).events
+    batches = [
+        {"items": [{"ts": 1_800_000_000 * 10**9 + n, "n": n} for n in ns]} for ns in ([3, 1], [2])
+    ]
+    events = extract(
+        "each = 'items'\n[[event]]\ngive = { n = 'n' }", "\n".join(map(json.dumps, batches))
+    ).events
     assert [e["n"] for e in events] == [1, 2, 3]
     logs = [f'{{"ts": "2027-01-02T03:04:05.00000000{n}Z", "n": {n}}}' for n in (2, 1)]
     assert [e["n"] for e in extract("[[event]]\ngive = { n = 'n' }", *logs).events] == [1, 2]

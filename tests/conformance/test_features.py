@@ -1,4 +1,6 @@
-"""The features of bindings, one at a time, on a small spec: nodes that send each other their counters."""
+"""The features of bindings, one at a time, on a small spec: nodes that send each other their
+counters.
+"""
 
 from __future__ import annotations
 
@@ -93,11 +95,17 @@ do = "Tell(to = send.to)"
 
 @pytest.fixture
 def run(tmp_path: Path) -> Any:
-    """A function that validates `lines` (one log, or a list of logs).  The binding is `head`, BASE and `parts`, in this order;
-    `names` is added to its [names]."""
+    """A function that validates `lines` (one log, or a list of logs).  The binding is `head`, BASE
+    and `parts`, in this order; `names` is added to its [names].
+    """
 
     def run(
-        lines: Any, *parts: str, network: str = "bag capacity 2", faults: str = "[]", head: str = "", names: str = ""
+        lines: Any,
+        *parts: str,
+        network: str = "bag capacity 2",
+        faults: str = "[]",
+        head: str = "",
+        names: str = "",
     ) -> CommandResult:
         spec = tmp_path / "counters.spec"
         spec.write_text(SPEC.replace("NETWORK", network))
@@ -138,7 +146,13 @@ def test_partial_observation(run: Any) -> None:
 
 @pytest.mark.parametrize("network", ["set", "bag capacity 2", "fifo capacity 2"])
 def test_messages_by_id(run: Any, network: str) -> None:
-    good = [up("a", 1), tell("a", "b", 1, 7), up("a", 2), tell("a", "b", 2, 8), recv("b", "a", 1, 7, heard=1)]
+    good = [
+        up("a", 1),
+        tell("a", "b", 1, 7),
+        up("a", 2),
+        tell("a", "b", 2, 8),
+        recv("b", "a", 1, 7, heard=1),
+    ]
     assert run([*good, recv("b", "a", 2, 8, heard=2)], IDS, RULES, network=network).exit == 0
     assert line(run([*good, recv("b", "a", 2, 9)], IDS, RULES, network=network)) == 6
     assert line(run([*good, recv("c", "a", 2, 8)], IDS, RULES, network=network)) == 6
@@ -155,12 +169,18 @@ def test_two_messages_in_flight_cannot_share_an_id(run: Any, network: str) -> No
     assert line(answer) == 4 and "the id 7 is that of" in "\n".join(answer.lines(False))
     again = [*lines, recv("b", "a", 1, 7), tell("a", "b", 2, 7), recv("b", "a", 2, 7)]
     assert run(again, IDS, RULES, network=network).exit == (14 if network == "set" else 0)
-    assert run([*lines[:2], tell("a", "b", 1, 7), recv("b", "a", 1, 7)], IDS, RULES, network=network).exit == 0
+    assert (
+        run(
+            [*lines[:2], tell("a", "b", 1, 7), recv("b", "a", 1, 7)], IDS, RULES, network=network
+        ).exit
+        == 0
+    )
 
 
 @pytest.mark.parametrize("network", ["bag capacity 3", "fifo capacity 3"])
 def test_an_id_is_received_as_often_as_it_was_sent(run: Any, network: str) -> None:
-    sent, got = tell("a", "b", 0, 7), recv("b", "a", 0, 7)
+    sent = tell("a", "b", 0, 7)
+    got = recv("b", "a", 0, 7)
     for lines, wrong in (  # wrong: the rejected line, or 0 if the log is accepted
         ([sent, got, got], 3),
         ([sent, sent, got, got], 0),
@@ -175,7 +195,8 @@ def test_an_id_is_received_as_often_as_it_was_sent(run: Any, network: str) -> No
 @pytest.mark.parametrize("network", ["bag capacity 3", "fifo capacity 3"])
 def test_a_duplicated_message_is_received_twice(run: Any, network: str) -> None:
     twice = "[[silent]]\ndo = 'duplication'\nlimit = 1"
-    sent, got = tell("a", "b", 0, 7), recv("b", "a", 0, 7)
+    sent = tell("a", "b", 0, 7)
+    got = recv("b", "a", 0, 7)
     doubled = {"network": network, "faults": '["duplication"]'}
     assert run([sent, got, got], IDS, RULES, twice, **doubled).exit == 0
     assert line(run([sent, got, got, got], IDS, RULES, twice, **doubled)) == 4
@@ -207,8 +228,16 @@ def test_a_message_may_come_from_outside(run: Any) -> None:
 
 
 def test_several_lines_are_one_event(run: Any) -> None:
-    lines = [{"ev": "up", "node": "a", "t": 1}, {"ev": "up", "node": "b", "t": 1}, {"node": "b", "t": 1, "now": 1}]
-    lines += [{"node": "a", "t": 1, "now": 1}, {"ev": "up", "node": "a", "t": 2}, {"node": "a", "t": 2, "now": 2}]
+    lines = [
+        {"ev": "up", "node": "a", "t": 1},
+        {"ev": "up", "node": "b", "t": 1},
+        {"node": "b", "t": 1, "now": 1},
+    ]
+    lines += [
+        {"node": "a", "t": 1, "now": 1},
+        {"ev": "up", "node": "a", "t": 2},
+        {"node": "a", "t": 2, "now": 2},
+    ]
     more = "[fields]\nn = 'last.now'"
     assert run(lines, RULES, "[group]\nby = 't'", more).exit == 0
     lines[3]["now"] = 2
@@ -237,7 +266,10 @@ def test_one_line_is_several_steps(run: Any) -> None:
 
 
 def test_a_line_may_send_thousands_of_messages(run: Any) -> None:
-    """Only the log gives the receivers.  The search must not try all their orders or combinations."""
+    """Only the log gives the receivers.
+
+    The search must not try all their orders or combinations.
+    """
     send = "id = 'id'\n[send]\neach = 'said'\nmessage = \"{ 'type': 'Told', 'n': 0 }\"\nto = 'it'\n"
     rule = "[[event]]\ndo = \"(Tell(to = 'b') | Tell(to = 'c')){len(said)}\"\n"
     assert run([{"node": "a", "said": [*["b"] * 1200, "c", "c", "b"]}], send, rule).exit == 0
@@ -246,7 +278,10 @@ def test_a_line_may_send_thousands_of_messages(run: Any) -> None:
 
 def test_named_fields_with_comprehensions_and_rounds(run: Any) -> None:
     """A named field is computed once for each line, unless it depends on `i`."""
-    fields = "[fields]\nbys = '[2 for x in said if x in {y for y in odd}]'\nodd = '[x for x in said if last[x] % 2 == 1]'\n"
+    fields = (
+        "[fields]\nbys = '[2 for x in said if x in {y for y in odd}]'\n"
+        "odd = '[x for x in said if last[x] % 2 == 1]'\n"
+    )
     fields += "last = '{x: k for k, x in enumerate(said)}'\nnow = 'bys[i] - 1'\n"
     rule = "[[event]]\ndo = 'Jump{len(bys)}(by = now)'\n"
     assert run([{"node": "a", "said": [7, 8, 7, 9], "n": 2}], rule, fields).exit == 0
@@ -268,7 +303,13 @@ def test_silent_steps_are_bounded_and_counted(run: Any) -> None:
 
 def test_a_silent_step_is_tried_before_a_matching_event(run: Any) -> None:
     quiet = '[[silent]]\ndo = "crash Node"\nwhen = "ev == \'recv\'"\n'
-    lines = [tell("a", "b", 0, 1), up("a", 1), tell("a", "b", 1, 2), recv("b", "a", 1, 2, heard=1), recv("b", "a", 0, 1, heard=0)]
+    lines = [
+        tell("a", "b", 0, 1),
+        up("a", 1),
+        tell("a", "b", 1, 2),
+        recv("b", "a", 1, 2, heard=1),
+        recv("b", "a", 0, 1, heard=0),
+    ]
     assert line(run(lines, IDS, RULES)) == 5
     answer = run(lines, IDS, RULES, quiet, faults='["crash(Node)"]')
     assert answer.exit == 0 and answer.silent() == (1,)
@@ -282,11 +323,25 @@ def test_the_first_lines_give_the_initial_state(run: Any) -> None:
 
 
 def test_a_missing_update_means_no_change(run: Any) -> None:
-    rule = "[[event]]\nwhen = \"ev == 'maybe'\"\ndo = \"Up?\"\nafter = { 'n[self]' = { update = 'new' } }\nobserve = false\n"
-    assert run([{"ev": "maybe", "node": "a", "new": 1}, {"ev": "maybe", "node": "a"}, up("a", 2)], RULES, rule).exit == 0
+    rule = (
+        '[[event]]\nwhen = "ev == \'maybe\'"\ndo = "Up?"\n'
+        "after = { 'n[self]' = { update = 'new' } }\nobserve = false\n"
+    )
+    assert (
+        run(
+            [{"ev": "maybe", "node": "a", "new": 1}, {"ev": "maybe", "node": "a"}, up("a", 2)],
+            RULES,
+            rule,
+        ).exit
+        == 0
+    )
     assert line(run([{"ev": "maybe", "node": "a"}, up("a", 2)], RULES, rule)) == 2
     answer = run([{"ev": "maybe", "node": "a"}], RULES, rule.replace("Up?", "Up"))
-    assert line(answer) == 1 and "`n[self]` is 1, but the log says that it did not change" in "\n".join(answer.lines(False))
+    assert line(
+        answer
+    ) == 1 and "`n[self]` is 1, but the log says that it did not change" in "\n".join(
+        answer.lines(False)
+    )
 
 
 def test_an_event_without_steps_checks_conditions(run: Any) -> None:
@@ -298,14 +353,22 @@ def test_an_event_without_steps_checks_conditions(run: Any) -> None:
 
 def test_a_violated_property_is_named(run: Any, tmp_path: Path) -> None:
     binding = BASE.replace("FAULTS", "[]").replace("top = 50", "top = 50\nbad = 2") + RULES
-    spec, log = tmp_path / "counters.spec", tmp_path / "log.ndjson"
+    spec = tmp_path / "counters.spec"
+    log = tmp_path / "log.ndjson"
     spec.write_text(SPEC.replace("NETWORK", "set"))
     log.write_text("".join(json.dumps(up("a", n)) + "\n" for n in (1, 2)))
     answer = validate(spectrace.load(spec), [str(log)], parse_binding(binding))
     assert (
-        line(answer) == 2 and answer.diagnosis and (answer.diagnosis.about, answer.diagnosis.property) == ("property", "NotBad")
+        line(answer) == 2
+        and answer.diagnosis
+        and (answer.diagnosis.about, answer.diagnosis.property) == ("property", "NotBad")
     )
-    assert validate(spectrace.load(spec), [str(log)], parse_binding("skip = ['NotBad']\n" + binding)).exit == 0
+    assert (
+        validate(
+            spectrace.load(spec), [str(log)], parse_binding("skip = ['NotBad']\n" + binding)
+        ).exit
+        == 0
+    )
 
 
 # ── order ──
@@ -317,7 +380,11 @@ def clock(a: int, b: int) -> dict[str, Any]:
 
 def test_files_are_merged_by_clocks(run: Any) -> None:
     order = "[order]\nby = 'clock'\n"
-    one = [up("a", 1, **clock(1, 0)), tell("a", "b", 1, 7, **clock(2, 0)), recv("a", "b", 0, 8, **clock(3, 3))]
+    one = [
+        up("a", 1, **clock(1, 0)),
+        tell("a", "b", 1, 7, **clock(2, 0)),
+        recv("a", "b", 0, 8, **clock(3, 3)),
+    ]
     two = [recv("b", "a", 1, 7, heard=1, **clock(2, 1)), tell("b", "a", 0, 8, **clock(2, 2))]
     two.insert(1, up("b", 1, **clock(2, 2)))
     two[2] = tell("b", "a", 1, 8, **clock(2, 3))
@@ -367,18 +434,30 @@ def test_only_loose_events_may_be_late(run: Any) -> None:
 
 def test_a_postponed_event_postpones_later_ones_of_its_node(run: Any) -> None:
     """b's receipt and its next step both wait until a has sent the message."""
-    lines = [recv("b", "a", 1, 7, ts=1.0), up("b", 1, ts=1.001), up("a", 1, ts=1.001), tell("a", "b", 1, 7, ts=1.002)]
+    lines = [
+        recv("b", "a", 1, 7, ts=1.0),
+        up("b", 1, ts=1.001),
+        up("a", 1, ts=1.001),
+        tell("a", "b", 1, 7, ts=1.002),
+    ]
     assert run(lines, IDS, RULES, LOOSE).exit == 0
     late = [*lines[:3], tell("a", "b", 1, 7, ts=1.009)]
     answer = run(late, IDS, RULES, LOOSE)
-    assert answer.exit == 14 and line(answer) == 1  # the postponed line, not the one that ended its wait
+    # the postponed line, not the one that ended its wait
+    assert answer.exit == 14 and line(answer) == 1
 
 
 def test_the_receipt_of_an_unsent_id_is_not_postponed(run: Any) -> None:
-    strict = LOOSE + "sent = \"send.id if ev == 'tell' else missing\"\nreceived = \"id if ev == 'recv' else missing\"\n"
+    strict = LOOSE + (
+        "sent = \"send.id if ev == 'tell' else missing\"\n"
+        "received = \"id if ev == 'recv' else missing\"\n"
+    )
     early = [recv("b", "a", 0, 7, ts=1.0), tell("a", "b", 0, 7, ts=1.002)]
     assert line(run(early, IDS, RULES, strict)) == 1
-    assert run(early, IDS, RULES, strict.replace("id if ev == 'recv'", "other if ev == 'recv'")).exit == 0
+    assert (
+        run(early, IDS, RULES, strict.replace("id if ev == 'recv'", "other if ev == 'recv'")).exit
+        == 0
+    )
 
 
 def test_a_header_needs_no_time(run: Any) -> None:
@@ -387,7 +466,8 @@ def test_a_header_needs_no_time(run: Any) -> None:
 
 
 def test_files_are_merged_by_time_if_the_binding_says_so(run: Any) -> None:
-    one, two = [tell("a", "b", 0, 7, ts=2.0), recv("a", "b", 1, 8, ts=5.0)], [up("b", 1, ts=1.0), recv("b", "a", 0, 7, ts=3.0)]
+    one = [tell("a", "b", 0, 7, ts=2.0), recv("a", "b", 1, 8, ts=5.0)]
+    two = [up("b", 1, ts=1.0), recv("b", "a", 0, 7, ts=3.0)]
     files = [[{"header": "b"}, *two, tell("b", "a", 1, 8, ts=4.0)], one]
     head = "ignore = ['has(header)']\n"
     for logs in (files, files[::-1]):
@@ -400,7 +480,10 @@ def test_files_are_merged_by_time_if_the_binding_says_so(run: Any) -> None:
 
 
 def test_merge_orders_concurrent_events_by_time(run: Any) -> None:
-    files = [[recv("b", "a", 0, 7, ts=3.0, vc={"b": 1})], [tell("a", "b", 0, 7, ts=2.0, vc={"a": 1})]]
+    files = [
+        [recv("b", "a", 0, 7, ts=3.0, vc={"b": 1})],
+        [tell("a", "b", 0, 7, ts=2.0, vc={"a": 1})],
+    ]
     order = "[order]\nby = 'clock'\nmerge = true\n"
     for logs in (files, files[::-1]):
         assert run(logs, RULES, order).exit == 0
@@ -412,14 +495,22 @@ def test_merge_orders_concurrent_events_by_time(run: Any) -> None:
 
 def test_agree_rejects_lines_that_differ(run: Any) -> None:
     agree = "[[agree]]\nof = 'id'\nfield = 'what'\n"
-    lines = [tell("a", "b", 0, 7, what=[1]), recv("b", "a", 0, 7), tell("a", "b", 0, 8, what=[2]), recv("b", "a", 0, 8, what=[2])]
+    lines = [
+        tell("a", "b", 0, 7, what=[1]),
+        recv("b", "a", 0, 7),
+        tell("a", "b", 0, 8, what=[2]),
+        recv("b", "a", 0, 8, what=[2]),
+    ]
     lines[0]["id"] = lines[0]["send"]["id"]
     lines[2]["id"] = lines[2]["send"]["id"]
     assert run(lines, IDS, RULES, agree).exit == 0
     lines[3]["what"] = [1]
     answer = run(lines, IDS, RULES, agree)
     assert line(answer) == 4 and answer.diagnosis.about == "behaviour"
-    assert "`what` is [1] here, but [2] at" in answer.diagnosis.reasons[0] and "log0.ndjson:3" in answer.diagnosis.reasons[0]
+    assert (
+        "`what` is [1] here, but [2] at" in answer.diagnosis.reasons[0]
+        and "log0.ndjson:3" in answer.diagnosis.reasons[0]
+    )
     lines.insert(2, {"header": 1, "id": 8, "what": [3]})
     assert line(run(lines, IDS, RULES, agree, head="ignore = ['has(header)']\n")) == 5
     with pytest.raises(UsageError, match="has no `fields`"):
@@ -450,12 +541,17 @@ def test_an_invalid_value_is_rejected_if_earlier_ones_were_valid(run: Any) -> No
 
 def test_a_name_is_within_its_range(run: Any) -> None:
     look = "[[event]]\nwhen = \"ev == 'look'\"\nrequire = ['k >= n[self]']\n"
-    answer = run([{"ev": "look", "node": "a", "k": k} for k in (1, 51)], look, names="k = 'Count = k'\n")
+    answer = run(
+        [{"ev": "look", "node": "a", "k": k} for k in (1, 51)], look, names="k = 'Count = k'\n"
+    )
     assert line(answer) == 2 and "`k`: 51 is no 0..50" in answer.diagnosis.reasons[0]
 
 
 def test_too_many_open_parameters_are_a_mistake(run: Any) -> None:
-    rule = "[[event]]\nwhen = \"ev == 'leap'\"\ndo = 'Leap'\nargs = { one = 'a', two = 'b', three = 'c' }"
+    rule = (
+        "[[event]]\nwhen = \"ev == 'leap'\"\ndo = 'Leap'\n"
+        "args = { one = 'a', two = 'b', three = 'c' }"
+    )
     assert run([{"ev": "leap", "node": "a", "n": 6, "a": 1}], rule).exit == 0
     with pytest.raises(spectrace.Mistake, match="can be taken in 125,000 ways"):
         run([{"ev": "leap", "node": "a", "n": 6}], rule)
@@ -474,26 +570,37 @@ def test_a_compressed_log(run: Any, tmp_path: Path) -> None:
 
 def test_a_last_line_that_is_cut_off_is_left_out(run: Any, tmp_path: Path) -> None:
     run([up("a", 1)], RULES)
-    log, binding = tmp_path / "log0.ndjson", parse_binding(BASE.replace("FAULTS", "[]") + RULES)
+    log = tmp_path / "log0.ndjson"
+    binding = parse_binding(BASE.replace("FAULTS", "[]") + RULES)
     log.write_text(log.read_text() + '{"ev": "up", "no')
     answer = validate(spectrace.load(tmp_path / "counters.spec"), [str(log)], binding)
-    assert answer.exit == 0 and answer.data()["warnings"][0].endswith("log0.ndjson:2: this last line is cut off, and left out")
+    assert answer.exit == 0 and answer.data()["warnings"][0].endswith(
+        "log0.ndjson:2: this last line is cut off, and left out"
+    )
     log.write_text(log.read_text() + "\n")
     with pytest.raises(spectrace.Mistake, match=r"log0\.ndjson:2: not JSON"):
         validate(spectrace.load(tmp_path / "counters.spec"), [str(log)], binding)
 
 
 def test_a_vector_clock_must_advance(run: Any) -> None:
-    assert run([up("a", 1, **clock(-1, 0))], RULES, "[order]\nby = 'clock'\n").exit == 0  # it may begin anywhere
+    # it may begin anywhere
+    assert run([up("a", 1, **clock(-1, 0))], RULES, "[order]\nby = 'clock'\n").exit == 0
     lines = [up("a", 1, **clock(1, 0)), up("b", 1, **clock(0, 1)), up("b", 2, **clock(0, 1))]
     assert line(run(lines, IDS, RULES, "[order]\nby = 'clock'\n")) == 3
 
 
 @pytest.mark.parametrize(
-    ("a", "b", "wrong"), [((2, 0), (2, 2), 0), ((2, 0), (1, 2), 3), ((1, 1), (1, 3), 4), ((2, 0), (2, 4), 0)]
+    ("a", "b", "wrong"),
+    [((2, 0), (2, 2), 0), ((2, 0), (1, 2), 3), ((1, 1), (1, 3), 4), ((2, 0), (2, 4), 0)],
 )
-def test_a_vector_clock_includes_its_predecessor_and_the_message(run: Any, a: Any, b: Any, wrong: int) -> None:
-    lines = [up("b", 1, **clock(0, 1)), tell("a", "b", 0, 1, **clock(*a)), recv("b", "a", 0, 1, **clock(*b))]
+def test_a_vector_clock_includes_its_predecessor_and_the_message(
+    run: Any, a: Any, b: Any, wrong: int
+) -> None:
+    lines = [
+        up("b", 1, **clock(0, 1)),
+        tell("a", "b", 0, 1, **clock(*a)),
+        recv("b", "a", 0, 1, **clock(*b)),
+    ]
     if a == (1, 1):  # a later clock of b lacks the entry for a
         lines = [*lines, up("b", 2, **clock(0, 4))]
     answer = run(lines, IDS, RULES, "[order]\nby = 'clock'\n")
@@ -502,11 +609,23 @@ def test_a_vector_clock_includes_its_predecessor_and_the_message(run: Any, a: An
 
 
 def test_a_crash_or_a_loss_is_guessed(run: Any) -> None:
-    lines = [tell("a", "b", 0, 1), up("a", 1), tell("a", "b", 1, 2), recv("b", "a", 1, 2, heard=1), recv("b", "a", 0, 1, heard=0)]
+    lines = [
+        tell("a", "b", 0, 1),
+        up("a", 1),
+        tell("a", "b", 1, 2),
+        recv("b", "a", 1, 2, heard=1),
+        recv("b", "a", 0, 1, heard=0),
+    ]
     answer = run([*lines, up("b", 1)], IDS, RULES)
     assert line(answer) == 5
     assert "a step before it that left no line: b crashes and restarts" in answer.diagnosis.remedies
-    lines = [tell("a", "b", 0, 1), up("a", 1), tell("a", "b", 1, 2), recv("b", "a", 1, 2), up("b", 1)]
+    lines = [
+        tell("a", "b", 0, 1),
+        up("a", 1),
+        tell("a", "b", 1, 2),
+        recv("b", "a", 1, 2),
+        up("b", 1),
+    ]
     answer = run(lines, IDS, RULES, network="fifo capacity 2")
     assert line(answer) == 4
     assert any("the network loses Told(0)" in r for r in answer.diagnosis.remedies)
@@ -516,7 +635,8 @@ def test_in_flight_behaves_like_a_dict() -> None:
     from spectrace.conformance.validation.in_flight import MessagesInFlight
     from spectrace.core.typed.values import Rec
 
-    pairs, plain = MessagesInFlight(), {}
+    pairs = MessagesInFlight()
+    plain = {}
     for i in range(3000):
         gone = i // 2 if i % 3 == 0 and i // 2 in plain else None
         pairs, plain[i] = pairs.changed({i: Rec("M", (i,))}, gone), Rec("M", (i,))
@@ -528,7 +648,9 @@ def test_in_flight_behaves_like_a_dict() -> None:
 
 @pytest.mark.parametrize("network", ["set", "bag capacity 3", "fifo capacity 3"])
 @pytest.mark.parametrize(("who", "wrong"), [("b", 0), ("c", 3)])
-def test_the_receiver_is_inferred_from_the_message(run: Any, network: str, who: str, wrong: int) -> None:
+def test_the_receiver_is_inferred_from_the_message(
+    run: Any, network: str, who: str, wrong: int
+) -> None:
     lines = [up("a", 1), tell("a", "b", 1, 1), {"ev": "recv", "id": 1, "k": 1, "who": who}]
     told = '[[event]]\nwhen = "ev == \'recv\'"\ndo = "receive"\nrequire = ["heard[who] == 1"]\n'
     answer = run(lines, IDS, RULES, told, network=network, names='who = "Node = who"\n')
@@ -537,11 +659,14 @@ def test_the_receiver_is_inferred_from_the_message(run: Any, network: str, who: 
 
 def test_a_binding_without_self_gets_a_warning(tmp_path: Path, run: Any) -> None:
     assert not any("which process" in w for w in run([up("a", 1)], RULES).warnings())
-    spec, log = tmp_path / "counters.spec", tmp_path / "log0.ndjson"
+    spec = tmp_path / "counters.spec"
+    log = tmp_path / "log0.ndjson"
     nobody = '[sizes]\nNode = ["a"]\ntop = 9\n[[event]]\nwhen = "ev == \'up\'"\ndo = "Up"\n'
     assert any(
         "which process takes Up" in w
-        for w in validate(spectrace.load(spec), [str(log)], parse_binding(nobody, "b.toml")).warnings()
+        for w in validate(
+            spectrace.load(spec), [str(log)], parse_binding(nobody, "b.toml")
+        ).warnings()
     )
 
 
@@ -582,7 +707,8 @@ do = "Call"
 
 @pytest.mark.parametrize("network", ["set", "bag capacity 9"])
 @pytest.mark.parametrize(
-    ("node", "by", "wrong"), [("b", "a", 0), ("b", None, 0), ("c", "a", 2), ("b", "c", 2), ("b", "somebody", 0)]
+    ("node", "by", "wrong"),
+    [("b", "a", 0), ("b", None, 0), ("c", "a", 2), ("b", "c", 2), ("b", "somebody", 0)],
 )
 def test_the_id_of_a_broadcast_fixes_sender_and_receiver(
     tmp_path: Path, network: str, node: str, by: str | None, wrong: int
@@ -590,20 +716,32 @@ def test_the_id_of_a_broadcast_fixes_sender_and_receiver(
     (tmp_path / "crowd.spec").write_text(BROADCAST.replace("NETWORK", network))
     sent = [{"type": "Hello", "id": n, "to": to} for n, to in enumerate("abc")]
     got = {"type": "Hello", "id": 1, **({"by": by} if by else {})}
-    (tmp_path / "log").write_text(json.dumps({"node": "a", "sent": sent}) + "\n" + json.dumps({"node": node, "got": got}))
+    (tmp_path / "log").write_text(
+        json.dumps({"node": "a", "sent": sent}) + "\n" + json.dumps({"node": node, "got": got})
+    )
     answer = validate(
-        spectrace.load(tmp_path / "crowd.spec"), [str(tmp_path / "log")], parse_binding(BROADCAST_BINDING, "crowd.toml")
+        spectrace.load(tmp_path / "crowd.spec"),
+        [str(tmp_path / "log")],
+        parse_binding(BROADCAST_BINDING, "crowd.toml"),
     )
     assert (line(answer) if answer.exit else 0) == wrong
     if wrong and network == "set":  # in a bag, the spec's copies name their receivers
-        assert ("was sent to b" if node == "c" else "was sent by a") in "\n".join(answer.lines(False))
+        assert ("was sent to b" if node == "c" else "was sent by a") in "\n".join(
+            answer.lines(False)
+        )
 
 
 def test_coverage_of_a_message_with_two_handlers(tmp_path: Path) -> None:
     process = "single process P\n    var x: 0..1 = 0\n    action Go\n        send M\n"
-    handlers = "    on M\n        require x == 0\n        x := 1\n    on M\n        require x == 1\n"
+    handlers = (
+        "    on M\n        require x == 0\n        x := 1\n    on M\n        require x == 1\n"
+    )
     (tmp_path / "a.spec").write_text(f"protocol a\nnetwork set\nmessage M\n{process}{handlers}")
-    (tmp_path / "binding.toml").write_text("[[event]]\nwhen = 'go'\ndo = 'Go'\n[[event]]\ndo = 'on M'\n")
+    (tmp_path / "binding.toml").write_text(
+        "[[event]]\nwhen = 'go'\ndo = 'Go'\n[[event]]\ndo = 'on M'\n"
+    )
     (tmp_path / "log.ndjson").write_text('{"go": true}\n{"go": false}\n')
     data = spectrace.validate(tmp_path / "a.spec", tmp_path / "log.ndjson").data()["coverage"]
-    assert data["actions"] == {"Go": 1, "on M": 1} and [g["held"] for g in data["guards"].values()] == [1, 0]
+    assert data["actions"] == {"Go": 1, "on M": 1} and [
+        g["held"] for g in data["guards"].values()
+    ] == [1, 0]

@@ -28,8 +28,11 @@ BAD = TRACES / "two_phase_commit/rejected/early_commit.ndjson"
 COMMAND = ["validate", "two_phase_commit", "-b", str(BINDING), "--follow", "--json"]
 
 
-def test_a_rejection_is_reported_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:
-    log, lines = tmp_path / "log.ndjson", BAD.read_text().splitlines(keepends=True)
+def test_a_rejection_is_reported_at_once(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any
+) -> None:
+    log = tmp_path / "log.ndjson"
+    lines = BAD.read_text().splitlines(keepends=True)
     log.write_text("".join(lines[:3]) + lines[3][:10])
     parts = iter([lines[3][10:], "".join(lines[4:7])])
 
@@ -42,8 +45,11 @@ def test_a_rejection_is_reported_at_once(tmp_path: Path, monkeypatch: pytest.Mon
     assert json.loads(capsys.readouterr().out)["diagnosis"]["place"].endswith(":7")
 
 
-def test_a_log_that_is_not_there_yet_is_waited_for(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:
-    log, text = tmp_path / "log.ndjson", BAD.read_text()
+def test_a_log_that_is_not_there_yet_is_waited_for(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any
+) -> None:
+    log = tmp_path / "log.ndjson"
+    text = BAD.read_text()
     parts = iter(["", text[:5], text[5:]])
 
     def more(_: float) -> None:
@@ -55,8 +61,11 @@ def test_a_log_that_is_not_there_yet_is_waited_for(tmp_path: Path, monkeypatch: 
     assert "waiting for" in capsys.readouterr().err
 
 
-def test_a_log_outgrows_the_sizes_that_it_had_at_first(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:
-    log, packed = tmp_path / "log.ndjson", TRACES / "pysyncobj/accepted/crash.ndjson.gz"
+def test_a_log_outgrows_the_sizes_that_it_had_at_first(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any
+) -> None:
+    log = tmp_path / "log.ndjson"
+    packed = TRACES / "pysyncobj/accepted/crash.ndjson.gz"
     lines = gzip.decompress(packed.read_bytes()).decode().splitlines(keepends=True)
     log.write_text("".join(lines[:60]))
     parts = iter(["".join(lines[60:80]), "".join(lines[80:])])
@@ -69,9 +78,26 @@ def test_a_log_outgrows_the_sizes_that_it_had_at_first(tmp_path: Path, monkeypat
 
     monkeypatch.setattr(time, "sleep", more)
     binding = TRACES / "pysyncobj/binding.toml"
-    assert run(["validate", "pysyncobj", str(log), "-b", str(binding), "--follow", "--coverage", "--json"]) == 130
+    assert (
+        run(
+            [
+                "validate",
+                "pysyncobj",
+                str(log),
+                "-b",
+                str(binding),
+                "--follow",
+                "--coverage",
+                "--json",
+            ]
+        )
+        == 130
+    )
     said = json.loads(capsys.readouterr().out)
-    assert said["lines"] == len(lines) and said["coverage"]["rules"]["receive"] == sum('"ev":"recv"' in x for x in lines) > 0
+    assert (
+        said["lines"] == len(lines)
+        and said["coverage"]["rules"]["receive"] == sum('"ev":"recv"' in x for x in lines) > 0
+    )
 
 
 @pytest.mark.parametrize("cut", [True, False])
@@ -88,10 +114,15 @@ def test_a_log_that_is_replaced_or_cut_is_no_longer_followed(
 
     monkeypatch.setattr(time, "sleep", other)
     assert run([*COMMAND, str(log)]) == 1
-    assert "log.ndjson: after line 4: another file has its name now, or it was cut" in capsys.readouterr().out
+    assert (
+        "log.ndjson: after line 4: another file has its name now, or it was cut"
+        in capsys.readouterr().out
+    )
 
 
-def test_ctrl_c_gives_the_verdict_so_far(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any) -> None:
+def test_ctrl_c_gives_the_verdict_so_far(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any
+) -> None:
     log = tmp_path / "log.ndjson"
     log.write_text("".join(GOOD.read_text().splitlines(keepends=True)[:4]) + '{"half')
     monkeypatch.setattr(time, "sleep", lambda _: signal.raise_signal(signal.SIGINT))
@@ -117,7 +148,11 @@ def test_a_log_ends_when_follow_is_switched_off(tmp_path: Path) -> None:
 def test_coverage_counts_guards_and_finds_no_unread_field() -> None:
     answer = validate(spectrace.load("two_phase_commit"), [str(GOOD)], load_binding(BINDING))
     data = answer.coverage.data()
-    held = sum(n["held"] or 0 for text, n in data["guards"].items() if "require rm_state == working" in text)
+    held = sum(
+        n["held"] or 0
+        for text, n in data["guards"].items()
+        if "require rm_state == working" in text
+    )
     assert held == data["actions"]["Prepare"] + data["actions"]["ChooseToAbort"] == 3
     assert "guards (steps in which it held" in "\n".join(answer.lines(True))
     assert data["unread"] == []

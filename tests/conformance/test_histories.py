@@ -20,7 +20,9 @@ from spectrace.conformance.objects.histories import read_history
 def write(tmp_path: Path) -> Any:
     def file(text: str | list[Any]) -> str:
         path = tmp_path / "history"
-        path.write_text(text if isinstance(text, str) else "".join(json.dumps(x) + "\n" for x in text))
+        path.write_text(
+            text if isinstance(text, str) else "".join(json.dumps(x) + "\n" for x in text)
+        )
         return str(path)
 
     return file
@@ -42,7 +44,9 @@ EDN = """
 """
 
 
-@pytest.mark.parametrize(("seen", "said"), [("1", "accept"), ("2", "accept"), ("3", "reject"), ("nil", "reject")])
+@pytest.mark.parametrize(
+    ("seen", "said"), [("1", "accept"), ("2", "accept"), ("3", "reject"), ("nil", "reject")]
+)
 def test_edn_as_lines_a_vector_or_a_list(write: Any, seen: str, said: str) -> None:
     text = EDN % seen
     assert verdict(write(text)) == said
@@ -63,7 +67,9 @@ def test_edn_with_independent_keys_and_places(write: Any) -> None:
 
 
 def test_forms_are_read_as_json() -> None:
-    text = '{:a 1, "b" [2.5 -3N nil true], :c #{x}, :d (), :e #inst "2020-01-01", :f \\a, :g 1/2} :z'
+    text = (
+        '{:a 1, "b" [2.5 -3N nil true], :c #{x}, :d (), :e #inst "2020-01-01", :f \\a, :g 1/2} :z'
+    )
     first, last = [to_json(x) for _, x in parse_forms(text)]
     assert first == {
         "a": 1, "b": [2.5, -3, None, True], "c": ["x"], "d": [], "e": "2020-01-01", "f": "a", "g": "1/2"
@@ -80,23 +86,40 @@ def test_invalid_edn_is_reported_with_its_line(write: Any, text: str, capsys: An
 
 
 def test_the_columns_of_history_txt(write: Any) -> None:
-    lines = ["0\t:invoke\t:write\t3", "0\t:ok\t:write\t3", "1\t:invoke\t:cas\t[3 4]", "1\t:fail\t:cas\t[3 4]"]
+    lines = [
+        "0\t:invoke\t:write\t3",
+        "0\t:ok\t:write\t3",
+        "1\t:invoke\t:cas\t[3 4]",
+        "1\t:fail\t:cas\t[3 4]",
+    ]
     lines += [":nemesis\t:info\t:start\tnil", "2\t:invoke\t:read\tnil"]
     assert verdict(write("\n".join([*lines, "2\t:ok\t:read\t3"]))) == "accept"
     logged = [f"INFO  jepsen.util - {x}" for x in [*lines, "2\t:ok\t:read\t4"]]
     assert verdict(write("\n".join(logged))) == "reject"
 
 
-def kv(op: str | int, value: str, output: str, times: tuple[Any, Any], names: tuple[str, str]) -> dict[str, Any]:
-    asked = {"ClientId": 1, "Input": {"Op": op, "Key": "k", "Value": value}, "Output": {"Value": output}}
+def kv(
+    op: str | int, value: str, output: str, times: tuple[Any, Any], names: tuple[str, str]
+) -> dict[str, Any]:
+    asked = {
+        "ClientId": 1,
+        "Input": {"Op": op, "Key": "k", "Value": value},
+        "Output": {"Value": output},
+    }
     return {**asked, **dict(zip(names, times, strict=True))}
 
 
 @pytest.mark.parametrize("names", [("Call", "Return"), ("start", "end"), ("call", "return")])
 @pytest.mark.parametrize("ops", [("put", "append", "get"), (1, 2, 0)])
-def test_porcupines_key_value_store(write: Any, names: tuple[str, str], ops: tuple[Any, ...]) -> None:
+def test_porcupines_key_value_store(
+    write: Any, names: tuple[str, str], ops: tuple[Any, ...]
+) -> None:
     put, append, get = ops
-    rows = [kv(put, "x", "", (0, 1), names), kv(append, "yy", "", (2, 5), names), kv(append, "z", "", (3, 6), names)]
+    rows = [
+        kv(put, "x", "", (0, 1), names),
+        kv(append, "yy", "", (2, 5), names),
+        kv(append, "z", "", (3, 6), names),
+    ]
     assert verdict(write([*rows, kv(get, "", "xzyy", (7, 8), names)])) == "accept"
     assert verdict(write([*rows, kv(get, "", "x", (4, 5), names)])) == "accept"
     assert verdict(write([*rows, kv(get, "", "xyy", (7, 8), names)])) == "reject"
@@ -108,7 +131,10 @@ def test_a_nested_history_with_operations_in_type(write: Any, seen: str, said: s
     asked = [{"Type": "put", "Key": "k", "Value": "1"}, {"Type": "get", "Key": "k"}]
     answered = [{"Revision": 2}, {"Value": seen, "Revision": 2}]
     pairs = zip(asked, answered, strict=True)
-    rows = [{"ClientId": 1, "Input": a, "Call": i, "Output": b, "Return": i} for i, (a, b) in enumerate(pairs)]
+    rows = [
+        {"ClientId": 1, "Input": a, "Call": i, "Output": b, "Return": i}
+        for i, (a, b) in enumerate(pairs)
+    ]
     assert verdict(write(rows)) == said
     assert verdict(write(json.dumps({"name": "a test", "history": rows, "checkers": []}))) == said
 
@@ -141,20 +167,56 @@ def test_names_of_the_two_times(write: Any, begin: str, end: str) -> None:
     ]
     assert verdict(write(rows)) == "accept"
     assert verdict(write([rows[0], {**rows[1], begin: 21}])) == "reject"
-    iso = ["2024-05-01T10:00:00.5Z", "2024-05-01T12:00:00.6+02:00", "2024-05-01T10:00:00.7Z", "2024-05-01T10:00:00.8Z"]
-    assert verdict(write([{**rows[0], begin: iso[0], end: iso[2]}, {**rows[1], begin: iso[1], end: iso[3]}])) == "accept"
-    assert verdict(write([{**rows[0], begin: iso[0], end: iso[1]}, {**rows[1], begin: iso[2], end: iso[3]}])) == "reject"
+    iso = [
+        "2024-05-01T10:00:00.5Z",
+        "2024-05-01T12:00:00.6+02:00",
+        "2024-05-01T10:00:00.7Z",
+        "2024-05-01T10:00:00.8Z",
+    ]
+    assert (
+        verdict(
+            write(
+                [{**rows[0], begin: iso[0], end: iso[2]}, {**rows[1], begin: iso[1], end: iso[3]}]
+            )
+        )
+        == "accept"
+    )
+    assert (
+        verdict(
+            write(
+                [{**rows[0], begin: iso[0], end: iso[1]}, {**rows[1], begin: iso[2], end: iso[3]}]
+            )
+        )
+        == "reject"
+    )
 
 
 @pytest.mark.parametrize(
     ("told", "later"),
-    [({"type": "fail"}, "reject"), ({"status": "FAIL"}, "reject"), ({"type": "info"}, "accept"), ({"ok": False}, "accept")],
+    [
+        ({"type": "fail"}, "reject"),
+        ({"status": "FAIL"}, "reject"),
+        ({"type": "info"}, "accept"),
+        ({"ok": False}, "accept"),
+    ],
 )
-def test_outcomes_of_operations_with_two_times(write: Any, told: dict[str, Any], later: str) -> None:
-    """`told`: the fields that give the outcome of a write.  `later`: the verdict if a later read returns the written value."""
+def test_outcomes_of_operations_with_two_times(
+    write: Any, told: dict[str, Any], later: str
+) -> None:
+    """`told`: the fields that give the outcome of a write.
+
+    `later`: the verdict if a later read returns the written value.
+    """
 
     def read(value: Any, start: int) -> dict[str, Any]:
-        return {"process": 1, "f": "read", "value": value, "start": start, "end": start + 1, "type": "ok"}
+        return {
+            "process": 1,
+            "f": "read",
+            "value": value,
+            "start": start,
+            "end": start + 1,
+            "type": "ok",
+        }
 
     rows = [{"process": 0, "f": "write", "value": 1, "start": 1, "end": 5, **told}, read(None, 6)]
     assert verdict(write(rows)) == "accept"
@@ -169,7 +231,10 @@ def test_events_that_are_grouped_by_client_are_ordered_by_their_times(write: Any
     one = [*op(0, "write", 1, 1, 10, 20), *op(0, "read", None, 2, 50, 60)]
     assert verdict(write([{"header": 1}, *one, *op(1, "write", 2, 2, 30, 40)])) == "accept"
     assert verdict(write([*op(1, "write", 2, 2, 60, 70), *one])) == "accept"  # at the same time
-    assert verdict(write([*one, *op(1, "write", 2, 2, 61, 70), *op(2, "read", None, 2, 1, 2)])) == "reject"
+    assert (
+        verdict(write([*one, *op(1, "write", 2, 2, 61, 70), *op(2, "read", None, 2, 1, 2)]))
+        == "reject"
+    )
     numbered = [{**x, "index": i} for i, x in enumerate([*one, *op(1, "write", 2, 2, 30, 40)])]
     assert verdict(write(numbered)) == "reject"
     early = [*one, *op(1, "write", 2, 2, 40, 30)]
@@ -179,7 +244,14 @@ def test_events_that_are_grouped_by_client_are_ordered_by_their_times(write: Any
 
 def test_keys_in_camel_case_with_units(write: Any) -> None:
     def row(who: str, op: str, start: int, end: int, **more: Any) -> dict[str, Any]:
-        return {"clientId": who, "opType": op, "key": "k", "startTimeMs": start, "endTimeMs": end, **more}
+        return {
+            "clientId": who,
+            "opType": op,
+            "key": "k",
+            "startTimeMs": start,
+            "endTimeMs": end,
+            **more,
+        }
 
     rows = [row("c1", "write", 1, 5, value=1), row("c2", "write", 6, 8, value=2)]
     assert verdict(write([*rows, row("c1", "read", 10, 12, result=2)])) == "accept"
@@ -197,10 +269,30 @@ def test_plain_fields_with_two_times(write: Any) -> None:
 def test_a_record_is_a_history(write: Any) -> None:
     rows: list[dict[str, Any]] = [
         {"n": 1, "event": "run", "spec": "raft", "sizes": {}, "nodes": {}},
-        {"n": 2, "event": "invoke", "node": "client1", "number": 1, "op": "put", "args": ["a", "x"]},
-        {"n": 3, "event": "start", "node": "Server1", "action": "start Server", "clock": {"Server1": 1}},
+        {
+            "n": 2,
+            "event": "invoke",
+            "node": "client1",
+            "number": 1,
+            "op": "put",
+            "args": ["a", "x"],
+        },
+        {
+            "n": 3,
+            "event": "start",
+            "node": "Server1",
+            "action": "start Server",
+            "clock": {"Server1": 1},
+        },
         {"n": 4, "event": "return", "node": "client1", "number": 1, "result": True},
-        {"n": 5, "event": "invoke", "node": "client2", "number": 1, "op": "cas", "args": ["a", "x", "y"]},
+        {
+            "n": 5,
+            "event": "invoke",
+            "node": "client2",
+            "number": 1,
+            "op": "cas",
+            "args": ["a", "x", "y"],
+        },
         {"n": 6, "event": "return", "node": "client2", "number": 1, "result": True},
         {"n": 7, "event": "invoke", "node": "client1", "number": 2, "op": "get", "args": ["a"]},
     ]
@@ -221,13 +313,23 @@ def test_locks(write: Any) -> None:
     assert verdict(write([*held, lock(1, "ok", "acquire")])) == "reject"
     given = [lock(0, "invoke", "release"), lock(0, "ok", "release")]
     assert verdict(write([*held, *given, lock(1, "ok", "acquire")])) == "accept"
-    assert verdict(write([*held[:2], lock(1, "invoke", "release"), lock(1, "ok", "release")])) == "reject"
+    assert (
+        verdict(write([*held[:2], lock(1, "invoke", "release"), lock(1, "ok", "release")]))
+        == "reject"
+    )
     assert linearizable(write(held[:2]), None).object.model.name == "mutex"
     assert verdict(write([{**x, "f": "lock"} for x in held[:2]])) == "accept"
 
 
 def test_validate_with_history_checks_linearizability(write: Any, capsys: Any) -> None:
-    file = write([lock(0, "invoke", "acquire"), lock(0, "ok", "acquire"), lock(1, "invoke", "acquire"), lock(1, "ok", "acquire")])
+    file = write(
+        [
+            lock(0, "invoke", "acquire"),
+            lock(0, "ok", "acquire"),
+            lock(1, "invoke", "acquire"),
+            lock(1, "ok", "acquire"),
+        ]
+    )
     assert run(["validate", "mutex", file, "--history", "--json"]) == 14
     assert json.loads(capsys.readouterr().out)["witness"]["operation"]["return"] == 4
     assert run(["validate", "register", file, "--history"]) == 1
@@ -235,7 +337,10 @@ def test_validate_with_history_checks_linearizability(write: Any, capsys: Any) -
     assert run(["validate", "mutex", file, file, "--history"]) == 1
 
 
-@pytest.mark.parametrize("data", [b"", b"\x00\xff\x00", b"hello\n", b"\x1f\x8b\x08\x00rest", b"[1, 2]", b"{", b"5\n", b'["a"'])
+@pytest.mark.parametrize(
+    "data",
+    [b"", b"\x00\xff\x00", b"hello\n", b"\x1f\x8b\x08\x00rest", b"[1, 2]", b"{", b"5\n", b'["a"'],
+)
 def test_a_file_that_is_no_history_is_an_error(tmp_path: Path, data: bytes, capsys: Any) -> None:
     (tmp_path / "h").write_bytes(data)
     assert run(["linearizable", str(tmp_path / "h")]) == 1
@@ -246,7 +351,13 @@ def test_a_file_that_is_no_history_is_an_error(tmp_path: Path, data: bytes, caps
 def test_a_text_that_nobody_has_written_is_empty(write: Any, capsys: Any) -> None:
     rows = [
         {"client": 0, "input": {"op": "get", "key": "x"}, "output": "", "call": 1, "return": 2},
-        {"client": 0, "input": {"op": "put", "key": "x", "value": "1"}, "output": None, "call": 3, "return": None},
+        {
+            "client": 0,
+            "input": {"op": "put", "key": "x", "value": "1"},
+            "output": None,
+            "call": 3,
+            "return": None,
+        },
         {"client": 1, "input": {"op": "get", "key": "x"}, "output": "1", "call": 5, "return": 6},
     ]
     file = write(json.dumps(rows))
@@ -274,12 +385,23 @@ def test_discarded_edn_forms_are_skipped(write: Any) -> None:
 
 def test_cas_under_independent_keys(write: Any) -> None:
     def keys(*values: Any) -> list[Any]:
-        rows = [{"process": 0, "type": t, "f": "cas", "value": v} for v in values for t in ("invoke", "ok")]
-        return [(o.key, o.given) for o in read_history(Log(write("\n".join(map(json.dumps, rows))))).operations]
+        rows = [
+            {"process": 0, "type": t, "f": "cas", "value": v}
+            for v in values
+            for t in ("invoke", "ok")
+        ]
+        return [
+            (o.key, o.given)
+            for o in read_history(Log(write("\n".join(map(json.dumps, rows))))).operations
+        ]
 
     assert keys([7, [None, 1]], ["k", [1, 2]]) == [(7, [None, 1]), ("k", [1, 2])]
     assert keys([1, 2], [2, 3]) == [(None, [1, 2]), (None, [2, 3])]
-    assert keys([None, [1, 2]], [[1, 2], [3, 4]]) == [(None, [None, [1, 2]]), (None, [[1, 2], [3, 4]])]  # values that are pairs
+    # values that are pairs
+    assert keys([None, [1, 2]], [[1, 2], [3, 4]]) == [
+        (None, [None, [1, 2]]),
+        (None, [[1, 2], [3, 4]]),
+    ]
 
 
 def test_numbers_that_are_equal_are_one_value(write: Any, capsys: Any) -> None:
@@ -291,13 +413,21 @@ def test_numbers_that_are_equal_are_one_value(write: Any, capsys: Any) -> None:
         ("cas", [2, True], [2, True]),
         ("read", None, True),
     ]
-    lines = [json.dumps({"process": 0, "type": t, "f": f, "value": v}) for f, a, b in rows for t, v in (("invoke", a), ("ok", b))]
+    lines = [
+        json.dumps({"process": 0, "type": t, "f": f, "value": v})
+        for f, a, b in rows
+        for t, v in (("invoke", a), ("ok", b))
+    ]
     assert run(["linearizable", write("\n".join(lines))]) == 0
     assert (
         run(
             [
                 "linearizable",
-                write("\n".join(lines).replace('"ok", "f": "read", "value": true', '"ok", "f": "read", "value": 1')),
+                write(
+                    "\n".join(lines).replace(
+                        '"ok", "f": "read", "value": true', '"ok", "f": "read", "value": 1'
+                    )
+                ),
             ]
         )
         == 14
@@ -312,5 +442,10 @@ def test_transactions_without_the_field_f(write: Any, capsys: Any) -> None:
 
 
 def test_json_whose_first_key_has_an_escape(write: Any) -> None:
-    lines = [{"größe": 1, "process": 0, "type": "invoke", "f": "read"}, {"process": 0, "type": "ok", "f": "read", "value": None}]
-    assert verdict(write(lines)) == verdict(write([{k: v for k, v in line.items() if k.isascii()} for line in lines]))
+    lines = [
+        {"größe": 1, "process": 0, "type": "invoke", "f": "read"},
+        {"process": 0, "type": "ok", "f": "read", "value": None},
+    ]
+    assert verdict(write(lines)) == verdict(
+        write([{k: v for k, v in line.items() if k.isascii()} for line in lines])
+    )

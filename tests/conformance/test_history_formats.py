@@ -162,7 +162,9 @@ def porcupine(calls: list[Call]) -> str:
     for c in calls:
         asked = {"Op": c.op, "Key": c.key, "Value": c.argument}
         output = {"Value": reordered(c.result), "Revision": c.client}
-        line = json.dumps({"ClientId": c.client, "Input": asked, "Output": output, "Status": c.status})
+        line = json.dumps(
+            {"ClientId": c.client, "Input": asked, "Output": output, "Status": c.status}
+        )
         lines.append(f'{line[:-1]}, "Call": {EPOCH}.{c.start:09}, "Return": {EPOCH}.{c.end:09}}}')
     return "[" + ",\n".join(lines) + "]"
 
@@ -218,7 +220,10 @@ def typed(calls: list[Call]) -> str:
         return text if text.isalnum() or not text else '"' + text.replace('"', '""') + '"'
 
     lines = [{**row, "error": "<nil>"} for row in rows(calls)]
-    texts = [", ".join(lines[0]), *(", ".join(quoted(cell(x)) for x in row.values()) for row in lines)]
+    texts = [
+        ", ".join(lines[0]),
+        *(", ".join(quoted(cell(x)) for x in row.values()) for row in lines),
+    ]
     return "\n  \n".join(texts)
 
 

@@ -28,7 +28,9 @@ instance one: Name = 1
 @pytest.fixture
 def check(tmp_path: Path) -> Any:
     def linearizable(content: str | Rows, *args: Any, **options: Any) -> Any:
-        text = content if isinstance(content, str) else "".join(json.dumps(x) + "\n" for x in content)
+        text = (
+            content if isinstance(content, str) else "".join(json.dumps(x) + "\n" for x in content)
+        )
         (tmp_path / "h").write_text(text)
         return spectrace.linearizable(tmp_path / "h", *args, **options)
 
@@ -73,7 +75,10 @@ READ_TXN = [["r", "a", None]]
         (in_turn(op("txn", [["w", "a", 1]]), op("txn", READ_TXN, result=None)), "no field says"),
         (in_turn(op("txn", [["w", "a", 1]]), op("get", key="a")), "no field says"),
         (events(("txn", READ_TXN, [["r", "b", None]])), "is no answer to"),
-        ([*events(("put", 1, 1))[:1], {"process": "p", "type": "okay", "f": "put"}], "no kind of event"),
+        (
+            [*events(("put", 1, 1))[:1], {"process": "p", "type": "okay", "f": "put"}],
+            "no kind of event",
+        ),
         ([*events(("put", 1, 1))[:1], {"process": "p", "type": "ok", "f": "get"}], "but its call"),
     ],
 )
@@ -110,7 +115,10 @@ def test_outcomes_in_the_place_of_results(check: Any) -> None:
 
 def test_a_result_that_equals_the_argument_is_checked(check: Any, tmp_path: Path) -> None:
     spec = tmp_path / "double.spec"
-    spec.write_text("protocol double\nvar x: bool = true\naction Double(n: 0..4, result: 0..8)\n    require result == 2 * n\n")
+    spec.write_text(
+        "protocol double\nvar x: bool = true\naction Double(n: 0..4, result: 0..8)\n"
+        "    require result == 2 * n\n"
+    )
     assert check(events(("double", 0, 0), ("double", 2, 4)), spec).verdict == "accept"
     assert check(events(("double", 2, 2)), spec).verdict == "reject"
     assert check(events(("add", 3, 3), ("add", 2, 2))).verdict == "accept"  # only echoes
@@ -133,8 +141,18 @@ def test_objects_as_initial_values_and_members(check: Any) -> None:
     first = {"value": 1}
     rows = in_turn(op("get", result=first), PUT)
     assert check(rows, initial={None: first}).verdict == "accept"
-    assert check(in_turn(op("get", result={"a": 1}), op("get", result={"a": 1})), any_initial=True).verdict == "accept"
-    assert check(in_turn(op("get", result={"a": 1}), op("get", result={"a": 2})), any_initial=True).verdict == "reject"
+    assert (
+        check(
+            in_turn(op("get", result={"a": 1}), op("get", result={"a": 1})), any_initial=True
+        ).verdict
+        == "accept"
+    )
+    assert (
+        check(
+            in_turn(op("get", result={"a": 1}), op("get", result={"a": 2})), any_initial=True
+        ).verdict
+        == "reject"
+    )
     added = op("add", {"x": 1, "y": 1})
     assert check(in_turn(added, op("contains", {"x": 1, "y": 2}, result=True))).verdict == "reject"
     assert check(in_turn(added, op("contains", {"y": 1, "x": 1}, result=True))).verdict == "accept"
@@ -157,8 +175,17 @@ def test_infinity_is_not_null(check: Any) -> None:
 
 def test_edn_sets_and_decimals(check: Any) -> None:
     def verdict(written: str, read: str) -> str:
-        lines = [("invoke", "write", written), ("ok", "write", written), ("invoke", "read", "nil"), ("ok", "read", read)]
-        return str(check("".join(f"{{:process 0 :type :{t} :f :{f} :value {v}}}\n" for t, f, v in lines)).verdict)
+        lines = [
+            ("invoke", "write", written),
+            ("ok", "write", written),
+            ("invoke", "read", "nil"),
+            ("ok", "read", read),
+        ]
+        return str(
+            check(
+                "".join(f"{{:process 0 :type :{t} :f :{f} :value {v}}}\n" for t, f, v in lines)
+            ).verdict
+        )
 
     assert verdict("#{1 2 3}", "#{3 1 2}") == "accept"
     assert verdict("0.100000000000000000001M", "0.1M") == verdict("1e999", "2e999") == "reject"
@@ -175,7 +202,10 @@ def test_micro_operations_under_other_names(check: Any, seen: Any, verdict: str)
 def test_indented_json_and_old_line_ends(check: Any) -> None:
     rows = in_turn(PUT, op("get", result=5))
     assert check(json.dumps({"history": rows}, indent=2)).verdict == "reject"
-    assert check("0 :invoke :put 4\r0 :ok :put 4\r0 :invoke :get nil\r0 :ok :get 5\r").verdict == "reject"
+    assert (
+        check("0 :invoke :put 4\r0 :ok :put 4\r0 :invoke :get nil\r0 :ok :get 5\r").verdict
+        == "reject"
+    )
 
 
 # ── tables ──
@@ -194,7 +224,9 @@ def test_placeholders_and_spellings_in_tables(check: Any) -> None:
     assert verdict("append,1.0,", "append,5,", "get,,1.05") == "accept"
     assert verdict(f"append,{10**30},", f"get,,{10**30}") == "accept"
     assert verdict("append,1,", "append,23,", "get,,231") == "reject"
-    with pytest.raises(UsageError, match=r"h:2: `Value` is 4.20001E\+15: a spreadsheet has rounded"):
+    with pytest.raises(
+        UsageError, match=r"h:2: `Value` is 4.20001E\+15: a spreadsheet has rounded"
+    ):
         verdict("put,4.20001E+15,")
 
 
@@ -231,7 +263,9 @@ def test_times_without_an_order_are_refused(check: Any, start: Any, end: Any, me
         check([op("put", 1, start=start, end=end)])
 
 
-@pytest.mark.parametrize(("unit", "other", "base"), [("_us", "_ms", 0), ("", "", 1_800_000_000_000)])
+@pytest.mark.parametrize(
+    ("unit", "other", "base"), [("_us", "_ms", 0), ("", "", 1_800_000_000_000)]
+)
 def test_files_with_different_units(tmp_path: Path, unit: str, other: str, base: int) -> None:
     put = op("put", 1) | {f"start{unit}": (base + 1) * 1000, f"end{unit}": (base + 2) * 1000}
     get = op("get", result=None) | {f"start{other}": base + 3, f"end{other}": base + 4}
@@ -252,7 +286,9 @@ def test_files_with_different_units(tmp_path: Path, unit: str, other: str, base:
         ({}, {"uncertainty": 60}, "with this uncertainty"),
     ],
 )
-def test_no_outcome_or_no_order_is_inconclusive(check: Any, change: Any, options: Any, reason: str) -> None:
+def test_no_outcome_or_no_order_is_inconclusive(
+    check: Any, change: Any, options: Any, reason: str
+) -> None:
     rows = [op("put", 1, start_s=1, end_s=2), op("get", result=None, start_s=3, end_s=4)]
     result = check([row | change for row in rows], **options)
     assert (result.verdict, result.exit) == ("inconclusive", 20)

@@ -25,7 +25,10 @@ def write(tmp_path: Path) -> Any:
 
 def operation(f: str, value: Any, answer: Any, **more: Any) -> list[dict[str, Any]]:
     """The call and the answer of one operation."""
-    return [{"process": 0, "type": t, "f": f, "value": v, **more} for t, v in (("invoke", value), ("ok", answer))]
+    return [
+        {"process": 0, "type": t, "f": f, "value": v, **more}
+        for t, v in (("invoke", value), ("ok", answer))
+    ]
 
 
 @pytest.mark.parametrize(
@@ -39,18 +42,38 @@ def operation(f: str, value: Any, answer: Any, **more: Any) -> list[dict[str, An
         (("1", "a=0"), "accept"),
     ],
 )
-def test_the_initial_value_of_a_register(write: Any, initial: tuple[str, ...], verdict: str) -> None:
+def test_the_initial_value_of_a_register(
+    write: Any, initial: tuple[str, ...], verdict: str
+) -> None:
     file = write(
-        [*operation("read", None, 0, key="a"), *operation("cas", [0, 7], [0, 7], key="a"), *operation("read", None, 7, key="a")]
+        [
+            *operation("read", None, 0, key="a"),
+            *operation("cas", [0, 7], [0, 7], key="a"),
+            *operation("read", None, 7, key="a"),
+        ]
     )
     assert linearizable(file, None, initial=initials(initial)).verdict == verdict
 
 
 def test_each_key_has_its_own_initial_value(write: Any) -> None:
-    file = write([*operation("read", None, 3, key=1), *operation("read", None, "x y", key=2), *operation("read", None, 9, key=3)])
-    assert linearizable(file, "register", initial=initials(("9", "1=3", '2="x y"'))).verdict == "accept"
-    assert linearizable(file, "register", initial=initials(("9", "1=3", "2=x y"))).verdict == "accept"
-    assert linearizable(file, "register", initial=initials(("9", "2=3", '1="x y"'))).verdict == "reject"
+    file = write(
+        [
+            *operation("read", None, 3, key=1),
+            *operation("read", None, "x y", key=2),
+            *operation("read", None, 9, key=3),
+        ]
+    )
+    assert (
+        linearizable(file, "register", initial=initials(("9", "1=3", '2="x y"'))).verdict
+        == "accept"
+    )
+    assert (
+        linearizable(file, "register", initial=initials(("9", "1=3", "2=x y"))).verdict == "accept"
+    )
+    assert (
+        linearizable(file, "register", initial=initials(("9", "2=3", '1="x y"'))).verdict
+        == "reject"
+    )
 
 
 def test_a_text_a_lock_and_a_store(write: Any) -> None:
@@ -59,16 +82,26 @@ def test_a_text_a_lock_and_a_store(write: Any) -> None:
     assert linearizable(text, "append_register", initial=initials(("a",))).verdict == "accept"
     lock = write(operation("release", None, None))
     assert linearizable(lock, None).verdict == "reject"
-    assert linearizable(lock, None, initial=initials(("0",))).verdict == "accept"  # process 0 holds the lock at first
+    # process 0 holds the lock at first
+    assert linearizable(lock, None, initial=initials(("0",))).verdict == "accept"
     reads = [["r", "x", None], ["w", "y", 5]]
     store = write(
-        [*operation("txn", reads, [["r", "x", 10], ["w", "y", 5]]), *operation("txn", [["r", "y", None]], [["r", "y", 5]])]
+        [
+            *operation("txn", reads, [["r", "x", 10], ["w", "y", 5]]),
+            *operation("txn", [["r", "y", None]], [["r", "y", 5]]),
+        ]
     )
     assert linearizable(store, None).verdict == "reject"
     assert linearizable(store, None, initial=initials(("10",))).verdict == "accept"
     assert linearizable(store, None, initial=initials(("x=10",))).verdict == "accept"
     assert linearizable(store, None, initial=initials(("y=10",))).verdict == "reject"
-    lists = write(operation("txn", [["append", "x", 3], ["r", "x", None]], [["append", "x", 3], ["r", "x", [1, 2, 3]]]))
+    lists = write(
+        operation(
+            "txn",
+            [["append", "x", 3], ["r", "x", None]],
+            [["append", "x", 3], ["r", "x", [1, 2, 3]]],
+        )
+    )
     assert linearizable(lists, None, initial=initials(("[1, 2]",))).verdict == "accept"
     assert linearizable(lists, None, initial=initials(("[2]",))).verdict == "reject"
 
@@ -78,12 +111,39 @@ def test_a_rejection_suggests_an_initial_value(write: Any, capsys: Any) -> None:
     assert run(["linearizable", file]) == 14
     assert "say --initial 0" in capsys.readouterr().out
     assert run(["linearizable", file, "--initial", "0"]) == 0
-    assert run(["linearizable", write([*operation("write", 1, 1), *operation("write", 2, 2), *operation("read", None, 1)])]) == 14
-    assert "--initial" not in capsys.readouterr().out  # the stale value comes from a write, so there is no such hint
+    assert (
+        run(
+            [
+                "linearizable",
+                write(
+                    [
+                        *operation("write", 1, 1),
+                        *operation("write", 2, 2),
+                        *operation("read", None, 1),
+                    ]
+                ),
+            ]
+        )
+        == 14
+    )
+    # the stale value comes from a write, so there is no such hint
+    assert "--initial" not in capsys.readouterr().out
 
 
 def test_invalid_initial_values(write: Any, capsys: Any) -> None:
     file = write(operation("read", None, 0))
     assert run(["linearizable", file, "--initial", "0", "--initial", "1"]) == 1
-    assert run(["linearizable", write(operation("get", None, "a")), "--object", "append_register", "--initial", "17"]) == 1
+    assert (
+        run(
+            [
+                "linearizable",
+                write(operation("get", None, "a")),
+                "--object",
+                "append_register",
+                "--initial",
+                "17",
+            ]
+        )
+        == 1
+    )
     assert "Traceback" not in capsys.readouterr().err

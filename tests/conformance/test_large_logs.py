@@ -1,4 +1,6 @@
-"""The data structures for logs with very many nodes or keys agree with naive ones, and copy little."""
+"""The data structures for logs with very many nodes or keys agree with naive ones, and copy
+little.
+"""
 
 from __future__ import annotations
 
@@ -17,25 +19,46 @@ from spectrace.core.typed.values import Map
 def test_layered_maps_are_maps() -> None:
     r = random.Random(1)
     keys = range(MIN_LAYERED_KEYS)
-    plain, quick = Map(dict.fromkeys(keys, 0)), layer_large_maps({"x": Map(dict.fromkeys(keys, 0))})["x"]
+    plain = Map(dict.fromkeys(keys, 0))
+    quick = layer_large_maps({"x": Map(dict.fromkeys(keys, 0))})["x"]
     past: list[tuple[Map, Any]] = []
     for _ in range(600):
         past.append((plain, quick))
         if r.random() < 0.1:
             new = {k: r.randrange(3) for k in r.sample(keys, 3)}
-            plain, quick = plain.among(new), quick.among(new)
+            plain = plain.among(new)
+            quick = quick.among(new)
         else:
-            k, v = r.choice(keys), r.randrange(3)
-            plain, quick = plain.set(k, v), quick.set(k, v)
+            k = r.choice(keys)
+            v = r.randrange(3)
+            plain = plain.set(k, v)
+            quick = quick.set(k, v)
         assert isinstance(quick, LayeredMap)
         k = r.choice(keys)
-        assert quick[k] == plain[k] == quick.get(k) and k in quick and len(quick) == len(plain) and -1 not in quick
+        assert (
+            quick[k] == plain[k] == quick.get(k)
+            and k in quick
+            and len(quick) == len(plain)
+            and -1 not in quick
+        )
         other, quick_other = r.choice(past[-12:])
         assert sorted(quick.new(quick_other)) == sorted(plain.new(other))
-        assert (quick == quick_other) == (plain == other) == (quick_other == quick) and (quick != quick_other) == (plain != other)
+        assert (quick == quick_other) == (plain == other) == (quick_other == quick) and (
+            quick != quick_other
+        ) == (plain != other)
         assert quick != quick_other or hash(quick) == hash(quick_other)
-    assert quick == plain and plain == quick and dict(quick) == dict(plain) and list(quick.items()) == list(plain.items())
-    assert quick.image() == plain.image() and {**quick} == {**plain} and Map(quick) == plain and repr(quick) == repr(plain)
+    assert (
+        quick == plain
+        and plain == quick
+        and dict(quick) == dict(plain)
+        and list(quick.items()) == list(plain.items())
+    )
+    assert (
+        quick.image() == plain.image()
+        and {**quick} == {**plain}
+        and Map(quick) == plain
+        and repr(quick) == repr(plain)
+    )
 
 
 def test_a_layered_map_copies_few_keys() -> None:
@@ -54,7 +77,10 @@ class NaiveOrder:
     """Finds the next event by scanning all queues."""
 
     def __init__(self, by: str) -> None:
-        self.by, self.queues, self.last, self.ids = by, dict[Any, deque[LogEvent]](), dict[str, int](), set[Any]()
+        self.by = by
+        self.queues = dict[Any, deque[LogEvent]]()
+        self.last = dict[str, int]()
+        self.ids = set[Any]()
 
     def is_ready(self, e: LogEvent) -> bool:
         if self.by == "pairs":
@@ -63,7 +89,9 @@ class NaiveOrder:
 
     def first(self) -> LogEvent | None:
         heads = [q[0] for q in self.queues.values() if q]
-        return min((e for e in heads if self.is_ready(e)), key=lambda e: (e.time, e.seq), default=None)
+        return min(
+            (e for e in heads if self.is_ready(e)), key=lambda e: (e.time, e.seq), default=None
+        )
 
     def has_queued_cause(self, e: LogEvent) -> bool:
         others = (f for q in self.queues.values() for f in q if f.clock and f.node != e.node)
@@ -71,7 +99,10 @@ class NaiveOrder:
 
     def forced(self) -> LogEvent | None:
         heads = sorted((q[0] for q in self.queues.values() if q), key=lambda e: e.seq)
-        return next((e for e in heads if e.clock and not self.has_queued_cause(e)), heads[0] if heads else None)
+        return next(
+            (e for e in heads if e.clock and not self.has_queued_cause(e)),
+            heads[0] if heads else None,
+        )
 
     def take(self, e: LogEvent) -> None:
         next(q for q in self.queues.values() if q and q[0] is e).popleft()
@@ -86,7 +117,8 @@ def random_events(r: random.Random, by: str) -> list[LogEvent]:
     on_way: list[tuple[int, dict[str, int]]] = []
     out = []
     for i in range(r.randint(1, 40)):
-        node, data = r.choice(list(clocks)), {}
+        node = r.choice(list(clocks))
+        data = {}
         clock = clocks[node]
         if on_way and r.random() < 0.5:
             data["got"], other = on_way.pop(r.randrange(len(on_way)))
@@ -95,7 +127,9 @@ def random_events(r: random.Random, by: str) -> list[LogEvent]:
         if r.random() < 0.5:
             data["sent"] = i
             on_way.append((i, clock))
-        e = LogEvent([LogLine("log", i + 1, data)], data, node, clock=clock if by == "clock" else {})
+        e = LogEvent(
+            [LogLine("log", i + 1, data)], data, node, clock=clock if by == "clock" else {}
+        )
         e.time = r.choice([0.0, float(i)])
         if r.random() < 0.95:
             out.append(e)
@@ -108,8 +142,15 @@ def test_causal_order_agrees_with_a_naive_scan() -> None:
     for seed in range(400):
         r = random.Random(seed)
         by = r.choice(["clock", "pairs"])
-        events, naive = random_events(r, by), NaiveOrder(by)
-        known = CausalOrder(by, lambda d: [d["sent"]] if "sent" in d else [], lambda d: d.get("got", MISSING), True, [])
+        events = random_events(r, by)
+        naive = NaiveOrder(by)
+        known = CausalOrder(
+            by,
+            lambda d: [d["sent"]] if "sent" in d else [],
+            lambda d: d.get("got", MISSING),
+            True,
+            [],
+        )
         while True:
             for _ in range(r.randint(0, 4)):
                 if events:
@@ -119,7 +160,8 @@ def test_causal_order_agrees_with_a_naive_scan() -> None:
             found = known.first()
             assert found is naive.first()
             if found is None and not events:
-                found, forced = known.forced(), forced + 1
+                found = known.forced()
+                forced = forced + 1
                 assert found is naive.forced()
                 if found is None:
                     break

@@ -1,4 +1,6 @@
-"""Linearizability: the search against brute force, the formats of histories, and the report of a rejection."""
+"""Linearizability: the search against brute force, the formats of histories, and the report of a
+rejection.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +27,8 @@ from spectrace.conformance.objects.linearize import LinearizationResult, Subhist
 from spectrace.conformance.objects.spec_object import SpecObject
 
 TRACES = Path(__file__).parents[2] / "traces" / "register"
-REGISTER, TEXT = load("register"), load("append_register")
+REGISTER = load("register")
+TEXT = load("append_register")
 
 QUEUE = """
 protocol queue
@@ -55,7 +58,9 @@ action Size(result: 0..100)
 def write(tmp_path: Path) -> Any:
     def made(rows: list[Any] | str, name: str = "h.ndjson") -> str:
         path = tmp_path / name
-        path.write_text(rows if isinstance(rows, str) else "".join(json.dumps(r) + "\n" for r in rows))
+        path.write_text(
+            rows if isinstance(rows, str) else "".join(json.dumps(r) + "\n" for r in rows)
+        )
         return str(path)
 
     return made
@@ -77,7 +82,9 @@ def effect(o: ClientOperation, value: Any) -> tuple[bool, Any]:
 
 
 def by_definition(ops: list[ClientOperation], effect_of: Any = effect, initial: Any = None) -> bool:
-    """Is there an order of the answered operations and some others that respects real time and explains the answers?"""
+    """Is there an order of the answered operations and some others that respects real time and
+    explains the answers?
+    """
     return any(
         _fits(order, effect_of, initial)
         for n in range(len(ops) + 1)
@@ -106,10 +113,18 @@ def histories(draw: Any) -> list[ClientOperation]:
     for i in range(n):
         call, ret = sorted(times[2 * i : 2 * i + 2])
         f = draw(st.sampled_from(["read", "write", "cas"]))
-        given = {"read": None, "write": draw(st.integers(1, 2)), "cas": [draw(st.integers(1, 2)), draw(st.integers(1, 3))]}[f]
+        given = {
+            "read": None,
+            "write": draw(st.integers(1, 2)),
+            "cas": [draw(st.integers(1, 2)), draw(st.integers(1, 3))],
+        }[f]
         answer = draw(st.sampled_from([None, 1, 2, 3])) if f == "read" else draw(st.booleans())
         known = draw(st.integers(0, 3)) > 0
-        ops.append(ClientOperation(f, None, given, i, call, LogLine("h", i, {}), answer, True, ret if known else NEVER))
+        ops.append(
+            ClientOperation(
+                f, None, given, i, call, LogLine("h", i, {}), answer, True, ret if known else NEVER
+            )
+        )
     return sorted(ops, key=lambda o: o.call)
 
 
@@ -136,9 +151,14 @@ def queues(draw: Any) -> list[ClientOperation]:
     values = draw(st.sampled_from([range(10), [1, 1, 2, 2, 3, 3]]))
     ops = []
     for i, (call, ret) in enumerate(calls):
-        f, known = draw(st.sampled_from(["enqueue", "dequeue"])), draw(st.integers(0, 4)) > 0
+        f = draw(st.sampled_from(["enqueue", "dequeue"]))
+        known = draw(st.integers(0, 4)) > 0
         given = values[i] if f == "enqueue" else MISSING
-        ops.append(ClientOperation(f, None, given, i, call, LogLine("h", i, {}), None, True, ret if known else NEVER))
+        ops.append(
+            ClientOperation(
+                f, None, given, i, call, LogLine("h", i, {}), None, True, ret if known else NEVER
+            )
+        )
     items: Any = ()
     for o in sorted(ops, key=lambda o: o.call + draw(st.integers(0, 3))):
         o.answer = items[0] if o.f == "dequeue" and items else None
@@ -150,12 +170,18 @@ def queues(draw: Any) -> list[ClientOperation]:
 def test_queues(ops: list[ClientOperation]) -> None:
     obj = command._object("fifo_queue", ops, None, command.Initial())
     (part,) = command._parts(obj, {"": ops}, command.Initial()).values()
-    assert part.search(10**6).verdict == ("accept" if by_definition(ops, queue_effect, ()) else "reject")
+    assert part.search(10**6).verdict == (
+        "accept" if by_definition(ops, queue_effect, ()) else "reject"
+    )
 
 
 def text_effect(o: ClientOperation, text: str) -> tuple[bool, str]:
     """`effect` for a text with `append`."""
-    return (not o.known or o.answer == text, text) if o.f == "get" else (True, o.given if o.f == "put" else text + o.given)
+    return (
+        (not o.known or o.answer == text, text)
+        if o.f == "get"
+        else (True, o.given if o.f == "put" else text + o.given)
+    )
 
 
 @st.composite
@@ -170,7 +196,11 @@ def texts(draw: Any) -> list[ClientOperation]:
         given = None if f == "get" else draw(st.sampled_from(pieces))
         call, ret = sorted(times[2 * i : 2 * i + 2])
         known = draw(st.integers(0, 4)) > 0
-        ops.append(ClientOperation(f, None, given, i, call, LogLine("h", i, {}), None, True, ret if known else NEVER))
+        ops.append(
+            ClientOperation(
+                f, None, given, i, call, LogLine("h", i, {}), None, True, ret if known else NEVER
+            )
+        )
     value = ""
     for o in sorted(ops, key=lambda o: o.call + draw(st.integers(0, 2))):
         _, value = text_effect(replace(o, ret=NEVER), value)
@@ -182,7 +212,9 @@ def texts(draw: Any) -> list[ClientOperation]:
 def test_merging_unread_texts_keeps_the_verdict(ops: list[ClientOperation]) -> None:
     obj = SpecObject(TEXT, ops)
     assert obj.single_value is not None and obj.single_value.text
-    assert Subhistory(obj, ops).search(10**6).verdict == ("accept" if by_definition(ops, text_effect, "") else "reject")
+    assert Subhistory(obj, ops).search(10**6).verdict == (
+        "accept" if by_definition(ops, text_effect, "") else "reject"
+    )
 
 
 def test_states_are_not_merged_if_the_length_is_read(write: Any, tmp_path: Path) -> None:
@@ -206,25 +238,44 @@ def test_a_brief_first_try_changes_no_verdict(parts: list[list[ClientOperation]]
         found = {k: LinearizationResult("inconclusive", 0) for k in every}
         command._search(every, 10**6, found)
     good = all(by_definition(ops) for ops in parts)
-    assert {f.verdict for f in found.values()} == {"accept"} if good else "reject" in {f.verdict for f in found.values()}
+    assert (
+        {f.verdict for f in found.values()} == {"accept"}
+        if good
+        else "reject" in {f.verdict for f in found.values()}
+    )
 
 
 def dense(n: int, clients: int, values: int, unknown: float) -> list[ClientOperation]:
-    """A linearizable history of `n` overlapping operations on one register.  `clients`, `values`: how many there are.  `unknown`:
-    the share of operations without an answer."""
-    r, ops, busy, value, at = random.Random(1), list[ClientOperation](), dict[int, ClientOperation](), None, 0
+    """A linearizable history of `n` overlapping operations on one register.  `clients`, `values`:
+    how many there are.  `unknown`: the share of operations without an answer.
+    """
+    r = random.Random(1)
+    ops = list[ClientOperation]()
+    busy = dict[int, ClientOperation]()
+    value = None
+    at = 0
     done: set[int] = set()
     while len(ops) < n or busy:
-        at, c = at + 1, r.randrange(clients)
+        at = at + 1
+        c = r.randrange(clients)
         if c not in busy and len(ops) < n:
             f = r.choice(["read", "write", "cas"])
-            given = {"read": None, "write": r.randrange(values), "cas": [r.randrange(values), r.randrange(values)]}[f]
-            busy[c] = ClientOperation(f, None, given, c, at, LogLine("h", at, {}), None, True, NEVER)
+            given = {
+                "read": None,
+                "write": r.randrange(values),
+                "cas": [r.randrange(values), r.randrange(values)],
+            }[f]
+            busy[c] = ClientOperation(
+                f, None, given, c, at, LogLine("h", at, {}), None, True, NEVER
+            )
             ops.append(busy[c])
         elif c in busy and c not in done:
-            o, before = busy[c], value
+            o = busy[c]
+            before = value
             _, value = effect(replace(o, ret=NEVER), value)
-            o.answer = {"read": value, "write": True}.get(o.f, o.f == "cas" and before == o.given[0])
+            o.answer = {"read": value, "write": True}.get(
+                o.f, o.f == "cas" and before == o.given[0]
+            )
             done.add(c)
         elif c in busy:
             o = busy.pop(c)
@@ -270,29 +321,49 @@ STALE_READ = [
 def test_an_unanswered_operation_takes_effect_late_and_once(write: Any) -> None:
     assert linearizable(write(STALE_READ), "register").verdict == "reject"
     assert linearizable(write(STALE_READ[:6]), "register").verdict == "accept"
-    assert linearizable(write([*STALE_READ[:4], *STALE_READ[6:], *STALE_READ[4:6]]), "register").verdict == "accept"
+    assert (
+        linearizable(
+            write([*STALE_READ[:4], *STALE_READ[6:], *STALE_READ[4:6]]), "register"
+        ).verdict
+        == "accept"
+    )
 
 
 def test_a_failed_operation_has_no_effect(write: Any) -> None:
-    failed = [event(0, "invoke", "write", 1), event(0, "fail", "write", 1), event(1, "invoke", "read", None)]
-    assert linearizable(write([*failed, event(1, "ok", "read", None)]), "register").verdict == "accept"
+    failed = [
+        event(0, "invoke", "write", 1),
+        event(0, "fail", "write", 1),
+        event(1, "invoke", "read", None),
+    ]
+    assert (
+        linearizable(write([*failed, event(1, "ok", "read", None)]), "register").verdict == "accept"
+    )
     assert linearizable(write([*failed, event(1, "ok", "read", 1)]), "register").verdict == "reject"
 
 
 def test_jepsen_with_independent_keys_and_keywords_in_an_array(write: Any) -> None:
     rows = [
-        {":process": r["process"], ":type": ":" + r["type"], ":f": ":" + r["f"], ":value": ["x", r["value"]]} for r in STALE_READ
+        {
+            ":process": r["process"],
+            ":type": ":" + r["type"],
+            ":f": ":" + r["f"],
+            ":value": ["x", r["value"]],
+        }
+        for r in STALE_READ
     ]
     nemesis = {":process": ":nemesis", ":type": ":info", ":f": ":kill", ":value": None}
     said = linearizable(write(json.dumps([nemesis, *rows])), "register")
     assert said.verdict == "reject" and said.history.ignored == 1
     assert said.witness and said.witness.key == "x" and said.witness.operation["return"] == 9
     other = [{**r, ":value": [f"k{r[':process']}", r[":value"][1]]} for r in rows]
-    assert linearizable(write([*other[:2], *other[6:]]), "register").verdict == "reject"  # k3 was never written
+    # k3 was never written
+    assert linearizable(write([*other[:2], *other[6:]]), "register").verdict == "reject"
     assert linearizable(write(other[:4]), "register").verdict == "accept"
 
 
-def porcupine(client: int, input: dict[str, Any], output: Any, call: int, back: int | None) -> dict[str, Any]:
+def porcupine(
+    client: int, input: dict[str, Any], output: Any, call: int, back: int | None
+) -> dict[str, Any]:
     return {"client": client, "input": input, "output": output, "call": call, "return": back}
 
 
@@ -300,12 +371,15 @@ def test_porcupine_with_two_times(write: Any) -> None:
     put = porcupine(0, {"op": "put", "key": "a", "value": "1"}, None, 10, 20)
     late = porcupine(1, {"op": "get", "key": "a"}, {"value": None}, 21, 30)
     assert linearizable(write([late, put]), "register").verdict == "reject"
-    assert linearizable(write([{**late, "call": 20}, put]), "register").verdict == "accept"  # at the same time: concurrent
+    # at the same time: concurrent
+    assert linearizable(write([{**late, "call": 20}, put]), "register").verdict == "accept"
     assert linearizable(write([late, {**put, "return": None}]), "register").verdict == "accept"
     assert linearizable(write([{**put, "key": "b"}, late]), "register").verdict == "reject"
     cas = porcupine(2, {"op": "cas", "key": "a", "old": "1", "new": "2"}, False, 40, 50)
     assert linearizable(write([put, cas]), "register").verdict == "reject"
-    assert linearizable(write([put, {**cas, "output": {"ok": True}}]), "register").verdict == "accept"
+    assert (
+        linearizable(write([put, {**cas, "output": {"ok": True}}]), "register").verdict == "accept"
+    )
 
 
 def test_calls_and_returns_with_ids(write: Any) -> None:
@@ -321,7 +395,11 @@ def test_calls_and_returns_with_ids(write: Any) -> None:
 
 def test_any_spec_of_operations_is_an_object(write: Any, tmp_path: Path) -> None:
     (tmp_path / "queue.spec").write_text(QUEUE)
-    rows = [event(0, "invoke", "enqueue", "a"), event(0, "ok", "enqueue", "a"), event(0, "invoke", "enqueue", "b")]
+    rows = [
+        event(0, "invoke", "enqueue", "a"),
+        event(0, "ok", "enqueue", "a"),
+        event(0, "invoke", "enqueue", "b"),
+    ]
     rows += [event(0, "ok", "enqueue", "b"), event(1, "invoke", "dequeue", None)]
     spec = str(tmp_path / "queue.spec")
     assert linearizable(write([*rows, event(1, "ok", "dequeue", "a")]), spec).verdict == "accept"

@@ -1,4 +1,6 @@
-"""Logs in other encodings and layouts, with empty or truncated lines, and with numbers as strings."""
+"""Logs in other encodings and layouts, with empty or truncated lines, and with numbers as
+strings.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +17,11 @@ from spectrace.conformance.api.validate import validate
 from spectrace.conformance.events.binding import load_binding, parse_binding
 from spectrace.conformance.logs.lines import Log
 
-ROWS = [{"ev": "up", "n": 1, "ok": True}, {"ev": "up", "n": -2.5, "who": "Müller, A."}, {"ev": "down", "more": [1, {"a": 2}]}]
+ROWS = [
+    {"ev": "up", "n": 1, "ok": True},
+    {"ev": "up", "n": -2.5, "who": "Müller, A."},
+    {"ev": "down", "more": [1, {"a": 2}]},
+]
 NDJSON = """{"ev": "up", "n": 1, "ok": true}
 
 {"ev": "up", "n": -2.5, "who": "Müller, A."}
@@ -46,18 +52,25 @@ def read(path: Path) -> list[tuple[int, Any]]:
     return [(line.number, line.data) for line in Log(str(path))]
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"])
+@pytest.mark.parametrize(
+    "encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"]
+)
 @pytest.mark.parametrize("end", ["\n", "\r\n"])
 @pytest.mark.parametrize("shape", SHAPES)
 def test_shapes_and_encodings(tmp_path: Path, shape: str, encoding: str, end: str) -> None:
     text, places = SHAPES[shape]
     file = tmp_path / "log"
-    for content in (text.replace("\n", end).encode(encoding), gzip.compress(text.replace("\n", end).encode(encoding))):
+    for content in (
+        text.replace("\n", end).encode(encoding),
+        gzip.compress(text.replace("\n", end).encode(encoding)),
+    ):
         file.write_bytes(content)
         assert read(file) == list(zip(places, ROWS, strict=True))
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"])
+@pytest.mark.parametrize(
+    "encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"]
+)
 def test_encodings_of_a_binding(tmp_path: Path, encoding: str) -> None:
     file = tmp_path / "binding.toml"
     file.write_bytes('spec = "räft"\n[[event]]\ndo = "Tick"\n'.encode(encoding))
@@ -77,7 +90,8 @@ def test_nan_repeated_fields_and_a_truncated_line(tmp_path: Path) -> None:
     file.write_text('{"a": NaN, "b": 1}\n{"a": -Infinity, "a": 2}\n{"b": 3')
     log = Log(str(file))
     found = [line.data for line in log]
-    assert [x["b"] for x in found[:1]] == [1] and found[1] == {"a": 2}  # the last of two equal keys counts
+    # the last of two equal keys counts
+    assert [x["b"] for x in found[:1]] == [1] and found[1] == {"a": 2}
     assert len(found) == 2 and log.truncated_line == 3
 
 
@@ -112,5 +126,7 @@ instance i: top = 3
 """)
     file = tmp_path / "log"
     file.write_text("".join(f'{{"x": "{n}"}}\n' for n in range(1, 13)))
-    binding = parse_binding("[sizes]\ntop = { max = 'x' }\n[after]\nx = 'x'\n[[event]]\ndo = 'Up'\n")
+    binding = parse_binding(
+        "[sizes]\ntop = { max = 'x' }\n[after]\nx = 'x'\n[[event]]\ndo = 'Up'\n"
+    )
     assert validate(spectrace.load(str(tmp_path / "up.spec")), [str(file)], binding).exit == 0

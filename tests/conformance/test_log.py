@@ -1,4 +1,6 @@
-"""`EventLog`, with which a Python program writes a log, and the recorder of PySyncObj that uses it."""
+"""`EventLog`, with which a Python program writes a log, and the recorder of PySyncObj that uses
+it.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +29,8 @@ def lines(out: io.StringIO) -> list[dict[str, Any]]:
 
 def test_clocks_follow_messages() -> None:
     out = io.StringIO()
-    a, b = EventLog("a", out), EventLog("b", out)
+    a = EventLog("a", out)
+    b = EventLog("b", out)
     a.event("start")
     with a.step("tick", term=1) as step:
         header = step.send("b", {"type": "vote"})
@@ -36,7 +39,10 @@ def test_clocks_follow_messages() -> None:
         pass
     first, tick, recv = lines(out)
     assert first == {"node": "a", "ev": "start", "vc": {"a": 1}}
-    assert tick["sent"] == [{"to": "b", "mid": "a.0.1", "msg": {"type": "vote"}}] and tick["role"] == "candidate"
+    assert (
+        tick["sent"] == [{"to": "b", "mid": "a.0.1", "msg": {"type": "vote"}}]
+        and tick["role"] == "candidate"
+    )
     assert (recv["src"], recv["mid"], recv["vc"]) == ("a", "a.0.1", {"a": 2, "b": 1})
 
 
@@ -66,8 +72,13 @@ def test_the_clock_continues_after_a_restart(tmp_path: Path) -> None:
 
 
 def test_it_imports_only_the_standard_library() -> None:
-    code = "import sys; from spectrace import EventLog; print(*{'msgspec', 'lark', 'numba', 'typer', 'numpy'} & {*sys.modules})"
-    said = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, cwd=ROOT, check=True)
+    code = (
+        "import sys; from spectrace import EventLog; print(*{'msgspec', 'lark', 'numba', "
+        "'typer', 'numpy'} & {*sys.modules})"
+    )
+    said = subprocess.run(
+        [sys.executable, "-c", code], capture_output=True, text=True, cwd=ROOT, check=True
+    )
     assert said.stdout.strip() == ""
 
 
@@ -75,8 +86,19 @@ def test_it_imports_only_the_standard_library() -> None:
 
 
 def recorded(folder: Path, version: str, *options: str) -> CommandResult:
-    target, out = folder / "lib", folder / "run.ndjson"
-    pip = [sys.executable, "-m", "pip", "install", "-q", "--no-deps", "--target", str(target), f"pysyncobj=={version}"]
+    target = folder / "lib"
+    out = folder / "run.ndjson"
+    pip = [
+        sys.executable,
+        "-m",
+        "pip",
+        "install",
+        "-q",
+        "--no-deps",
+        "--target",
+        str(target),
+        f"pysyncobj=={version}",
+    ]
     try:
         done = subprocess.run(pip, capture_output=True, text=True, timeout=180)
     except subprocess.TimeoutExpired:
@@ -85,8 +107,17 @@ def recorded(folder: Path, version: str, *options: str) -> CommandResult:
         pytest.skip(f"no pysyncobj {version} from the package index: {done.stderr[-200:]}")
     environment = {**os.environ, "PYTHONPATH": f"{target}{os.pathsep}{os.environ['PYTHONPATH']}"}
     recorder = ROOT / "traces/recorders/record_pysyncobj.py"
-    subprocess.run([sys.executable, str(recorder), str(out), *options], env=environment, check=True, timeout=120)
-    return validate(spectrace.load("pysyncobj"), [str(out)], load_binding(ROOT / "traces/pysyncobj/binding.toml"))
+    subprocess.run(
+        [sys.executable, str(recorder), str(out), *options],
+        env=environment,
+        check=True,
+        timeout=120,
+    )
+    return validate(
+        spectrace.load("pysyncobj"),
+        [str(out)],
+        load_binding(ROOT / "traces/pysyncobj/binding.toml"),
+    )
 
 
 @pytest.mark.slow
@@ -98,7 +129,19 @@ def test_a_fresh_run_of_pysyncobj_is_accepted(tmp_path: Path) -> None:
 
 @pytest.mark.slow
 def test_a_fresh_run_with_clients_and_leaders_that_are_cut_off_is_accepted(tmp_path: Path) -> None:
-    answer = recorded(tmp_path, "0.3.17", "--nodes", "5", "--crashes", "1", "--cuts", "1", "--clients", "--seconds", "4")
+    answer = recorded(
+        tmp_path,
+        "0.3.17",
+        "--nodes",
+        "5",
+        "--crashes",
+        "1",
+        "--cuts",
+        "1",
+        "--clients",
+        "--seconds",
+        "4",
+    )
     assert answer.result.verdict == "accept"
     actions = answer.coverage.data()["actions"]
     assert actions["HandOn"] and actions["on ApplyCommandResponse"] and actions["Answer"]
@@ -106,7 +149,19 @@ def test_a_fresh_run_with_clients_and_leaders_that_are_cut_off_is_accepted(tmp_p
 
 @pytest.mark.slow
 def test_a_fresh_run_with_logs_that_are_compacted_is_accepted(tmp_path: Path) -> None:
-    answer = recorded(tmp_path, "0.3.17", "--crashes", "1", "--cuts", "1", "--clients", "--compact", "8", "--seconds", "4")
+    answer = recorded(
+        tmp_path,
+        "0.3.17",
+        "--crashes",
+        "1",
+        "--cuts",
+        "1",
+        "--clients",
+        "--compact",
+        "8",
+        "--seconds",
+        "4",
+    )
     assert answer.result.verdict == "accept"
     actions = answer.coverage.data()["actions"]
     assert actions["Compact"] and actions["Load"] and actions["on Snapshot"]

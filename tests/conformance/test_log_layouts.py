@@ -1,4 +1,6 @@
-"""`spectrace extract` on JSON and logfmt, also as containers and services wrap them; spans, rotated files and time formats."""
+"""`spectrace extract` on JSON and logfmt, also as containers and services wrap them; spans, rotated
+files and time formats.
+"""
 
 from __future__ import annotations
 
@@ -38,11 +40,27 @@ def events(tmp_path: Path) -> Any:
     [
         ("", ZAP),
         ("", f"\x1b[32m{ZAP}\x1b[0m"),
-        ('json = ["line", "log"]', f'{{"log":"{INNER}\\n","stream":"stderr","time":"2026-12-23T08:33:01.774Z"}}'),  # Docker
-        ("line = '^\\S+ (stdout|stderr) [FP] (?P<rest>.*)$'\njson = 'rest'", f"2026-12-23T08:33:01.775Z stderr F {ZAP}"),  # CRI
+        # Docker
+        (
+            'json = ["line", "log"]',
+            f'{{"log":"{INNER}\\n","stream":"stderr","time":"2026-12-23T08:33:01.774Z"}}',
+        ),
+        # CRI
+        (
+            "line = '^\\S+ (stdout|stderr) [FP] (?P<rest>.*)$'\njson = 'rest'",
+            f"2026-12-23T08:33:01.775Z stderr F {ZAP}",
+        ),
         ("line = '^\\S+ +\\| (?P<rest>.*)$'\njson = 'rest'", f"node-1  | {ZAP}"),  # docker compose
-        ('json = ["line", "MESSAGE"]', f'{{"__REALTIME_TIMESTAMP":"1798014781774000","MESSAGE":"{INNER}"}}'),  # journald
-        ("logfmt = 'line'", 'time=2026-12-23T08:33:01.774Z level=INFO msg="became leader" term=3 group.id="a \\"b\\""'),  # slog
+        # journald
+        (
+            'json = ["line", "MESSAGE"]',
+            f'{{"__REALTIME_TIMESTAMP":"1798014781774000","MESSAGE":"{INNER}"}}',
+        ),
+        # slog
+        (
+            "logfmt = 'line'",
+            'time=2026-12-23T08:33:01.774Z level=INFO msg="became leader" term=3 group.id="a \\"b\\""',
+        ),
     ],
 )
 def test_fields_in_lines(events: Any, rules: str, line: str) -> None:
@@ -52,9 +70,7 @@ def test_fields_in_lines(events: Any, rules: str, line: str) -> None:
 
 
 def test_parts_of_fields(events: Any) -> None:
-    line = (
-        '{"t":{"$date":"2026-12-23T08:33:01.774+00:00"},"c":"ELECTION","msg":"became leader","attr":{"term":7,"old-state":"x"}}'
-    )
+    line = '{"t":{"$date":"2026-12-23T08:33:01.774+00:00"},"c":"ELECTION","msg":"became leader","attr":{"term":7,"old-state":"x"}}'
     rules = """
     [[event]]
     match = { msg = 'leader', "attr.term" = '^7$', "attr.old-state" = 'x' }
@@ -82,7 +98,12 @@ def test_spans_as_a_history(events: Any, tmp_path: Path) -> None:
     give = { op = "op", value = "told.value", start = "startTimeUnixNano", end = "endTimeUnixNano" }
     """
     for seen, verdict in [(1, "reject"), (2, "accept")]:
-        spans = [span("write", 1, 1), span("write", 2, 2), span("ping", 0, 3), span("read", seen, 4)]
+        spans = [
+            span("write", 1, 1),
+            span("write", 2, 2),
+            span("ping", 0, 3),
+            span("read", seen, 4),
+        ]
         found = events(rules, json.dumps({"resourceSpans": [{"scopeSpans": [{"spans": spans}]}]}))
         assert [e["op"] for e in found] == ["write", "write", "read"]
         (tmp_path / "h").write_text("".join(json.dumps(e) + "\n" for e in found))
@@ -107,7 +128,9 @@ def test_rotated_files_are_one_log(tmp_path: Path) -> None:
     (tmp_path / "b.log-20261222").write_text("peer 1 is a\n")
     (tmp_path / "b.log-20261223").write_text("to 1\n")
     (tmp_path / "b.log").write_text("to 1\n")
-    found = list(extract_events(read_rules(tmp_path / "rules.toml"), sorted(tmp_path.glob("?.log*"))))[1:]
+    found = list(
+        extract_events(read_rules(tmp_path / "rules.toml"), sorted(tmp_path.glob("?.log*")))
+    )[1:]
     assert [e["to"] for e in found if e["node"] == "a"] == ["b", "c", "b", "d"]
     assert [e["to"] for e in found if e["node"] == "b"] == ["a", "a"]
     assert found[0]["at"] == "a.log.2.gz:2"

@@ -40,21 +40,42 @@ BINDINGS = {
     "not toml": ("x = \n", "binding.toml:1: not TOML"),
     "unknown key": (GOOD + "wen = 1", "[[event]] has no `wen`"),
     "wrong kind": (GOOD + "args = 1", "`args` of [[event]] is 1"),
-    "unknown action": (GOOD.replace('"Prepare"', '"Prepair"'), "binding.toml:8: two_phase_commit has no step `Prepair`"),
-    "unknown variable": (GOOD.replace("rm_state[", "rm_stat["), "binding.toml:7: `rm_stat[self]`: unknown name `rm_stat`"),
-    "unknown type": (GOOD.replace("RM = rm", "RN = rm"), "binding.toml:5: two_phase_commit has no type `RN`"),
+    "unknown action": (
+        GOOD.replace('"Prepare"', '"Prepair"'),
+        "binding.toml:8: two_phase_commit has no step `Prepair`",
+    ),
+    "unknown variable": (
+        GOOD.replace("rm_state[", "rm_stat["),
+        "binding.toml:7: `rm_stat[self]`: unknown name `rm_stat`",
+    ),
+    "unknown type": (
+        GOOD.replace("RM = rm", "RN = rm"),
+        "binding.toml:5: two_phase_commit has no type `RN`",
+    ),
     "no type": (GOOD.replace("RM = rm", "rm"), "`TYPE = FIELD`"),
-    "unknown parameter": (GOOD + "args = { x = 'rm' }", "no step of `Prepare` has a parameter or choice `x`"),
-    "bad field": (GOOD.replace('"state"', '"state +"'), "binding.toml:7: `state +` is no expression over fields"),
+    "unknown parameter": (
+        GOOD + "args = { x = 'rm' }",
+        "no step of `Prepare` has a parameter or choice `x`",
+    ),
+    "bad field": (
+        GOOD.replace('"state"', '"state +"'),
+        "binding.toml:7: `state +` is no expression over fields",
+    ),
     "forbidden": (GOOD.replace('"state"', '"open(state)"'), "there is no function `open`"),
     "unknown size": (GOOD.replace("RM = [", "RN = ["), "`RN` is no sort or parameter"),
-    "no identity": (GOOD.replace('["a", "b", "c"]', "0"), "binding.toml:3: the sort RM needs at least 1 identity, not 0"),
+    "no identity": (
+        GOOD.replace('["a", "b", "c"]', "0"),
+        "binding.toml:3: the sort RM needs at least 1 identity, not 0",
+    ),
     "a name twice": (GOOD.replace('"b"', '"a"'), "binding.toml:3: `RM` has the name `a` twice"),
     "unknown message": (GOOD + "[message.Prepaired]", "has no message `Prepaired`"),
     "unknown order": (GOOD + "[order]\nby = 'luck'", "not by `luck`"),
     "no events": ("[sizes]\nRM = 3", "it has no [[event]]"),
     "undeclared fault": (GOOD.replace('"Prepare"', '"crash RM"'), "has no step `crash RM`"),
-    "itself": ("[fields]\na = 'b'\nb = 'a'\n" + GOOD.replace('"state"', '"a"'), "is defined by itself"),
+    "itself": (
+        "[fields]\na = 'b'\nb = 'a'\n" + GOOD.replace('"state"', '"a"'),
+        "is defined by itself",
+    ),
 }
 
 
@@ -62,7 +83,9 @@ def error_text(folder: Path, log: str, binding: str) -> str:
     file = folder / "log.ndjson"
     file.write_bytes(log.encode(errors="surrogateescape"))
     with pytest.raises(UsageError) as why:
-        validate(spectrace.load("two_phase_commit"), [str(file)], parse_binding(binding, "binding.toml"))
+        validate(
+            spectrace.load("two_phase_commit"), [str(file)], parse_binding(binding, "binding.toml")
+        )
     return why.value.text
 
 
@@ -75,7 +98,12 @@ def test_log(name: str, tmp_path: Path) -> None:
 def test_a_byte_order_mark(tmp_path: Path) -> None:
     file = tmp_path / "log.ndjson"
     file.write_text(LINE, "utf-8-sig")
-    assert validate(spectrace.load("two_phase_commit"), [str(file)], parse_binding(GOOD, "binding.toml")).exit == 0
+    assert (
+        validate(
+            spectrace.load("two_phase_commit"), [str(file)], parse_binding(GOOD, "binding.toml")
+        ).exit
+        == 0
+    )
 
 
 @pytest.mark.parametrize("name", BINDINGS)

@@ -1,4 +1,6 @@
-"""`spectrace mutate` agrees with `validate` on each changed log, and classifies the accepted ones."""
+"""`spectrace mutate` agrees with `validate` on each changed log, and classifies the accepted
+ones.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +27,13 @@ LOGS = {
 }
 
 
-def scored(name: str, limit: int = 5, seed: int = 1, kinds: str = "field,drop,duplicate,swap", jobs: int = 1) -> Scores:
+def scored(
+    name: str,
+    limit: int = 5,
+    seed: int = 1,
+    kinds: str = "field,drop,duplicate,swap",
+    jobs: int = 1,
+) -> Scores:
     logs = [str(TRACES / x) for x in LOGS[name]]
     return mutate(name, logs, kinds=kinds.split(","), limit=limit, seed=seed, jobs=jobs)
 
@@ -33,14 +41,21 @@ def scored(name: str, limit: int = 5, seed: int = 1, kinds: str = "field,drop,du
 @pytest.mark.parametrize("name", LOGS)
 def test_outcomes_agree_with_validate(name: str, tmp_path: Path) -> None:
     (log,) = (Log(str(TRACES / x)) for x in LOGS[name])
-    lines, folder = list(log), log.path.parents[1]
+    lines = list(log)
+    folder = log.path.parents[1]
     seen = Counter[str]()
     for o in scored(name, limit=2 if name == "pysyncobj" else 5).outcomes:
-        new = [*lines[: o.mutant.at], *o.mutant.applied(lines), *lines[o.mutant.at + o.mutant.span :]]
+        new = [
+            *lines[: o.mutant.at],
+            *o.mutant.applied(lines),
+            *lines[o.mutant.at + o.mutant.span :],
+        ]
         file = tmp_path / "log.ndjson"
         file.write_text("".join(json.dumps(x.data) + "\n" for x in new))
         try:
-            verdict = validate(name, [str(file)], str(folder / "binding.toml"), None).data()["verdict"]
+            verdict = validate(name, [str(file)], str(folder / "binding.toml"), None).data()[
+                "verdict"
+            ]
         except UsageError:
             verdict = "reject"
         assert (verdict == "reject") == (o.is_ == "rejected"), o
@@ -60,23 +75,33 @@ def test_unread_fields_count_against_the_score(tmp_path: Path) -> None:
     rows = [json.loads(x) for x in (TRACES / LOGS["two_phase_commit"][0]).read_text().splitlines()]
     log = tmp_path / "log.ndjson"
     log.write_text("".join(json.dumps({**r, "note": n}) + "\n" for n, r in enumerate(rows)))
-    answer = mutate("two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=0, jobs=1)
+    answer = mutate(
+        "two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=0, jobs=1
+    )
     outcomes = {(o.mutant.field, o.is_) for o in answer.outcomes}
     assert ("note", "unread") in outcomes and ("note", "rejected") not in outcomes
     assert ("state", "rejected") in outcomes and ("state", "unread") not in outcomes
     score = answer.data()["all"]
     assert score["not_equivalent"] == score["rejected"] + score["unread"]
-    assert score["rejected_of_not_equivalent"] == round(score["rejected"] / score["not_equivalent"], 4)
+    assert score["rejected_of_not_equivalent"] == round(
+        score["rejected"] / score["not_equivalent"], 4
+    )
 
 
 def test_changes_that_break_an_agree_rule_are_rejected(tmp_path: Path) -> None:
-    binding, log = tmp_path / "binding.toml", tmp_path / "log.ndjson"
-    binding.write_text((TRACES / "two_phase_commit/binding.toml").read_text() + "\n[[agree]]\nof = 'tx'\nfield = 'what'\n")
+    binding = tmp_path / "binding.toml"
+    log = tmp_path / "log.ndjson"
+    binding.write_text(
+        (TRACES / "two_phase_commit/binding.toml").read_text()
+        + "\n[[agree]]\nof = 'tx'\nfield = 'what'\n"
+    )
     rows = [json.loads(x) for x in (TRACES / LOGS["two_phase_commit"][0]).read_text().splitlines()]
     for at, tx, what in ((1, 1, "x"), (2, 2, "y"), (4, 1, "x")):
         rows[at] |= {"tx": tx, "what": what}
     log.write_text("".join(json.dumps(x) + "\n" for x in rows))
-    found = mutate("two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=1, jobs=1).outcomes
+    found = mutate(
+        "two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=1, jobs=1
+    ).outcomes
     became = {(o.mutant.at, o.is_) for o in found if o.mutant.path == ("what",)}
     assert became == {(1, "rejected"), (2, "unread"), (4, "rejected")}
 
@@ -98,18 +123,25 @@ def test_names_of_fields() -> None:
 
 def test_a_changed_time_counts_as_read(tmp_path: Path) -> None:
     binding = tmp_path / "binding.toml"
-    binding.write_text((TRACES / "two_phase_commit/binding.toml").read_text() + "\n[order]\nby = 'time'\n")
+    binding.write_text(
+        (TRACES / "two_phase_commit/binding.toml").read_text() + "\n[order]\nby = 'time'\n"
+    )
     rows = [json.loads(x) for x in (TRACES / LOGS["two_phase_commit"][0]).read_text().splitlines()]
     log = tmp_path / "log.ndjson"
     log.write_text("".join(json.dumps({**r, "ts": n}) + "\n" for n, r in enumerate(rows)))
-    outcomes = mutate("two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=0, jobs=1).outcomes
+    outcomes = mutate(
+        "two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=0, jobs=1
+    ).outcomes
     of_times = [o for o in outcomes if o.mutant.field == "ts"]
     assert {o.is_ for o in of_times if o.mutant.at > 0} == {"explained"}
-    assert {o.is_ for o in of_times if o.mutant.at == 0} == {"unread"}  # the header is ignored, and needs no time
+    # the header is ignored, and needs no time
+    assert {o.is_ for o in of_times if o.mutant.at == 0} == {"unread"}
 
 
 def test_rows_keep_their_length_and_lists_do_not() -> None:
-    """An array with the same length in all lines is taken as a tuple: mutants change its items, but not its length."""
+    """An array with the same length in all lines is taken as a tuple: mutants change its items, but
+    not its length.
+    """
     rows: list[dict[str, Any]] = [{"row": [1, n], "list": [7] * n} for n in range(1, 6)]
     lines = [LogLine("f", n, r) for n, r in enumerate(rows, 1)]
     drawn = Sampler([lines], 0, lambda _: False).draw("field", 100)

@@ -1,4 +1,7 @@
-"""A diagnosis names the right line and the right cause.  Receiving a discarded message is no reason to reject."""
+"""A diagnosis names the right line and the right cause.
+
+Receiving a discarded message is no reason to reject.
+"""
 
 from __future__ import annotations
 
@@ -74,19 +77,34 @@ def validated(tmp_path: Path) -> Any:
     def validated(lines: list[dict[str, Any]], more: str = "") -> CommandResult:
         (tmp_path / "votes.spec").write_text(SPEC)
         (tmp_path / "log.ndjson").write_text("".join(json.dumps(x) + "\n" for x in lines))
-        binding = BINDING.replace('from = "src"', 'from = "src"\nid = "id"') if "[send]" in more else BINDING
+        binding = (
+            BINDING.replace('from = "src"', 'from = "src"\nid = "id"')
+            if "[send]" in more
+            else BINDING
+        )
         log = str(tmp_path / "log.ndjson")
-        return validate(spectrace.load(str(tmp_path / "votes.spec")), [log], parse_binding(binding + more, "binding.toml"))
+        return validate(
+            spectrace.load(str(tmp_path / "votes.spec")),
+            [log],
+            parse_binding(binding + more, "binding.toml"),
+        )
 
     return validated
 
 
 def start(node: str, **more: Any) -> dict[str, Any]:
     n = more.get("round", 1)
-    return {"ev": "start", "node": node, "sent": [{"id": f"{node}{n}", "msg": {"type": "Ask", "round": n}}], **more}
+    return {
+        "ev": "start",
+        "node": node,
+        "sent": [{"id": f"{node}{n}", "msg": {"type": "Ask", "round": n}}],
+        **more,
+    }
 
 
-def got(node: str, src: str, kind: str, id: str, sent: Any = (), round: int = 1, **more: Any) -> dict[str, Any]:
+def got(
+    node: str, src: str, kind: str, id: str, sent: Any = (), round: int = 1, **more: Any
+) -> dict[str, Any]:
     msg = {"type": kind, **({"round": round} if kind == "Ask" else {"try": round, "class": True})}
     return {"ev": "got", "node": node, "src": src, "id": id, "msg": msg, "sent": list(sent), **more}
 
@@ -100,7 +118,8 @@ def test_receiving_a_discarded_message_changes_nothing(validated: Any, ids: str)
     answer = validated([*lines, {**late, "yes": 1}], ids)
     assert answer.exit == 14 and answer.diagnosis.place.endswith(":4")
     assert "discard r < round or not good" in " ".join(answer.diagnosis.reasons) or ids
-    nobody = validated([*lines[:1], start("a", round=2), got("a", "b", "Yes", "y")], ids)  # b has not sent it
+    # b has not sent it
+    nobody = validated([*lines[:1], start("a", round=2), got("a", "b", "Yes", "y")], ids)
     assert nobody.exit == 14 and "is on its way here" in " ".join(nobody.diagnosis.reasons)
 
 
@@ -110,7 +129,8 @@ def test_one_receiver_discards_a_message_that_another_needs(validated: Any, ids:
     late = got("b", "a", "Ask", "a1")  # a is still in round 1, so the message stays in the network
     assert validated([*lines, {**late, "round": 2}, start("b", round=3)], ids).exit == 0
     assert validated([*lines, {**late, "round": 1}], ids).exit == 14
-    assert validated([lines[0], {**late, "round": 0}], ids).exit == 14  # b does not discard it, so its round changes
+    # b does not discard it, so its round changes
+    assert validated([lines[0], {**late, "round": 0}], ids).exit == 14
 
 
 def test_a_property_is_named_only_if_a_step_explains_the_line(validated: Any) -> None:
@@ -118,8 +138,13 @@ def test_a_property_is_named_only_if_a_step_explains_the_line(validated: Any) ->
     lines = [start("a"), got("b", "a", "Ask", "a1", yes)]
     many = [got("a", "b", "Yes", "y", yes=n) for n in (1, 2, 3)]
     broken = validated([*lines, *many])
-    assert (broken.diagnosis.about, broken.diagnosis.property, broken.diagnosis.place[-2:]) == ("property", "Few", ":5")
-    wrong = validated([*lines, *many[:2], {**many[2], "yes": 5}])  # no step gives 5; the only step would violate Few
+    assert (broken.diagnosis.about, broken.diagnosis.property, broken.diagnosis.place[-2:]) == (
+        "property",
+        "Few",
+        ":5",
+    )
+    # no step gives 5; the only step would violate Few
+    wrong = validated([*lines, *many[:2], {**many[2], "yes": 5}])
     assert (wrong.diagnosis.about, wrong.diagnosis.property) == ("behaviour", None)
     assert "`yes[self]` is 3 in the spec, but 5 in the log" in " ".join(wrong.diagnosis.reasons)
 

@@ -1,4 +1,6 @@
-"""Histories as client programs write them: tables, several files, durations, outcomes in words, stores with old values."""
+"""Histories as client programs write them: tables, several files, durations, outcomes in words,
+stores with old values.
+"""
 
 from __future__ import annotations
 
@@ -21,8 +23,19 @@ Rows = list[dict[str, Any]]
 START = 1_798_014_700_000_000_000  # nanoseconds since 1970
 
 
-def row(who: int, op: str, arg: Any, result: Any, start: int, end: int, **more: Any) -> dict[str, Any]:
-    return {"client": who, "op": op, "key": "x", "arg": arg, "result": result, "start": START + start, "end": START + end, **more}
+def row(
+    who: int, op: str, arg: Any, result: Any, start: int, end: int, **more: Any
+) -> dict[str, Any]:
+    return {
+        "client": who,
+        "op": op,
+        "key": "x",
+        "arg": arg,
+        "result": result,
+        "start": START + start,
+        "end": START + end,
+        **more,
+    }
 
 
 def history(seen: Any) -> Rows:
@@ -37,7 +50,10 @@ def history(seen: Any) -> Rows:
 
 
 def table(rows: Rows, named: bool = True) -> str:
-    """The rows as CSV.  Without `named`, an unnamed first column has row numbers, as pandas writes it."""
+    """The rows as CSV.
+
+    Without `named`, an unnamed first column has row numbers, as pandas writes it.
+    """
     out = io.StringIO()
     writer = csv.writer(out)
     writer.writerow([*([] if named else [""]), *rows[0]])
@@ -55,7 +71,9 @@ SHAPES: dict[str, Callable[[Rows], str]] = {
     "csv": table,
     "numbered": lambda rows: table(rows, False),
     "columns": columns,
-    "split": lambda rows: json.dumps({"columns": [*rows[0]], "index": [0], "data": [[*r.values()] for r in rows]}),
+    "split": lambda rows: json.dumps(
+        {"columns": [*rows[0]], "index": [0], "data": [[*r.values()] for r in rows]}
+    ),
     "table": lambda rows: json.dumps({"schema": {"fields": [{"name": "op"}]}, "data": rows}),
 }
 
@@ -98,7 +116,10 @@ def test_compressed(tmp_path: Path, pack: Any) -> None:
     ],
 )  # fmt: skip
 def test_a_write_whose_outcome_is_not_known(write: Any, told: dict[str, Any], later: str) -> None:
-    """A later read may return the old value.  It may also return the new one, unless the status says that the write failed."""
+    """A later read may return the old value.
+
+    It may also return the new one, unless the status says that the write failed.
+    """
     rows = [row(0, "set", 1, "OK", 0, 10, status="ok"), row(0, "set", 2, None, 20, 30, **told)]
     assert verdict(write([*rows, row(1, "get", None, 1, 40, 50)])) == "accept"
     assert verdict(write([*rows, row(1, "get", None, 2, 40, 50)])) == later
@@ -106,7 +127,10 @@ def test_a_write_whose_outcome_is_not_known(write: Any, told: dict[str, Any], la
 
 @pytest.mark.parametrize(
     ("text", "hint"),
-    [('{"client": 1, "what": "write"}', "The first one has `client`, `what`"), ("12:00 INFO write x 1\n", "spectrace extract")],
+    [
+        ('{"client": 1, "what": "write"}', "The first one has `client`, `what`"),
+        ("12:00 INFO write x 1\n", "spectrace extract"),
+    ],
 )
 def test_hints_for_a_file_that_is_no_history(write: Any, text: str, hint: str) -> None:
     with pytest.raises(UsageError) as why:
@@ -116,20 +140,49 @@ def test_hints_for_a_file_that_is_no_history(write: Any, text: str, hint: str) -
 
 def test_missing_or_unclear_fields_are_errors(write: Any, capsys: Any) -> None:
     for bad, said in [
-        (row(0, "set", 1, True, 0, 1, status="committed?"), "`status` is 'committed?', which is no outcome"),
-        ({k: v for k, v in row(0, "set", 1, True, 0, 1).items() if k != "arg"}, "no field says what `set` asks for"),
-        ({"client": 0, "op": "get", "start": 1, "end": 2, "seen": 5}, "no field says what `get` was answered"),
-        ({"client": 0, "op": "get", "ts": 1, "duration": 2}, "did the operation begin or end at `ts`"),
+        (
+            row(0, "set", 1, True, 0, 1, status="committed?"),
+            "`status` is 'committed?', which is no outcome",
+        ),
+        (
+            {k: v for k, v in row(0, "set", 1, True, 0, 1).items() if k != "arg"},
+            "no field says what `set` asks for",
+        ),
+        (
+            {"client": 0, "op": "get", "start": 1, "end": 2, "seen": 5},
+            "no field says what `get` was answered",
+        ),
+        (
+            {"client": 0, "op": "get", "ts": 1, "duration": 2},
+            "did the operation begin or end at `ts`",
+        ),
         ({"client": 0, "op": "get", "start": 1, "duration": 2}, "which unit has `duration`"),
     ]:
         assert run(["linearizable", write([bad])]) == 1
         assert said in capsys.readouterr().err
 
 
-@pytest.mark.parametrize(("end", "said"), [("4ms", "accept"), ("1.5ms", "reject"), (0.004, "accept"), (0.0015, "reject")])
+@pytest.mark.parametrize(
+    ("end", "said"), [("4ms", "accept"), ("1.5ms", "reject"), (0.004, "accept"), (0.0015, "reject")]
+)
 def test_durations(write: Any, end: Any, said: str) -> None:
-    write_ = {"client": 0, "op": "write", "value": 1, "start": "2026-12-23 08:33:01.774", "latency": end}
-    rows = [write_, {"client": 1, "op": "read", "result": None, "start": "2026-12-23 08:33:01.777", "latency": "2ms"}]
+    write_ = {
+        "client": 0,
+        "op": "write",
+        "value": 1,
+        "start": "2026-12-23 08:33:01.774",
+        "latency": end,
+    }
+    rows = [
+        write_,
+        {
+            "client": 1,
+            "op": "read",
+            "result": None,
+            "start": "2026-12-23 08:33:01.777",
+            "latency": "2ms",
+        },
+    ]
     assert verdict(write(rows)) == said
 
 
@@ -140,14 +193,21 @@ def test_several_files_and_clocks_that_differ(write: Any) -> None:
     assert answer.verdict == "reject" and answer.witness and answer.witness.operation["file"] == two
     assert verdict(one, two, uncertainty="500ns") == "reject"
     assert verdict(one, two, uncertainty="1.5us") == "accept"
-    events = [{"client": 0, "event": "start", "op": "set", "value": 1}, {"client": 0, "event": "end", "op": "set"}]
+    events = [
+        {"client": 0, "event": "start", "op": "set", "value": 1},
+        {"client": 0, "event": "end", "op": "set"},
+    ]
     with pytest.raises(UsageError, match="need a time"):
         verdict(write(events), write(events, "two"))
     assert run(["linearizable", one, two, "--uncertainty", "soon"]) == 1
 
 
 def test_a_store_with_an_unknown_initial_value(write: Any, capsys: Any) -> None:
-    rows = [row(0, "get", None, 5, 0, 10), row(0, "set", 6, True, 20, 30), row(1, "set", 5, True, 60, 70)]
+    rows = [
+        row(0, "get", None, 5, 0, 10),
+        row(0, "set", 6, True, 20, 30),
+        row(1, "set", 5, True, 60, 70),
+    ]
     assert run(["linearizable", write(rows)]) == 14
     assert "say --initial x=5, or --any-initial" in capsys.readouterr().out
     assert verdict(write(rows), any_initial=True) == "accept"
@@ -156,15 +216,29 @@ def test_a_store_with_an_unknown_initial_value(write: Any, capsys: Any) -> None:
 
 
 def one_by_one(*calls: tuple[str, Any, Any]) -> Rows:
-    return [row(0, op, arg, result, 10 * i, 10 * i + 5) for i, (op, arg, result) in enumerate(calls)]
+    return [
+        row(0, op, arg, result, 10 * i, 10 * i + 5) for i, (op, arg, result) in enumerate(calls)
+    ]
 
 
 @pytest.mark.parametrize(
     ("name", "right", "wrong"),
     [
-        ("counter", [("incr", None, 1), ("incrby", 5, 6), ("add", -2, None), ("get", None, 4)], ("incr", None, 4)),
-        ("element_set", [("sadd", 3, 1), ("add", 3, False), ("srem", 4, 0), ("smembers", None, ["3"])], ("add", 3, True)),
-        ("fifo_queue", [("rpush", 1, 1), ("rpush", 2, 2), ("lpop", None, "1"), ("lpop", None, 2)], ("lpop", None, 1)),
+        (
+            "counter",
+            [("incr", None, 1), ("incrby", 5, 6), ("add", -2, None), ("get", None, 4)],
+            ("incr", None, 4),
+        ),
+        (
+            "element_set",
+            [("sadd", 3, 1), ("add", 3, False), ("srem", 4, 0), ("smembers", None, ["3"])],
+            ("add", 3, True),
+        ),
+        (
+            "fifo_queue",
+            [("rpush", 1, 1), ("rpush", 2, 2), ("lpop", None, "1"), ("lpop", None, 2)],
+            ("lpop", None, 1),
+        ),
     ],
 )
 def test_objects_by_their_operations(write: Any, name: str, right: Any, wrong: Any) -> None:
@@ -173,11 +247,16 @@ def test_objects_by_their_operations(write: Any, name: str, right: Any, wrong: A
     assert (answer.verdict, answer.data()["object"]) == ("accept", name)
     assert verdict(write(one_by_one(*right, wrong))) == "reject"
     other = {**row(1, "set", "a", True, 0, 5), "key": "y"}
-    assert linearizable(write([*rows, other])).data()["object"] == f"{name}, register"  # each key is an object of its own
+    # each key is an object of its own
+    assert linearizable(write([*rows, other])).data()["object"] == f"{name}, register"
 
 
 def test_a_key_under_another_name(write: Any, capsys: Any) -> None:
-    rows = [{k: v for k, v in row(0, "set", i, True, i, i).items() if k != "key"} | {"shard": f"s{i % 2}"} for i in range(4)]
+    rows = [
+        {k: v for k, v in row(0, "set", i, True, i, i).items() if k != "key"}
+        | {"shard": f"s{i % 2}"}
+        for i in range(4)
+    ]
     seen = {**rows[0], "op": "get", "arg": None, "result": 2, "start": START + 9, "end": START + 9}
     assert run(["linearizable", write([*rows, seen])]) == 14
     assert "if `shard` tells which one, name that field `key`" in capsys.readouterr().out
@@ -194,13 +273,26 @@ def test_a_table_with_columns_for_cas(write: Any) -> None:
     assert verdict(write(text.replace("new", "value").format(seen=2))) == "accept"
     assert verdict(write(text.replace("new", "value").format(seen=1))) == "reject"
     assert verdict(write(text.format(seen="").replace("1,read,x,,,True,7,8\n", ""))) == "accept"
-    assert verdict(write(text.format(seen="").replace("1,read,x,,,True,7,8\n", "2,cas,x,1,3,True,7,8\n"))) == "reject"
+    assert (
+        verdict(
+            write(text.format(seen="").replace("1,read,x,,,True,7,8\n", "2,cas,x,1,3,True,7,8\n"))
+        )
+        == "reject"
+    )
 
 
 @pytest.mark.parametrize(("seen", "said"), [(1, "accept"), (2, "accept"), (3, "reject")])
 def test_a_client_that_does_not_wait(write: Any, seen: int, said: str) -> None:
     """The client has several open requests, each with an id."""
-    told = [("start", 7, "set", 1), ("start", 8, "set", 2), ("end", 8, "set", None), ("end", 7, "set", None)]
+    told = [
+        ("start", 7, "set", 1),
+        ("start", 8, "set", 2),
+        ("end", 8, "set", None),
+        ("end", 7, "set", None),
+    ]
     told += [("start", 9, "get", None), ("end", 9, "get", seen)]
-    rows = [{"type": t, "request_id": f"r{i}", "client": "a", "op": op, "value": v} for t, i, op, v in told]
+    rows = [
+        {"type": t, "request_id": f"r{i}", "client": "a", "op": op, "value": v}
+        for t, i, op, v in told
+    ]
     assert verdict(write(rows)) == said

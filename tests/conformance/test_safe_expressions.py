@@ -1,4 +1,6 @@
-"""Expressions over fields are untrusted: they can only read a line, and their time and memory are limited."""
+"""Expressions over fields are untrusted: they can only read a line, and their time and memory are
+limited.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +19,13 @@ from spectrace.conformance.events.compiler import FieldDefinitions, Formula, par
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Round
 from spectrace.conformance.events.regex import limit_search_time
 
-LINE: dict[str, Any] = {"ev": "go", "text": "a" * 60 + "!", "n": 7, "xs": list(range(1000)), "deep": {"er": [1, {"est": 2}]}}
+LINE: dict[str, Any] = {
+    "ev": "go",
+    "text": "a" * 60 + "!",
+    "n": 7,
+    "xs": list(range(1000)),
+    "deep": {"er": [1, {"est": 2}]},
+}
 OPEN = "open('MARKER', 'w').write('x')"
 OBJECTS = "().__class__.__base__.__subclasses__()"
 IMPORT = f"[c for c in {OBJECTS} if c.__name__ == 'catch_warnings'][0]()._module.__builtins__"
@@ -99,7 +107,9 @@ def is_json_like(x: Any, depth: int = 0) -> bool:
 
 
 @pytest.mark.parametrize("text", ESCAPES)
-def test_known_escapes_are_harmless(text: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_known_escapes_are_harmless(
+    text: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.chdir(tmp_path)
     try:
         found = FieldCompiler({"other": "xs[0]"}).read(text)(dict(LINE))
@@ -110,14 +120,24 @@ def test_known_escapes_are_harmless(text: str, tmp_path: Path, monkeypatch: pyte
 
 
 @pytest.mark.parametrize(
-    "part", ["ignore = [TEXT]", "[fields]\ny = TEXT", "[sizes]\nRM = { from = TEXT }", "[order]\nnode = TEXT"]
+    "part",
+    [
+        "ignore = [TEXT]",
+        "[fields]\ny = TEXT",
+        "[sizes]\nRM = { from = TEXT }",
+        "[order]\nnode = TEXT",
+    ],
 )
-def test_a_binding_runs_nothing(part: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_binding_runs_nothing(
+    part: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     marker = tmp_path / "marker"
     text = f"[0 for x in [[0]] for x[{IMPORT}['open']('{marker}', 'w').write('x') * 0] in [1]]"
     parts = {"RM": "[sizes]\nRM = 3\n"} if "RM" not in part else {}
     top = part.replace("TEXT", f'"{text}"')
-    (tmp_path / "binding.toml").write_text(f"{top}\n{parts.get('RM', '')}[[event]]\nwhen = 'true'\n")
+    (tmp_path / "binding.toml").write_text(
+        f"{top}\n{parts.get('RM', '')}[[event]]\nwhen = 'true'\n"
+    )
     (tmp_path / "log.ndjson").write_text('{"ev": "go"}\n')
     assert run(["validate", "two_phase_commit", str(tmp_path / "log.ndjson")]) == 1
     told = capsys.readouterr().err
@@ -133,12 +153,34 @@ class RandomExpressions:
         self.r = random.Random(seed)
 
     def name(self) -> str:
-        return self.r.choice(["x", "ev", "xs", "len", "_get", "_line", "_each", "__class__", "v1", "missing", "null", "any", "_"])
+        return self.r.choice(
+            [
+                "x",
+                "ev",
+                "xs",
+                "len",
+                "_get",
+                "_line",
+                "_each",
+                "__class__",
+                "v1",
+                "missing",
+                "null",
+                "any",
+                "_",
+            ]
+        )
 
     def expr(self, depth: int) -> ast.expr:
-        r, sub = self.r, lambda: self.expr(depth - 1)
+        r = self.r
+        sub = lambda: self.expr(depth - 1)
         if depth == 0:
-            return r.choice([ast.Name(self.name(), ast.Load()), ast.Constant(r.choice([1, "a", None, b"b", 2.5, ..., 1j, True]))])
+            return r.choice(
+                [
+                    ast.Name(self.name(), ast.Load()),
+                    ast.Constant(r.choice([1, "a", None, b"b", 2.5, ..., 1j, True])),
+                ]
+            )
         loop = lambda: ast.comprehension(self.target(depth - 1), sub(), [sub()] * r.randrange(2), 0)  # noqa: E731
         return r.choice([
             lambda: ast.Attribute(sub(), self.name(), ast.Load()),
@@ -177,16 +219,27 @@ def test_generated_code_uses_only_known_names() -> None:
     ours = re.compile(r"v\d+")
     taken = 0
     for seed in range(2000):
-        text = ast.unparse(ast.fix_missing_locations(RandomExpressions(seed).expr(random.Random(seed).randrange(1, 4))))
+        text = ast.unparse(
+            ast.fix_missing_locations(
+                RandomExpressions(seed).expr(random.Random(seed).randrange(1, 4))
+            )
+        )
         try:
-            body = Formula(text, parse_expression(text), FieldDefinitions({}), reader.budget.functions).body
+            body = Formula(
+                text, parse_expression(text), FieldDefinitions({}), reader.budget.functions
+            ).body
         except UsageError:
             continue
         taken += 1
         for node in ast.walk(body):
-            assert not isinstance(node, ast.Attribute | ast.Lambda | ast.NamedExpr | ast.JoinedStr | ast.Pow), text
+            assert not isinstance(
+                node, ast.Attribute | ast.Lambda | ast.NamedExpr | ast.JoinedStr | ast.Pow
+            ), text
             assert (
-                not isinstance(node, ast.Name) or node.id in reader.namespace or node.id == "_line" or ours.fullmatch(node.id)
+                not isinstance(node, ast.Name)
+                or node.id in reader.namespace
+                or node.id == "_line"
+                or ours.fullmatch(node.id)
             ), text
         assert is_json_like(reader.read(text)(dict(LINE))), text
     assert taken > 300
@@ -244,15 +297,22 @@ def test_nested_too_deep(text: str) -> None:
 def test_a_slow_regular_expression_is_stopped(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(regex, "TIMER_SECONDS", 0.025)
     monkeypatch.setattr(regex, "SEARCH_SECONDS", 0.05)
-    with limit_search_time(), pytest.raises(UsageError, match=r"the regular expression `\(a\+\)\+b` takes too long"):
+    with (
+        limit_search_time(),
+        pytest.raises(UsageError, match=r"the regular expression `\(a\+\)\+b` takes too long"),
+    ):
         FieldCompiler().read("matches(text, '(a+)+b')")(dict(LINE))
 
 
-@pytest.mark.parametrize("pattern", ["(", "a{99999999999}", "(" * 3000 + ")" * 3000, "*", "(?P<a>x)(?P<a>y)"])
+@pytest.mark.parametrize(
+    "pattern", ["(", "a{99999999999}", "(" * 3000 + ")" * 3000, "*", "(?P<a>x)(?P<a>y)"]
+)
 def test_an_invalid_regular_expression(pattern: str) -> None:
     with pytest.raises(UsageError, match="regular expression"):
         FieldCompiler().read(f"matches(text, '{pattern}')")
-    assert FieldCompiler().read("matches(text, pattern)")({"text": "a", "pattern": pattern}) is False
+    assert (
+        FieldCompiler().read("matches(text, pattern)")({"text": "a", "pattern": pattern}) is False
+    )
 
 
 # ── values of valid expressions ──
@@ -293,7 +353,14 @@ def test_values(text: str, value: Any) -> None:
 
 
 def test_fields_named_like_python_keywords() -> None:
-    line = {"try": 1, "class": {"from": [2, {"in": 3}]}, "None": 4, "in": 5, "async": 6, "lambda": "try"}
+    line = {
+        "try": 1,
+        "class": {"from": [2, {"in": 3}]},
+        "None": 4,
+        "in": 5,
+        "async": 6,
+        "lambda": "try",
+    }
     for text, value in {
         "try": 1, "class.from[0] + try": 3, "class.from[1].in": 3, "_['in']": 5, "_.None": 4, "async - 1": 5,
         "lambda == 'try'": True,
@@ -302,4 +369,7 @@ def test_fields_named_like_python_keywords() -> None:
         assert FieldCompiler().read(text)(line) == value, text
     assert FieldCompiler({"x": "[x for x in xs[:2] if x]"}).read("x")(dict(LINE)) == [1]
     assert FieldCompiler({"with": "try + 1"}).read("with * 2")(line) == 4
-    assert FieldCompiler().field("in")(line) == 5 and FieldCompiler({"in": "async"}).field("try")(line) == 1
+    assert (
+        FieldCompiler().field("in")(line) == 5
+        and FieldCompiler({"in": "async"}).field("try")(line) == 1
+    )

@@ -23,9 +23,30 @@ from .walks import Lines, walk, write
 
 CASES: dict[str, tuple[str, str, dict[str, Any], list[str], str, int]] = {
     # name: spec, instance, sizes, compared variables, silent steps, most silent steps in a log
-    "commit": ("two_phase_commit", "three", {"RM": 2}, ["tm", "ready", "rm_state"], "ChooseToAbort", 1),
-    "bit": ("alternating_bit", "faulty", {"items": 2, "attempts": 2}, ["next", "tried", "expected"], "loss | duplication", 2),
-    "stop": ("two_phase_commit", "blocking", {"RM": 2}, ["tm", "rm_state"], "stop TM | on Prepared", 2),
+    "commit": (
+        "two_phase_commit",
+        "three",
+        {"RM": 2},
+        ["tm", "ready", "rm_state"],
+        "ChooseToAbort",
+        1,
+    ),
+    "bit": (
+        "alternating_bit",
+        "faulty",
+        {"items": 2, "attempts": 2},
+        ["next", "tried", "expected"],
+        "loss | duplication",
+        2,
+    ),
+    "stop": (
+        "two_phase_commit",
+        "blocking",
+        {"RM": 2},
+        ["tm", "rm_state"],
+        "stop TM | on Prepared",
+        2,
+    ),
 }
 
 
@@ -39,24 +60,36 @@ def binding(case: str) -> str:
     out += ["[after]", *(f'"{v}" = "post.{v}"' for v in seen)]
     for a in actions:
         out += ["[[event]]", f"when = \"action == '{a}'\"", f'do = "{a}"']
-        out += ['args = { self = "self" }'] if a in ("Prepare", "ChooseToAbort", "on Commit", "on Abort") else []
+        out += (
+            ['args = { self = "self" }']
+            if a in ("Prepare", "ChooseToAbort", "on Commit", "on Abort")
+            else []
+        )
     out += ["[[event]]", f'do = "{" | ".join(actions)}"']
     out += ["[[silent]]", f'do = "{silent}"', f"limit = {limit}", f"run = {limit}"]
     return "\n".join(out)
 
 
-def matches(instance: Instance, line: dict[str, Any], name: str, choices: dict[str, Any], state: Any) -> bool:
+def matches(
+    instance: Instance, line: dict[str, Any], name: str, choices: dict[str, Any], state: Any
+) -> bool:
     """Does a step of the spec match a line?"""
     plain = JsonEncoder(instance)
     if line.get("action") not in (None, name):
         return False
-    if line.get("action") and line.get("self") and plain.value(choices.get("self")) not in (None, line["self"]):
+    if (
+        line.get("action")
+        and line.get("self")
+        and plain.value(choices.get("self")) not in (None, line["self"])
+    ):
         return False
     return all(plain.value(state[v]) == x for v, x in line["post"].items() if v in state)
 
 
 def naive(case: str, instance: Instance, lines: Lines) -> tuple[int, set[Any]]:
-    """How many lines are explained, and the states that explain them: by brute force over the definition."""
+    """How many lines are explained, and the states that explain them: by brute force over the
+    definition.
+    """
     seen, silent, limit = CASES[case][3:]
     quiet = {s.strip() for s in silent.split("|")}
     key = list(instance.vars)
@@ -71,7 +104,11 @@ def naive(case: str, instance: Instance, lines: Lines) -> tuple[int, set[Any]]:
         from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
 
         kinds = ("invariant", "lemma")
-        return all(evaluate(p.expr, {}, EvaluationScope(instance, state)) for p in instance.properties if p.kind in kinds)
+        return all(
+            evaluate(p.expr, {}, EvaluationScope(instance, state))
+            for p in instance.properties
+            if p.kind in kinds
+        )
 
     front = {(tuple(s[k] for k in key), 0) for s in initial_states(instance)}
     for n, line in enumerate(lines):
@@ -79,7 +116,9 @@ def naive(case: str, instance: Instance, lines: Lines) -> tuple[int, set[Any]]:
         for _ in range(limit):
             more = set()
             for values, used in front:
-                for name, _, after in steps(dict(zip(key, values, strict=True))) if used < limit else ():
+                for name, _, after in (
+                    steps(dict(zip(key, values, strict=True))) if used < limit else ()
+                ):
                     if name in quiet and holds(after):
                         more.add((tuple(after[k] for k in key), used + 1))
             front |= more
@@ -139,4 +178,9 @@ def test_unchanged_walks_are_accepted(case: str, tmp_path: Path) -> None:
     spec, name, sizes, _, _, _ = CASES[case]
     for seed in range(5):
         file = write(tmp_path / "log.ndjson", walk(spectrace.bind(spec, name, sizes), 30, seed))
-        assert Validation(spectrace.load(spec), parse_binding(binding(case)), [Log(file)]).run().verdict == "accept"
+        assert (
+            Validation(spectrace.load(spec), parse_binding(binding(case)), [Log(file)])
+            .run()
+            .verdict
+            == "accept"
+        )

@@ -25,7 +25,20 @@ def test_a_sent_message_is_found_unchanged() -> None:
 
 
 @pytest.mark.parametrize(
-    "mid", ["", "b.c", "b.c.1", "b.c.1.0", "b.c.1.3", "b.c.1.01", "b.c.1.-1", "b.c.1.²", "b.c.1.١", "a.1.1", "b.c.01.1"]
+    "mid",
+    [
+        "",
+        "b.c",
+        "b.c.1",
+        "b.c.1.0",
+        "b.c.1.3",
+        "b.c.1.01",
+        "b.c.1.-1",
+        "b.c.1.²",
+        "b.c.1.١",
+        "a.1.1",
+        "b.c.01.1",
+    ],
 )
 def test_other_ids_are_not_found(mid: str) -> None:
     assert sent().get(mid) is None
@@ -36,6 +49,8 @@ def test_copies_are_independent() -> None:
     other = messages.copy()
     assert messages == other
     other.remove("b.c.1.2")
-    assert other.get("b.c.1.2") is None and messages.get("b.c.1.2") is not None and messages != other
+    assert (
+        other.get("b.c.1.2") is None and messages.get("b.c.1.2") is not None and messages != other
+    )
     other.add("b.c.1.3", "a", "Vote", (1, True), other.pack({}))
     assert messages.get("b.c.1.3") is None and other.get("b.c.1.3") is not None

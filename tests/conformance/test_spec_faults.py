@@ -1,4 +1,6 @@
-"""Spec faults in properties, numbers without room, and specs without an initial state: in logs, runs, records and histories."""
+"""Spec faults in properties, numbers without room, and specs without an initial state: in logs,
+runs, records and histories.
+"""
 
 from __future__ import annotations
 
@@ -68,7 +70,9 @@ def test_a_step_without_room_is_inconclusive() -> None:
 
 def test_a_spec_without_an_initial_state_is_a_mistake() -> None:
     file = spec(initial="in {1} where x > 3")
-    Path("object.spec").write_text("protocol p\naction A\n    x := 0\nvar x: 0..5 in {1} where x > 3\n")
+    Path("object.spec").write_text(
+        "protocol p\naction A\n    x := 0\nvar x: 0..5 in {1} where x > 3\n"
+    )
     Path("history").write_text('{"op": "A", "start": 1, "end": 2}\n')
     for command in (
         lambda: spectrace.validate(file, "log", BINDING),

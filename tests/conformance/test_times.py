@@ -52,12 +52,17 @@ def test_times(format: str, zone: str, text: Any, seconds: float | None) -> None
 
 
 def test_without_a_zone_it_is_that_of_the_machine() -> None:
-    assert TimeReader().read("2026-11-25 13:35:11") == datetime(2026, 11, 25, 13, 35, 11).timestamp()
+    assert (
+        TimeReader().read("2026-11-25 13:35:11") == datetime(2026, 11, 25, 13, 35, 11).timestamp()
+    )
 
 
 def test_the_first_number_decides_the_unit() -> None:
     times = TimeReader()
-    assert [times.read(x) for x in ("99999999999000", "100000000001000")] == [99999999999.0, 100000000001.0]
+    assert [times.read(x) for x in ("99999999999000", "100000000001000")] == [
+        99999999999.0,
+        100000000001.0,
+    ]
 
 
 def test_times_without_a_year_or_day_wrap_around() -> None:
@@ -68,7 +73,9 @@ def test_times_without_a_year_or_day_wrap_around() -> None:
     assert end is not None and times.after("Jan  1 00:00:01", end) == end + 2
     clock = TimeReader("%H:%M:%S", "UTC")
     late = clock.read("23:59:59")
-    assert late is not None and clock.after("00:00:01", late) == late + 2 == clock.after("00:00:01", late - 1)
+    assert late is not None and clock.after("00:00:01", late) == late + 2 == clock.after(
+        "00:00:01", late - 1
+    )
 
 
 def test_an_unknown_zone() -> None:
@@ -96,7 +103,11 @@ def test_the_usual_format_without_a_year() -> None:
 
 @pytest.mark.parametrize(
     ("before", "after"),
-    [("1231 23:59:59.5", "0101 00:00:00.5"), ("23:59:59,5", "00:00:00,5"), ("Dec 31 23:59:59", "Jan  1 00:00:00")],
+    [
+        ("1231 23:59:59.5", "0101 00:00:00.5"),
+        ("23:59:59,5", "00:00:00,5"),
+        ("Dec 31 23:59:59", "Jan  1 00:00:00"),
+    ],
 )
 def test_usual_formats_without_a_year_or_day(before: str, after: str) -> None:
     times = AnyTimeReader([""], "UTC")

@@ -1,4 +1,7 @@
-"""The logs in traces/*/accepted are accepted.  Those in rejected/ are rejected near the line that their header names."""
+"""The logs in traces/*/accepted are accepted.
+
+Those in rejected/ are rejected near the line that their header names.
+"""
 
 from __future__ import annotations
 
@@ -39,8 +42,14 @@ def answer(path: Path) -> CommandResult | RecordAnswer:
     if is_record(Log(shown)):
         return validate(path.parents[1].name, [shown], None, None)
     file = Path(find_binding(path.parents[1].name, [shown]))
-    binding = load_binding(file.relative_to(TRACES.parent))  # relative, as long lines of a report are cut
-    return validate(spectrace.load(binding.spec or path.parents[1].name), [shown], binding, INSTANCES.get(path.stem))
+    # relative, as long lines of a report are cut
+    binding = load_binding(file.relative_to(TRACES.parent))
+    return validate(
+        spectrace.load(binding.spec or path.parents[1].name),
+        [shown],
+        binding,
+        INSTANCES.get(path.stem),
+    )
 
 
 @pytest.fixture(autouse=True)
@@ -48,7 +57,9 @@ def in_the_root_folder(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(TRACES.parent)
 
 
-@pytest.mark.parametrize("path", shipped_logs("accepted"), ids=lambda p: f"{p.parents[1].name}-{p.name}")
+@pytest.mark.parametrize(
+    "path", shipped_logs("accepted"), ids=lambda p: f"{p.parents[1].name}-{p.name}"
+)
 def test_accepted(path: Path) -> None:
     assert answer(path).exit == 0
     assert header(path)["header"]
@@ -73,24 +84,40 @@ def test_rejected(path: Path, snapshot: Any) -> None:
     assert len(lines) <= 40
     told = "\n".join(lines).replace(str(TRACES.parent) + "/", "")
     told = re.sub(r", [\d.]+ s(, [\d,]+ lines/s)?$", "", told, flags=re.M)
-    assert re.sub(r": line \d+: ", ": line N: ", told) == snapshot  # edits of a spec shift its line numbers
+    # edits of a spec shift its line numbers
+    assert re.sub(r": line \d+: ", ": line N: ", told) == snapshot
 
 
 def test_the_diagnosis_as_json() -> None:
     data = answer(TRACES / "paxos/rejected/promise_lost.ndjson").data()
     (difference,) = data["diagnosis"]["different"]
     assert difference["expression"] == "promised[acc]"
-    assert (difference["spec"], difference["log"], difference["field"]) == ("0", "none", "set.promised")
+    assert (difference["spec"], difference["log"], difference["field"]) == (
+        "0",
+        "none",
+        "set.promised",
+    )
     assert json.loads(json.dumps(data)) == data
 
 
 @pytest.mark.parametrize(("index", "exit_code"), [(126, 0), (127, 14)])
-def test_a_killed_process_may_have_sent_an_unlogged_message(index: int, exit_code: int, tmp_path: Path) -> None:
-    lines = gzip.decompress((TRACES / "pysyncobj/accepted/killed.ndjson.gz").read_bytes()).splitlines()
-    receipt = next(i for i, x in enumerate(lines) if b'"mid":"n2.0.83"' in x and b'"ev":"recv"' in x)
+def test_a_killed_process_may_have_sent_an_unlogged_message(
+    index: int, exit_code: int, tmp_path: Path
+) -> None:
+    lines = gzip.decompress(
+        (TRACES / "pysyncobj/accepted/killed.ndjson.gz").read_bytes()
+    ).splitlines()
+    receipt = next(
+        i for i, x in enumerate(lines) if b'"mid":"n2.0.83"' in x and b'"ev":"recv"' in x
+    )
     restart = next(i for i, x in enumerate(lines) if b'"ev":"restart"' in x and b'"node":"n2"' in x)
     before = [x for i, x in enumerate(lines[:receipt]) if i < restart or b'"node":"n2"' not in x]
     log = tmp_path / "log.ndjson"
-    log.write_bytes(b"\n".join([*before, lines[receipt].replace(b'"log_idx":126', f'"log_idx":{index}'.encode())]) + b"\n")
+    log.write_bytes(
+        b"\n".join(
+            [*before, lines[receipt].replace(b'"log_idx":126', f'"log_idx":{index}'.encode())]
+        )
+        + b"\n"
+    )
     binding = load_binding("traces/pysyncobj/binding.toml")
     assert validate(spectrace.load("pysyncobj"), [str(log)], binding).exit == exit_code

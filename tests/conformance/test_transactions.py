@@ -1,4 +1,6 @@
-"""Histories of transactions: the search against brute force, the known formats, and the store of `spectrace run`."""
+"""Histories of transactions: the search against brute force, the known formats, and the store of
+`spectrace run`.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +33,8 @@ def conditional(o: ClientOperation) -> bool:
 
 def effect(o: ClientOperation, state: dict[str, Any]) -> dict[str, Any] | None:
     """The state after an operation, None if it does not fit."""
-    new, read = dict(state), []
+    new = dict(state)
+    read = []
     expects, body = o.given if conditional(o) else ([], o.given)
     if any(state.get(k) != v for k, v in expects):
         return new if not o.known or o.answer is False else None
@@ -48,7 +51,11 @@ def effect(o: ClientOperation, state: dict[str, Any]) -> dict[str, Any] | None:
 def by_definition(ops: list[ClientOperation]) -> bool:
     known = {i for i, o in enumerate(ops) if o.known}
     every = range(len(ops))
-    return any(known <= set(p) and _fits([ops[i] for i in p]) for n in range(len(ops) + 1) for p in permutations(every, n))
+    return any(
+        known <= set(p) and _fits([ops[i] for i in p])
+        for n in range(len(ops) + 1)
+        for p in permutations(every, n)
+    )
 
 
 def _fits(order: list[ClientOperation]) -> bool:
@@ -66,15 +73,22 @@ def values_of(kinds: Sequence[str]) -> list[Any]:
 
 @cache
 def parts(kinds: tuple[str, ...]) -> tuple[Any, Any]:
-    """Strategies for the steps and the conditions of a transaction.  Cached: building one is slower than drawing from it."""
-    what = st.tuples(st.sampled_from(["r", *kinds]), st.sampled_from("xy"), st.sampled_from([1, 2, 3]))
+    """Strategies for the steps and the conditions of a transaction.
+
+    Cached: building one is slower than drawing from it.
+    """
+    what = st.tuples(
+        st.sampled_from(["r", *kinds]), st.sampled_from("xy"), st.sampled_from([1, 2, 3])
+    )
     expects = st.tuples(st.sampled_from("xy"), st.sampled_from(values_of(kinds))).map(list)
     return st.lists(what, min_size=1, max_size=2), st.lists(expects, min_size=1, max_size=2)
 
 
 @st.composite
 def histories(draw: Any, kinds: list[str], conditions: bool) -> list[ClientOperation]:
-    """Four transactions that may overlap, with random answers of the right form; some have no answer."""
+    """Four transactions that may overlap, with random answers of the right form; some have no
+    answer.
+    """
     events = draw(st.permutations([i for i in range(4) for _ in range(2)]))
     ops: dict[int, ClientOperation] = {}
     values = values_of(kinds)
@@ -87,22 +101,33 @@ def histories(draw: Any, kinds: list[str], conditions: bool) -> list[ClientOpera
             ops[i] = ClientOperation("txn", None, given, i, at, LogLine("", at, {}))
         elif draw(st.integers(0, 3)):
             o, o_body = ops[i], ops[i].given[1] if conditional(ops[i]) else ops[i].given
-            o.ret, o.answer = at, [[f, k, draw(st.sampled_from(values)) if f == "r" else v] for f, k, v in o_body]
+            o.ret = at
+            o.answer = [
+                [f, k, draw(st.sampled_from(values)) if f == "r" else v] for f, k, v in o_body
+            ]
             if conditional(o):
-                o.answer = [x if f == "r" else True for f, _, x in o.answer] if draw(st.booleans()) else False
+                o.answer = (
+                    [x if f == "r" else True for f, _, x in o.answer]
+                    if draw(st.booleans())
+                    else False
+                )
     return sorted(ops.values(), key=lambda o: o.call)
 
 
 @pytest.mark.parametrize("examples", [40, pytest.param(400, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("conditions", [False, True])
 @pytest.mark.parametrize("kind", ["w", "append"])
-def test_the_search_finds_an_order_if_there_is_one(kind: str, conditions: bool, examples: int) -> None:
+def test_the_search_finds_an_order_if_there_is_one(
+    kind: str, conditions: bool, examples: int
+) -> None:
     @settings(max_examples=examples, deadline=None)
     @given(histories([kind], conditions))
     def agrees(ops: list[ClientOperation]) -> None:
         store = StoreObject(ops)
         found = components(store, list(filter(store.matters, ops)))
-        assert all(Subhistory(store, part).search(100_000).verdict == "accept" for part in found) == by_definition(ops)
+        assert all(
+            Subhistory(store, part).search(100_000).verdict == "accept" for part in found
+        ) == by_definition(ops)
 
     agrees()
 
@@ -135,13 +160,18 @@ def test_list_append_with_a_lost_append(write: Any) -> None:
     rows[3] = jepsen(1, "ok", ["r", 1, [5]], ["r", 2, []])
     answer = linearizable(write(rows), None)
     assert answer.verdict == "reject" and answer.exit == 14 and answer.witness
-    assert answer.witness.operation["operation"] == "txn(r 1 [5], r 2 null)" and answer.witness.key == [1, 2]
+    assert answer.witness.operation[
+        "operation"
+    ] == "txn(r 1 [5], r 2 null)" and answer.witness.key == [1, 2]
     assert answer.witness.states == ["1 = [5], 2 = [6]"]
     assert "transactions" in answer.lines()[0]
 
 
 def test_write_skew_is_found(write: Any) -> None:
-    """Each transaction reads the key that the other writes.  Snapshot isolation allows this, but no order explains it."""
+    """Each transaction reads the key that the other writes.
+
+    Snapshot isolation allows this, but no order explains it.
+    """
     rows = [
         jepsen(0, "invoke", ["r", "x", None], ["w", "y", 1]),
         jepsen(1, "invoke", ["r", "y", None], ["w", "x", 1]),
@@ -154,8 +184,14 @@ def test_write_skew_is_found(write: Any) -> None:
 
 
 def test_unconnected_keys_are_checked_separately(write: Any) -> None:
-    rows = [jepsen(0, t, ["w", k, 1], ["w", k + 1, 2]) for k in (0, 10, 20) for t in ("invoke", "ok")]
-    assert [x["key"] for x in linearizable(write(rows), None).data()["keys"]] == [[0, 1], [10, 11], [20, 21]]
+    rows = [
+        jepsen(0, t, ["w", k, 1], ["w", k + 1, 2]) for k in (0, 10, 20) for t in ("invoke", "ok")
+    ]
+    assert [x["key"] for x in linearizable(write(rows), None).data()["keys"]] == [
+        [0, 1],
+        [10, 11],
+        [20, 21],
+    ]
     assert len(linearizable(write(rows), None, whole=True).parts) == 1
 
 
@@ -191,7 +227,18 @@ def test_an_invalid_transaction_is_reported_with_its_line(write: Any, value: Any
 def test_execute_answers_like_the_served_store() -> None:
     pairs: dict[str, Any] = {}
     assert execute("put", ["a", 1], pairs) is True and pairs == {"a": 1}
-    assert execute("txn", [[["a", 1]], [["put", "b", 2], ["get", "b"], ["put", "a", None]]], pairs) == [True, 2, True]
-    assert pairs == {"b": 2} and execute("txn", [[["a", 1]], []], pairs) is False and execute("txn", [[], []], pairs) == []
-    assert execute("cas", ["b", 2, 3], pairs) is True and execute("cas", ["b", 2, 4], pairs) is False
-    assert execute("read", ["b"], pairs) is None and execute("txn", [[], [["append", "b", 1]]], pairs) is None
+    assert execute(
+        "txn", [[["a", 1]], [["put", "b", 2], ["get", "b"], ["put", "a", None]]], pairs
+    ) == [True, 2, True]
+    assert (
+        pairs == {"b": 2}
+        and execute("txn", [[["a", 1]], []], pairs) is False
+        and execute("txn", [[], []], pairs) == []
+    )
+    assert (
+        execute("cas", ["b", 2, 3], pairs) is True and execute("cas", ["b", 2, 4], pairs) is False
+    )
+    assert (
+        execute("read", ["b"], pairs) is None
+        and execute("txn", [[], [["append", "b", 1]]], pairs) is None
+    )

@@ -1,4 +1,6 @@
-"""Logs of ZooKeeper: shipped ones, and fresh ones of three installed servers whose leader is killed."""
+"""Logs of ZooKeeper: shipped ones, and fresh ones of three installed servers whose leader is
+killed.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +26,9 @@ FOLDER = ROOT / "traces/zookeeper"
 
 @pytest.fixture(scope="module")
 def recorder() -> ModuleType:
-    spec = importlib.util.spec_from_file_location("record_zookeeper", ROOT / "traces/recorders/record_zookeeper.py")
+    spec = importlib.util.spec_from_file_location(
+        "record_zookeeper", ROOT / "traces/recorders/record_zookeeper.py"
+    )
     assert spec and spec.loader
     module = sys.modules[spec.name] = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
@@ -32,10 +36,16 @@ def recorder() -> ModuleType:
 
 
 @pytest.fixture(scope="module")
-def recorded(recorder: ModuleType, tmp_path_factory: pytest.TempPathFactory) -> list[dict[str, Any]]:
+def recorded(
+    recorder: ModuleType, tmp_path_factory: pytest.TempPathFactory
+) -> list[dict[str, Any]]:
     if lacking := recorder.missing():
         pytest.skip(f"ZooKeeper cannot be run: {lacking}")
-    logs = recorder.record(tmp_path_factory.mktemp("run"), 3, "write 10; kill leader; write 10; start; wait 3; write 3; wait 1")
+    logs = recorder.record(
+        tmp_path_factory.mktemp("run"),
+        3,
+        "write 10; kill leader; write 10; start; wait 3; write 3; wait 1",
+    )
     return list(extract_events(read_rules(FOLDER / "extract.toml"), logs))
 
 
@@ -53,7 +63,15 @@ def answer(events: list[dict[str, Any]], tmp_path: Path) -> CommandResult:
 @pytest.mark.slow
 def test_what_it_logs_is_accepted(recorded: list[dict[str, Any]], tmp_path: Path) -> None:
     kinds = {e["ev"] for e in recorded}
-    assert {"Crash", "Recover", "FLE.Decide", "L.Established", "L.SyncPlan", "Commit", "Apply"} <= kinds
+    assert {
+        "Crash",
+        "Recover",
+        "FLE.Decide",
+        "L.Established",
+        "L.SyncPlan",
+        "Commit",
+        "Apply",
+    } <= kinds
     assert sum(e["ev"] == "L.Established" for e in recorded) >= 2
     said = answer(recorded, tmp_path)
     assert said.result.verdict == "accept", "\n".join(said.lines(False))
@@ -61,26 +79,42 @@ def test_what_it_logs_is_accepted(recorded: list[dict[str, Any]], tmp_path: Path
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["L.Propose", "F.Recv", "L.SelfAck", "Commit", "Apply"])
-def test_a_log_with_a_missing_line_is_rejected(recorded: list[dict[str, Any]], tmp_path: Path, kind: str) -> None:
-    at = [i for i, e in enumerate(recorded) if e["ev"] == kind and e.get("type") in (None, "PROPOSAL")][3]
+def test_a_log_with_a_missing_line_is_rejected(
+    recorded: list[dict[str, Any]], tmp_path: Path, kind: str
+) -> None:
+    at = [
+        i for i, e in enumerate(recorded) if e["ev"] == kind and e.get("type") in (None, "PROPOSAL")
+    ][3]
     said = answer([*recorded[:at], *recorded[at + 1 :]], tmp_path)
     assert said.result.verdict == "reject"
 
 
 def test_server_ports_are_below_the_ephemeral_range(recorder: ModuleType) -> None:
-    """Another socket could get an ephemeral port before the server binds it.  These ports begin at 32768 on Linux, and at 49152
-    on macOS."""
+    """Another socket could get an ephemeral port before the server binds it.  These ports begin at
+    32768 on Linux, and at 49152 on macOS.
+    """
     ports = recorder.free_ports(15)
     assert len(set(ports)) == 15 and max(ports) < 32768
 
 
 def test_a_follower_that_does_not_run_yet_forgets_what_it_has_acknowledged(tmp_path: Path) -> None:
-    """The follower loses its leader between NEWLEADER and UPTODATE.  Its server has not started, so there is no shutdown that
-    would apply the logged transactions to its database."""
+    """The follower loses its leader between NEWLEADER and UPTODATE.  Its server has not started, so
+    there is no shutdown that would apply the logged transactions to its database.
+    """
     events = shipped("truncated")
-    known = next(i for i, e in enumerate(events) if e.get("phase") == "following - synchronization - snap") + 1
-    follower, leader, at = 1, 3, events[known - 1]["ts"]
-    proposal, begins = {"type": "PROPOSAL", "zxid": [1, 3]}, {"type": "NEWLEADER", "zxid": [1, 0]}
+    known = (
+        next(
+            i
+            for i, e in enumerate(events)
+            if e.get("phase") == "following - synchronization - snap"
+        )
+        + 1
+    )
+    follower = 1
+    leader = 3
+    at = events[known - 1]["ts"]
+    proposal = {"type": "PROPOSAL", "zxid": [1, 3]}
+    begins = {"type": "NEWLEADER", "zxid": [1, 0]}
     then: list[dict[str, Any]] = [
         {"node": leader, "ev": "L.Propose", "zxid": [1, 3], "op": "create"},
         {"node": leader, "ev": "L.Send", "to": follower, **proposal, "mid": "a"},
@@ -101,23 +135,44 @@ def test_a_follower_that_does_not_run_yet_forgets_what_it_has_acknowledged(tmp_p
 
 def test_phases_may_name_the_mode_of_a_synchronization_that_was_cut_short(tmp_path: Path) -> None:
     events = shipped("failover")
-    chosen = next(i for i, e in enumerate(events) if e.get("phase") == "following - synchronization - diff")
+    chosen = next(
+        i for i, e in enumerate(events) if e.get("phase") == "following - synchronization - diff"
+    )
     stale = [{**e, "phase": e["phase"] + " - snap"} if "phase" in e else e for e in events[:chosen]]
     assert answer([*stale, events[chosen]], tmp_path).result.verdict == "accept"
     assert (
-        answer([*stale, {**events[chosen], "phase": "following - synchronization - snap"}], tmp_path).result.verdict == "reject"
+        answer(
+            [*stale, {**events[chosen], "phase": "following - synchronization - snap"}], tmp_path
+        ).result.verdict
+        == "reject"
     )
 
 
 def notification_received(
     src: int, to: int, state: str, vote: int, zxid: list[int], round: int, mine: str = "LOOKING"
 ) -> dict[str, Any]:
-    fields = {"src": src, "mystate": mine, "srcstate": state, "vote": vote, "zxid": zxid, "round": round, "epoch": 1}
+    fields = {
+        "src": src,
+        "mystate": mine,
+        "srcstate": state,
+        "vote": vote,
+        "zxid": zxid,
+        "round": round,
+        "epoch": 1,
+    }
     return {"node": to, "ev": "FLE.Recv", **fields}
 
 
 def notification_sent(src: int, to: int, vote: int) -> dict[str, Any]:
-    return {"node": src, "ev": "FLE.Send", "to": to, "vote": vote, "zxid": [1, 9], "round": 2, "epoch": 1}
+    return {
+        "node": src,
+        "ev": "FLE.Send",
+        "to": to,
+        "vote": vote,
+        "zxid": [1, 9],
+        "round": 2,
+        "epoch": 1,
+    }
 
 
 # Leader 3 is killed.  Server 1 has begun an election and asks 2, which still follows 3.
@@ -142,28 +197,59 @@ LEADS = {"node": 2, "ev": "Phase", "phase": "leading"}
     ("lines", "verdict"),
     [
         pytest.param(
-            [ASKED, *BEGINS_ELECTION, ANSWERS, notification_received(2, 1, "FOLLOWING", 3, [0, 0], 1)],
+            [
+                ASKED,
+                *BEGINS_ELECTION,
+                ANSWERS,
+                notification_received(2, 1, "FOLLOWING", 3, [0, 0], 1),
+            ],
             "reject",
             id="the role is read last",
         ),
         pytest.param(
-            [ASKED, *BEGINS_ELECTION, ANSWERS, notification_received(2, 1, "LOOKING", 3, [0, 0], 1)], "accept", id="answers late"
+            [
+                ASKED,
+                *BEGINS_ELECTION,
+                ANSWERS,
+                notification_received(2, 1, "LOOKING", 3, [0, 0], 1),
+            ],
+            "accept",
+            id="answers late",
         ),
         pytest.param(
-            [ASKED, ANSWERS, *BEGINS_ELECTION, notification_received(2, 1, "LOOKING", 3, [0, 0], 1)], "accept", id="sends late"
+            [
+                ASKED,
+                ANSWERS,
+                *BEGINS_ELECTION,
+                notification_received(2, 1, "LOOKING", 3, [0, 0], 1),
+            ],
+            "accept",
+            id="sends late",
         ),
         pytest.param(
-            [ASKED, *BEGINS_ELECTION, *AGREE, LEADS, ANSWERS], "accept", id="answers with the vote of the last election"
+            [ASKED, *BEGINS_ELECTION, *AGREE, LEADS, ANSWERS],
+            "accept",
+            id="answers with the vote of the last election",
         ),
-        pytest.param([ASKED, *BEGINS_ELECTION, {**ANSWERS, "vote": 1}], "reject", id="answers with a vote that it never had"),
-        pytest.param([*BEGINS_ELECTION, ASKED, ANSWERS], "reject", id="answers though it has been looking all along"),
+        pytest.param(
+            [ASKED, *BEGINS_ELECTION, {**ANSWERS, "vote": 1}],
+            "reject",
+            id="answers with a vote that it never had",
+        ),
+        pytest.param(
+            [*BEGINS_ELECTION, ASKED, ANSWERS],
+            "reject",
+            id="answers though it has been looking all along",
+        ),
     ],
 )
 def test_the_thread_that_receives_notifications_races_with_the_election(
     tmp_path: Path, lines: list[dict[str, Any]], verdict: str
 ) -> None:
     events = shipped("failover")
-    known = next(i for i, e in enumerate(events) if e.get("mystate") == "FOLLOWING" and e["round"] == 2)
+    known = next(
+        i for i, e in enumerate(events) if e.get("mystate") == "FOLLOWING" and e["round"] == 2
+    )
     then = [{**e, "ts": events[known]["ts"] + i / 100} for i, e in enumerate(lines)]
     said = answer([*events[:known], *then], tmp_path)
     assert said.result.verdict == verdict, "\n".join(said.lines(False))
@@ -173,13 +259,18 @@ def test_the_thread_that_receives_notifications_races_with_the_election(
 
 @pytest.mark.parametrize(
     "pattern",
-    ["{time} - {level} [{thread}:{source}@1] - {text}", "{time} [myid:{id}] - {level} [{thread}:o.a.z.s.q.{source}@1] - {text}"],
+    [
+        "{time} - {level} [{thread}:{source}@1] - {text}",
+        "{time} [myid:{id}] - {level} [{thread}:o.a.z.s.q.{source}@1] - {text}",
+    ],
 )
 @pytest.mark.parametrize(
     "notification",
     [
-        "Sending Notification: 3 (n.leader), 0x100000002 (n.zxid), 0x7 (n.round), 1 (recipient), 2 (myid), 0x1 (n.peerEpoch) ",
-        "Sending Notification: 3 (n.leader), 0x100000002 (n.zxid), 0x1 (n.peerEpoch), 0x7 (n.round), 1 (recipient), 2 (myid) ",
+        "Sending Notification: 3 (n.leader), 0x100000002 (n.zxid), 0x7 (n.round), 1 (recipient), "
+        "2 (myid), 0x1 (n.peerEpoch) ",
+        "Sending Notification: 3 (n.leader), 0x100000002 (n.zxid), 0x1 (n.peerEpoch), "
+        "0x7 (n.round), 1 (recipient), 2 (myid) ",
     ],
 )
 def test_logs_of_each_version_and_pattern(tmp_path: Path, pattern: str, notification: str) -> None:
@@ -190,7 +281,10 @@ def test_logs_of_each_version_and_pattern(tmp_path: Path, pattern: str, notifica
     log = tmp_path / "zk2.log"
     log.write_text(
         "".join(
-            pattern.format(time=f"2026-12-18 15:35:4{i},857", level="INFO", id="2", thread=a, source=b, text=c) + "\n"
+            pattern.format(
+                time=f"2026-12-18 15:35:4{i},857", level="INFO", id="2", thread=a, source=b, text=c
+            )
+            + "\n"
             for i, (a, b, c) in enumerate(rows)
         )
     )

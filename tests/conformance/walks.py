@@ -1,4 +1,6 @@
-"""Logs made from random walks through a spec: one complete line for each step, for tests to mask and change."""
+"""Logs made from random walks through a spec: one complete line for each step, for tests to mask
+and change.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +20,9 @@ def walk(instance: Instance, depth: int, seed: int) -> Lines:
     trace = spectrace.simulate(instance, traces=1, depth=depth, seed=seed, deadlock=False).traces[0]
     steps = JsonEncoder(instance).trace(trace) or []
     keep = ("action", "self", "choices", "received", "sent")
-    return [{"i": n, **{k: d[k] for k in keep}, "post": d["state"]} for n, d in enumerate(steps[1:], 1)]
+    return [
+        {"i": n, **{k: d[k] for k in keep}, "post": d["state"]} for n, d in enumerate(steps[1:], 1)
+    ]
 
 
 def write(path: Path, lines: Lines) -> str:

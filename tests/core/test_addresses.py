@@ -47,7 +47,9 @@ instance i: {sizes}fault loss(Up) <= 1
     ],
 )
 def test_equal_identities_share_no_channels(tmp_path: Path, types: str, sizes: str) -> None:
-    apart = write(tmp_path, CROSSING.format(types="type Low = 0..1\ntype High = 2..3", sizes=""), "apart")
+    apart = write(
+        tmp_path, CROSSING.format(types="type Low = 0..1\ntype High = 2..3", sizes=""), "apart"
+    )
     equal = write(tmp_path, CROSSING.format(types=types, sizes=sizes))
     assert summarize(spectrace.check(equal, symmetry=False)) == summarize(spectrace.check(apart))
 
@@ -91,7 +93,9 @@ RANGES = [("0..1", "2..3", "{1, 3}"), ("2..n + 1", "1..n", "{1, 2}"), ("5..6", "
 
 
 @pytest.mark.parametrize(("front", "back", "numbers"), RANGES)
-def test_a_message_reaches_the_handlers_that_have_its_address(tmp_path: Path, front: str, back: str, numbers: str) -> None:
+def test_a_message_reaches_the_handlers_that_have_its_address(
+    tmp_path: Path, front: str, back: str, numbers: str
+) -> None:
     text = CALLS.format(front=front, back=back, numbers=numbers)
     text += "reachable Both: (exists f: Front. rang[f]) and (exists b: Back. woke[b])\n"
     file = write(tmp_path, text)
@@ -103,7 +107,10 @@ def test_a_message_reaches_the_handlers_that_have_its_address(tmp_path: Path, fr
 def test_an_address_of_nobody_is_a_fault(tmp_path: Path, number: int) -> None:
     file = write(tmp_path, CALLS.format(front="0..1", back="4..5", numbers=f"{{{number}}}"))
     result = check_both(file)
-    assert (result.verdict, result.message) == ("spec_fault", f"{number} does not fit the identities of Back, nor those of Front")
+    assert (result.verdict, result.message) == (
+        "spec_fault",
+        f"{number} does not fit the identities of Back, nor those of Front",
+    )
 
 
 def test_a_byzantine_process_sends_to_existing_addresses(tmp_path: Path) -> None:

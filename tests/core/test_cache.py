@@ -1,4 +1,7 @@
-"""The cache on disk returns only intact entries that no other user could have written.  A missing cache is not an error."""
+"""The cache on disk returns only intact entries that no other user could have written.
+
+A missing cache is not an error.
+"""
 
 from __future__ import annotations
 
@@ -100,7 +103,9 @@ def test_an_unusable_cache_gives_one_warning(folder: Path, capsys: pytest.Captur
     assert line.startswith("warning: compiled code is not kept") and "SPECTRACE_CACHE_DIR" in line
 
 
-def test_the_temporary_folder_is_the_fallback(folder: Path, tmp_path: Path, monkeypatch, capsys: pytest.CaptureFixture[str]):
+def test_the_temporary_folder_is_the_fallback(
+    folder: Path, tmp_path: Path, monkeypatch, capsys: pytest.CaptureFixture[str]
+):
     folder.parent.parent.write_text("a file where the folder should be")
     (tmp_path / "nowhere").mkdir()
     cache.write("a", b"code")
@@ -108,7 +113,9 @@ def test_the_temporary_folder_is_the_fallback(folder: Path, tmp_path: Path, monk
     assert f"kept in {tmp_path / 'nowhere'}" in capsys.readouterr().err
 
 
-def test_many_writes_of_one_process_keep_to_the_limit(folder: Path, monkeypatch: pytest.MonkeyPatch):
+def test_many_writes_of_one_process_keep_to_the_limit(
+    folder: Path, monkeypatch: pytest.MonkeyPatch
+):
     monkeypatch.setattr(cache, "MAX_FILES", 256)
     for n in range(270):
         cache.write(str(n), b"code")

@@ -1,4 +1,7 @@
-"""Calls of a definition share its bound body.  That must not change types, primes or the limit on nesting."""
+"""Calls of a definition share its bound body.
+
+That must not change types, primes or the limit on nesting.
+"""
 
 from __future__ import annotations
 
@@ -20,12 +23,20 @@ def test_each_call_has_the_types_of_its_arguments() -> None:
     def result(t: types.Type) -> types.Type:
         return binder._body(model.defs["f"], (t,)).type
 
-    assert [result(types.Int(0, hi)) for hi in (3, 5, 3)] == [types.Int(0, 3), types.Int(0, 5), types.Int(0, 3)]
-    assert has_capacities(result(types.Int(0, Capacity(3, "most x")))) and not has_capacities(result(types.Int(0, 3)))
+    assert [result(types.Int(0, hi)) for hi in (3, 5, 3)] == [
+        types.Int(0, 3),
+        types.Int(0, 5),
+        types.Int(0, 3),
+    ]
+    assert has_capacities(result(types.Int(0, Capacity(3, "most x")))) and not has_capacities(
+        result(types.Int(0, 3))
+    )
 
 
 def test_a_primed_call_does_not_prime_other_calls() -> None:
-    text = "var x: bool = false\ndef f() = x\naction Flip\n    x := not x\nstep Changes: f()' != f()\n"
+    text = (
+        "var x: bool = false\ndef f() = x\naction Flip\n    x := not x\nstep Changes: f()' != f()\n"
+    )
     e = bind(load_model(Source("calls.spec", text))).properties[0].expr
     assert isinstance(e, ir.Apply) and [getattr(a, "primed", None) for a in e.args] == [True, False]
 

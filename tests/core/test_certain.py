@@ -1,4 +1,6 @@
-"""The prover that removes checks is sound: a random condition that it proves holds wherever its assumptions hold."""
+"""The prover that removes checks is sound: a random condition that it proves holds wherever its
+assumptions hold.
+"""
 
 from __future__ import annotations
 
@@ -33,15 +35,26 @@ def numbers(rng: Random, names: dict[str, Int], depth: int = 2) -> Expr:
 
 
 def conditions(rng: Random, names: dict[str, Int], depth: int = 3) -> Expr:
-    kind = rng.choice(("lt", "eq", "fits", "not", "if", "and", "implies", "let", "forall", "exists", "among"))
+    kind = rng.choice(
+        ("lt", "eq", "fits", "not", "if", "and", "implies", "let", "forall", "exists", "among")
+    )
     if not depth or kind in ("lt", "eq", "fits"):
-        a, b = numbers(rng, names), numbers(rng, names)
-        return Apply(BOOL, "fits", (a,), Int(0, 2)) if kind == "fits" else apply("eq" if kind == "eq" else "lt", a, b)
+        a = numbers(rng, names)
+        b = numbers(rng, names)
+        return (
+            Apply(BOOL, "fits", (a,), Int(0, 2))
+            if kind == "fits"
+            else apply("eq" if kind == "eq" else "lt", a, b)
+        )
     if kind == "not":
         return apply("not", conditions(rng, names, depth - 1))
     if kind in ("if", "and", "implies"):
         cond, then, orelse = (conditions(rng, names, depth - 1) for _ in range(3))
-        sides = {"if": (then, orelse), "and": (then, Const(BOOL, False)), "implies": (then, Const(BOOL, True))}
+        sides = {
+            "if": (then, orelse),
+            "and": (then, Const(BOOL, False)),
+            "implies": (then, Const(BOOL, True)),
+        }
         return If(BOOL, cond, *sides[kind])
     new = f"x{len(names)}"
     if kind == "let":
@@ -55,7 +68,9 @@ def conditions(rng: Random, names: dict[str, Int], depth: int = 3) -> Expr:
         return Quant(BOOL, kind, new, everything, conditions(rng, inner, depth - 1))
     there = conditions(rng, {**names, "y": t}, 0)
     domain = SetOf(Set(t), "y", everything, there, Local(t, "y"))
-    return Quant(BOOL, rng.choice(("forall", "exists")), new, domain, conditions(rng, inner, depth - 1))
+    return Quant(
+        BOOL, rng.choice(("forall", "exists")), new, domain, conditions(rng, inner, depth - 1)
+    )
 
 
 def assignments() -> list[dict[str, int]]:
@@ -67,7 +82,8 @@ def assignments() -> list[dict[str, int]]:
 def test_proved_conditions_are_true(examples: int) -> None:
     proved = 0
     for seed in range(examples):
-        rng, known = Random(seed), KnownFacts()
+        rng = Random(seed)
+        known = KnownFacts()
         assumed = [(conditions(rng, RANGES), rng.random() < 0.5) for _ in range(rng.randint(0, 3))]
         cond = conditions(rng, RANGES)
         for e, truth in assumed:
@@ -81,7 +97,8 @@ def test_proved_conditions_are_true(examples: int) -> None:
 
 
 def test_a_divided_inequality_is_rounded_correctly() -> None:
-    a, known = Local(RANGES["a"], "a"), KnownFacts()
+    a = Local(RANGES["a"], "a")
+    known = KnownFacts()
     known.learn(apply("lt", apply("add", a, a), Const(Int(4, 4), 4)))
     assert known.implies(apply("lt", a, Const(Int(2, 2), 2)))
     assert not known.implies(apply("lt", a, Const(Int(1, 1), 1)))
@@ -108,7 +125,13 @@ def test_a_guard_removes_the_index_check() -> None:
     assert checks("require 0 < i and i <= len(l[p])\ni := l[p][i - 1]") == []
     assert checks("if len(l[p]) > n\n    i := l[p][n]") == []
     assert checks("require forall k in indices(l[p]). l[p][k] == 0") == []
-    assert checks("require i + len(l[p]) <= 3\nrequire forall k in indices(l[p]). l[p][k] + i <= 3\ni := i + len(l[p])") == []
+    assert (
+        checks(
+            "require i + len(l[p]) <= 3\nrequire forall k in indices(l[p]). l[p][k] + i <= 3\n"
+            "i := i + len(l[p])"
+        )
+        == []
+    )
     assert len(checks("i := l[p][i]")) == 1
     assert len(checks("require i <= len(l[p])\ni := l[p][i]")) == 1
     assert len(checks("if len(l[p]) > n\n    l[p] := []\nelse\n    i := l[p][n]")) == 1
@@ -117,5 +140,8 @@ def test_a_guard_removes_the_index_check() -> None:
 def test_an_assignment_invalidates_facts() -> None:
     assert len(checks("require i < len(l[p])\nl[p] := []\nl[p] := [l[p][i]]")) == 1
     assert len(checks("let n2 = len(l[p])\nrequire i < n2\nl[p] := []\nl[p] := [l[p][i]]")) == 1
-    assert len(checks("require i < len(l[p])\nfor q in P\n    l[q] := [l[q][i]] if q == p else l[q]")) == 1
+    assert (
+        len(checks("require i < len(l[p])\nfor q in P\n    l[q] := [l[q][i]] if q == p else l[q]"))
+        == 1
+    )
     assert len(checks("require i < len(l[p])\nif n == 0\n    l[p] := []\nl[p] := [l[p][i]]")) == 1

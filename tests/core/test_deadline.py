@@ -1,4 +1,6 @@
-"""Limits on time and memory interrupt their own block, and only at points where an exception is safe."""
+"""Limits on time and memory interrupt their own block, and only at points where an exception is
+safe.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +28,9 @@ from spectrace.core.typed.types import Int, values
 
 
 def expire_in(seconds: float) -> None:
-    """Moves the innermost time limit to `seconds` from now, so that it cannot expire earlier on a slow machine."""
+    """Moves the innermost time limit to `seconds` from now, so that it cannot expire earlier on a
+    slow machine.
+    """
     deadline.ACTIVE_LIMITS[-1].end = time.perf_counter() + seconds
     deadline._set_timer()
 
@@ -74,7 +78,9 @@ def test_no_alarm_while_paused() -> None:
 
 
 def test_not_raised_in_a_finalizer() -> None:
-    """Python would print and ignore an exception in `__del__`, so it is raised after the finalizer returns."""
+    """Python would print and ignore an exception in `__del__`, so it is raised after the finalizer
+    returns.
+    """
 
     class Slow:
         ended = False
@@ -103,7 +109,9 @@ def test_too_much_memory() -> None:
 
 
 def test_an_alarm_while_the_block_ends(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The handler must not leave a timer running: with the default handler restored, its alarm would kill the process."""
+    """The handler must not leave a timer running: with the default handler restored, its alarm
+    would kill the process.
+    """
     set_timer = signal.setitimer
 
     def with_alarm(*given: float) -> None:
@@ -115,7 +123,10 @@ def test_an_alarm_while_the_block_ends(monkeypatch: pytest.MonkeyPatch) -> None:
     with enforce_limits(time.perf_counter() + 1000, 1 << 50):
         pass
     assert not deadline.ACTIVE_LIMITS
-    assert signal.getitimer(signal.ITIMER_REAL)[0] == 0 and signal.getsignal(signal.SIGALRM) is signal.SIG_DFL
+    assert (
+        signal.getitimer(signal.ITIMER_REAL)[0] == 0
+        and signal.getsignal(signal.SIGALRM) is signal.SIG_DFL
+    )
 
 
 def test_not_raised_in_a_weak_reference_callback(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -135,9 +146,16 @@ def test_not_raised_in_a_weak_reference_callback(monkeypatch: pytest.MonkeyPatch
     assert not ignored and not kept
 
 
-@pytest.mark.parametrize(("number", "raised"), [(signal.SIGALRM, TimeLimitExceeded), (signal.SIGINT, KeyboardInterrupt)])
-def test_not_raised_in_a_garbage_collector_callback(number: int, raised: type[BaseException]) -> None:
-    """Python would print and ignore an exception there.  The alarm would come again, but Ctrl-C would be lost."""
+@pytest.mark.parametrize(
+    ("number", "raised"), [(signal.SIGALRM, TimeLimitExceeded), (signal.SIGINT, KeyboardInterrupt)]
+)
+def test_not_raised_in_a_garbage_collector_callback(
+    number: int, raised: type[BaseException]
+) -> None:
+    """Python would print and ignore an exception there.
+
+    The alarm would come again, but Ctrl-C would be lost.
+    """
     ended = []
 
     def callback(phase: str, _: object) -> None:
@@ -149,7 +167,11 @@ def test_not_raised_in_a_garbage_collector_callback(number: int, raised: type[Ba
 
     before = signal.signal(signal.SIGINT, signal.default_int_handler)
     try:
-        with pytest.raises(raised), deadline.interruptible(), enforce_deadline(time.perf_counter() + 1000):
+        with (
+            pytest.raises(raised),
+            deadline.interruptible(),
+            enforce_deadline(time.perf_counter() + 1000),
+        ):
             gc.callbacks.append(callback)
             gc.collect(0)
     finally:
@@ -217,7 +239,9 @@ def test_an_import_is_finished_first(tmp_path: Path, monkeypatch: pytest.MonkeyP
     assert sys.modules.pop("expiring").complete
 
 
-def test_a_block_in_a_module_that_is_being_imported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_block_in_a_module_that_is_being_imported(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     (tmp_path / "limited_module.py").write_text(LIMITED_MODULE)
     monkeypatch.syspath_prepend(tmp_path)
     with pytest.raises(TimeLimitExceeded):

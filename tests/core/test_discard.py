@@ -41,8 +41,10 @@ LARGE = "(t: 1..2, pad: 0..100000)"
 
 
 def states(word: str, end: str = "", large: bool = False) -> ReferenceSearch:
-    """Explores SPEC with both engines, asserts that they agree, and returns the reference engine.  `word`, `end`: the text before
-    and after the condition of each handler.  `large`: gives the messages a large extra field."""
+    """Explores SPEC with both engines, asserts that they agree, and returns the reference engine.
+    `word`, `end`: the text before and after the condition of each handler.  `large`: gives the
+    messages a large extra field.
+    """
     text = SPEC.format(word=word, end=end, capacity=" capacity 6" if large else "")
     if large:  # too many possible contents for a bit mask: the message types share one variable
         text = text.replace("Term(t: 1..2)", "Term" + LARGE).replace("Ack(t: 1..2)", "Ack" + LARGE)
@@ -57,7 +59,10 @@ def states(word: str, end: str = "", large: bool = False) -> ReferenceSearch:
     for symmetry in (False, True):
         found = native(instance, symmetry=symmetry, deadlock=False)
         assert found.verdict == expected.verdict
-        assert symmetry or (found.distinct_states, found.transitions) == (expected.distinct_states, expected.transitions)
+        assert symmetry or (found.distinct_states, found.transitions) == (
+            expected.distinct_states,
+            expected.transitions,
+        )
     return oracle
 
 
@@ -67,7 +72,8 @@ def process_states(oracle: ReferenceSearch) -> set[str]:
 
 @pytest.mark.parametrize("large", [False, True])
 def test_processes_reach_the_same_states(large: bool) -> None:
-    kept, discarded = states("require not (", ")", large), states("discard", large=large)
+    kept = states("require not (", ")", large)
+    discarded = states("discard", large=large)
     assert process_states(kept) == process_states(discarded)
     assert len(discarded.states) < len(kept.states)
 

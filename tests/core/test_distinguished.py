@@ -1,4 +1,6 @@
-"""`param root: Node`: parameters of a sort are distinct identities, in `check`, `prove` and `run`."""
+"""`param root: Node`: parameters of a sort are distinct identities, in `check`, `prove` and
+`run`.
+"""
 
 import pytest
 

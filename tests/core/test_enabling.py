@@ -14,7 +14,13 @@ from spectrace.base.errors import BindError
 from spectrace.base.source import Source
 from spectrace.core.instantiate.bind import bind, bind_expression
 from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, State, evaluate, successors
+from spectrace.core.semantics.interpreter import (
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+    successors,
+)
 from spectrace.core.typed import ir
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.types import BOOL
@@ -44,7 +50,9 @@ def test_enabled_with_a_quorum_parameter() -> None:
     instance = bind(load_model(Source("quorum.spec", QUORUM)))
     seen = some_states(instance)
     assert len(seen) > 2 and all(
-        evaluate(p.expr, {}, EvaluationScope(instance, state)) for state in seen for p in instance.properties
+        evaluate(p.expr, {}, EvaluationScope(instance, state))
+        for state in seen
+        for p in instance.properties
     )
 
 
@@ -59,34 +67,55 @@ def some_states(instance: Instance) -> list[State]:
         if len(found) >= MAX_STATES:
             break
         after = [
-            o.state for a in instance.actions for o in islice(successors(instance, a, state), MAX_OUTCOMES) if o.state is not None
+            o.state
+            for a in instance.actions
+            for o in islice(successors(instance, a, state), MAX_OUTCOMES)
+            if o.state is not None
         ]
         found += [s for s in after[:: max(1, len(after) // 3)] if s not in found]
     return found[:MAX_STATES]
 
 
 def compare_enabled(instance: Instance) -> int:
-    """Compares `enabled` with the outcomes of each action and handler in some states.  Returns the number of comparisons."""
+    """Compares `enabled` with the outcomes of each action and handler in some states.
+
+    Returns the number of comparisons.
+    """
     compared = 0
-    kinds = {(a.process, a.receive.message if a.receive else a.name) for a in instance.model.actions}
+    kinds = {
+        (a.process, a.receive.message if a.receive else a.name) for a in instance.model.actions
+    }
     states = some_states(instance)
     for process, name in sorted(kinds, key=str):
-        own = [a for a in instance.model.actions if a.process == process and name == (a.receive.message if a.receive else a.name)]
+        own = [
+            a
+            for a in instance.model.actions
+            if a.process == process and name == (a.receive.message if a.receive else a.name)
+        ]
         fields = instance.model.messages[name].payload.fields if own[0].receive else own[0].params
         keyed = process is not None and instance.model.processes[process].ident is not None
         try:
-            e = bind_expression(instance, ir.Enabled(BOOL, name, process, (None,) * (len(fields) + keyed)), {})
+            e = bind_expression(
+                instance, ir.Enabled(BOOL, name, process, (None,) * (len(fields) + keyed)), {}
+            )
         except BindError as why:
             assert "cannot be told" in why.text
             continue
-        taken = [t for t in instance.actions if t.process == process and t.name in {a.name for a in own}]
+        taken = [
+            t for t in instance.actions if t.process == process and t.name in {a.name for a in own}
+        ]
         for state in states:
-            outcomes = [o for t in taken for o in islice(successors(instance, t, state), MAX_OUTCOMES)]
+            outcomes = [
+                o for t in taken for o in islice(successors(instance, t, state), MAX_OUTCOMES)
+            ]
             if any(o.fault for o in outcomes):
                 continue
             try:
-                assert evaluate(e, {}, EvaluationScope(instance, state)) == bool(outcomes), f"{name} in {state}"
-            except EvaluationError:  # `enabled` may evaluate a condition that the action never reaches
+                assert evaluate(e, {}, EvaluationScope(instance, state)) == bool(outcomes), (
+                    f"{name} in {state}"
+                )
+            except EvaluationError:
+                # `enabled` may evaluate a condition that the action never reaches
                 continue
             compared += 1
     return compared
@@ -136,5 +165,8 @@ def test_a_cluster_sees_the_network_before_and_after_a_step(instance, tmp_path) 
 
 
 def test_a_bound_of_steps_sees_what_was_sent_before() -> None:
-    text = "message M\nvar x: 0..2 = 0\naction A\n    send M\n    x += 1\ninstance i:\n    bound x' == x or not sent M\n"
+    text = (
+        "message M\nvar x: 0..2 = 0\naction A\n    send M\n    x += 1\ninstance i:\n"
+        "    bound x' == x or not sent M\n"
+    )
     assert spectrace.check(load_model(Source("t.spec", text))).distinct_states == 2

@@ -36,7 +36,9 @@ terminal: true
         ["copy := at", "cells[copy].full := true", "require cells[1].full"],
     ],
 )
-def test_a_condition_that_depends_on_the_change_is_refused(tmp_path: Path, lines: list[str]) -> None:
+def test_a_condition_that_depends_on_the_change_is_refused(
+    tmp_path: Path, lines: list[str]
+) -> None:
     with pytest.raises(BindError, match="whether `Fill` is enabled cannot be told"):
         spectrace.bind(write(tmp_path, SPEC.format("\n    ".join(lines))))
 

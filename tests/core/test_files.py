@@ -14,7 +14,8 @@ from spectrace.base.files import open_replacement, replace
 
 
 def test_replaces_and_keeps_mode_and_link(tmp_path):
-    file, link = tmp_path / "a", tmp_path / "b"
+    file = tmp_path / "a"
+    link = tmp_path / "b"
     file.write_text("old")
     file.chmod(0o640)
     link.symlink_to(file)
@@ -45,13 +46,21 @@ def test_a_full_disk_leaves_the_old_file(tmp_path):
     """A limit on the size of files simulates the full disk."""
     file = tmp_path / "a"
     file.write_text("old")
-    program = "import sys, pathlib; from spectrace.base.files import replace as r; r(pathlib.Path(sys.argv[1]), b'x' * 100_000)"
+    program = (
+        "import sys, pathlib; from spectrace.base.files import replace as r; "
+        "r(pathlib.Path(sys.argv[1]), b'x' * 100_000)"
+    )
 
     def limit_file_size():
         signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
         resource.setrlimit(resource.RLIMIT_FSIZE, (4096, 4096))
 
-    done = subprocess.run([sys.executable, "-B", "-c", program, file], preexec_fn=limit_file_size, capture_output=True, text=True)
+    done = subprocess.run(
+        [sys.executable, "-B", "-c", program, file],
+        preexec_fn=limit_file_size,
+        capture_output=True,
+        text=True,
+    )
     assert "OSError" in done.stderr
     assert file.read_text() == "old"
     assert [p.name for p in tmp_path.iterdir()] == ["a"]
@@ -79,7 +88,10 @@ def test_a_file_in_a_read_only_folder_is_overwritten(tmp_path, monkeypatch):
 
 def test_dash_is_standard_output(tmp_path, capfdbinary, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    program = "import pathlib; from spectrace.base.files import replace; print('a'); replace(pathlib.Path('-'), 'b')"
+    program = (
+        "import pathlib; from spectrace.base.files import replace; print('a'); "
+        "replace(pathlib.Path('-'), 'b')"
+    )
     done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
     assert done.stdout == "a\nb"
     assert not list(tmp_path.iterdir())

@@ -42,8 +42,11 @@ def states(name):
 
 
 def test_the_states_are_projections():
-    whole, less = states("whole"), states("less")
-    assert set(less) == {frozenset(x for x in state if x[0] not in ("order", "place", "starts")) for state in whole}
+    whole = states("whole")
+    less = states("less")
+    assert set(less) == {
+        frozenset(x for x in state if x[0] not in ("order", "place", "starts")) for state in whole
+    }
     assert len(less) == 3 * 3 * 2 < len(whole)
 
 

@@ -19,7 +19,10 @@ terminal: true
 instance whole:
 instance hiding: hide attempts, hide seen
 """
-GOAL = "protocol goal\nvar delivered: bool = false\nfair action Deliver\n    delivered := true\ninstance i:\n"
+GOAL = (
+    "protocol goal\nvar delivered: bool = false\nfair action Deliver\n    delivered := true\n"
+    "instance i:\n"
+)
 EVENTUALLY = "liveness Delivered: eventually delivered"
 CYCLIC = {"kind": "0..2 = 0", "update": "(attempts + 1) % 3"}
 SATURATING = {"kind": "0..2 = 0", "update": "min(attempts + 1, 2)"}
@@ -44,7 +47,9 @@ def written(tmp_path, text):
         (SATURATING, "fair", "refines goal", "python", "holds"),
     ],
 )
-def test_the_verdict_is_that_of_the_whole_protocol(tmp_path, ghost, fairness, claim, engine, verdict):
+def test_the_verdict_is_that_of_the_whole_protocol(
+    tmp_path, ghost, fairness, claim, engine, verdict
+):
     path = written(tmp_path, RETRY.format(**ghost, fairness=fairness, claim=claim))
     assert spectrace.check(path, "whole", engine="python").verdict == verdict
     result = spectrace.check(path, "hiding", engine=engine)
@@ -77,7 +82,11 @@ def test_the_verdict_is_unknown_if_the_ghost_matters_and_has_no_bound(tmp_path):
 
 
 def test_a_ghost_is_shown_with_those_that_it_is_computed_from(tmp_path):
-    text = RETRY.format(kind="0..1 = 0", update="1 - attempts if armed else 0", fairness="fair", claim=EVENTUALLY)
-    text = text.replace("terminal", "ghost armed: bool = false\naction Arm\n    armed := true\nterminal")
+    text = RETRY.format(
+        kind="0..1 = 0", update="1 - attempts if armed else 0", fairness="fair", claim=EVENTUALLY
+    )
+    text = text.replace(
+        "terminal", "ghost armed: bool = false\naction Arm\n    armed := true\nterminal"
+    )
     path = written(tmp_path, text.replace("hide seen", "hide seen, hide armed"))
     assert spectrace.check(path, "hiding", engine="python").verdict == "violated"

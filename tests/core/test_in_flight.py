@@ -28,7 +28,9 @@ instance two: P = 2
 """
 
 
-@pytest.mark.parametrize(("network", "most"), [("bag capacity 3", 2), ("fifo capacity 3", 2), ("set", 4)])
+@pytest.mark.parametrize(
+    ("network", "most"), [("bag capacity 3", 2), ("fifo capacity 3", 2), ("set", 4)]
+)
 def test_the_bound_counts_messages(network: str, most: int) -> None:
     text = SPEC.format(network=network, most=most)
     instance = bind(load_model(Source("chatter.spec", text)))

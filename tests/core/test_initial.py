@@ -8,7 +8,11 @@ from spectrace.core.instantiate.bind import bind
 from spectrace.core.semantics.initial import initial_states
 from spectrace.language.load import load_model
 
-MANY_INITIAL_STATES = "protocol many\n" + "".join(f"var v{i}: 0..9 in range(0, 10)\n" for i in range(50)) + "terminal: true\n"
+MANY_INITIAL_STATES = (
+    "protocol many\n"
+    + "".join(f"var v{i}: 0..9 in range(0, 10)\n" for i in range(50))
+    + "terminal: true\n"
+)
 
 
 def instance(text: str) -> spectrace.Instance:
@@ -18,13 +22,19 @@ def instance(text: str) -> spectrace.Instance:
 def test_initial_states_are_generated_lazily() -> None:
     first = initial_states(instance(MANY_INITIAL_STATES))
     found = [next(first) for _ in range(12)]
-    assert [s["v49"] for s in found] == [*range(10), 0, 1] and [s["v48"] for s in found] == [0] * 10 + [1] * 2
+    assert [s["v49"] for s in found] == [*range(10), 0, 1] and [s["v48"] for s in found] == [
+        0
+    ] * 10 + [1] * 2
 
 
 def test_limits_apply_to_initial_states() -> None:
-    found = spectrace.explore(instance(MANY_INITIAL_STATES), spectrace.Limits(max_states=30), engine="python")
+    found = spectrace.explore(
+        instance(MANY_INITIAL_STATES), spectrace.Limits(max_states=30), engine="python"
+    )
     assert found.stopped_by == "states" and found.distinct_states == 30 and not found.exhaustive
-    found = spectrace.explore(instance(MANY_INITIAL_STATES), spectrace.Limits(time_limit=0.05), engine="python")
+    found = spectrace.explore(
+        instance(MANY_INITIAL_STATES), spectrace.Limits(time_limit=0.05), engine="python"
+    )
     assert found.stopped_by == "time" and not found.exhaustive
 
 
@@ -36,5 +46,8 @@ def test_each_process_chooses_its_own_initial_value() -> None:
 
 
 def test_an_empty_set_of_values_gives_no_initial_state() -> None:
-    text = "protocol nothing\nvar x: 0..2 in {k for k in range(0, 3) if k > 2}\nvar y: bool in {false, true}\nterminal: true\n"
+    text = (
+        "protocol nothing\nvar x: 0..2 in {k for k in range(0, 3) if k > 2}\n"
+        "var y: bool in {false, true}\nterminal: true\n"
+    )
     assert not list(initial_states(instance(text)))

@@ -38,7 +38,10 @@ def test_a_network_of_the_instance(tmp_path: Path, declared: str, used: str) -> 
 
 
 def test_a_loop_in_a_definition_must_suit_the_fifo_network_of_an_instance(tmp_path: Path) -> None:
-    text = VOTES + "single process Forger\n    def flood\n        for b in bool\n            send Note(b)\n"
+    text = (
+        VOTES
+        + "single process Forger\n    def flood\n        for b in bool\n            send Note(b)\n"
+    )
     text += "    action Go\n        flood()\n    on Note(_)\n        pass\nmessage Note(b: bool)\n"
     spectrace.load(write(tmp_path, text + "instance i: Voter = 1, network bag\n"))
     with pytest.raises(SpecErrors, match="order of these messages"):
@@ -62,11 +65,15 @@ def test_faults_of_the_flag_meet_the_network_of_the_instance(tmp_path: Path, fau
 
 
 def test_a_spec_may_use_the_names_of_hidden_variables(tmp_path: Path) -> None:
-    text = "network bag" + VOTES + "ghost {}: 5..6 = 5\nghost {}: 5..6 = 6\ninvariant Own: {} < {}\n"
+    text = (
+        "network bag" + VOTES + "ghost {}: 5..6 = 5\nghost {}: 5..6 = 6\ninvariant Own: {} < {}\n"
+    )
     text += "instance i: Voter = 2, fault loss <= 1\n"
     plain = write(tmp_path, text.format(*("a", "b") * 2), "plain")
     named = write(tmp_path, text.format(*("losses", "network") * 2))
-    assert summarize(check_both(named)) == summarize(spectrace.check(plain, engine="python", symmetry=False))
+    assert summarize(check_both(named)) == summarize(
+        spectrace.check(plain, engine="python", symmetry=False)
+    )
 
 
 BLOCKS = """
@@ -92,10 +99,20 @@ single process Right
 
 @pytest.mark.parametrize(
     ("declared", "item", "used"),
-    [("", "strongly fair", "strongly fair "), ("fair ", "unfair", ""), ("fair ", "jointly fair", "jointly fair ")],
+    [
+        ("", "strongly fair", "strongly fair "),
+        ("fair ", "unfair", ""),
+        ("fair ", "jointly fair", "jointly fair "),
+    ],
 )
 @pytest.mark.parametrize("other", ["", "fair "])
-def test_fairness_of_steps_in_the_instance(tmp_path: Path, declared: str, item: str, used: str, other: str) -> None:
+def test_fairness_of_steps_in_the_instance(
+    tmp_path: Path, declared: str, item: str, used: str, other: str
+) -> None:
     plain = write(tmp_path, BLOCKS.format(prefix=used, other=other), "plain")
-    changed = write(tmp_path, BLOCKS.format(prefix=declared, other=other) + f"instance i: {item} work\n")
-    assert [a.fair for a in spectrace.bind(changed).actions] == [a.fair for a in spectrace.bind(plain).actions]
+    changed = write(
+        tmp_path, BLOCKS.format(prefix=declared, other=other) + f"instance i: {item} work\n"
+    )
+    assert [a.fair for a in spectrace.bind(changed).actions] == [
+        a.fair for a in spectrace.bind(plain).actions
+    ]

@@ -1,4 +1,6 @@
-"""Cached models, instances and programs equal freshly built ones, and any change of their inputs rebuilds them."""
+"""Cached models, instances and programs equal freshly built ones, and any change of their inputs
+rebuilds them.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +50,8 @@ def test_a_cached_model_equals_a_fresh_one(monkeypatch: pytest.MonkeyPatch) -> N
     for name, model in zip(specs, first, strict=True):
         kept = load(name)
         assert kept == model and repr(kept.actions) == repr(model.actions)
-        assert [a.span for a in kept.actions] == [a.span for a in model.actions]  # equality ignores places
+        # equality ignores places
+        assert [a.span for a in kept.actions] == [a.span for a in model.actions]
         assert kept.source == read(name)
 
 
@@ -67,20 +70,27 @@ def test_warnings_are_kept(tmp_path: Path) -> None:
 
 
 def test_a_spec_is_read_again_if_its_abstract_spec_changed(tmp_path: Path) -> None:
-    """Also if the name now resolves to another file: a local file takes precedence over a shipped spec."""
+    """Also if the name now resolves to another file: a local file takes precedence over a shipped
+    spec.
+    """
     (tmp_path / "p.spec").write_text(
-        "protocol p\nvar jugs: (0..3, 0..5) = (0, 0)\nrefines die_hard\n    small = 3\n    big = 5\n    goal = 4\n"
+        "protocol p\nvar jugs: (0..3, 0..5) = (0, 0)\nrefines die_hard\n    small = 3\n"
+        "    big = 5\n    goal = 4\n"
     )
     (shipped,) = spectrace.load(tmp_path / "p.spec").refinements
     assert shipped.spec.name == "die_hard"
     for name in ("first", "second"):
-        text = "param small: int\nparam big: int\nparam goal: int\nvar jugs: (0..small, 0..big) = (0, 0)\n"
+        text = (
+            "param small: int\nparam big: int\nparam goal: int\n"
+            "var jugs: (0..small, 0..big) = (0, 0)\n"
+        )
         (tmp_path / "die_hard.spec").write_text(f"protocol {name}\n{text}")
         (own,) = spectrace.load(tmp_path / "p.spec").refinements
         assert own.spec.name == name
 
 
-@pytest.mark.parametrize("name", ["two_phase_commit", "die_hard"])  # one holds, the other has a counterexample
+# one holds, the other has a counterexample
+@pytest.mark.parametrize("name", ["two_phase_commit", "die_hard"])
 def test_a_second_check_makes_no_program(monkeypatch: pytest.MonkeyPatch, name: str) -> None:
     first = spectrace.check(name)
 
@@ -90,21 +100,32 @@ def test_a_second_check_makes_no_program(monkeypatch: pytest.MonkeyPatch, name: 
     for where, what in ((run, "lower"), (compile, "prepare"), (run, "antecedents")):
         monkeypatch.setattr(where, what, again)
     second = spectrace.check(name)
-    assert all(getattr(second, what) == getattr(first, what) for what in ("verdict", "fired", "trace", "witnesses", "warnings"))
+    assert all(
+        getattr(second, what) == getattr(first, what)
+        for what in ("verdict", "fired", "trace", "witnesses", "warnings")
+    )
     with pytest.raises(AssertionError, match="made again"):
-        spectrace.check(name, symmetry=False) if name == "two_phase_commit" else spectrace.check(name, sizes={"goal": 3})
+        spectrace.check(name, symmetry=False) if name == "two_phase_commit" else spectrace.check(
+            name, sizes={"goal": 3}
+        )
 
 
 def test_the_key_of_a_program_includes_text_and_sizes(tmp_path: Path) -> None:
     file = tmp_path / "p.spec"
     for most in (1, 2, 1):
-        file.write_text(SPEC.format(most=most).replace("var n: 0..", "param k: int = 1\nvar n: 0..k * ") + "    k = 2\n")
+        file.write_text(
+            SPEC.format(most=most).replace("var n: 0..", "param k: int = 1\nvar n: 0..k * ")
+            + "    k = 2\n"
+        )
         for sizes, k in ((None, 2), ({"k": 3}, 3), (None, 2)):
             assert spectrace.check(file, sizes=sizes).message == f"{k * most + 1} does not fit `n`"
 
 
 def test_the_key_of_a_program_includes_the_abstract_spec(tmp_path: Path) -> None:
-    text = "protocol {}\nvar n: 0..2 = 0\naction Add\n    require n == 0\n    n := {}\nterminal: true\n"
+    text = (
+        "protocol {}\nvar n: 0..2 = 0\naction Add\n    require n == 0\n    n := {}\n"
+        "terminal: true\n"
+    )
     (tmp_path / "p.spec").write_text(text.format("p", 1) + "refines q\n    n = n\n")
     for step, verdict in (("n + 1", "holds"), ("n", "violated"), ("n + 1", "holds")):
         (tmp_path / "q.spec").write_text(text.format("q", step))
@@ -113,8 +134,15 @@ def test_the_key_of_a_program_includes_the_abstract_spec(tmp_path: Path) -> None
 
 def test_a_changed_instance_has_no_name_in_the_cache() -> None:
     bound = spectrace.bind("two_phase_commit")
-    assert cache_keys.get_cache_key(bound) == cache_keys.get_cache_key(spectrace.bind("two_phase_commit")) is not None
-    assert cache_keys.get_cache_key(replace(bound)) is None and cache_keys.get_cache_key(bound.without("Consistent")) is None
+    assert (
+        cache_keys.get_cache_key(bound)
+        == cache_keys.get_cache_key(spectrace.bind("two_phase_commit"))
+        is not None
+    )
+    assert (
+        cache_keys.get_cache_key(replace(bound)) is None
+        and cache_keys.get_cache_key(bound.without("Consistent")) is None
+    )
     bound.sizes["wait_for_all"] = False
     assert cache_keys.get_cache_key(bound) is None
     bound = spectrace.bind("two_phase_commit")
@@ -134,9 +162,13 @@ def test_changed_code_has_another_version(tmp_path: Path, monkeypatch: pytest.Mo
     assert len(versions) == 1 + len(cache_keys.FOLDERS)
 
 
-def test_a_stored_text_is_read_once_for_each_text_of_its_modules(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_stored_text_is_read_once_for_each_text_of_its_modules(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """Every node of a cluster loads the text that is stored in the cluster's folder."""
-    (tmp_path / "p.spec").write_text(SPEC.replace("var n: 0..{most}", 'import "top.spec"\nvar n: top.Top'))
+    (tmp_path / "p.spec").write_text(
+        SPEC.replace("var n: 0..{most}", 'import "top.spec"\nvar n: top.Top')
+    )
     stored = []
     for most in (1, 2):
         (tmp_path / "top.spec").write_text(f"type Top = 0..{most}\n")
@@ -144,17 +176,25 @@ def test_a_stored_text_is_read_once_for_each_text_of_its_modules(tmp_path: Path,
     first = [model_cache.model_of(source, refined=False) for source in stored]
     monkeypatch.delattr(language, "load_model")
     assert [model_cache.model_of(source, refined=False) for source in stored] == first
-    assert [f"hi={most}" in repr(model.vars["n"].type) for most, model in zip((1, 2), first, strict=True)] == [True, True]
+    assert [
+        f"hi={most}" in repr(model.vars["n"].type)
+        for most, model in zip((1, 2), first, strict=True)
+    ] == [True, True]
 
 
 def test_recent_results_are_told_apart_by_model_and_arguments() -> None:
-    model, recent, made = load("paxos"), RecentCache[int](), count()
+    model = load("paxos")
+    recent = RecentCache[int]()
+    made = count()
     asked = [(model, 1), (model, True), (replace(model), 1), (model, 1), (model, True)]
     assert [recent.get(m, given, lambda: next(made)) for m, given in asked] == [0, 1, 2, 0, 1]
 
 
 def test_fresh_names_differ_from_those_of_a_cached_instance(tmp_path, monkeypatch):
-    """Each process counts its fresh names from 0.  A repeated name could capture a binder of the cached instance."""
+    """Each process counts its fresh names from 0.
+
+    A repeated name could capture a binder of the cached instance.
+    """
     from spectrace.core.typed.operators import table
 
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))

@@ -1,4 +1,6 @@
-"""Maps: changed items are found without a full comparison, identities can be given by name, and keys are never converted."""
+"""Maps: changed items are found without a full comparison, identities can be given by name, and
+keys are never converted.
+"""
 
 from __future__ import annotations
 
@@ -22,9 +24,12 @@ def test_new_items_agree_with_a_full_comparison() -> None:
         shortcuts = 0
         for _ in range(300):
             last = rng.choice(known[-3:])
-            known.append(last.set(rng.choice((1, 2, rng.randrange(size))), rng.choice((None, rng.random()))))
+            known.append(
+                last.set(rng.choice((1, 2, rng.randrange(size))), rng.choice((None, rng.random())))
+            )
             del known[: -rng.randrange(3, 9)]  # frees old maps, so that weak references to them die
-            new, old = rng.choice(known), rng.choice(known)
+            new = rng.choice(known)
+            old = rng.choice(known)
             assert new.new(old) == [(k, x) for k, x in new.items() if x is not old[k]]
             shortcuts += new._changed_key(old) is not None
         assert (shortcuts > 0) == (size >= MIN_TRACKED_KEYS)
@@ -45,7 +50,8 @@ def test_identities_are_found_by_their_printed_names() -> None:
 def test_identities_in_pairs_by_their_names() -> None:
     from spectrace.core.typed.values import Id
 
-    one, two = Id("Node", 0), Id("Node", 1)
+    one = Id("Node", 0)
+    two = Id("Node", 1)
     found = Map({(a, c): (a.index, c) for a in (one, two) for c in ("red", "blue")})
     assert found["Node2", "red"] == found[two, "red"] == (1, "red")
     nested = Map({((one, 3), two): 7})

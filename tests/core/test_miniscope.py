@@ -14,7 +14,9 @@ from spectrace.core.typed.traversal import parts
 
 @pytest.mark.parametrize("examples", [50, pytest.param(500, marks=pytest.mark.slow)])
 def test_the_value_is_unchanged(examples: int) -> None:
-    settings(deadline=None, database=None, max_examples=examples, derandomize=True)(given(formulas())(compare))()
+    settings(deadline=None, database=None, max_examples=examples, derandomize=True)(
+        given(formulas())(compare)
+    )()
 
 
 def compare(formula: str) -> None:

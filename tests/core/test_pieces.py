@@ -1,4 +1,6 @@
-"""A property is the disjunction of its pieces, and a piece has the same value in states that agree on its footprint."""
+"""A property is the disjunction of its pieces, and a piece has the same value in states that agree
+on its footprint.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +25,9 @@ from spectrace.language.load import load_model
 @pytest.mark.parametrize("examples", [15, pytest.param(150, marks=pytest.mark.slow)])
 def test_a_piece_changes_only_with_its_footprint(examples: int) -> None:
     random = st.booleans().flatmap(lambda yes: numbered() if yes else formulas())
-    settings(deadline=None, database=None, max_examples=examples, derandomize=True)(given(random)(compare))()
+    settings(deadline=None, database=None, max_examples=examples, derandomize=True)(
+        given(random)(compare)
+    )()
 
 
 def compare(formula: str) -> None:
@@ -32,7 +36,9 @@ def compare(formula: str) -> None:
     layout = state_layout({name: v.type for name, v in instance.vars.items()})
     where = [footprint(layout, piece) for piece in found]
     for piece, mask in zip(found, where, strict=True):
-        assert not any(m & ~own for m, own in zip(mask, layout.mask(reads(piece)), strict=True)), formula
+        assert not any(m & ~own for m, own in zip(mask, layout.mask(reads(piece)), strict=True)), (
+            formula
+        )
     seen = []
     for state in states(instance):
         world = EvaluationScope(instance, state)
@@ -42,7 +48,9 @@ def compare(formula: str) -> None:
     for old, held in seen:
         for new, holds in seen:
             for mask, a, b in zip(where, held, holds, strict=True):
-                assert a == b or any((x ^ y) & m for x, y, m in zip(old, new, mask, strict=True)), formula
+                assert a == b or any((x ^ y) & m for x, y, m in zip(old, new, mask, strict=True)), (
+                    formula
+                )
 
 
 def test_pieces_have_small_disjoint_footprints() -> None:
@@ -77,5 +85,12 @@ def test_a_definition_in_an_argument_of_one_that_calls_it() -> None:
     text = NESTED.replace("low(a, low", "first(low") + "def first(rest: bool) = low(a, rest)\n"
     program = lower(bind(load_model(Source("nested.spec", text))))
     e = program.predicates[-1].expr
-    flat = rewrite(e, lambda x: subst(x.body, {x.name: x.value}) if isinstance(x, Let) and x.name.startswith("rest") else x)
+    flat = rewrite(
+        e,
+        lambda x: (
+            subst(x.body, {x.name: x.value})
+            if isinstance(x, Let) and x.name.startswith("rest")
+            else x
+        ),
+    )
     assert footprint(state_layout(program.vars), flat) == (0b1111,)

@@ -1,4 +1,6 @@
-"""Recursive definitions: unfolded calls are compared with the same functions in Python, and are unfolded deep enough."""
+"""Recursive definitions: unfolded calls are compared with the same functions in Python, and are
+unfolded deep enough.
+"""
 
 from __future__ import annotations
 
@@ -133,19 +135,26 @@ def test_calls_are_unfolded_as_deep_as_the_states_need(tmp_path) -> None:
 
 
 def with_unlimited_rooms(definition: str, x: int) -> Any:
-    model = load_model(Source("t.spec", f"var x: int = 0\n{definition}\ninvariant I: f(x) == 0\ninstance main:\n"))
+    model = load_model(
+        Source("t.spec", f"var x: int = 0\n{definition}\ninvariant I: f(x) == 0\ninstance main:\n")
+    )
     instance = bind(replace(model, capacities=UNLIMITED_CAPACITIES))
     return evaluate(instance.properties[0].expr.args[0], {}, EvaluationScope(instance, {"x": x}))
 
 
 def test_without_stored_states_calls_go_to_any_depth() -> None:
-    assert with_unlimited_rooms("def f(n: int): int = 0 if n == 0 else n + f(n - 1)", 7000) == sum(range(7001))
+    assert with_unlimited_rooms("def f(n: int): int = 0 if n == 0 else n + f(n - 1)", 7000) == sum(
+        range(7001)
+    )
     with pytest.raises(EvaluationError, match="without end"):
         with_unlimited_rooms("def f(n: int): int = g(-n)\ndef g(n: int): int = f(n)", 1)
 
 
 def test_too_many_calls_are_refused() -> None:
-    text = "var x: 0..99 = 0\ndef f(n: 0..99): int = f(n - 1) + f(n - 2) if n > 1 else 0\ninvariant I: f(x) == 0\ninstance i:\n"
+    text = (
+        "var x: 0..99 = 0\ndef f(n: 0..99): int = f(n - 1) + f(n - 2) if n > 1 else 0\n"
+        "invariant I: f(x) == 0\ninstance i:\n"
+    )
     with pytest.raises(BindError, match="too often"):
         bind(replace(load_model(Source("t.spec", text)), capacities={"depth of f": 30}))
 
@@ -178,22 +187,31 @@ def test_recursion_only_in_a_scenario(ones, verdict) -> None:
 
 @pytest.mark.parametrize(("ones", "verdict"), [(9, "holds"), (8, "violated")])
 def test_recursion_only_in_an_abstract_spec(ones, verdict, tmp_path) -> None:
-    (tmp_path / "few.spec").write_text("protocol few" + ONES.replace("len(q) < 9", f"total(q) < {ones}"))
+    (tmp_path / "few.spec").write_text(
+        "protocol few" + ONES.replace("len(q) < 9", f"total(q) < {ones}")
+    )
     (tmp_path / "t.spec").write_text(f"{ONES}refines few\ninstance i:\n")
     for engine in ("native", "python"):
         assert spectrace.check(tmp_path / "t.spec", engine=engine).verdict == verdict
 
 
 def test_recursion_only_in_a_mapping(tmp_path) -> None:
-    (tmp_path / "counter.spec").write_text("protocol counter\nvar n: int = 0\naction Up\n    n += 50\n")
+    (tmp_path / "counter.spec").write_text(
+        "protocol counter\nvar n: int = 0\naction Up\n    n += 50\n"
+    )
     (tmp_path / "t.spec").write_text(f"{ONES}refines counter\n    n = 50 * total(q)\ninstance i:\n")
     assert spectrace.check(tmp_path / "t.spec").verdict == "holds"
 
 
 def test_fairness_applies_to_an_abstract_step_that_exceeds_a_room(tmp_path) -> None:
     """63 is the greatest number that fits the initial room."""
-    (tmp_path / "counter.spec").write_text("protocol counter\nvar n: int = 0\nfair action Up\n    n += 1\n")
-    text = "var n: 0..63 = 0\nfair action Up\n    require n < 63\n    n += 1\nterminal: true\nrefines counter\ninstance i:\n"
+    (tmp_path / "counter.spec").write_text(
+        "protocol counter\nvar n: int = 0\nfair action Up\n    n += 1\n"
+    )
+    text = (
+        "var n: 0..63 = 0\nfair action Up\n    require n < 63\n    n += 1\nterminal: true\n"
+        "refines counter\ninstance i:\n"
+    )
     (tmp_path / "t.spec").write_text(text)
     assert spectrace.check(tmp_path / "t.spec").property == "counter"
 
@@ -201,13 +219,23 @@ def test_fairness_applies_to_an_abstract_step_that_exceeds_a_room(tmp_path) -> N
 def test_recursion_only_in_a_property(tmp_path) -> None:
     text = ONES.replace("< 9", "< 6") + "invariant Few: total(q) < {}\ninstance i:\n"
     (path := tmp_path / "t.spec").write_text(text.format(7))
-    assert {name for t in spectrace.weaken(path, kinds=["require", "comparison"]).trials for name in t.by} == {"Few"}
+    assert {
+        name
+        for t in spectrace.weaken(path, kinds=["require", "comparison"]).trials
+        for name in t.by
+    } == {"Few"}
     path.write_text(text.format(6))
-    assert spectrace.prove(path).verdict == spectrace.prove(path, method="bmc", depth=7).verdict == "violated"
+    assert (
+        spectrace.prove(path).verdict
+        == spectrace.prove(path, method="bmc", depth=7).verdict
+        == "violated"
+    )
 
 
 def test_an_export_is_as_deep_as_the_states_need_on_a_slow_machine(monkeypatch) -> None:
-    instance = bind(load_model(Source("t.spec", ONES + "invariant Few: total(q) < 10\ninstance i:\n")))
+    instance = bind(
+        load_model(Source("t.spec", ONES + "invariant Few: total(q) < 10\ninstance i:\n"))
+    )
     monkeypatch.setattr(trial, "SIZING_LIMITS", replace(trial.SIZING_LIMITS, time_limit=1e-9))
     warnings = []
     assert export.export_tla(instance, warnings)["t.tla"].count("SubSeq") >= 9 and not warnings

@@ -36,7 +36,10 @@ terminal: true
 instance i: Node = 1, fault crash(Node) <= 1{more}
 """
 MARK = "        dirty := true"
-JUMP = "        if logged\n            work := Finish\n        let was = not dirty\n        dirty := was"
+JUMP = (
+    "        if logged\n            work := Finish\n        let was = not dirty\n"
+    "        dirty := was"
+)
 
 
 def after_crash(file: Path, logged: bool, local: bool = False) -> tuple[str, str]:
@@ -66,7 +69,13 @@ def after_crash(file: Path, logged: bool, local: bool = False) -> tuple[str, str
     ],
 )
 def test_the_counter_after_a_crash(
-    tmp_path: Path, restart: str, kind: str, more: str, logged: bool, expected: tuple[str, str], local: bool
+    tmp_path: Path,
+    restart: str,
+    kind: str,
+    more: str,
+    logged: bool,
+    expected: tuple[str, str],
+    local: bool,
 ) -> None:
     file = write(tmp_path, NODES.format(restart=restart, kind=kind, more=more))
     assert after_crash(file, logged, local) == expected
@@ -74,7 +83,9 @@ def test_the_counter_after_a_crash(
 
 def test_all_engines_decide_after_the_restart(tmp_path: Path) -> None:
     text = NODES.format(restart=JUMP, kind="", more="")
-    file = write(tmp_path, text + "invariant Clean: forall n: Node. work[n] == Log implies not dirty[n]\n")
+    file = write(
+        tmp_path, text + "invariant Clean: forall n: Node. work[n] == Log implies not dirty[n]\n"
+    )
     assert check_both(file).verdict == "holds"
     assert spectrace.prove(file).verdict == "holds"
     assert spectrace.prove(file, unbounded=True).verdict == "holds"

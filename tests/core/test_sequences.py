@@ -1,4 +1,6 @@
-"""The common prefix from recorded prefixes equals the one from a full comparison, for any order of calls."""
+"""The common prefix from recorded prefixes equals the one from a full comparison, for any order of
+calls.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +11,9 @@ from spectrace.core.typed.sequences import common_prefix_length, record_prefix
 
 
 def common_by_comparison(a: tuple[int, ...], b: tuple[int, ...]) -> int:
-    return next((i for i, (x, y) in enumerate(zip(a, b, strict=False)) if x != y), min(len(a), len(b)))
+    return next(
+        (i for i, (x, y) in enumerate(zip(a, b, strict=False)) if x != y), min(len(a), len(b))
+    )
 
 
 def test_common_agrees_with_a_full_comparison() -> None:
@@ -21,7 +25,8 @@ def test_common_agrees_with_a_full_comparison() -> None:
         new = old[:keep] + tuple(rng.randrange(3) for _ in range(rng.randrange(30)))
         record_prefix(new, old, keep)
         known.append(new)
-        a, b = rng.choice(known[-20:]), rng.choice((new, rng.choice(known[-20:])))
+        a = rng.choice(known[-20:])
+        b = rng.choice((new, rng.choice(known[-20:])))
         assert common_prefix_length(a, b) == common_by_comparison(a, b) and common_prefix_length(
             old, new
         ) == common_by_comparison(old, new)
@@ -38,4 +43,8 @@ def test_only_a_few_long_sequences_are_recorded() -> None:
 def test_a_sequence_with_none_is_not_a_sequence_of_numbers() -> None:
     """`x in S` asks this where x has a wider type than the elements."""
     numbers = types.Seq(types.Int(0, 2), 2)
-    assert [types.is_member(v, numbers) for v in ((1, None), (None,), (1, 2))] == [False, False, True]
+    assert [types.is_member(v, numbers) for v in ((1, None), (None,), (1, 2))] == [
+        False,
+        False,
+        True,
+    ]

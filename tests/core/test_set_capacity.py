@@ -41,7 +41,10 @@ def test_a_reduction_and_a_proof_see_the_limit(tmp_path: Path) -> None:
 
 
 def test_a_byzantine_process_stops_at_the_limit(tmp_path: Path) -> None:
-    text = THREE.format(capacity=3, own="", field="0..3") + "invariant Few: in_flight <= 3\nterminal: true\n"
+    text = (
+        THREE.format(capacity=3, own="", field="0..3")
+        + "invariant Few: in_flight <= 3\nterminal: true\n"
+    )
     assert check_both(write(tmp_path, text), faults="byzantine(Peer)").verdict == "holds"
 
 

@@ -22,7 +22,9 @@ terminal: true
 
 def test_only_unconditional_calls_are_shared() -> None:
     model = load_model(Source("top.spec", SPEC))
-    assert [len(list(find_calls(share_calls(d.body, model.defs)))) for d in model.defs.values()] == [1, 2]
+    assert [
+        len(list(find_calls(share_calls(d.body, model.defs)))) for d in model.defs.values()
+    ] == [1, 2]
 
 
 def test_the_values_are_the_same() -> None:

@@ -1,4 +1,6 @@
-"""A sparse map behaves like the dense map with the same values: in steps, on the wire, on disk, in records and as ITF."""
+"""A sparse map behaves like the dense map with the same values: in steps, on the wire, on disk, in
+records and as ITF.
+"""
 
 from __future__ import annotations
 
@@ -45,9 +47,16 @@ PAIRS = st.dictionaries(st.integers(0, 30), st.none() | st.integers(0, 9), max_s
 
 @settings(deadline=None)
 @given(PAIRS, st.none() | st.integers(0, 9), st.integers(0, 30), st.none() | st.integers(0, 9))
-def test_operations_agree_with_a_dense_map(pairs: dict[int, Any], rest: Any, key: int, value: Any) -> None:
-    sparse, plain = Sparse(rest, pairs), Map({**dict.fromkeys(range(31), rest), **pairs})
-    for a, b in ((sparse, plain), (sparse.set(key, value), plain.set(key, value)), (sparse.among(pairs), plain.among(pairs))):
+def test_operations_agree_with_a_dense_map(
+    pairs: dict[int, Any], rest: Any, key: int, value: Any
+) -> None:
+    sparse = Sparse(rest, pairs)
+    plain = Map({**dict.fromkeys(range(31), rest), **pairs})
+    for a, b in (
+        (sparse, plain),
+        (sparse.set(key, value), plain.set(key, value)),
+        (sparse.among(pairs), plain.among(pairs)),
+    ):
         assert [a[k] for k in range(31)] == [b[k] for k in range(31)]
         assert a == Sparse(rest, dict(b)) and hash(a) == hash(Sparse(rest, dict(b))) and a != b
         assert set(a.other(value, 3, 20)) >= set(b.other(value, 3, 20))
@@ -60,7 +69,8 @@ def test_operations_agree_with_a_dense_map(pairs: dict[int, Any], rest: Any, key
 @settings(deadline=None)
 @given(PAIRS, st.none() | st.integers(0, 9))
 def test_encodings_round_trip(pairs: dict[int, Any], rest: Any) -> None:
-    v, (instance, write) = Sparse(rest, pairs), instance_and_encoder()
+    v = Sparse(rest, pairs)
+    (instance, write) = instance_and_encoder()
     assert unpack(pack(v, VAST), VAST) == v
     assert PlainReader(instance).read(VAST, JsonEncoder(instance).value(v)) == v
     assert ItfCodec(instance).decode(VAST, ItfCodec(instance).encode(VAST, v)) == v
@@ -69,7 +79,14 @@ def test_encodings_round_trip(pairs: dict[int, Any], rest: Any) -> None:
 
 
 @pytest.mark.parametrize(
-    "wrong", [{"else": None, "-1": 2}, {"else": None, "01": 2}, {"else": None, "x": 2}, {"else": None, "1": None}, {"1": 2}]
+    "wrong",
+    [
+        {"else": None, "-1": 2},
+        {"else": None, "01": 2},
+        {"else": None, "x": 2},
+        {"else": None, "1": None},
+        {"1": 2},
+    ],
 )
 def test_a_malformed_encoding_is_refused(wrong: Any) -> None:
     with pytest.raises(NotAValue):
@@ -79,12 +96,16 @@ def test_a_malformed_encoding_is_refused(wrong: Any) -> None:
 def test_a_map_that_depends_on_its_keys_is_dense(monkeypatch: Any) -> None:
     monkeypatch.setattr(types, "MAX_DENSE_KEYS", 2)
     keys = Int(0, 4)
-    same, own = (evaluate(IrMapping(MapOf(keys, keys), "k", body), {}) for body in (Const(keys, 3), Local(keys, "k")))
+    same, own = (
+        evaluate(IrMapping(MapOf(keys, keys), "k", body), {})
+        for body in (Const(keys, 3), Local(keys, "k"))
+    )
     assert same == Sparse(3) and own == Map({k: k for k in range(5)})
 
 
 def test_the_store_returns_the_last_written_map(tmp_path: Path) -> None:
-    store, v = Disk(tmp_path / "node.db", {"m": VAST}), Sparse(None, {})
+    store = Disk(tmp_path / "node.db", {"m": VAST})
+    v = Sparse(None, {})
     store.started()
     for k, x in [(5, 1), (7, 2), (5, None), (1 << 35, 3)]:
         v = v.set(k, x)
@@ -123,7 +144,9 @@ def test_sparse_and_dense_maps_reach_the_same_states(all_sparse: Any, compiled: 
     def reached() -> set[Any]:
         instance = bind(load("multi_paxos"), "small", sizes)
         engine = CompiledInstance(instance) if compiled else None
-        found = {frozenset((n, dense(v, 2)) for n, v in s.items()) for s in initial_states(instance)}
+        found = {
+            frozenset((n, dense(v, 2)) for n, v in s.items()) for s in initial_states(instance)
+        }
         todo = list(initial_states(instance))
         while todo:
             state = todo.pop()
@@ -146,10 +169,17 @@ def test_derived_maps_agree_with_a_dict() -> None:
     known = [(Sparse(None), dict[int, int]())]
     for _ in range(1500):
         m, d = rng.choice(known[-3:])
-        key, value = rng.randrange(40), rng.choice((None, 0, 1, 2))
-        known.append((m.set(key, value), {k: x for k, x in {**d, key: value}.items() if x is not None}))  # type: ignore[arg-type]
+        key = rng.randrange(40)
+        value = rng.choice((None, 0, 1, 2))
+        known.append(
+            (m.set(key, value), {k: x for k, x in {**d, key: value}.items() if x is not None})
+        )  # type: ignore[arg-type]
         del known[: -rng.randrange(3, 9)]
         (m, d), (n, e) = rng.choice(known), rng.choice(known)
-        assert dict(m) == d and len(m) == len(d) and all(m[k] == d.get(k) and (k in m) == (k in d) for k in range(41))
+        assert (
+            dict(m) == d
+            and len(m) == len(d)
+            and all(m[k] == d.get(k) and (k in m) == (k in d) for k in range(41))
+        )
         assert (m == n) == (d == e) and m == Sparse(None, d) and hash(m) == hash(Sparse(None, d))
         assert dict(m.new(n)) == {k: d.get(k) for k in {*d, *e} if d.get(k) != e.get(k)}

@@ -50,10 +50,14 @@ def test_in_quantifiers_and_sets() -> None:
 
 
 def test_sets_that_may_fault_stay_in_the_domain() -> None:
-    """A condition before the test of the size may fault for sets that the test excludes, so these stay in the domain."""
+    """A condition before the test of the size may fault for sets that the test excludes, so these
+    stay in the domain.
+    """
     kept = {}
     for early in ("1 // len(s) == 1", "1 // len(s & live) == 1"):
-        action = bind(load_model(Source("few.spec", PAIRS % ("K", f"{early} and len(s) == 1", "true")))).actions[0]
+        action = bind(
+            load_model(Source("few.spec", PAIRS % ("K", f"{early} and len(s) == 1", "true")))
+        ).actions[0]
         kept[early] = next(s.domain for s in action.body if isinstance(s, Choose))
     one, other = kept.values()
     assert isinstance(one, Const) and {len(s) for s in one.value} == {0, 1}
@@ -63,5 +67,7 @@ def test_sets_that_may_fault_stay_in_the_domain() -> None:
 def test_few_initial_values_of_a_huge_type() -> None:
     """The type has 33,554,432 values, and 8 of them are initial."""
     graphs = "subsets({p for p in E if p[0] == 1 and p[1] > 2})"
-    text = f"protocol g\ntype N = 1..5\ntype E = (N, N)\nvar g: set[E] in {graphs}\nterminal: true\n"
+    text = (
+        f"protocol g\ntype N = 1..5\ntype E = (N, N)\nvar g: set[E] in {graphs}\nterminal: true\n"
+    )
     assert explored(text).distinct_states == 8

@@ -1,4 +1,6 @@
-"""An action that never happens gets a warning, unless the parameters of the instance switch it off."""
+"""An action that never happens gets a warning, unless the parameters of the instance switch it
+off.
+"""
 
 from __future__ import annotations
 

@@ -32,7 +32,9 @@ def test_parameters_have_the_first_identities(tmp_path):
 
 
 def test_one_pair_of_each_orbit_remains(tmp_path):
-    pairs = symmetry.skip_symmetric(chain(tmp_path), product(SERVERS, SERVERS), key=lambda pair: pair)
+    pairs = symmetry.skip_symmetric(
+        chain(tmp_path), product(SERVERS, SERVERS), key=lambda pair: pair
+    )
     indices = [(a.index, b.index) for a, b in pairs]
     assert indices == [*product(range(3), range(3)), (2, 3)]
 
@@ -41,9 +43,13 @@ def test_free_parameters_start_as_any_distinct_identities(tmp_path):
     instance = chain(tmp_path)
     free = symmetry.with_free_parameters(instance)
     states = list(initial_states(free))
-    assert {(s["head"], s["tail"]) for s in states} == {(a, b) for a, b in product(SERVERS, SERVERS) if a != b}
+    assert {(s["head"], s["tail"]) for s in states} == {
+        (a, b) for a, b in product(SERVERS, SERVERS) if a != b
+    }
     assert symmetry.fixed_identities(free) == {}
     assert spectrace.explore(free, symmetry=False).distinct_states == 12 * 4
     for state in states:
         names = symmetry.display_names(instance, state)
-        assert [{var: rename_identities(v, names) for var, v in state.items()}] == list(initial_states(instance))
+        assert [{var: rename_identities(v, names) for var, v in state.items()}] == list(
+            initial_states(instance)
+        )

@@ -1,4 +1,6 @@
-"""Results that are cached in a type or an IR node (its hash, its free names) are not part of its value."""
+"""Results that are cached in a type or an IR node (its hash, its free names) are not part of its
+value.
+"""
 
 from __future__ import annotations
 
@@ -11,11 +13,13 @@ from spectrace.core.typed.capacities import Capacity, has_capacities
 from spectrace.core.typed.operators.table import apply, number
 from spectrace.core.typed.traversal import free_names
 
-X, Y = ir.Local(types.BOOL, "x"), ir.Local(types.BOOL, "y")
+X = ir.Local(types.BOOL, "x")
+Y = ir.Local(types.BOOL, "y")
 
 
 def test_equal_trees_have_equal_hashes() -> None:
-    one, other = apply("eq", X, Y), replace(apply("eq", X, Y), args=(X, ir.Local(types.BOOL, "y")))
+    one = apply("eq", X, Y)
+    other = replace(apply("eq", X, Y), args=(X, ir.Local(types.BOOL, "y")))
     assert one == other and one is not other and hash(one) == hash(other)
     assert hash(replace(types.Int(0, 3), hi=4)) == hash(types.Int(0, 4)) != hash(types.Int(0, 3))
     placed = replace(one, span=object())  # type: ignore[arg-type]
@@ -43,13 +47,21 @@ def test_free_names() -> None:
     some = apply("all", attr=types.BOOL)
     assert free_names(ir.Quant(types.BOOL, "forall", "x", some, apply("eq", X, Y))) == {"y"}
     assert free_names(ir.Let(types.BOOL, "x", X, Y)) == {"x", "y"}
-    assert free_names(ir.SetOf(types.Set(types.BOOL), "x", some, X, ir.Read(types.BOOL, "v"))) == {""}
+    assert free_names(ir.SetOf(types.Set(types.BOOL), "x", some, X, ir.Read(types.BOOL, "v"))) == {
+        ""
+    }
 
 
 def test_equal_types_do_not_share_cached_results() -> None:
     """Equal types may differ in their rooms."""
-    plain, roomy = types.Int(0, 3), types.Int(0, Capacity(3, "most x"))
+    plain = types.Int(0, 3)
+    roomy = types.Int(0, Capacity(3, "most x"))
     before = pickle.dumps(roomy)
-    assert plain == roomy and not has_capacities(plain) and has_capacities(roomy) and not has_capacities(replace(roomy, hi=3))
+    assert (
+        plain == roomy
+        and not has_capacities(plain)
+        and has_capacities(roomy)
+        and not has_capacities(replace(roomy, hi=3))
+    )
     assert types.card(roomy) == 4 and list(types.values(replace(roomy, hi=1))) == [0, 1]
     assert pickle.dumps(roomy) == before

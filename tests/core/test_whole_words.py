@@ -16,13 +16,21 @@ def list_type(bits, room):
 def test_a_room_holds_what_is_needed_and_takes_no_more_words(bits):
     for need in range(1, 70):
         capacities = enlarge_capacities({"other": 5}, {"log": need})
-        found = round_capacities(capacities, {"log": need}, [types.MapOf(types.BOOL, list_type(bits, 1))])
+        found = round_capacities(
+            capacities, {"log": need}, [types.MapOf(types.BOOL, list_type(bits, 1))]
+        )
         assert found["other"] == 5 and found["log"] > need
-        assert layout(list_type(bits, found["log"])).words <= layout(list_type(bits, capacities["log"])).words
+        assert (
+            layout(list_type(bits, found["log"])).words
+            <= layout(list_type(bits, capacities["log"])).words
+        )
 
 
 def test_elements_and_length_fill_whole_words():
-    assert [round_capacities(enlarge_capacities({}, {"log": n}), {"log": n}, [list_type(16, 1)])["log"] for n in (8, 9)] == [
+    assert [
+        round_capacities(enlarge_capacities({}, {"log": n}), {"log": n}, [list_type(16, 1)])["log"]
+        for n in (8, 9)
+    ] == [
         11,
         15,
     ]

@@ -43,8 +43,9 @@ NAMES = ("x", "y", "z")
 
 
 def formulas(bound: tuple[str, ...] = (), depth: int = 4) -> st.SearchStrategy[str]:
-    """Formulas over p, r, s and t.  Their quantifiers range over the sort or over sets that may be empty.  `bound`: the names
-    that enclosing quantifiers bind."""
+    """Formulas over p, r, s and t.  Their quantifiers range over the sort or over sets that may be
+    empty.  `bound`: the names that enclosing quantifiers bind.
+    """
     leaves = ["s == {}"]
     for x in bound:
         leaves += [f"p[{x}]", f"{x} in s", f"Msg({x}, none) in t"]
@@ -54,7 +55,9 @@ def formulas(bound: tuple[str, ...] = (), depth: int = 4) -> st.SearchStrategy[s
         return leaf
     inner = formulas(bound, depth - 1)
     options = [leaf, st.builds("not ({})".format, inner)]
-    options += [st.builds(f"({{}}) {op} ({{}})".format, inner, inner) for op in ("and", "or", "implies")]
+    options += [
+        st.builds(f"({{}}) {op} ({{}})".format, inner, inner) for op in ("and", "or", "implies")
+    ]
     options.append(st.builds("(({}) if ({}) else ({}))".format, inner, inner, inner))
     if len(bound) < len(NAMES):
         x = NAMES[len(bound)]
@@ -73,13 +76,29 @@ def formulas(bound: tuple[str, ...] = (), depth: int = 4) -> st.SearchStrategy[s
 
 
 def numbered() -> st.SearchStrategy[str]:
-    """Formulas with a quantifier over integers, some of which are outside the types of `u` and of the message field."""
+    """Formulas with a quantifier over integers, some of which are outside the types of `u` and of
+    the message field.
+    """
     kinds = st.sampled_from(("forall", "exists"))
     about = st.sampled_from(
-        ("i in u", "(exists a: A. sent M(i, a))", "(exists a: A. sent M(i, a) and p[a])", "i + 1 in u", "7 in u")
+        (
+            "i in u",
+            "(exists a: A. sent M(i, a))",
+            "(exists a: A. sent M(i, a) and p[a])",
+            "i + 1 in u",
+            "7 in u",
+        )
     )
-    parts = st.builds("({}) {} ({})".format, about, st.sampled_from(("and", "or", "implies")), formulas(depth=2))
-    return st.builds("{} i: Wide. ({}) {} ({})".format, kinds, parts, st.sampled_from(("and", "or", "implies")), about)
+    parts = st.builds(
+        "({}) {} ({})".format, about, st.sampled_from(("and", "or", "implies")), formulas(depth=2)
+    )
+    return st.builds(
+        "{} i: Wide. ({}) {} ({})".format,
+        kinds,
+        parts,
+        st.sampled_from(("and", "or", "implies")),
+        about,
+    )
 
 
 def lowered(formula: str) -> tuple[Expr, Instance]:

@@ -14,7 +14,9 @@ def editor(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Editor]:
     pytest.importorskip("pygls")
     found = Editor(tmp_path_factory.mktemp("folder"))
     yield found
-    File(found, Path("/nowhere/last.spec"), MUTEX).change(MUTEX + "# its diagnostics are pending when the server ends")
+    File(found, Path("/nowhere/last.spec"), MUTEX).change(
+        MUTEX + "# its diagnostics are pending when the server ends"
+    )
     assert found.leave() == (0, "")
 
 

@@ -1,4 +1,6 @@
-"""Hover, completion, signatures, definitions and renaming raise no unexpected exception on randomly damaged specs."""
+"""Hover, completion, signatures, definitions and renaming raise no unexpected exception on randomly
+damaged specs.
+"""
 
 from __future__ import annotations
 
@@ -22,19 +24,28 @@ SPECS = [
 
 @st.composite
 def half_written(draw: st.DrawFn) -> tuple[str, int]:
-    """A shipped spec in which up to three random pieces are deleted or replaced, and an offset at the last of these changes."""
+    """A shipped spec in which up to three random pieces are deleted or replaced, and an offset at
+    the last of these changes.
+    """
     text = draw(st.sampled_from(SPECS))
     offset = draw(st.integers(0, len(text)))
     for _ in range(draw(st.integers(1, 3))):
         offset = draw(st.integers(0, len(text)))
-        end = offset + len(re.match(draw(st.sampled_from([r"\w*", r"[^\n]*", r"\W*", r"\w*\W*\w*"])), text[offset:])[0])  # type: ignore[index]
-        text = text[:offset] + draw(st.sampled_from(["", ".", "(", "x", "\n", "\n    "])) + text[end:]
+        end = offset + len(
+            re.match(
+                draw(st.sampled_from([r"\w*", r"[^\n]*", r"\W*", r"\w*\W*\w*"])), text[offset:]
+            )[0]
+        )  # type: ignore[index]
+        text = (
+            text[:offset] + draw(st.sampled_from(["", ".", "(", "x", "\n", "\n    "])) + text[end:]
+        )
     return text, min(offset + 1, len(text))
 
 
 @tried(10, 300, half_written())
 def test_no_request_crashes(given: tuple[str, int]) -> None:
-    specs, (text, offset) = Specs(), given
+    specs = Specs()
+    (text, offset) = given
     path = str(shipped_specs()["two_phase_commit"].parent / "half_written.spec")
     specs.change(path, text)
     document = specs.document(path)

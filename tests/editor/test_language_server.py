@@ -14,21 +14,36 @@ def labels(items: list[dict[str, Any]]) -> set[str]:
 def test_mistakes_while_typing(spec: File) -> None:
     """All errors are reported with their ranges, for the editor's text and not the file on disk."""
     assert spec.problems() == []
-    spec.change(MUTEX.replace("not in waiting\n", "not in wating\n", 1).replace("/* 🦀 */", "").replace("+= {c}", "+= c"))
+    spec.change(
+        MUTEX.replace("not in waiting\n", "not in wating\n", 1)
+        .replace("/* 🦀 */", "")
+        .replace("+= {c}", "+= c")
+    )
     found = spec.problems()
-    assert [(p["code"], spec.text_at(p["range"]), p["severity"]) for p in found] == [("E203", "wating", 1), ("E302", "c", 1)]
+    assert [(p["code"], spec.text_at(p["range"]), p["severity"]) for p in found] == [
+        ("E203", "wating", 1),
+        ("E302", "c", 1),
+    ]
     assert "did you mean `waiting`?" in found[0]["message"]
     spec.change(MUTEX.replace("{c}", "{c", 1))
     assert [p["code"] for p in spec.problems()] == ["E106"]
 
 
 def test_corrections(spec: File) -> None:
-    spec.change(MUTEX.replace("    require c in waiting and free()", "    require c in wating && free()  # 🦀"))
+    spec.change(
+        MUTEX.replace(
+            "    require c in waiting and free()", "    require c in wating && free()  # 🦀"
+        )
+    )
     line = spec.at("|wating &&")["line"]
     found = spec.ask(
-        "codeAction", range={k: {"line": line, "character": 0} for k in ("start", "end")}, context={"diagnostics": []}
+        "codeAction",
+        range={k: {"line": line, "character": 0} for k in ("start", "end")},
+        context={"diagnostics": []},
     )
-    assert [(a["title"], a["edit"]["changes"][spec.uri][0]["newText"]) for a in found] == [("Replace `&&` by `and`", "and")]
+    assert [(a["title"], a["edit"]["changes"][spec.uri][0]["newText"]) for a in found] == [
+        ("Replace `&&` by `and`", "and")
+    ]
 
 
 def test_hover(spec: File) -> None:
@@ -36,7 +51,9 @@ def test_hover(spec: File) -> None:
         found = spec.ask("hover", at)
         return str(found["contents"]["value"]) if found else ""
 
-    assert "var owner: Owner?" in hover_text("ow|ner != none") and "🦀 at most one" in hover_text("ow|ner != none")
+    assert "var owner: Owner?" in hover_text("ow|ner != none") and "🦀 at most one" in hover_text(
+        "ow|ner != none"
+    )
     assert "c: Client" in hover_text("Owner(|c, 1)")
     assert "the value of an option" in hover_text("implies t|he(")
     assert "union and difference" in hover_text("waiting |-= {c}")
@@ -87,13 +104,17 @@ def test_format_and_outline(spec: File) -> None:
 
 
 def test_verdicts(spec: File, editor: Editor) -> None:
-    """The code lens of a checked instance shows its verdict; an edit marks the verdict as outdated."""
+    """The code lens of a checked instance shows its verdict; an edit marks the verdict as
+    outdated.
+    """
 
     def titles() -> list[str]:
         return [x["command"]["title"] for x in spec.ask("codeLens")]
 
     def check() -> None:
-        editor.ask("workspace/executeCommand", command="spectrace.check", arguments=[spec.uri, "two"])
+        editor.ask(
+            "workspace/executeCommand", command="spectrace.check", arguments=[spec.uri, "two"]
+        )
         assert titles() == ["checking … (stop)", "check"]
 
     assert titles() == ["check", "check"]

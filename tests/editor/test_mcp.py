@@ -28,7 +28,9 @@ def test_tools() -> None:
     from mcp.client.stdio import StdioServerParameters, stdio_client
 
     async def session() -> None:
-        how = StdioServerParameters(command=sys.executable, args=["-m", "spectrace", "mcp"], env=environment(), cwd=REPO)
+        how = StdioServerParameters(
+            command=sys.executable, args=["-m", "spectrace", "mcp"], env=environment(), cwd=REPO
+        )
         async with Client(stdio_client(how)) as client:
 
             async def ask(tool: str, **given: Any) -> Any:
@@ -41,20 +43,31 @@ def test_tools() -> None:
             found = await ask("check", spec=SPEC + "instance one:\n    expect violates Small\n")
             assert found["verdict"] == "violated" and "2  Up" in found["lines"]
             failed = await client.call_tool("check", {"spec": SPEC.replace("n < 3", "n <> 3")})
-            assert failed.is_error and failed.structured_content["error"]["diagnostics"][0]["fix"] == "!="
+            assert (
+                failed.is_error
+                and failed.structured_content["error"]["diagnostics"][0]["fix"] == "!="
+            )
             failed = await client.call_tool("explain", {"spec": "no_such_spec"})
             assert failed.is_error and "no_such_spec" in failed.content[0].text
             failed = await client.call_tool("check", {"spec": "lock_server", "size": {"Client": 5}})
             assert failed.is_error and "did you mean `sizes`?" in failed.content[0].text
             assert (await client.call_tool("guide", {"topic": "networks"})).is_error
-            assert all(t.input_schema["additionalProperties"] is False for t in (await client.list_tools()).tools)
+            assert all(
+                t.input_schema["additionalProperties"] is False
+                for t in (await client.list_tools()).tools
+            )
             found = await ask("prove", spec="two_phase_commit", sizes={"RM": 2})
             assert "RM = 2" in found["lines"][0]
-            found = await ask("scenario", spec=SPEC + "instance one:\n", steps=["Up", "...", "expect n == 3", "Up"])
+            found = await ask(
+                "scenario",
+                spec=SPEC + "instance one:\n",
+                steps=["Up", "...", "expect n == 3", "Up"],
+            )
             assert found["verdict"] == "impossible" and "n < 3" in "".join(found["lines"])
             assert (await ask("prove", spec="lock_server", instance="fenced"))["verdict"] == "holds"
             assert "n: 1 → 2" in (await ask("explain", spec=SPEC + "instance one:\n"))["result"]
-            trace, binding = "traces/two_phase_commit/accepted/abort.ndjson", "traces/two_phase_commit/binding.toml"
+            trace = "traces/two_phase_commit/accepted/abort.ndjson"
+            binding = "traces/two_phase_commit/binding.toml"
             found = await ask("validate", spec="two_phase_commit", traces=[trace], binding=binding)
             assert found["verdict"] == "accept"
             assert "protocol election" in (await ask("guide"))["result"]

@@ -1,4 +1,6 @@
-"""Every name in a spec resolves to a declaration, and renaming changes exactly the references to that declaration."""
+"""Every name in a spec resolves to a declaration, and renaming changes exactly the references to
+that declaration.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +33,8 @@ WORDS = {t.pattern.value for t in parser().terminals} | {
     "in_flight",
     "_",
 }
-QUICK_SPECS = ["two_phase_commit", "paxos_commit", "peterson"]  # with messages, records, quorums, refinements, fairness
+# with messages, records, quorums, refinements, fairness
+QUICK_SPECS = ["two_phase_commit", "paxos_commit", "peterson"]
 
 ABSTRACT = """protocol cell
     "One value."
@@ -78,13 +81,22 @@ def unknown(document: Document) -> list[str]:
     for number, line in enumerate(document.source.lines, 1):
         text = re.sub(r'"[^"]*"', lambda m: " " * len(m[0]), code(line))
         if document.block(number)[0].startswith("instance"):
-            text = re.sub(r"\{.*?\}", lambda m: " " * len(m[0]), text)  # display names of identities
-        found += [f"{number}: {m[0]}" for m in re.finditer(r"(?<!\w)[A-Za-z_]\w*", text) if (number, m.start() + 1) not in places]
+            # display names of identities
+            text = re.sub(r"\{.*?\}", lambda m: " " * len(m[0]), text)
+        found += [
+            f"{number}: {m[0]}"
+            for m in re.finditer(r"(?<!\w)[A-Za-z_]\w*", text)
+            if (number, m.start() + 1) not in places
+        ]
     return [x for x in found if x.split()[1] not in WORDS]
 
 
 @pytest.mark.parametrize(
-    "name", [pytest.param(n, marks=[] if n in QUICK_SPECS else pytest.mark.slow) for n in spec_files.shipped_specs()]
+    "name",
+    [
+        pytest.param(n, marks=[] if n in QUICK_SPECS else pytest.mark.slow)
+        for n in spec_files.shipped_specs()
+    ],
 )
 def test_every_name_of_a_spec_is_known(name: str) -> None:
     path = spec_files.shipped_specs()[name]
@@ -99,7 +111,10 @@ def specs(tmp_path: Path) -> Specs:
 
 
 def renamed(specs: Specs, folder: Path, file: str, text: str, new: str) -> dict[str, str]:
-    """The new text of each file that changes if a name becomes `new`.  `text`: a part of `file`, with `|` before the name."""
+    """The new text of each file that changes if a name becomes `new`.
+
+    `text`: a part of `file`, with `|` before the name.
+    """
     document = specs.document(str(folder / file))
     offset = document.text.index(text.replace("|", "")) + text.index("|")
     name = document.name_at(document.places.at(offset))
@@ -117,7 +132,9 @@ def test_renaming_a_variable_changes_nothing_else(specs: Specs, tmp_path: Path) 
 def test_renaming_a_process_renames_its_sort(specs: Specs, tmp_path: Path) -> None:
     """The abstract spec keeps the old name, so the refinement gets an explicit mapping."""
     found = renamed(specs, tmp_path, "leased.spectrace", "process |Node", "Server")
-    text = CONCRETE.replace("Node", "Server").replace("refines cell", "refines cell\n    Node = Server")
+    text = CONCRETE.replace("Node", "Server").replace(
+        "refines cell", "refines cell\n    Node = Server"
+    )
     assert found == {"leased.spectrace": text}
     load_model(Source(str(tmp_path / "leased.spectrace"), text))
 
@@ -126,15 +143,26 @@ def test_renaming_a_name_of_the_abstract_spec(specs: Specs, tmp_path: Path) -> N
     """A rename that starts in either file changes both."""
     there = ABSTRACT.replace("taken", "used")
     here = CONCRETE.replace("taken", "used")
-    assert renamed(specs, tmp_path, "cell.spec", "free, |taken", "used") == {"cell.spec": there, "leased.spectrace": here}
-    assert renamed(specs, tmp_path, "leased.spectrace", "(|taken if", "used") == {"cell.spec": there, "leased.spectrace": here}
+    assert renamed(specs, tmp_path, "cell.spec", "free, |taken", "used") == {
+        "cell.spec": there,
+        "leased.spectrace": here,
+    }
+    assert renamed(specs, tmp_path, "leased.spectrace", "(|taken if", "used") == {
+        "cell.spec": there,
+        "leased.spectrace": here,
+    }
     found = renamed(specs, tmp_path, "cell.spec", "sort |Node", "Cell")
-    assert found["leased.spectrace"] == CONCRETE.replace("refines cell", "refines cell\n    Cell = Node")
+    assert found["leased.spectrace"] == CONCRETE.replace(
+        "refines cell", "refines cell\n    Cell = Node"
+    )
 
 
 def test_renaming_uses_unsaved_text(specs: Specs, tmp_path: Path) -> None:
     specs.change(str(tmp_path / "leased.spectrace"), CONCRETE.replace("phase", "mode"))
-    assert "var mood" in renamed(specs, tmp_path, "leased.spectrace", "var |mode", "mood")["leased.spectrace"]
+    assert (
+        "var mood"
+        in renamed(specs, tmp_path, "leased.spectrace", "var |mode", "mood")["leased.spectrace"]
+    )
 
 
 @pytest.mark.parametrize(
@@ -147,6 +175,8 @@ def test_renaming_uses_unsaved_text(specs: Specs, tmp_path: Path) -> None:
         ("refines |cell", "atom", "file"),
     ],
 )
-def test_a_name_that_would_change_the_meaning_is_refused(specs: Specs, tmp_path: Path, place: str, new: str, why: str) -> None:
+def test_a_name_that_would_change_the_meaning_is_refused(
+    specs: Specs, tmp_path: Path, place: str, new: str, why: str
+) -> None:
     with pytest.raises(UsageError, match=why):
         renamed(specs, tmp_path, "leased.spectrace", place, new)

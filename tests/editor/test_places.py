@@ -1,4 +1,6 @@
-"""Conversion between parser and editor positions, for texts with tabs, pasted characters and emoji."""
+"""Conversion between parser and editor positions, for texts with tabs, pasted characters and
+emoji.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +23,27 @@ def test_the_text_is_normalized_as_for_the_parser() -> None:
 @tried(
     50,
     1000,
-    st.text(st.sampled_from(['"', "#", "a", "é", "🦀", "\t", "\n", "\r", "\u200b", "“", "”", "–", "\u2028", "\x0b", " "])),
+    st.text(
+        st.sampled_from(
+            [
+                '"',
+                "#",
+                "a",
+                "é",
+                "🦀",
+                "\t",
+                "\n",
+                "\r",
+                "\u200b",
+                "“",
+                "”",
+                "–",
+                "\u2028",
+                "\x0b",
+                " ",
+            ]
+        )
+    ),
 )
 def test_positions_round_trip(text: str) -> None:
     places = PositionConverter(text)

@@ -10,7 +10,9 @@ from editing import Editor, File
 def test_an_empty_change_and_an_exit_without_shutdown(tmp_path: Path) -> None:
     editor = Editor(tmp_path)
     file = File(editor, tmp_path / "a.spec", "protocol a\nvar lit: bool = false\n")
-    editor.tell("textDocument/didChange", textDocument={"uri": file.uri, "version": 2}, contentChanges=[])
+    editor.tell(
+        "textDocument/didChange", textDocument={"uri": file.uri, "version": 2}, contentChanges=[]
+    )
     assert "lit" in str(file.ask("hover", "l|it"))
     editor.tell("exit")
     _, errors = editor.process.communicate(timeout=60)

@@ -19,12 +19,15 @@ from spectrace.language.lalr import parser
 from spectrace.language.resolve import NETWORKS
 
 FOLDER = REPO / "editors" / "vscode"
-NAMED = {"bool", "int", *NETWORKS, *COUNTS, *FAULTS, *VERDICTS}  # names to the parser, but highlighted as keywords by context
+# names to the parser, but highlighted as keywords by context
+NAMED = {"bool", "int", *NETWORKS, *COUNTS, *FAULTS, *VERDICTS}
 
 
 def test_the_grammar_is_up_to_date() -> None:
     script = runpy.run_path(str(REPO / "editors" / "grammar.py"))
-    assert script["FILE"].read_text(encoding="utf-8") == script["text"](), "run: python editors/grammar.py"
+    assert script["FILE"].read_text(encoding="utf-8") == script["text"](), (
+        "run: python editors/grammar.py"
+    )
 
 
 def words(text: str) -> list[dict[str, Any]]:
@@ -32,16 +35,30 @@ def words(text: str) -> list[dict[str, Any]]:
     found = []
     lines = text.splitlines()
     for t in parser().parse_interactive(text, start="start").iter_parse():
-        setting = t.type != "NAME" and lines[t.line - 1][t.end_column - 1 :].startswith(" =")  # a parameter may be called `asks`
+        # a parameter may be called `asks`
+        setting = t.type != "NAME" and lines[t.line - 1][t.end_column - 1 :].startswith(" =")
         if str(t).isidentifier() and t not in NAMED and not setting:
-            found.append({"line": t.line - 1, "column": t.column - 1, "word": str(t), "keyword": t.type != "NAME"})
+            found.append(
+                {
+                    "line": t.line - 1,
+                    "column": t.column - 1,
+                    "word": str(t),
+                    "keyword": t.type != "NAME",
+                }
+            )
     return found
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(not shutil.which("npm") or not (FOLDER / "node_modules").is_dir(), reason="npm ci in editors/vscode")
+@pytest.mark.skipif(
+    not shutil.which("npm") or not (FOLDER / "node_modules").is_dir(),
+    reason="npm ci in editors/vscode",
+)
 def test_the_extension(tmp_path: Path) -> None:
-    specs = [{"name": name, "text": path.read_text(encoding="utf-8")} for name, path in shipped_specs().items()]
+    specs = [
+        {"name": name, "text": path.read_text(encoding="utf-8")}
+        for name, path in shipped_specs().items()
+    ]
     file = tmp_path / "tokens.json"
     file.write_text(json.dumps([{**spec, "words": words(spec["text"])} for spec in specs]))
     given = {"SPECTRACE_TOKENS": str(file), "SPECTRACE_SERVER": json.dumps(command("lsp"))}

@@ -1,7 +1,9 @@
-"""Compares the native engine with the oracle on a spec: `agree(text)` raises AssertionError if they differ.
+"""Compares the native engine with the oracle on a spec: `agree(text)` raises AssertionError if they
+differ.
 
-The oracle (`meaning`) is the definition.  If a state space is too large for it, both explore to the depth that it reaches.
-Renamings of identities are computed here by brute force, independently of the native canonical form.
+The oracle (`meaning`) is the definition.  If a state space is too large for it, both explore to the
+depth that it reaches.  Renamings of identities are computed here by brute force, independently of
+the native canonical form.
 """
 
 from __future__ import annotations
@@ -14,7 +16,14 @@ from typing import Any
 from spectrace.base.source import Source
 from spectrace.core.instantiate.bind import bind
 from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
+from spectrace.core.semantics.interpreter import (
+    ActionOutcome,
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+    successors,
+)
 from spectrace.core.typed.instance import Instance, Transition
 from spectrace.core.typed.values import Bag, Id, Map, Rec
 from spectrace.engines.native.run import Exploration
@@ -23,7 +32,9 @@ from spectrace.engines.results import Finding, Limits, Result, Trace, Verdict
 from spectrace.language.load import load_model
 
 MAX_STATES = 300
-MAX_STEPS = 30_000  # of 800 random specs, two take more (one of them millions in its first level), the others up to 15,000
+# of 800 random specs, two take more (one of them millions in its first level), the others up to
+# 15,000
+MAX_STEPS = 30_000
 
 
 class TooLarge(Exception):
@@ -48,7 +59,10 @@ class Oracle(ReferenceSearch):
 
 @dataclass
 class Comparison:
-    """`result`: that of the oracle.  `states`, `orbits`: how many were compared; `orbits` is None without symmetry."""
+    """`result`: that of the oracle.
+
+    `states`, `orbits`: how many were compared; `orbits` is None without symmetry.
+    """
 
     result: Result
     states: int
@@ -65,7 +79,8 @@ def agree(text: str, max_states: int = MAX_STATES) -> Comparison:
     deadlock = "deadlock: off" not in text.split("\n")[0]
     oracle, result, limits = explored(instance, deadlock, max_states)
     native = Exploration(instance, deadlock=deadlock)
-    symmetry, orbits = native.symmetry, None
+    symmetry = native.symmetry
+    orbits = None
     try:
         native.compiled  # noqa: B018  # compiles while symmetry is on, so that the code serves both runs
         native.symmetry = False
@@ -78,8 +93,13 @@ def agree(text: str, max_states: int = MAX_STATES) -> Comparison:
     return Comparison(result, len(oracle.states), orbits)
 
 
-def explored(instance: Instance, deadlock: bool, max_states: int) -> tuple[ReferenceSearch, Result, Limits]:
-    """Explores with the oracle to the end of a level.  Also returns the limits that make another engine stop there."""
+def explored(
+    instance: Instance, deadlock: bool, max_states: int
+) -> tuple[ReferenceSearch, Result, Limits]:
+    """Explores with the oracle to the end of a level.
+
+    Also returns the limits that make another engine stop there.
+    """
     oracle = Oracle(instance, Limits(max_states=max_states), deadlock)
     result = oracle.run()
     limits = Limits()
@@ -90,10 +110,12 @@ def explored(instance: Instance, deadlock: bool, max_states: int) -> tuple[Refer
     return oracle, result, limits
 
 
-# ── without symmetry ─────────────────────────────────────────────────────────────────────────────────────────────────
+# without symmetry
 
 
-def compare_plain(native: Exploration, oracle: ReferenceSearch, expected: Result, limits: Limits) -> None:
+def compare_plain(
+    native: Exploration, oracle: ReferenceSearch, expected: Result, limits: Limits
+) -> None:
     found = native.run(limits)
     assert_equal(numbers(found), numbers(expected), "native and oracle")
     assert {state_key(s) for s in native.states()} == set(oracle.states)
@@ -138,12 +160,19 @@ def assert_same_end(native: Exploration, oracle: ReferenceSearch, found: Result)
 
 
 def assert_behaviour(instance: Instance, trace: Trace) -> None:
-    """Asserts that the trace starts in an initial state, and that each step is one of the definition."""
+    """Asserts that the trace starts in an initial state, and that each step is one of the
+    definition.
+    """
     assert state_key(trace.initial) in {state_key(s) for s in initial_states(instance)}
     state = trace.initial
     for step in trace.steps:
         actions = [a for a in instance.actions if a.name == step.action]
-        after = {state_key(o.state) for a in actions for o in successors(instance, a, state) if o.state is not None}
+        after = {
+            state_key(o.state)
+            for a in actions
+            for o in successors(instance, a, state)
+            if o.state is not None
+        }
         assert state_key(step.state) in after, f"{step.action} does not lead there"
         state = step.state
 
@@ -152,7 +181,9 @@ def last(trace: Trace) -> dict[str, Any]:
     return trace.steps[-1].state if trace.steps else trace.initial
 
 
-def holds(instance: Instance, name: str, state: dict[str, Any], after: dict[str, Any] | None = None) -> bool:
+def holds(
+    instance: Instance, name: str, state: dict[str, Any], after: dict[str, Any] | None = None
+) -> bool:
     expr = next(p.expr for p in instance.properties if p.name == name)
     return bool(evaluate(expr, {}, EvaluationScope(instance, state, after)))
 
@@ -176,22 +207,38 @@ def assert_end(instance: Instance, oracle: ReferenceSearch, found: Result) -> No
 
 def faults(oracle: ReferenceSearch, steps: int) -> set[tuple[str, str | None]]:
     """The spec faults that the oracle found after this number of steps."""
-    return {(f.text, f.place) for f in oracle.findings if f.rank == Finding.RANKS["fault"] and f.steps == steps}
+    return {
+        (f.text, f.place)
+        for f in oracle.findings
+        if f.rank == Finding.RANKS["fault"] and f.steps == steps
+    }
 
 
-# ── with symmetry ────────────────────────────────────────────────────────────────────────────────────────────────────
+# with symmetry
 
 
-def compare_symmetric(native: Exploration, oracle: ReferenceSearch, expected: Result, limits: Limits) -> int:
+def compare_symmetric(
+    native: Exploration, oracle: ReferenceSearch, expected: Result, limits: Limits
+) -> int:
     orbits = count_orbits(native.instance, oracle)
     found = native.run(limits)
-    assert found.distinct_states == orbits, f"{found.distinct_states} orbits, {orbits} by brute force"
+    assert found.distinct_states == orbits, (
+        f"{found.distinct_states} orbits, {orbits} by brute force"
+    )
     same = ("verdict", "property", "depth", "stopped by", "exhaustive", "witnesses", "length")
-    assert_equal({k: numbers(found)[k] for k in same}, {k: numbers(expected)[k] for k in same}, "with symmetry")
-    assert has_sort_param(native.instance) or {state_key(s) for s in native.states()} <= set(oracle.states)
+    assert_equal(
+        {k: numbers(found)[k] for k in same},
+        {k: numbers(expected)[k] for k in same},
+        "with symmetry",
+    )
+    assert has_sort_param(native.instance) or {state_key(s) for s in native.states()} <= set(
+        oracle.states
+    )
     assert_same_end(native, oracle, found)
     native.close()
-    assert_equal(numbers(native.run(limits, threads=2)), numbers(found), "with symmetry and 2 threads")
+    assert_equal(
+        numbers(native.run(limits, threads=2)), numbers(found), "with symmetry and 2 threads"
+    )
     return orbits
 
 
@@ -201,16 +248,22 @@ def has_sort_param(instance: Instance) -> bool:
 
 
 def count_orbits(instance: Instance, oracle: ReferenceSearch) -> int:
-    """The number of states up to renaming.  Asserts that every renaming of a state is reachable, unless a `param` has a sort as
-    its type."""
+    """The number of states up to renaming.  Asserts that every renaming of a state is reachable,
+    unless a `param` has a sort as its type.
+    """
     seen: set[Any] = set()
     orbits = 0
     for k, (_, _, state) in oracle.states.items():
         if k in seen:
             continue
         orbits += 1
-        images = {state_key({v: renamed(x, how) for v, x in state.items()}) for how in renamings(instance.sorts)}
-        assert has_sort_param(instance) or images <= set(oracle.states), "a renamed state is not reachable"
+        images = {
+            state_key({v: renamed(x, how) for v, x in state.items()})
+            for how in renamings(instance.sorts)
+        }
+        assert has_sort_param(instance) or images <= set(oracle.states), (
+            "a renamed state is not reachable"
+        )
         seen |= images
     return orbits
 
@@ -218,7 +271,9 @@ def count_orbits(instance: Instance, oracle: ReferenceSearch) -> int:
 def renamings(sorts: dict[str, int]) -> Iterator[dict[Id, Id]]:
     """Every way to rename the identities of each sort."""
     for choice in product(*(permutations(range(n)) for n in sorts.values())):
-        yield {Id(s, i): Id(s, j) for s, p in zip(sorts, choice, strict=True) for i, j in enumerate(p)}
+        yield {
+            Id(s, i): Id(s, j) for s, p in zip(sorts, choice, strict=True) for i, j in enumerate(p)
+        }
 
 
 def renamed(v: Any, how: dict[Id, Id]) -> Any:

@@ -1,4 +1,6 @@
-"""Checks that a reduction is a bisimulation: `check(instance, forgetting)` raises AssertionError if it is not."""
+"""Checks that a reduction is a bisimulation: `check(instance, forgetting)` raises AssertionError if
+it is not.
+"""
 
 from __future__ import annotations
 
@@ -8,19 +10,25 @@ from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.reduction import Reduction
 from spectrace.engines.replay import is_deadlock, outcomes
 
-MAX_STATES, MAX_STEPS = 400, 4000
+MAX_STATES = 400
+MAX_STEPS = 4000
 
 
 class TooLarge(Exception):
     """A state has more than MAX_STEPS steps."""
 
 
-def check(instance: Instance, forgetting: Reduction, max_states: int = MAX_STATES) -> tuple[int, int]:
-    """Asserts that each state and its representative agree on all properties, and that their successors have the same
-    representatives.  Returns the numbers of states and of representatives that were visited."""
+def check(
+    instance: Instance, forgetting: Reduction, max_states: int = MAX_STATES
+) -> tuple[int, int]:
+    """Asserts that each state and its representative agree on all properties, and that their
+    successors have the same representatives.  Returns the numbers of states and of representatives
+    that were visited.
+    """
     seen: dict[frozenset, State] = {}
     todo = list(initial_states(instance))
-    representatives, known = set(), {}
+    representatives = set()
+    known = {}
 
     def observed(state: State) -> tuple[set, list[State]]:
         if key(state) not in known:
@@ -38,8 +46,14 @@ def check(instance: Instance, forgetting: Reduction, max_states: int = MAX_STATE
         mine, after = observed(state)
         theirs, _ = observed(other)
         assert mine == theirs, f"{state}\nis not like\n{other}\n{mine ^ theirs}"
-        if forgetting.exact and other != state and not any(terminal_faults(instance, x) for x in (state, other)):
-            assert is_deadlock(instance, state) == is_deadlock(instance, other), f"{state}\nis stuck, or\n{other}"
+        if (
+            forgetting.exact
+            and other != state
+            and not any(terminal_faults(instance, x) for x in (state, other))
+        ):
+            assert is_deadlock(instance, state) == is_deadlock(instance, other), (
+                f"{state}\nis stuck, or\n{other}"
+            )
         todo += after
     return len(seen), len(representatives)
 
@@ -60,10 +74,14 @@ def value(instance: Instance, e: object, state: State, after: State | None = Non
         return fault
 
 
-def observations(instance: Instance, forgetting: Reduction, state: State) -> tuple[set, list[State]]:
-    """What a state and its representative must agree on (values of properties, faults, and the steps that lead to another
-    representative), and the state's successors within the bound."""
-    found, after = set(), []
+def observations(
+    instance: Instance, forgetting: Reduction, state: State
+) -> tuple[set, list[State]]:
+    """What a state and its representative must agree on (values of properties, faults, and the
+    steps that lead to another representative), and the state's successors within the bound.
+    """
+    found = set()
+    after = []
     for p, index in instance.asked():
         x = value(instance, p.expr, state)
         found.add((index, "fault" if isinstance(x, EvaluationError) else x))
@@ -81,7 +99,10 @@ def observations(instance: Instance, forgetting: Reduction, state: State) -> tup
         after.append(o.state)
         if within_bound(instance, o.state):
             there = key(forgetting.light(o.state))
-            judged = tuple(isinstance(x := value(instance, p.expr, state, o.state), EvaluationError) or x for p in steps)
+            judged = tuple(
+                isinstance(x := value(instance, p.expr, state, o.state), EvaluationError) or x
+                for p in steps
+            )
             if there != here or (forgetting.exact and not all(judged)):
                 found.add((a.name, there, judged))
     return found, [s for s in after if within_bound(instance, s)]

@@ -1,7 +1,7 @@
 """Random bodies of actions, as text: every kind of statement, valid by construction.
 
-The rules of the language: a variable assigned twice on a path is read in between, the iterations of a `for` commute, and a
-process accesses only its own variables.
+The rules of the language: a variable assigned twice on a path is read in between, the iterations of
+a `for` commute, and a process accesses only its own variables.
 """
 
 from __future__ import annotations
@@ -23,10 +23,16 @@ def indent(lines: list[str]) -> list[str]:
 
 
 class Body:
-    """The statements of one action.  `pending`: variables assigned on this path, which must be read before another assignment."""
+    """The statements of one action.
+
+    `pending`: variables assigned on this path, which must be read before another assignment.
+    """
 
     def __init__(self, writer: Writer, process: Process | None, places: list[Place]) -> None:
-        self.w, self.dice, self.world, self.process = writer, writer.dice, writer.world, process
+        self.w = writer
+        self.dice = writer.dice
+        self.world = writer.world
+        self.process = process
         write_sent = writer.sent if process is None and writer.messages else None
         self.phrases = Phrases(self.dice, self.world, [*places, *self.world.params], write_sent)
         self.writable = [p for p in places if p.var]
@@ -34,8 +40,12 @@ class Body:
         self.depth = 2
 
     def block(self, average: int, sends: Message | None = None) -> list[str]:
-        """Perhaps a guard, then about `average` statements.  `sends`: a message that one more statement sends, if it can."""
-        d, lines = self.dice, list[str]()
+        """Perhaps a guard, then about `average` statements.
+
+        `sends`: a message that one more statement sends, if it can.
+        """
+        d = self.dice
+        lines = list[str]()
         if d.chance(45):
             lines += self.attempt(self.require)
         n = average - 1 + d.upto(2)
@@ -65,17 +75,24 @@ class Body:
         return [f"require {self.phrases.condition(2)}"]
 
     def target(self, places: list[Place]) -> tuple[str, Type, Place, bool]:
-        """A target of an assignment: its text, its type, its variable, and whether it is the whole variable."""
-        d, p = self.dice, self.dice.pick(places)
-        text, t = p.text, p.type
+        """A target of an assignment: its text, its type, its variable, and whether it is the whole
+        variable.
+        """
+        d = self.dice
+        p = self.dice.pick(places)
+        text = p.text
+        t = p.type
         while d.chance(70):
             if isinstance(t, MapOf) and self.phrases.can_make(t.key):
-                text, t = f"{text}[{self.phrases.value(t.key, 1)}]", t.val
+                text = f"{text}[{self.phrases.value(t.key, 1)}]"
+                t = t.val
             elif isinstance(t, Record):
                 f, ft = d.pick(t.fields)
-                text, t = f"{text}.{f}", ft
+                text = f"{text}.{f}"
+                t = ft
             elif isinstance(t, Seq) and d.chance(self.world.risk):
-                text, t = f"{text}[{d.upto(1)}]", t.elem
+                text = f"{text}[{d.upto(1)}]"
+                t = t.elem
             else:
                 break
         return text, t, p, text == p.text
@@ -89,25 +106,37 @@ class Body:
         if value == text:  # avoid `x := x`
             value = self.phrases.constructed(t)
         if whole and p.text in self.pending:
-            value = f"{value} if {p.text} == {self.phrases.value(p.type, 0)} else {self.phrases.value(t, 1)}"
+            value = (
+                f"{value} if {p.text} == {self.phrases.value(p.type, 0)} else "
+                f"{self.phrases.value(t, 1)}"
+            )
         if whole:
             self.pending.add(p.text)
         return [f"{text} := {value}"]
 
     def merge_collections(self) -> list[str]:
-        """Adds to a set or sequence the elements of one with another capacity, if there is such a pair."""
+        """Adds to a set or sequence the elements of one with another capacity, if there is such a
+        pair.
+        """
         found = [
             (p, path, t)
             for p in self.writable
             for path, t in parts(p.type, 2)
             if isinstance(t, Set | Seq)
-            and any(differ_in_capacity(t, x) for q in self.phrases.places for _, x in parts(q.type, 2))
+            and any(
+                differ_in_capacity(t, x) for q in self.phrases.places for _, x in parts(q.type, 2)
+            )
         ]
-        found = [f for f in found if self.phrases.has_keys(f[1]) and not any(str(s).startswith("[") for s in f[1])]
+        found = [
+            f
+            for f in found
+            if self.phrases.has_keys(f[1]) and not any(str(s).startswith("[") for s in f[1])
+        ]
         if not found:
             return self.assign()
         p, path, t = self.dice.pick(found)
-        text, other = self.phrases.read((p, path)), self.phrases.pick_place(lambda x: differ_in_capacity(t, x))
+        text = self.phrases.read((p, path))
+        other = self.phrases.pick_place(lambda x: differ_in_capacity(t, x))
         if other is None:
             raise Impossible
         if not path:
@@ -134,14 +163,22 @@ class Body:
             up = [f"{text} += 1"], f"{text} < {t.hi}"
             down = [f"{text} -= 1"], f"{text} > {literal(int(t.lo))}"  # type: ignore[arg-type]
             body, guard = d.pick([up, up, down])
-            return body if self.phrases.risky() else d.pick([[f"if {guard}", *indent(body)], [f"require {guard}", *body]])
+            return (
+                body
+                if self.phrases.risky()
+                else d.pick([[f"if {guard}", *indent(body)], [f"require {guard}", *body]])
+            )
         if isinstance(t, Set) and self.phrases.can_make(t.elem):
             if whole:
                 self.pending.add(p.text)
             x = self.phrases.value(t.elem, 1)
             op = d.pick(["+=", "+=", "-="])
             body = [f"{text} {op} {{{x}}}"]
-            return body if t.cap is None or op == "-=" or self.phrases.risky() else [f"if len({text}) < {t.cap}", *indent(body)]
+            return (
+                body
+                if t.cap is None or op == "-=" or self.phrases.risky()
+                else [f"if len({text}) < {t.cap}", *indent(body)]
+            )
         return self.assign()
 
     def ghost(self) -> list[str]:
@@ -155,8 +192,10 @@ class Body:
         return [f"{text} := {value}"]
 
     def let(self) -> list[str]:
-        t, name = self.w.types.small(64, 1), self.world.fresh("y")
-        # `none`, `{}` and `[]` have no type of their own, and a record of a union has a narrower type
+        t = self.w.types.small(64, 1)
+        name = self.world.fresh("y")
+        # `none`, `{}` and `[]` have no type of their own, and a record of a union has a narrower
+        # type
         says_little = isinstance(t, Set | Seq | BagOf | Option) or bool(union_shapes(t))
         value = self.phrases.place_of(t) if says_little else self.phrases.value(t, 2)
         if value is None:
@@ -165,14 +204,16 @@ class Body:
         return [f"let {name} = {value}"]
 
     def choose(self) -> list[str]:
-        name, where = self.world.fresh("c"), ""
+        name = self.world.fresh("c")
+        where = ""
         domain, of = self.phrases.domain(1)
         with self.phrases.in_scope(Place(name, of)):
             if self.dice.chance(40):
                 where = f" where {self.phrases.condition(1)}"
         self.phrases.places.append(Place(name, of))
         if not where and self.dice.chance(25):
-            second, (domain2, of2) = self.world.fresh("c"), self.phrases.domain(0)
+            second = self.world.fresh("c")
+            (domain2, of2) = self.phrases.domain(0)
             self.phrases.places.append(Place(second, of2))
             return [f"choose {name} in {domain}, {second} in {domain2}"]
         return [f"choose {name} in {domain}{where}"]
@@ -181,8 +222,10 @@ class Body:
         if self.depth == 0:
             return self.assign()
         self.depth -= 1
-        before, pending = list(self.phrases.places), set(self.pending)
-        after, lines = set(pending), list[str]()
+        before = list(self.phrases.places)
+        pending = set(self.pending)
+        after = set(pending)
+        lines = list[str]()
         arms = ["if", *["elif"] * self.dice.pick([0, 0, 1]), *["else"] * self.dice.upto(1)]
         for arm in arms:
             head = arm if arm == "else" else f"{arm} {self.phrases.condition(1)}"
@@ -196,8 +239,11 @@ class Body:
         return lines
 
     def loop(self) -> list[str]:
-        """A `for` whose iterations commute: it writes at its own index, adds to a set that it does not read, or sends."""
-        d, name = self.dice, self.world.fresh("e")
+        """A `for` whose iterations commute: it writes at its own index, adds to a set that it does
+        not read, or sends.
+        """
+        d = self.dice
+        name = self.world.fresh("e")
         domain, of = self.phrases.domain(1)
         own = [p for p in self.writable if isinstance(p.type, MapOf) and p.type.key == of]
         sets = [p for p in self.writable if isinstance(p.type, Set)]
@@ -205,7 +251,9 @@ class Body:
             lines = self._loop_body(d.upto(2), name, of, own, sets)
         return [f"for {name} in {domain}", *indent(lines)]
 
-    def _loop_body(self, kind: int, name: str, of: Type, own: list[Place], sets: list[Place]) -> list[str]:
+    def _loop_body(
+        self, kind: int, name: str, of: Type, own: list[Place], sets: list[Place]
+    ) -> list[str]:
         if kind == 0 and own:
             return self._loop_own(name, self.dice.pick(own))
         if kind == 1 and sets:
@@ -215,29 +263,42 @@ class Body:
         return self._loop_send(name, of)
 
     def _without(self, *gone: Place) -> list[Place]:
-        return [p for p in self.phrases.places if p.var not in {g.var for g in gone} and p not in self.w.own]
+        return [
+            p
+            for p in self.phrases.places
+            if p.var not in {g.var for g in gone} and p not in self.w.own
+        ]
 
     def _loop_own(self, name: str, p: Place) -> list[str]:
         assert isinstance(p.type, MapOf)
         cell = Place(f"{p.text}[{name}]", p.type.val)
         self.phrases.places = [*self._without(p), Place(name, p.type.key), cell]
         line = f"{cell.text} := {self.phrases.value(p.type.val, 2)}"
-        return [f"if {self.phrases.condition(1)}", f"    {line}"] if self.dice.chance(40) else [line]
+        return (
+            [f"if {self.phrases.condition(1)}", f"    {line}"] if self.dice.chance(40) else [line]
+        )
 
     def _loop_gather(self, name: str, of: Type, p: Place) -> list[str]:
         assert isinstance(p.type, Set)
         self.pending.add(p.text)
         self.phrases.places = [*self._without(p), Place(name, of)]
-        if not self.phrases.can_make(p.type.elem) or (p.type.cap is not None and not self.phrases.risky()):
+        if not self.phrases.can_make(p.type.elem) or (
+            p.type.cap is not None and not self.phrases.risky()
+        ):
             raise Impossible
         line = f"{p.text} {self.dice.pick(['+=', '-='])} {{{self.phrases.value(p.type.elem, 1)}}}"
-        return [f"if {self.phrases.condition(1)}", f"    {line}"] if self.dice.chance(40) else [line]
+        return (
+            [f"if {self.phrases.condition(1)}", f"    {line}"] if self.dice.chance(40) else [line]
+        )
 
     def _sendable(self, name: str, of: Type) -> list[Message]:
         mine = self.process.name if self.process else ""
         found = [m for m in self.w.messages if mine in m.senders]
         return [
-            m for m in found if (m.addressed and m.receivers[0].ident == of) or (self.w.network != "fifo" and not m.addressed)
+            m
+            for m in found
+            if (m.addressed and m.receivers[0].ident == of)
+            or (self.w.network != "fifo" and not m.addressed)
         ]
 
     def _loop_send(self, name: str, of: Type) -> list[str]:

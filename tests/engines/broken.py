@@ -1,8 +1,9 @@
-"""Checks the encoding without sizes against single states and steps of small instances: it must allow each of them.
+"""Checks the encoding without sizes against single states and steps of small instances: it must
+allow each of them.
 
-The instance's sizes and a state are given to the solver as constraints.  Then each step of the definition must be satisfiable,
-and each property must have the truth value that the definition gives it.  A step that is impossible here would be excluded
-from a proof, too.
+The instance's sizes and a state are given to the solver as constraints.  Then each step of the
+definition must be satisfiable, and each property must have the truth value that the definition
+gives it.  A step that is impossible here would be excluded from a proof, too.
 """
 
 from __future__ import annotations
@@ -32,22 +33,51 @@ from spectrace.core.typed.instance import Instance, Transition
 from spectrace.core.typed.ir import ErrorKind, Expr
 from spectrace.core.typed.model import Model
 from spectrace.core.typed.subtyping import TypeMismatch
-from spectrace.core.typed.types import Bool, Enum, Infinite, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, Union, card
+from spectrace.core.typed.types import (
+    Bool,
+    Enum,
+    Infinite,
+    Int,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Sort,
+    Tuple,
+    Type,
+    Union,
+    card,
+)
 from spectrace.engines.python.explore import state_key
 from spectrace.engines.smt.unbounded import names, sequences
-from spectrace.engines.smt.unbounded.formula import FALSE, TRUE, F, all_of, any_of, equivalent, every, negation, skolem, unknown
+from spectrace.engines.smt.unbounded.formula import (
+    FALSE,
+    TRUE,
+    F,
+    all_of,
+    any_of,
+    equivalent,
+    every,
+    negation,
+    skolem,
+    unknown,
+)
 from spectrace.engines.smt.unbounded.induction import Unbounded
 from spectrace.engines.smt.unbounded.shapes import Members, Opt, Parts, SymbolicMap, Term, Value
 from spectrace.engines.smt.unbounded.state import Net
 
-MAX_STATES, MAX_STEPS = 40, 600  # most states and steps that are visited in an instance
+# most states and steps that are visited in an instance
+MAX_STATES = 40
+MAX_STEPS = 600
 QUERY_SECONDS = 0.5  # time limit of a query
 
 
 @dataclass(frozen=True)
 class Event:
-    """An initial state, step or fault of the instance `where`.  `before` and `action` are None for an initial state, and `after`
-    is None for a fault."""
+    """An initial state, step or fault of the instance `where`.  `before` and `action` are None for
+    an initial state, and `after` is None for a fault.
+    """
 
     where: Instance = field(repr=False)
     before: State | None
@@ -56,10 +86,13 @@ class Event:
 
 
 def events(instance: Instance) -> Iterator[Event]:
-    """The initial states, steps and faults of an instance, up to the limits MAX_STATES and MAX_STEPS."""
+    """The initial states, steps and faults of an instance, up to the limits MAX_STATES and
+    MAX_STEPS.
+    """
     frontier = list(initial_states(instance))[:MAX_STATES]
     yield from (Event(instance, None, None, s) for s in frontier)
-    seen, taken = {state_key(s) for s in frontier}, 0
+    seen = {state_key(s) for s in frontier}
+    taken = 0
     while frontier and len(seen) < MAX_STATES and taken < MAX_STEPS:
         state = frontier.pop(0)
         for a in instance.actions:
@@ -72,7 +105,10 @@ def events(instance: Instance) -> Iterator[Event]:
 
 
 def _outcomes(instance: Instance, a: Transition, state: State) -> Iterator[State | None]:
-    """The successors by an action; None for a fault.  Leaves out the faults of a full network, and steps that the bound cuts."""
+    """The successors by an action; None for a fault.
+
+    Leaves out the faults of a full network, and steps that the bound cuts.
+    """
     for o in successors(instance, a, state):
         cut = o.state is not None and o.state.get(BEYOND)
         if not cut and (o.fault is None or o.fault.kind is not ErrorKind.NETWORK_FULL):
@@ -80,7 +116,9 @@ def _outcomes(instance: Instance, a: Transition, state: State) -> Iterator[State
 
 
 def instances(model: Model, sizes: list[str], rng: random.Random, most: int) -> Iterator[Instance]:
-    """Up to `most` instances, in which the sorts and parameters named in `sizes` have small random values."""
+    """Up to `most` instances, in which the sorts and parameters named in `sizes` have small random
+    values.
+    """
     rows = [{n: rng.choice([1, 1, 2, 2, 3, 4, 5]) for n in sizes} for _ in range(4 * most)]
     for row in [dict(zip(sizes, r, strict=True)) for r in {tuple(r.values()): None for r in rows}]:
         row = {n: min(v, 3) if n in model.sorts else v for n, v in row.items()}
@@ -97,10 +135,16 @@ class Concrete:
     """The values of an instance, as terms of an encoding without sizes."""
 
     def __init__(self, u: Unbounded, instance: Instance) -> None:
-        self.u, self.w, self.instance = u, u.w, instance
+        self.u = u
+        self.w = u.w
+        self.instance = instance
         self.binder = Binder(instance.model, instance.sizes)
         self.elements: dict[str, list[Any]] = {}
-        self.known = [z3.Int(names.param(n)) == v for n, v in instance.sizes.items() if type(v) is int and n in u.model.params]
+        self.known = [
+            z3.Int(names.param(n)) == v
+            for n, v in instance.sizes.items()
+            if type(v) is int and n in u.model.params
+        ]
         for name, size in instance.sorts.items():
             self._elements(self.w.sort(Sort(name)), size)
         for t, sort in self.w.ordered.values():
@@ -109,7 +153,8 @@ class Concrete:
 
     def _elements(self, sort: Any, n: int) -> list[Any]:
         """All elements of a sort."""
-        xs, x = [unknown(sort) for _ in range(n)], unknown(sort)
+        xs = [unknown(sort) for _ in range(n)]
+        x = unknown(sort)
         self.known += [z3.ForAll([x], z3.Or([x == y for y in xs])), z3.Distinct(xs)]
         self.elements[sort.name()] = xs
         return xs
@@ -130,7 +175,9 @@ class Concrete:
             case Option(e):
                 return Opt(FALSE, None) if v is None else Opt(TRUE, self.value(e, v))
             case Record(_, fs):
-                return Parts(tuple(self.value(f, x) for (_, f), x in zip(fs, v.values, strict=True)), t.name)
+                return Parts(
+                    tuple(self.value(f, x) for (_, f), x in zip(fs, v.values, strict=True)), t.name
+                )
             case Union(vs):
                 return self.value(next(r for r in vs if r.name == v.name), v)
             case Tuple(es):
@@ -154,7 +201,9 @@ class Concrete:
         return SymbolicMap(k, at)
 
     def equals_state(self, said: dict[str, Value], net: Net, state: State) -> Iterator[F]:
-        """Formulas that make the encoding's variables (`said`) and network (`net`) equal to those of `state`."""
+        """Formulas that make the encoding's variables (`said`) and network (`net`) equal to those
+        of `state`.
+        """
         for v in self.u.model.vars.values():
             yield self.w.equal(said[v.name], self.value(v.type, state[v.name]))
         for name in self.u.model.messages:
@@ -162,19 +211,26 @@ class Concrete:
 
     def _sent(self, name: str, net: Net, state: State) -> F:
         """The formula that the network has exactly this state's messages of one kind."""
-        m, fields = self.instance.messages[name], self.w.relations.fields(name)
+        m = self.instance.messages[name]
+        fields = self.w.relations.fields(name)
         known = [n for n, _ in m.full.fields]
-        rows = [dict(zip(known, x.values, strict=True)) for x in messages_in_network(EvaluationScope(self.instance, state), name)]
+        rows = [
+            dict(zip(known, x.values, strict=True))
+            for x in messages_in_network(EvaluationScope(self.instance, state), name)
+        ]
         messages = [[self.value(t, row[n]) for n, t in fields] for row in rows]
         out = []
         for pattern in self.w.relations.whole(name):
             xs = [unknown(s) for s in self.w.relations.sorts(name, pattern)]
-            vs, at = [], 0
+            vs = []
+            at = 0
             for (_, t), tag in zip(fields, pattern, strict=True):
                 sorts, make = next((s, f) for n, s, f in self.w.alternatives(t) if n == tag)
                 vs.append(make(xs[at : at + len(sorts)]))
                 at += len(sorts)
-            there = any_of(all_of(self.w.equal(a, b) for a, b in zip(vs, row, strict=True)) for row in messages)
+            there = any_of(
+                all_of(self.w.equal(a, b) for a, b in zip(vs, row, strict=True)) for row in messages
+            )
             out.append(every(xs, equivalent(net(name, pattern, xs), there)))
         return all_of(out)
 
@@ -186,18 +242,29 @@ class Concrete:
 
 
 def excluded(u: Unbounded, e: Event) -> str | None:
-    """A description of the part of an event that the encoding excludes; None if it allows the event."""
+    """A description of the part of an event that the encoding excludes; None if it allows the
+    event.
+    """
     c = Concrete(u, e.where)
     if e.before is None:
         assert e.after is not None
         here, rules = u.initially
-        return None if c.possible([*rules, *c.equals_state(here.state, here.net, e.after)]) else "the start"
+        return (
+            None
+            if c.possible([*rules, *c.equals_state(here.state, here.net, e.after)])
+            else "the start"
+        )
     before = list(c.equals_state(u.state, u.net, e.before))
     judged = {
-        x.name: (u.good[x.name], bool(_truth_value(x.expr, e.where, e.before))) for x in e.where.properties if x.name in u.good
+        x.name: (u.good[x.name], bool(_truth_value(x.expr, e.where, e.before)))
+        for x in e.where.properties
+        if x.name in u.good
     }
     for x in (x for x, _ in e.where.asked() if x.name not in judged and x.name not in u.unread):
-        judged[x.name] = u.defined.get(x.name, TRUE), _truth_value(x.expr, e.where, e.before) is not None
+        judged[x.name] = (
+            u.defined.get(x.name, TRUE),
+            _truth_value(x.expr, e.where, e.before) is not None,
+        )
     steps = [i for i, s in enumerate(u.steps) if s.name == e.action]
     ways = [w for i in steps for w in u.ways[i][e.after is None]]
     for w in ways:
@@ -218,7 +285,11 @@ def excluded(u: Unbounded, e: Event) -> str | None:
 def _of_step(e: Event) -> list[tuple[str, bool]]:
     """The truth value of each step property."""
     assert e.before is not None
-    return [(x.name, bool(_truth_value(x.expr, e.where, e.before, e.after))) for x in e.where.properties if x.kind == "step"]
+    return [
+        (x.name, bool(_truth_value(x.expr, e.where, e.before, e.after)))
+        for x in e.where.properties
+        if x.kind == "step"
+    ]
 
 
 def _literal(f: F, true: bool) -> F:

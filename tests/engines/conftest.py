@@ -1,4 +1,7 @@
-"""Small specs run as unoptimised drafts.  In slow tests and in tests of the compiler, the code is optimised."""
+"""Small specs run as unoptimised drafts.
+
+In slow tests and in tests of the compiler, the code is optimised.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +12,8 @@ from spectrace.engines.native.codegen import lanes
 from spectrace.engines.native.jit import compiled, machine
 
 OPTIMISED = {"test_constructs", "test_limits", "test_random_models"}
-DRAFTS = {"test_reduction"}  # drafts even in slow tests: most shipped specs take less time to explore than to optimise
+# drafts even in slow tests: most shipped specs take less time to explore than to optimise
+DRAFTS = {"test_reduction"}
 
 
 @pytest.fixture(autouse=True)
@@ -23,7 +27,9 @@ def optimised_code(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPat
 
 @pytest.fixture(params=[True, False], ids=["pext", "shifts"])
 def extracts(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Runs a test with the code for both kinds of processor: with fast bit extraction (BMI2) and without."""
+    """Runs a test with the code for both kinds of processor: with fast bit extraction (BMI2) and
+    without.
+    """
     if request.param and not machine.has_bmi2():
         pytest.skip("this processor has no BMI2")
     monkeypatch.setattr(machine, "SLOW_BMI2", () if request.param else (llvm.get_host_cpu_name(),))

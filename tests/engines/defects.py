@@ -24,7 +24,10 @@ from spectrace.engines.smt.unbounded.values import World
 
 @dataclass(frozen=True)
 class Defect:
-    """`seed`: that of the first random spec that detects it.  `places`: the patches, as (object, attribute, replacement)."""
+    """`seed`: that of the first random spec that detects it.
+
+    `places`: the patches, as (object, attribute, replacement).
+    """
 
     seed: int
     places: tuple[tuple[Any, str, Any], ...]
@@ -34,7 +37,14 @@ def _one_range(w: World, t: Type, original: Any = World.sort) -> Any:
     return next(iter(w.ordered.values()))[1] if isinstance(t, Int) and w.ordered else original(w, t)
 
 
-def _nothing_sent(r: SymbolicExecutor, s: Any, way: Any, env: Any, old: Any, original: Any = SymbolicExecutor._sent) -> Any:
+def _nothing_sent(
+    r: SymbolicExecutor,
+    s: Any,
+    way: Any,
+    env: Any,
+    old: Any,
+    original: Any = SymbolicExecutor._sent,
+) -> Any:
     return original(r, s, replace(way, net=old), env, old)
 
 
@@ -47,7 +57,9 @@ ANY_SIZE = {
     "sets are compared as of the first one's type": Defect(
         24, ((comparisons, "join", lambda a, _: a), (values, "join", lambda a, _: a))
     ),
-    "to stop is no step": Defect(5, ((induction, "steps", lambda m, d: [s for s in steps(m, d) if s.kind != "stop"]),)),
+    "to stop is no step": Defect(
+        5, ((induction, "steps", lambda m, d: [s for s in steps(m, d) if s.kind != "stop"]),)
+    ),
     "nothing was sent before a `for`": Defect(2250, ((SymbolicExecutor, "_sent", _nothing_sent),)),
     "a parameter has the name of something else": Defect(
         2430, ((names, "inside", lambda _: "members"), (names, "param", lambda name: name))
@@ -56,12 +68,20 @@ ANY_SIZE = {
         728, ((arithmetic, "_remainder", lambda x, y: z3.If(z3.And(x >= 0, x < y), x, x - y)),)
     ),
     "all survives a crash": Defect(
-        2, ((SymbolicExecutor, "durable", lambda *_: True), (SymbolicExecutor, "_reset", lambda _, __, way: [way]))
+        2,
+        (
+            (SymbolicExecutor, "durable", lambda *_: True),
+            (SymbolicExecutor, "_reset", lambda _, __, way: [way]),
+        ),
     ),
     "every number fits": Defect(9, ((Theory, "in_range", lambda *_: TRUE),)),
-    "every position is inside": Defect(185, ((UnboundedExpressions, "within_sequence", lambda *_: TRUE),)),
+    "every position is inside": Defect(
+        185, ((UnboundedExpressions, "within_sequence", lambda *_: TRUE),)
+    ),
 }
 ONE_SIZE = {
-    "nobody has stopped": Defect(1, ((always, "_budgets", lambda i, _: [not i.model.instances[i.name].faults]),)),
+    "nobody has stopped": Defect(
+        1, ((always, "_budgets", lambda i, _: [not i.model.instances[i.name].faults]),)
+    ),
     "a step changes one bit of a variable": Defect(13, ((Row, "changes", _first_bit),)),
 }

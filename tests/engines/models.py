@@ -1,7 +1,9 @@
-"""Random whole specs, as text, so that the front end is tested too: `write(dice)` and the Hypothesis strategy `specs()`.
+"""Random whole specs, as text, so that the front end is tested too: `write(dice)` and the
+Hypothesis strategy `specs()`.
 
-A spec is well-formed by construction: if the front end rejects one, either the generator or the front end has a bug.  Most
-have few reachable states.  A comment in the first line says whether deadlocks are checked: `# deadlock: on`.
+A spec is well-formed by construction: if the front end rejects one, either the generator or the
+front end has a bug.  Most have few reachable states.  A comment in the first line says whether
+deadlocks are checked: `# deadlock: on`.
 """
 
 from __future__ import annotations
@@ -18,7 +20,19 @@ from hypothesis import reject
 from hypothesis import strategies as st
 from phrases import BOUNDARIES, Dice, Impossible, Phrases, Place, Types, World
 
-from spectrace.core.typed.types import BOOL, BagOf, Enum, Int, MapOf, Record, Seq, Set, Sort, Type, card
+from spectrace.core.typed.types import (
+    BOOL,
+    BagOf,
+    Enum,
+    Int,
+    MapOf,
+    Record,
+    Seq,
+    Set,
+    Sort,
+    Type,
+    card,
+)
 
 ANY = Int(-9, 9)  # the range of arguments for a parameter of type `int`
 
@@ -34,7 +48,10 @@ class Process:
 
 @dataclass
 class Message:
-    """`senders`: names of processes ("" for global actions).  `addressed`: sent with `to`; `asked`: some handler has `from`."""
+    """`senders`: names of processes ("" for global actions).
+
+    `addressed`: sent with `to`; `asked`: some handler has `from`.
+    """
 
     name: str
     fields: list[tuple[str, Type]]
@@ -48,7 +65,8 @@ class Writer:
     """Writes one spec."""
 
     def __init__(self, dice: Dice) -> None:
-        self.dice, self.world = dice, World()
+        self.dice = dice
+        self.world = World()
         self.types = Types(dice, self.world)
         self.lines: list[str] = []
         self.sizes: dict[str, int] = {}
@@ -78,12 +96,17 @@ class Writer:
         self._quorum()
         bodies = [self._process(p) for p in self.processes]
         self.filters = self._filters(self.globals)
-        bodies += [self._action(None) for _ in range(d.upto(2) if self.processes else 2 + d.upto(3))]
+        bodies += [
+            self._action(None) for _ in range(d.upto(2) if self.processes else 2 + d.upto(3))
+        ]
         for body in bodies:
             self.lines += ["", *body]
         self._properties()
         self._instance()
-        if any((m.asked or m.addressed) and not any(f"send {m.name}" in x for x in self.lines) for m in self.messages):
+        if any(
+            (m.asked or m.addressed) and not any(f"send {m.name}" in x for x in self.lines)
+            for m in self.messages
+        ):
             raise Impossible  # no action sends it, so `from` and `to` have no type
         deadlock = "off" if d.chance(40) else "on"
         return "\n".join([f"# deadlock: {deadlock}", *self.lines, ""])
@@ -91,7 +114,8 @@ class Writer:
     # declarations
 
     def _sorts(self) -> None:
-        d, w = self.dice, self.world
+        d = self.dice
+        w = self.world
         for name in ("Node", "Item")[: d.pick([0, 1, 1, 1, 2])]:
             self.sizes[name] = d.pick([1, 2, 2, 3])
             w.sorts.append(Sort(name, self.sizes[name]))
@@ -120,7 +144,8 @@ class Writer:
             self.lines.append(f"param strict: bool = {d.pick(['true', 'false'])}")
 
     def _named_types(self) -> None:
-        d, w = self.dice, self.world
+        d = self.dice
+        w = self.world
         for i in range(d.upto(2)):
             t = Int(lo := d.pick([0, 0, -1, 1]), lo + 1 + d.upto(1))
             if t not in w.aliases:
@@ -143,9 +168,15 @@ class Writer:
             w.records.append(Record(name, fields))
 
     def _processes(self) -> None:
-        d, w = self.dice, self.world
+        d = self.dice
+        w = self.world
         for name in ("Server", "Client")[: d.pick([0, 1, 1, 2])]:
-            idents: list[Type] = [*w.sorts, *w.sorts, *w.enums, *(t for t in w.aliases if isinstance(t, Int) and card(t) <= 4)]
+            idents: list[Type] = [
+                *w.sorts,
+                *w.sorts,
+                *w.enums,
+                *(t for t in w.aliases if isinstance(t, Int) and card(t) <= 4),
+            ]
             idents = [t for t in idents if all(t != p.ident for p in self.processes)]
             ident = d.pick(idents) if idents and d.chance(75) else None
             self.processes.append(Process(name, ident))
@@ -166,7 +197,9 @@ class Writer:
         for m in self.messages:
             fields = ", ".join(f"{f}: {self.world.show(t)}" for f, t in m.fields)
             own = " capacity 3" if self.network == "set" and d.chance(10) else ""
-            self.lines.append((f"message {m.name}({fields})" if fields else f"message {m.name}") + own)
+            self.lines.append(
+                (f"message {m.name}({fields})" if fields else f"message {m.name}") + own
+            )
 
     def _has_many_values(self, m: Message) -> bool:
         n = card(Record(m.name, tuple(m.fields)))
@@ -175,8 +208,12 @@ class Writer:
         return n > 2000
 
     def _message(self, name: str) -> Message:
-        d, w = self.dice, self.world
-        fields = [(w.fresh("m"), self.types.small(8, 1) if d.chance(85) else self.types.large()) for _ in range(d.upto(2))]
+        d = self.dice
+        w = self.world
+        fields = [
+            (w.fresh("m"), self.types.small(8, 1) if d.chance(85) else self.types.large())
+            for _ in range(d.upto(2))
+        ]
         receivers = [d.pick(self.processes)]
         if self.network == "set" and d.chance(15):
             receivers = list(self.processes) if d.chance(70) else []
@@ -196,12 +233,22 @@ class Writer:
     def _variables(self) -> None:
         d = self.dice
         for _ in range(d.upto(1) if self.processes else 1 + d.upto(2)):
-            self.globals.append(self._variable("var", "g", self.types.stored([g.type for g in self.globals]), self.lines))
+            self.globals.append(
+                self._variable(
+                    "var", "g", self.types.stored([g.type for g in self.globals]), self.lines
+                )
+            )
         if d.chance(15):
             self.ghosts.append(self._variable("ghost", "h", self.types.small(16), self.lines))
 
     def _variable(
-        self, word: str, base: str, t: Type, lines: list[str], known: list[Place] | None = None, name: str = ""
+        self,
+        word: str,
+        base: str,
+        t: Type,
+        lines: list[str],
+        known: list[Place] | None = None,
+        name: str = "",
     ) -> Place:
         """Declares a variable."""
         name = name or self.world.fresh(base)
@@ -209,7 +256,8 @@ class Writer:
         return Place(name, t, name)
 
     def _initial(self, t: Type, known: list[Place]) -> str:
-        phrases, d = Phrases(self.dice, self.world, [*self.world.params, *known]), self.dice
+        phrases = Phrases(self.dice, self.world, [*self.world.params, *known])
+        d = self.dice
         if isinstance(t, Set) and d.chance(40):
             return "= {}"
         if isinstance(t, BagOf) or (phrases.can_make(t) and not d.chance(20)):
@@ -237,29 +285,40 @@ class Writer:
         return f"{{{phrases.value(t, 1)} for {x} in {sort.name}}}"
 
     def _defs(self) -> None:
-        d, w = self.dice, self.world
+        d = self.dice
+        w = self.world
         for _ in range(d.pick([0, 0, 1, 2])):
             name = w.fresh("d")
-            args = [Place(w.fresh("a"), ANY if d.chance(20) else self.types.small(16, 1)) for _ in range(d.upto(2))]
+            args = [
+                Place(w.fresh("a"), ANY if d.chance(20) else self.types.small(16, 1))
+                for _ in range(d.upto(2))
+            ]
             result = self.types.small(16, 1)
             phrases = Phrases(d, w, [*args, *w.params])
             if args and d.chance(40):
                 self._recursive(name, result)
                 continue
             if phrases.can_make(result):
-                given = ", ".join(f"{a.text}: {'int' if a.type == ANY else w.show(a.type)}" for a in args)
+                given = ", ".join(
+                    f"{a.text}: {'int' if a.type == ANY else w.show(a.type)}" for a in args
+                )
                 head = f"def {name}({given})" if args else f"def {name}"
                 self.lines.append(f"{head}: {w.show(result)} = {phrases.value(result, 2)}")
                 w.defs.append((name, tuple(a.type for a in args), result))
 
     def _recursive(self, name: str, result: Type) -> None:
         """A recursive definition, which may not terminate."""
-        d, w = self.dice, self.world
+        d = self.dice
+        w = self.world
         arg = Place(w.fresh("a"), self.types.small(5, 1))
         phrases = Phrases(d, w, [arg, *w.params])
         if not phrases.can_make(result) or not phrases.can_make(arg.type):
             return
-        simpler = f"({arg.text} - 1)" if isinstance(arg.type, Int) and d.chance(70) else phrases.value(arg.type, 1)
+        simpler = (
+            f"({arg.text} - 1)"
+            if isinstance(arg.type, Int) and d.chance(70)
+            else phrases.value(arg.type, 1)
+        )
         call = f"{name}({simpler})"
         ends = f"{arg.text} == {phrases.plain(arg.type)}" if d.chance(60) else phrases.condition(1)
         with phrases.in_scope(*[Place(call, result)] * 3):
@@ -272,26 +331,44 @@ class Writer:
         if self.world.sorts and self.dice.chance(20):
             sort = self.dice.pick(self.world.sorts)
             self.world.quorums.append(("Some", sort))
-            self.lines.append(self.dice.pick([f"quorum Some of {sort.name}", f"quorum Some(q) of {sort.name} where len(q) >= 1"]))
+            self.lines.append(
+                self.dice.pick(
+                    [
+                        f"quorum Some of {sort.name}",
+                        f"quorum Some(q) of {sort.name} where len(q) >= 1",
+                    ]
+                )
+            )
 
     def _filters(self, places: list[Place]) -> list[str]:
         """Sometimes, statements that filter sets by conditions on other variables."""
-        d, found = self.dice, list[str]()
+        d = self.dice
+        found = list[str]()
         sets = [p for p in places if isinstance(p.type, Set)]
         if not sets or not d.chance(40):
             return found
         for _ in range(1 + d.upto(2)):
             p, x = d.pick(sets), self.world.fresh("x")
-            inside = Phrases(d, self.world, [*(q for q in places if q != p), *self.world.params, Place(x, p.type.elem)])
+            inside = Phrases(
+                d,
+                self.world,
+                [*(q for q in places if q != p), *self.world.params, Place(x, p.type.elem)],
+            )
             with suppress(Impossible):
-                where = self._kept_by(x, p, [q for q in sets if q != p]) if d.chance(50) else inside.condition(2)
+                where = (
+                    self._kept_by(x, p, [q for q in sets if q != p])
+                    if d.chance(50)
+                    else inside.condition(2)
+                )
                 found.append(f"{p.text} := {{{x} for {x} in {p.text} if {where}}}")
         return found
 
     def _kept_by(self, x: str, p: Place, others: list[Place]) -> str:
         """A condition on an element that reads other sets, which may be filtered too."""
         assert isinstance(p.type, Set)
-        inside = Phrases(self.dice, self.world, [*others, *self.world.params, Place(x, p.type.elem)])
+        inside = Phrases(
+            self.dice, self.world, [*others, *self.world.params, Place(x, p.type.elem)]
+        )
         kin = [q.text for q in others if isinstance(q.type, Set) and q.type.elem == p.type.elem]
         if kin and self.dice.chance(60):
             return f"{x} {self.dice.pick(['in', 'not in'])} {self.dice.pick(kin)}"
@@ -304,8 +381,17 @@ class Writer:
         inside: list[str] = []
         me = [Place("self", p.ident)] if p.ident else []
         for _ in range(1 + d.upto(2)):
-            t = self.types.small(12) if d.chance(30 if self.types.theme else 65) else self.types.stored([v.type for v in p.vars])
-            twice = [v.text for q in self.processes for v in q.vars if q is not p and v.text not in self.shared]
+            t = (
+                self.types.small(12)
+                if d.chance(30 if self.types.theme else 65)
+                else self.types.stored([v.type for v in p.vars])
+            )
+            twice = [
+                v.text
+                for q in self.processes
+                for v in q.vars
+                if q is not p and v.text not in self.shared
+            ]
             name = d.pick(twice) if twice and d.chance(15) else ""
             self.shared |= {name} - {""}
             p.vars.append(self._variable(d.pick(["var", "durable"]), "v", t, inside, me, name))
@@ -326,11 +412,14 @@ class Writer:
         return [f"single {head}" if p.ident is None else head, *indent(inside)]
 
     def _own_definition(self, p: Process) -> list[str]:
-        """Sometimes, a definition that reads the variables of the process; expressions use it like a variable."""
+        """Sometimes, a definition that reads the variables of the process; expressions use it like
+        a variable.
+        """
         self.own = []
         if not self.dice.chance(20):
             return []
-        name, t = self.world.fresh("o"), self.types.small(16, 1)
+        name = self.world.fresh("o")
+        t = self.types.small(16, 1)
         phrases = Phrases(self.dice, self.world, [*p.vars, *self.world.params])
         if isinstance(t, BagOf) or not phrases.can_make(t):
             return []
@@ -338,7 +427,8 @@ class Writer:
         return [f"def {name}: {self.world.show(t)} = {phrases.value(t, 2)}"]
 
     def _handler(self, p: Process, m: Message) -> list[str]:
-        d, w = self.dice, self.world
+        d = self.dice
+        w = self.world
         known = [Place(w.fresh("b"), t) if d.chance(85) else Place("_", t) for _, t in m.fields]
         text = f"on {m.name}" + (f"({', '.join(k.text for k in known)})" if known else "")
         places = [k for k in known if k.text != "_"]
@@ -349,13 +439,15 @@ class Writer:
             text += f" from {places[-1].text}"
         if p.ident:
             places.append(Place("self", p.ident))
-        body, drop = Body(self, p, places + p.vars + self.own), list[str]()
+        body = Body(self, p, places + p.vars + self.own)
+        drop = list[str]()
         if self.network == "set" and d.chance(35):
             drop = [f"discard {body.phrases.condition(1)}"]
         return [text, *indent([*drop, *body.block(2)])]
 
     def _action(self, p: Process | None, sends: Message | None = None) -> list[str]:
-        d, w = self.dice, self.world
+        d = self.dice
+        w = self.world
         params = [Place(w.fresh("p"), self.types.key()) for _ in range(d.pick([0, 0, 1, 1, 2]))]
         places = list(params)
         if p is None:
@@ -374,13 +466,19 @@ class Writer:
             text = {}
         name = w.fresh("Act")
         head = f"action {name}" + (
-            f"({', '.join(f'{x.text}: {text.get(x.text, w.show(x.type))}' for x in params)})" if params else ""
+            f"({', '.join(f'{x.text}: {text.get(x.text, w.show(x.type))}' for x in params)})"
+            if params
+            else ""
         )
         return [head, *indent(Body(self, p, places).block(2, sends))]
 
     def everywhere(self) -> list[Place]:
         """The variables of processes, as seen from outside."""
-        found = [(self._outer_name(p, v), MapOf(p.ident, v.type) if p.ident else v.type) for p in self.processes for v in p.vars]
+        found = [
+            (self._outer_name(p, v), MapOf(p.ident, v.type) if p.ident else v.type)
+            for p in self.processes
+            for v in p.vars
+        ]
         return [Place(name, t, name) for name, t in found]
 
     def _outer_name(self, p: Process, v: Place) -> str:
@@ -391,7 +489,8 @@ class Writer:
     # properties
 
     def _properties(self) -> None:
-        d, every = self.dice, self.globals + self.everywhere() + self.ghosts + self.world.params
+        d = self.dice
+        every = self.globals + self.everywhere() + self.ghosts + self.world.params
         phrases = Phrases(d, self.world, every, self.sent if self.messages else None)
         self.lines.append("")
         for i in range(d.pick([0, 0, 1, 1, 2])):
@@ -401,7 +500,8 @@ class Writer:
         if d.chance(35):
             self._property("reachable Reach0", lambda: phrases.condition(2))
         if d.chance(25):
-            risk, self.world.risk = self.world.risk, 0
+            risk = self.world.risk
+            self.world.risk = 0
             self._property("terminal", lambda: d.pick(["true", phrases.condition(2)]))
             self.world.risk = risk
 
@@ -429,22 +529,35 @@ class Writer:
     def _step(self, every: list[Place]) -> str:
         vars_ = [p for p in every if p.var]
         primed = [replace(p, text=f"{p.text}'") for p in vars_]
-        phrases = Phrases(self.dice, self.world, [*every, *primed], self.sent if self.messages else None)
+        phrases = Phrases(
+            self.dice, self.world, [*every, *primed], self.sent if self.messages else None
+        )
         if self.dice.chance(30):
             return phrases.condition(2)
         then = Phrases(self.dice, self.world, primed + self.world.params)
         before = Phrases(self.dice, self.world, every)
-        parts_ = [before.equality(1).replace("!=", "==", 1), then.equality(1).replace("!=", "==", 1), phrases.condition(2)]
+        parts_ = [
+            before.equality(1).replace("!=", "==", 1),
+            then.equality(1).replace("!=", "==", 1),
+            phrases.condition(2),
+        ]
         return "not (" + " and ".join(f"({c})" for c in parts_) + ")"
 
     def sent(self, phrases: Phrases) -> str:
         """A random `sent M(…)` expression."""
-        d, m = self.dice, self.dice.pick(self.messages)
+        d = self.dice
+        m = self.dice.pick(self.messages)
         text = f"sent {m.name}"
         if m.fields and not d.chance(15):
-            shown = [phrases.value(t, 1) if phrases.can_make(t) and d.chance(60) else "_" for _, t in m.fields]
+            shown = [
+                phrases.value(t, 1) if phrases.can_make(t) and d.chance(60) else "_"
+                for _, t in m.fields
+            ]
             if d.chance(30):  # a number that may be outside the field's range
-                shown = [phrases.comparand(t, 0) if isinstance(t, Int) else x for x, (_, t) in zip(shown, m.fields, strict=True)]
+                shown = [
+                    phrases.comparand(t, 0) if isinstance(t, Int) else x
+                    for x, (_, t) in zip(shown, m.fields, strict=True)
+                ]
             text += f"({', '.join(shown)})"
         if m.addressed and d.chance(50) and phrases.can_make(m.receivers[0].ident):  # type: ignore[arg-type]
             text += f" to ({phrases.value(m.receivers[0].ident, 0)})"  # type: ignore[arg-type]
@@ -459,16 +572,27 @@ class Writer:
 
     def _instance(self) -> None:
         d = self.dice
-        self.lines += ["", f"instance main: {', '.join(f'{n} = {v}' for n, v in self.sizes.items())}".rstrip()]
+        self.lines += [
+            "",
+            f"instance main: {', '.join(f'{n} = {v}' for n, v in self.sizes.items())}".rstrip(),
+        ]
         items = [x for p in self.processes for x in self._process_faults(p)]
         if self.network != "set" and self.messages:
             for kind in ("loss", "duplication"):
                 if d.chance(25):
-                    items.append(f"fault {kind}{d.pick(['', '(' + self.messages[0].name + ')'])} <= {d.upto(1) + 1}")
+                    items.append(
+                        f"fault {kind}{d.pick(['', '(' + self.messages[0].name + ')'])} <= "
+                        f"{d.upto(1) + 1}"
+                    )
         if d.chance(15):
-            risk, self.world.risk = self.world.risk, 0
+            risk = self.world.risk
+            self.world.risk = 0
             phrases = Phrases(d, self.world, self.globals + self.everywhere())
-            more = f"in_flight <= {d.upto(2)}" if self.messages and d.chance(30) else f"({phrases.condition(1)})"
+            more = (
+                f"in_flight <= {d.upto(2)}"
+                if self.messages and d.chance(30)
+                else f"({phrases.condition(1)})"
+            )
             items.append(f"bound ({phrases.condition(1)}) or {more}")
             self.world.risk = risk
         if not self.sizes and not items:
@@ -476,14 +600,18 @@ class Writer:
         self.lines += indent(items)
 
     def _process_faults(self, p: Process) -> Iterator[str]:
-        d, name = self.dice, p.name
+        d = self.dice
+        name = p.name
         name = p.name if p.ident is None else self.world.show(p.ident)
         if d.chance(30):
             yield f"fault crash({name}) <= {1 + d.upto(1)}"
         if d.chance(20):
             yield f"fault stop({name}) <= {1 + d.upto(1)}"
-        contents = [card(Record(m.name, tuple(m.fields))) for m in self.messages if p.name in m.senders]
-        if contents and max(contents) <= 12 and d.chance(25):  # each possible content is a transition
+        contents = [
+            card(Record(m.name, tuple(m.fields))) for m in self.messages if p.name in m.senders
+        ]
+        # each possible content is a transition
+        if contents and max(contents) <= 12 and d.chance(25):
             yield f"fault byzantine({name}) <= {d.upto(1) + 1}"
         for v in p.vars:
             if d.chance(15):
@@ -498,21 +626,29 @@ def write(dice: Dice) -> str:
 def specs() -> st.SearchStrategy[str]:
     """Random specs of every kind, each from a seed.
 
-    The seed is drawn bit by bit.  For an integer, Hypothesis would also try the constants of all loaded modules, so a test
-    would draw other specs when it runs alone.
+    The seed is drawn bit by bit.  For an integer, Hypothesis would also try the constants of all
+    loaded modules, so a test would draw other specs when it runs alone.
     """
-    seeds = st.tuples(*[st.booleans()] * 32).map(lambda bits: sum(bit << i for i, bit in enumerate(bits)))
+    seeds = st.tuples(*[st.booleans()] * 32).map(
+        lambda bits: sum(bit << i for i, bit in enumerate(bits))
+    )
     return seeds.map(lambda seed: attempted(random.Random(seed).randint))
 
 
 @st.composite
 def shrinking_specs(draw: Any) -> str:
-    """Random specs that Hypothesis can shrink: it draws every random choice itself, and prefers the simple ones."""
+    """Random specs that Hypothesis can shrink: it draws every random choice itself, and prefers the
+    simple ones.
+    """
     return attempted(lambda low, high: draw(st.integers(low, high)))
 
 
 def attempted(throw: Callable[[int, int], int]) -> str:
-    """One random spec.  `throw(low, high)` makes the choices.  If they lead to no spec, Hypothesis rejects the example."""
+    """One random spec.
+
+    `throw(low, high)` makes the choices.  If they lead to no spec, Hypothesis rejects the
+    example.
+    """
     try:
         return write(Dice(throw))
     except Impossible:

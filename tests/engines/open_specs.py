@@ -1,8 +1,9 @@
-"""Random small specs with open sizes, as text: parameters in bounds, types that differ only in their bounds, and every kind of
-value, message, process, fault and loop.
+"""Random small specs with open sizes, as text: parameters in bounds, types that differ only in
+their bounds, and every kind of value, message, process, fault and loop.
 
-A spec is well-typed but otherwise arbitrary: it may have spec faults, and most of its properties are false at some size.  Its
-names are keywords of SMT-LIB and names used by the encodings, to provoke clashes.
+A spec is well-typed but otherwise arbitrary: it may have spec faults, and most of its properties
+are false at some size.  Its names are keywords of SMT-LIB and names used by the encodings, to
+provoke clashes.
 """
 
 from __future__ import annotations
@@ -12,11 +13,16 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 
 NAMES_TEXT = (
-    "Int Real Bool String Array Set Seq List BitVec RoundingMode Unicode select store concat extract member members "
-    "distinct ite par assert one other size use sat unsat check Const insert head tail nil pair first second x y k v i q a "
-    "junk few start ask seen goal clause param params least greatest top quorum find xor div mod rem abs to_int to_real is "
-    "re str repeat lambda bvadd root declare assertions status model value values state step_ fresh unknown get_value some "
-    "empty reset push pop there domain range_ array_ext card complement union intersection difference singleton under over "
+    "Int Real Bool String Array Set Seq List BitVec RoundingMode Unicode select store concat "
+    "extract member members "
+    "distinct ite par assert one other size use sat unsat check Const insert head tail nil pair "
+    "first second x y k v i q a "
+    "junk few start ask seen goal clause param params least greatest top quorum find xor div mod "
+    "rem abs to_int to_real is "
+    "re str repeat lambda bvadd root declare assertions status model value values state step_ "
+    "fresh unknown get_value some "
+    "empty reset push pop there domain range_ array_ext card complement union intersection "
+    "difference singleton under over "
     "when present item length "
 )
 WORDS = NAMES_TEXT.split()
@@ -26,7 +32,9 @@ LARGE = [2**31, 2**32, 2**53, 2**63, 2**64]  # limits of machine number types
 
 @dataclass(frozen=True)
 class T:
-    """A type.  kind: bool, int, sort, enum, opt, set, map, seq, bag, tup, rec, union, or one (a single process)."""
+    """A type.  kind: bool, int, sort, enum, opt, set, map, seq, bag, tup, rec, union, or one (a
+    single process).
+    """
 
     kind: str
     text: str
@@ -43,7 +51,9 @@ def option(t: T) -> T:
 def comparable(a: T, b: T) -> bool:
     """Can values of these two types be compared?"""
     if "opt" in (a.kind, b.kind):
-        return comparable(a.parts[0] if a.kind == "opt" else a, b.parts[0] if b.kind == "opt" else b)
+        return comparable(
+            a.parts[0] if a.kind == "opt" else a, b.parts[0] if b.kind == "opt" else b
+        )
     if a.kind != b.kind or len(a.parts) != len(b.parts):
         return False
     if a.kind == "map":
@@ -76,7 +86,11 @@ class Impossible(Exception):
 
 @dataclass
 class Writer:
-    """Writes one spec.  `counted`: may it have bags, and sets with a capacity?  `scope`: what expressions can read here."""
+    """Writes one spec.
+
+    `counted`: may it have bags, and sets with a capacity?  `scope`: what expressions can read
+    here.
+    """
 
     rng: random.Random
     counted: bool = True
@@ -87,7 +101,8 @@ class Writer:
     may_use_sent: bool = False
     primed: bool = False
     network: str = "set"
-    bounds: dict[str, str] = field(default_factory=dict)  # the range of each numeric type, by its name
+    # the range of each numeric type, by its name
+    bounds: dict[str, str] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         self.unused_names = self.rng.sample(WORDS, len(WORDS))
@@ -138,7 +153,8 @@ class Writer:
         sizes = [f"{t.text} = 2" for t in self.sorts] + [f"{n} = 2" for n in self.numbers]
         say(f"instance {self.name()}: " + ", ".join([*sizes, *self._faults()]))
         if self.chance(15):
-            self.scope, self.may_use_sent = list(self.variables), False
+            self.scope = list(self.variables)
+            self.may_use_sent = False
             say(f"    bound {self.attempt(lambda: self.condition(1))}")
         return Spec("\n".join([*self.lines, ""]), [t.text for t in self.sorts], self.numbers)
 
@@ -164,7 +180,16 @@ class Writer:
         return out
 
     def scalar(self) -> T:
-        return self.pick([*self.sorts, *self.sorts, self.pick(self.ranges), self.pick(self.ranges), self.enum, BOOL])
+        return self.pick(
+            [
+                *self.sorts,
+                *self.sorts,
+                self.pick(self.ranges),
+                self.pick(self.ranges),
+                self.enum,
+                BOOL,
+            ]
+        )
 
     def small(self) -> T:
         """A type for an element, a field or a parameter."""
@@ -180,7 +205,13 @@ class Writer:
         return self.pick([*self.sorts, *self.sorts, self.enum, *self.aliases])
 
     def type(self, depth: int = 2) -> T:
-        kinds = ["small"] * 6 + ["set"] * 3 + ["map"] * 3 + ["seq", "seq"] * self.arithmetic + ["bag"] * self.counted
+        kinds = (
+            ["small"] * 6
+            + ["set"] * 3
+            + ["map"] * 3
+            + ["seq", "seq"] * self.arithmetic
+            + ["bag"] * self.counted
+        )
         kind = self.pick(kinds) if depth else "small"
         if kind == "small":
             return self.small()
@@ -188,19 +219,29 @@ class Writer:
         if kind == "map":
             k = self.key()
             return T("map", f"map {k.text} -> {e.text}", (k, e))
-        cap = "" if kind == "set" and not (self.counted and self.chance(10)) else f", {self.pick(['1', '2', *self.numbers])}"
+        cap = (
+            ""
+            if kind == "set" and not (self.counted and self.chance(10))
+            else f", {self.pick(['1', '2', *self.numbers])}"
+        )
         return T(kind, f"{kind}[{e.text}{cap}]", (e,))
 
     def _quorums(self) -> list[tuple[str, T]]:
         found: list[tuple[str, T]] = []
         if self.chance(25):
-            s, n = self.pick(self.sorts), self.name()
+            s = self.pick(self.sorts)
+            n = self.name()
             self.lines.append(f"quorum {n} of {s.text}")
             found.append((n, s))
         if self.chance(25):
-            s, n, q = self.pick(self.sorts), self.name(), self.name()
+            s = self.pick(self.sorts)
+            n = self.name()
+            q = self.name()
             least = self.pick(["1", "2", *self.numbers])
-            self.lines.append(f"quorum {n}({q}) of {s.text} where len({q}) {self.pick(['>=', '>=', '<='])} {least}")
+            self.lines.append(
+                f"quorum {n}({q}) of {s.text} where len({q}) {self.pick(['>=', '>=', '<='])} "
+                f"{least}"
+            )
             found.append((n, s))
         return found
 
@@ -212,18 +253,27 @@ class Writer:
             return
         self.processes = [self.pick([*self.sorts, *self.sorts, T("one", self.name())])]
         self.network = self.pick(["set", "set", "set", "bag", "fifo"])
-        self.lines.append("network set" if self.network == "set" else f"network {self.network} capacity 2")
+        self.lines.append(
+            "network set" if self.network == "set" else f"network {self.network} capacity 2"
+        )
         for _ in range(self.pick([1, 2])):
-            m, fields = self.name(), tuple(self.pick([BOOL, self.small(), self.small()]) for _ in range(self.pick([0, 1, 1, 2])))
+            m = self.name()
+            fields = tuple(
+                self.pick([BOOL, self.small(), self.small()])
+                for _ in range(self.pick([0, 1, 1, 2]))
+            )
             self.messages[m], self.receivers[m] = fields, self.pick(self.processes)
             said = ", ".join(f"{self.name()}: {t.text}" for t in fields)
             self.lines.append(f"message {m}({said})" if said else f"message {m}")
 
     def _variable(self, lines: list[str], word: str, into: list[Known], t: T) -> None:
         name = self.name()
-        self.scope, self.may_use_sent = [], False
+        self.scope = []
+        self.may_use_sent = False
         start = f"= {self.start(t)}"
-        if (self.chance(10) and t.kind in ("sort", "enum")) or (t.kind == "int" and t in self.aliases and self.chance(20)):
+        if (self.chance(10) and t.kind in ("sort", "enum")) or (
+            t.kind == "int" and t in self.aliases and self.chance(20)
+        ):
             start = f"in {t.text}"
         lines.append(f"{word} {name}: {t.text} {start}")
         into.append(Known(name, t))
@@ -244,7 +294,9 @@ class Writer:
         try:
             return self.value(t, 1)
         except Impossible:
-            return {"set": "{}", "bag": "{}", "seq": "[]", "opt": "none"}.get(t.kind) or self.chosen(t)
+            return {"set": "{}", "bag": "{}", "seq": "[]", "opt": "none"}.get(
+                t.kind
+            ) or self.chosen(t)
 
     def chosen(self, t: T) -> str:
         raise Impossible
@@ -252,8 +304,12 @@ class Writer:
     def _definition(self) -> tuple[str, T, T] | None:
         if not self.chance(25):
             return None
-        name, p, t, r = self.name(), self.name(), self.small(), self.pick([BOOL, self.small()])
-        self.scope, self.may_use_sent = [Known(p, t)], False
+        name = self.name()
+        p = self.name()
+        t = self.small()
+        r = self.pick([BOOL, self.small()])
+        self.scope = [Known(p, t)]
+        self.may_use_sent = False
         try:
             self.lines.append(f"def {name}({p}: {t.text}): {r.text} = {self.value(r, 2)}")
         except Impossible:
@@ -272,7 +328,8 @@ class Writer:
             known = [Known(n, t) for n, t in zip(names, fields, strict=True)]
             body = self.body([*known, *me], mine, False)
             if self.network == "set" and self.chance(15):
-                self.scope, self.may_use_sent = [*known, *me, *mine], False
+                self.scope = [*known, *me, *mine]
+                self.may_use_sent = False
                 body = [f"discard {self.attempt(lambda: self.condition(1))}", *body]
             inside += [head, *("    " + x for x in body)]
         self._action(inside, mine, False, me)
@@ -281,27 +338,44 @@ class Writer:
         word = "single process" if p.kind == "one" else "process"
         self.lines += [f"{word} {p.text}", *("    " + x for x in inside)]
         for v in mine:
-            whole = v.type if p.kind == "one" else T("map", f"map {p.text} -> {v.type.text}", (p, v.type))
+            whole = (
+                v.type
+                if p.kind == "one"
+                else T("map", f"map {p.text} -> {v.type.text}", (p, v.type))
+            )
             self.process_variables.append(Known(v.text, whole))
 
     def _faults(self) -> list[str]:
         out = []
         for p in self.processes:
-            out += [f"fault {kind}({p.text}) <= {self.pick([1, 2])}" for kind in ("crash", "stop") if self.chance(30)]
+            out += [
+                f"fault {kind}({p.text}) <= {self.pick([1, 2])}"
+                for kind in ("crash", "stop")
+                if self.chance(30)
+            ]
             if self.network != "set":
                 out += [f"fault {kind} <= 1" for kind in ("loss", "duplication") if self.chance(30)]
         return out
 
     # ── actions ──
 
-    def _action(self, lines: list[str], variables: list[Known], is_global: bool, me: list[Known] | None = None) -> None:
-        params, known = [], list(me or [])
+    def _action(
+        self,
+        lines: list[str],
+        variables: list[Known],
+        is_global: bool,
+        me: list[Known] | None = None,
+    ) -> None:
+        params = []
+        known = list(me or [])
         for _ in range(self.pick([0, 1, 1, 2])):
-            name, t = self.name(), self.small()
+            name = self.name()
+            t = self.small()
             params.append(f"{name}: {t.text}")
             known.append(Known(name, t))
         if self.quorums and self.chance(30):
-            (family, s), name = self.pick(self.quorums), self.name()
+            (family, s) = self.pick(self.quorums)
+            name = self.name()
             params.append(f"{name}: {family}")
             known.append(Known(name, T("set", f"set[{s.text}]", (s,))))
         head = f"action {self.name()}" + (f"({', '.join(params)})" if params else "")
@@ -320,16 +394,29 @@ class Writer:
                 lines += self.change(v, is_global)
             except Impossible:
                 continue
-        if self.messages and self.chance(75 if is_global else 50) and not (is_global and self.network == "fifo"):
+        if (
+            self.messages
+            and self.chance(75 if is_global else 50)
+            and not (is_global and self.network == "fifo")
+        ):
             with suppress(Impossible):
                 lines += self.send()
         return lines or ["pass"]
 
     def _let(self) -> list[str]:
-        name, t = self.name(), self.scalar()
+        name = self.name()
+        t = self.scalar()
         if self.chance(50):
             sets = [x for x in self.scope if x.type.kind == "set"]
-            domain = self.pick([*sets, *(Known(t.text, T("set", "", (t,))) for t in (*self.sorts, *self.aliases, self.enum))])
+            domain = self.pick(
+                [
+                    *sets,
+                    *(
+                        Known(t.text, T("set", "", (t,)))
+                        for t in (*self.sorts, *self.aliases, self.enum)
+                    ),
+                ]
+            )
             self.scope.append(Known(name, domain.type.parts[0]))
             return [f"choose {name} in {domain.text}"]
         value = self.attempt(lambda: self.value(t, 1), "")
@@ -340,13 +427,15 @@ class Writer:
 
     def change(self, v: Known, is_global: bool) -> list[str]:
         """A statement that writes the variable."""
-        t, text = v.type, v.text
+        t = v.type
+        text = v.text
         if t.kind == "map" and self.chance(25):
             return self.loop(v)
         if t.kind == "set" and self.chance(20):
             return self.gather(v)
         while t.kind == "map" and self.chance(80):
-            text, t = f"{text}[{self.value(t.parts[0], 1)}]", t.parts[1]
+            text = f"{text}[{self.value(t.parts[0], 1)}]"
+            t = t.parts[1]
         if t.kind == "set" and self.chance(60):
             return [f"{text} {self.pick(['+=', '+=', '-='])} {{{self.value(t.parts[0], 1)}}}"]
         if t.kind == "int" and self.arithmetic and self.chance(40):
@@ -357,7 +446,9 @@ class Writer:
         return lines
 
     def loop(self, v: Known) -> list[str]:
-        k, name, before = v.type.parts[0], self.name(), self.scope
+        k = v.type.parts[0]
+        name = self.name()
+        before = self.scope
         cell = Known(f"{v.text}[{name}]", v.type.parts[1])
         self.scope = [x for x in before if x.text != v.text] + [cell, Known(name, k)]
         try:
@@ -371,7 +462,9 @@ class Writer:
         return [f"for {name} in {self.domain(k)}", *("    " + x for x in inner)]
 
     def gather(self, v: Known) -> list[str]:
-        k, name, before = self.key(), self.name(), self.scope
+        k = self.key()
+        name = self.name()
+        before = self.scope
         self.scope = [x for x in before if x.text != v.text] + [Known(name, k)]
         try:
             line = f"{v.text} {self.pick(['+=', '+=', '-='])} {{{self.value(v.type.parts[0], 1)}}}"
@@ -387,7 +480,8 @@ class Writer:
         m = self.pick(list(self.messages))
         others = [n for n in self.messages if n != m] if self.may_use_sent else []
         args = ", ".join(
-            self.sent(others) if t == BOOL and others and self.chance(60) else self.value(t, 1) for t in self.messages[m]
+            self.sent(others) if t == BOOL and others and self.chance(60) else self.value(t, 1)
+            for t in self.messages[m]
         )
         return [f"send {m}({args})" if args else f"send {m}"]
 
@@ -397,8 +491,12 @@ class Writer:
         self.scope = list(self.variables)
         for i in range(3):
             self.may_use_sent = bool(self.messages)
-            self.lines.append(f"{self.pick(['invariant', 'invariant', 'lemma'])} P{i}: {self.attempt(lambda: self.condition(3))}")
-        self.may_use_sent, self.primed = False, True
+            self.lines.append(
+                f"{self.pick(['invariant', 'invariant', 'lemma'])} P{i}: "
+                f"{self.attempt(lambda: self.condition(3))}"
+            )
+        self.may_use_sent = False
+        self.primed = True
         self.lines.append(f"step S: {self.attempt(lambda: self.condition(2))}")
         self.primed = False
 
@@ -413,10 +511,14 @@ class Writer:
         return other
 
     def places(self, fits) -> list[Known]:  # type: ignore[no-untyped-def]
-        """The readable expressions whose type satisfies `fits`, including items of maps and sequences, and fields."""
+        """The readable expressions whose type satisfies `fits`, including items of maps and
+        sequences, and fields.
+        """
         found = []
         for x in self.scope:
-            text = f"{x.text}'" if self.primed and x in self.variables and self.chance(50) else x.text
+            text = (
+                f"{x.text}'" if self.primed and x in self.variables and self.chance(50) else x.text
+            )
             t = x.type
             if fits(t):
                 found.append(Known(text, t))
@@ -435,17 +537,26 @@ class Writer:
         """An expression of this type; numbers may be out of range."""
         if t.kind == "bool" and self.may_use_sent and self.chance(35):
             return self.sent()
-        here = self.places(lambda u: u.kind != "opt" and comparable(t, u) if t.kind != "opt" else comparable(t, u))
+        here = self.places(
+            lambda u: u.kind != "opt" and comparable(t, u) if t.kind != "opt" else comparable(t, u)
+        )
         if here and self.chance(55):
             return str(self.pick(here).text)
         if depth > 0 and self.chance(8):
-            return f"({self.value(t, depth - 1)} if {self.condition(depth - 1)} else {self.value(t, depth - 1)})"
+            return (
+                f"({self.value(t, depth - 1)} if {self.condition(depth - 1)} else "
+                f"{self.value(t, depth - 1)})"
+            )
         if self.chance(6) and getattr(self, "definition", None) and self.definition[2] == t:
             return f"{self.definition[0]}({self.value(self.definition[1], 0)})"
         return str(getattr(self, f"_a_{t.kind}")(t, depth))
 
     def _a_bool(self, _: T, depth: int) -> str:
-        return f"({self.condition(depth - 1)})" if depth > 0 and self.chance(50) else self.pick(["true", "false"])
+        return (
+            f"({self.condition(depth - 1)})"
+            if depth > 0 and self.chance(50)
+            else self.pick(["true", "false"])
+        )
 
     def _a_int(self, t: T, depth: int) -> str:
         if not self.arithmetic:
@@ -458,7 +569,10 @@ class Writer:
         if kind in ("+", "-"):
             return f"({a} {kind} 1)"
         if kind == "%":
-            return f"({a} + {self.value(t, 0)}) % {self.pick(['2', '3', *(f'({n} + 1)' for n in self.numbers)])}"
+            return (
+                f"({a} + {self.value(t, 0)}) % "
+                f"{self.pick(['2', '3', *(f'({n} + 1)' for n in self.numbers)])}"
+            )
         if kind in ("max", "min"):
             return f"{kind}({a}, {self.value(t, depth - 1)})"
         rows = [x for x in self.scope if x.type.kind == "seq"]
@@ -487,7 +601,8 @@ class Writer:
         return f"{t.text}({', '.join(self.value(u, depth - 1) for _, u in self.fields)})"
 
     def _a_map(self, t: T, depth: int) -> str:
-        k, before = self.name(), self.scope
+        k = self.name()
+        before = self.scope
         self.scope = [*before, Known(k, t.parts[0])]
         try:
             return f"{{{k}: {self.value(t.parts[1], depth - 1)} for {k} in {t.parts[0].text}}}"
@@ -497,9 +612,14 @@ class Writer:
     def _a_set(self, t: T, depth: int) -> str:
         e = t.parts[0]
         if depth > 0 and self.chance(30):
-            return f"({self.value(t, depth - 1)} {self.pick(['|', '&', '-'])} {self.value(t, depth - 1)})"
+            return (
+                f"({self.value(t, depth - 1)} {self.pick(['|', '&', '-'])} "
+                f"{self.value(t, depth - 1)})"
+            )
         if depth > 0 and self.chance(30):
-            x, before, u = self.name(), self.scope, self.pick([*self.sorts, *self.aliases, self.enum])
+            x = self.name()
+            before = self.scope
+            u = self.pick([*self.sorts, *self.aliases, self.enum])
             domain = self.domain(u)
             self.scope = [*before, Known(x, u)]
             try:
@@ -507,13 +627,21 @@ class Writer:
                 return f"{{{self.value(e, 0)} for {x} in {domain}{where}}}"
             finally:
                 self.scope = before
-        return self.pick(["{}", f"{{{self.value(e, depth - 1)}}}", f"{{{self.value(e, depth - 1)}}}"])
+        return self.pick(
+            ["{}", f"{{{self.value(e, depth - 1)}}}", f"{{{self.value(e, depth - 1)}}}"]
+        )
 
     def _a_seq(self, t: T, depth: int) -> str:
         rows = self.places(lambda u: comparable(t, u) and u.kind == "seq")
         if rows and self.chance(50):
             s = self.pick(rows).text
-            return self.pick([f"{s} + [{self.value(t.parts[0], depth - 1)}]", f"{s}[0:len({s})]", f"{s}[1:len({s})]"])
+            return self.pick(
+                [
+                    f"{s} + [{self.value(t.parts[0], depth - 1)}]",
+                    f"{s}[0:len({s})]",
+                    f"{s}[1:len({s})]",
+                ]
+            )
         return self.pick(["[]", f"[{self.value(t.parts[0], depth - 1)}]"])
 
     def _a_bag(self, t: T, depth: int) -> str:
@@ -523,14 +651,32 @@ class Writer:
     def condition(self, depth: int) -> str:
         """A boolean expression."""
         if depth > 0:
-            kind = self.pick(["forall", "forall", "exists", "and", "or", "implies", "not", "quorum", "plain", "plain"])
+            kind = self.pick(
+                [
+                    "forall",
+                    "forall",
+                    "exists",
+                    "and",
+                    "or",
+                    "implies",
+                    "not",
+                    "quorum",
+                    "plain",
+                    "plain",
+                ]
+            )
             if kind in ("forall", "exists"):
                 return self.quantified(kind, depth)
             if kind == "quorum" and self.quorums:
-                (family, s), q, before = self.pick(self.quorums), self.name(), self.scope
+                (family, s) = self.pick(self.quorums)
+                q = self.name()
+                before = self.scope
                 self.scope = [*before, Known(q, T("set", f"set[{s.text}]", (s,)))]
                 try:
-                    return f"({self.pick(['forall', 'exists'])} {q}: {family}. {self.condition(depth - 1)})"
+                    return (
+                        f"({self.pick(['forall', 'exists'])} {q}: {family}. "
+                        f"{self.condition(depth - 1)})"
+                    )
                 finally:
                     self.scope = before
             if kind in ("and", "or", "implies"):
@@ -540,12 +686,15 @@ class Writer:
         return self.plain(max(depth, 0))
 
     def quantified(self, kind: str, depth: int) -> str:
-        x, t, before = self.name(), self.pick([*self.sorts, *self.sorts, *self.ranges, self.enum]), self.scope
+        x = self.name()
+        t = self.pick([*self.sorts, *self.sorts, *self.ranges, self.enum])
+        before = self.scope
         sets = self.places(lambda u: u.kind == "set")
         domain = f": {t.text}"
         if sets and self.chance(35):
             s = self.pick(sets)
-            domain, t = f" in {s.text}", s.type.parts[0]
+            domain = f" in {s.text}"
+            t = s.type.parts[0]
         self.scope = [*before, Known(x, t)]
         try:
             return f"({kind} {x}{domain}. {self.condition(depth - 1)})"
@@ -577,10 +726,16 @@ class Writer:
             return str(x.text)
         near = [y for y in self.places(lambda u: comparable(u, t)) if y.text != x.text]
         near += 2 * [y for y in near if y.type.text != t.text]
-        other = self.pick(near).text if near and self.chance(65) else self.value(self.loosened(t), depth)
+        other = (
+            self.pick(near).text
+            if near and self.chance(65)
+            else self.value(self.loosened(t), depth)
+        )
         if t.kind == "set" and self.chance(60):
             member = self.value(t.parts[0], 0)
-            return self.pick([f"{other} subset {x.text}", f"{x.text} subset {other}", f"{member} in {x.text}"])
+            return self.pick(
+                [f"{other} subset {x.text}", f"{x.text} subset {other}", f"{member} in {x.text}"]
+            )
         if t.kind in ("int", "enum"):
             return f"{x.text} {self.pick(['==', '!=', '<', '<=', '>='])} {other}"
         return f"{x.text} {self.pick(['==', '==', '!='])} {other}"

@@ -1,8 +1,8 @@
 """Random types and expressions, as text, for the random specs of models.py.
 
-Each expression is well-formed by construction: it has the requested type, and uses only names in scope.  A `Dice` makes all
-choices; zero is usually the simplest one, so that Hypothesis shrinks towards short texts.  Partial operations are guarded,
-except in `risk` percent of the cases.
+Each expression is well-formed by construction: it has the requested type, and uses only names in
+scope.  A `Dice` makes all choices; zero is usually the simplest one, so that Hypothesis shrinks
+towards short texts.  Partial operations are guarded, except in `risk` percent of the cases.
 """
 
 from __future__ import annotations
@@ -33,11 +33,14 @@ from spectrace.core.typed.types import (
     sorts_in,
 )
 
-BOUNDARIES = tuple(1 << n for n in (31, 32, 53, 63, 64, 127))  # where machine numbers wrap or lose digits
+# where machine numbers wrap or lose digits
+BOUNDARIES = tuple(1 << n for n in (31, 32, 53, 63, 64, 127))
 
 
 class Impossible(Exception):
-    """Nothing of the requested kind can be written here, for example because no identity of a sort is in scope."""
+    """Nothing of the requested kind can be written here, for example because no identity of a sort
+    is in scope.
+    """
 
 
 class Dice:
@@ -58,8 +61,9 @@ class Dice:
 
 @dataclass(frozen=True)
 class Place:
-    """A readable expression with its text and type.  `var`: the variable that it belongs to; None for what cannot be assigned,
-    such as bound names and parameters."""
+    """A readable expression with its text and type.  `var`: the variable that it belongs to; None
+    for what cannot be assigned, such as bound names and parameters.
+    """
 
     text: str
     type: Type
@@ -119,14 +123,15 @@ def named(t: Type, world: World) -> bool:
     return t in world.aliases or isinstance(t, Bool | Enum | Sort | Record)
 
 
-# ── types ────────────────────────────────────────────────────────────────────────────────────────────────────────────
+# types
 
 
 class Types:
     """Random types over what the world declares."""
 
     def __init__(self, dice: Dice, world: World) -> None:
-        self.dice, self.world = dice, world
+        self.dice = dice
+        self.world = world
         self.theme: Type | None = None  # a type that most variables' types are derived from
 
     def small(self, limit: int = 64, depth: int = 2) -> Type:
@@ -138,44 +143,80 @@ class Types:
         return BOOL
 
     def stored(self, others: Sequence[Type] = ()) -> Type:
-        """A variable's type: usually small, sometimes one that needs slots or several words, or one derived from `others`."""
+        """A variable's type: usually small, sometimes one that needs slots or several words, or one
+        derived from `others`.
+        """
         others = [self.theme] * 3 if self.theme else others
-        if others and self.dice.chance(80 if self.theme else 30) and (t := self.relative(self.dice.pick(others))):
+        if (
+            others
+            and self.dice.chance(80 if self.theme else 30)
+            and (t := self.relative(self.dice.pick(others)))
+        ):
             return t
         if self.world.row and self.dice.chance(50):
             row = self.world.row
-            return self.dice.pick([Set(row), Set(row), MapOf(row, BOOL), MapOf(row, Int(0, 2)), Set(row, 2), row])  # type: ignore[no-any-return]
+            return self.dice.pick(
+                [Set(row), Set(row), MapOf(row, BOOL), MapOf(row, Int(0, 2)), Set(row, 2), row]
+            )  # type: ignore[no-any-return]
         if not self.dice.chance(25):
             return self.small()
         return self.large()
 
     def relative(self, t: Type) -> Type | None:
-        """A type whose values can be combined with those of `t`: with another capacity, as its container, or as its content."""
+        """A type whose values can be combined with those of `t`: with another capacity, as its
+        container, or as its content.
+        """
         d = self.dice
         if isinstance(t, Option | MapOf):
             return self.relative(t.elem if isinstance(t, Option) else t.val)
         if not isinstance(t, Set | Seq):
-            return None if isinstance(t, BagOf) or card(t) > 64 else d.pick([Set(t, 1), Seq(t, 2), MapOf(self.key(), t)])  # type: ignore[no-any-return]
+            return (
+                None
+                if isinstance(t, BagOf) or card(t) > 64
+                else d.pick([Set(t, 1), Seq(t, 2), MapOf(self.key(), t)])
+            )  # type: ignore[no-any-return]
         cap = d.pick([1, 2, 3])
         most = card(t.elem)
         other = Seq(t.elem, cap) if isinstance(t, Seq) else Set(t.elem, cap if cap < most else None)
-        return d.pick([other, other, MapOf(self.key(), other), Tuple((other, BOOL)), self.within(other)])  # type: ignore[no-any-return]
+        return d.pick(
+            [other, other, MapOf(self.key(), other), Tuple((other, BOOL)), self.within(other)]
+        )  # type: ignore[no-any-return]
 
     def within(self, t: Type) -> Type:
-        """A sequence or map that holds values of this type, inside records if some record has a field of this type."""
+        """A sequence or map that holds values of this type, inside records if some record has a
+        field of this type.
+        """
         holders = [r for r in self.world.records if any(f == t for _, f in r.fields)]
         inner = self.dice.pick(holders) if holders else t
-        return self.dice.pick([Seq(inner, 2), MapOf(self.key(), Seq(inner, 1)), Seq(MapOf(self.key(), inner), 1)])  # type: ignore[no-any-return]
+        return self.dice.pick(
+            [Seq(inner, 2), MapOf(self.key(), Seq(inner, 1)), Seq(MapOf(self.key(), inner), 1)]
+        )  # type: ignore[no-any-return]
 
     def large(self) -> Type:
-        elems = [self.scalar, lambda: Int(0, 100000), lambda: Int(-5, 1 << 40), lambda: self.small(400)]
+        elems = [
+            self.scalar,
+            lambda: Int(0, 100000),
+            lambda: Int(-5, 1 << 40),
+            lambda: self.small(400),
+        ]
         elem = self.far() if self.dice.chance(self.world.big) else self.dice.pick(elems)()
         if isinstance(elem, BagOf):
             return elem
         cap = 1 + self.dice.upto(2)
-        made: list[Type] = [Set(elem, cap) if card(elem) > cap else Set(elem), Seq(elem, cap), BagOf(elem, cap)]
-        made += [Tuple((elem, BOOL)) if isinstance(elem, Option | MapOf) else Option(elem), Tuple((Int(0, 1 << 50), elem))]
-        made += [MapOf(self.key(), Seq(elem, cap)), MapOf(self.key(), Int(-3, 1 << 33)), Seq(Tuple((elem, Int(0, 1 << 20))), 3)]
+        made: list[Type] = [
+            Set(elem, cap) if card(elem) > cap else Set(elem),
+            Seq(elem, cap),
+            BagOf(elem, cap),
+        ]
+        made += [
+            Tuple((elem, BOOL)) if isinstance(elem, Option | MapOf) else Option(elem),
+            Tuple((Int(0, 1 << 50), elem)),
+        ]
+        made += [
+            MapOf(self.key(), Seq(elem, cap)),
+            MapOf(self.key(), Int(-3, 1 << 33)),
+            Seq(Tuple((elem, Int(0, 1 << 20))), 3),
+        ]
         return self.dice.pick(made)  # type: ignore[no-any-return]
 
     def near(self) -> Int:
@@ -191,7 +232,8 @@ class Types:
         return Int(d.pick([0, 0, 1, -hi, -hi - 1]), hi)
 
     def scalar(self) -> Type:
-        w, d = self.world, self.dice
+        w = self.world
+        d = self.dice
         if d.chance(w.big):
             return self.near()
         kinds: list[Type] = [BOOL, *w.enums, *w.sorts]
@@ -204,7 +246,13 @@ class Types:
     def key(self) -> Type:
         """A type with a name and few values."""
         w = self.world
-        keys = [BOOL, *w.enums, *w.sorts, *(t for t in w.aliases if card(t) <= 4), *(r for r in w.records if card(r) <= 4)]
+        keys = [
+            BOOL,
+            *w.enums,
+            *w.sorts,
+            *(t for t in w.aliases if card(t) <= 4),
+            *(r for r in w.records if card(r) <= 4),
+        ]
         return self.dice.pick(keys)  # type: ignore[no-any-return]
 
     def _any(self, depth: int) -> Type:
@@ -234,14 +282,26 @@ class Types:
         return MapOf(self.key(), inner)
 
 
-# ── expressions ──────────────────────────────────────────────────────────────────────────────────────────────────────
+# expressions
 
 
 class Phrases:
-    """Random expressions over the places in scope.  `write_sent`: writes a `sent` expression, if that is allowed here."""
+    """Random expressions over the places in scope.
 
-    def __init__(self, dice: Dice, world: World, places: list[Place], write_sent: Callable[[Phrases], str] | None = None) -> None:
-        self.dice, self.world, self.places, self.write_sent = dice, world, list(places), write_sent
+    `write_sent`: writes a `sent` expression, if that is allowed here.
+    """
+
+    def __init__(
+        self,
+        dice: Dice,
+        world: World,
+        places: list[Place],
+        write_sent: Callable[[Phrases], str] | None = None,
+    ) -> None:
+        self.dice = dice
+        self.world = world
+        self.places = list(places)
+        self.write_sent = write_sent
 
     @contextmanager
     def in_scope(self, *places: Place) -> Iterator[None]:
@@ -258,12 +318,17 @@ class Phrases:
 
     # places
 
-    def matching(self, wanted: Callable[[Type], bool], deep: int = 2) -> list[tuple[Place, tuple[Any, ...]]]:
-        """The places and parts of places whose type satisfies `wanted`, each as the place and the path to the part (see
-        `parts`)."""
+    def matching(
+        self, wanted: Callable[[Type], bool], deep: int = 2
+    ) -> list[tuple[Place, tuple[Any, ...]]]:
+        """The places and parts of places whose type satisfies `wanted`, each as the place and the
+        path to the part (see `parts`).
+        """
         out = []
         for p in self.places:
-            out += [(p, path) for path, t in parts(p.type, deep) if wanted(t) and self.has_keys(path)]
+            out += [
+                (p, path) for path, t in parts(p.type, deep) if wanted(t) and self.has_keys(path)
+            ]
         return out
 
     def has_keys(self, path: tuple[Any, ...]) -> bool:
@@ -273,7 +338,8 @@ class Phrases:
 
     def read(self, found: tuple[Place, tuple[Any, ...]]) -> str:
         """The text of a part of a place."""
-        path, text = found[1], found[0].text
+        path = found[1]
+        text = found[0].text
         for step in path:
             if isinstance(step, Type):
                 text = f"{text}[{self.value(step, -1)}]"
@@ -282,7 +348,9 @@ class Phrases:
         return text
 
     def pick_place(self, wanted: Callable[[Type], bool]) -> str | None:
-        """The text of a random place, or part of one, whose type satisfies `wanted`; None if there is none."""
+        """The text of a random place, or part of one, whose type satisfies `wanted`; None if there
+        is none.
+        """
         found = self.matching(wanted)
         return self.read(self.dice.pick(found)) if found else None
 
@@ -312,12 +380,26 @@ class Phrases:
         d = self.dice
         match t:
             case Int(int(lo), int(hi)) if d.chance(50):
-                return literal(d.pick([lo - 1, hi + 1, lo - 1 - d.upto(70), hi + 1 + d.upto(70), lo, hi, self.edge_number()]))
+                return literal(
+                    d.pick(
+                        [
+                            lo - 1,
+                            hi + 1,
+                            lo - 1 - d.upto(70),
+                            hi + 1 + d.upto(70),
+                            lo,
+                            hi,
+                            self.edge_number(),
+                        ]
+                    )
+                )
             case Option(e) if self.can_make(e):
                 return self.comparand(e, depth)
             case Tuple(es):
                 return "(" + ", ".join(self.comparand(e, depth) for e in es) + ")"
-            case Set(e, _) | Seq(e, _) if self.can_make(e) and not isinstance(e, BagOf) and d.chance(50):
+            case Set(e, _) | Seq(e, _) if (
+                self.can_make(e) and not isinstance(e, BagOf) and d.chance(50)
+            ):
                 inner = ", ".join(self.comparand(e, depth - 1) for _ in range(1 + d.upto(1)))
                 return f"{{{inner}}}" if isinstance(t, Set) else f"[{inner}]"
         return self.value(t, depth)
@@ -325,21 +407,38 @@ class Phrases:
     def edge_number(self) -> int:
         """A number near one of the BOUNDARIES, or a small one."""
         d = self.dice
-        return d.pick(BOUNDARIES) * d.pick([1, 1, -1]) - 1 + d.upto(2) if d.chance(self.world.big) else d.upto(5) - 2  # type: ignore[no-any-return]
+        return (
+            d.pick(BOUNDARIES) * d.pick([1, 1, -1]) - 1 + d.upto(2)
+            if d.chance(self.world.big)
+            else d.upto(5) - 2
+        )  # type: ignore[no-any-return]
 
     def unwrapped(self, t: Type, depth: int) -> str | None:
         """A t taken from a set, a union, an option or a sequence, if there is one."""
         d = self.dice
-        among = self.pick_place(lambda x: isinstance(x, Set) and x.elem == t) if is_ordered(t) else None
+        among = (
+            self.pick_place(lambda x: isinstance(x, Set) and x.elem == t) if is_ordered(t) else None
+        )
         if among and not isinstance(t, Bool) and d.chance(50):
             if d.chance(30):
-                return self.guarded(f"len({among}) == 1", f"only({among})", self.value(t, depth - 1))
-            return self.guarded(f"{among} != {{}}", f"{d.pick(['min', 'max'])}({among})", self.value(t, depth - 1))
-        having = self.matching(lambda x: isinstance(x, Union) and any(f == t for r in x.variants for _, f in r.fields))
+                return self.guarded(
+                    f"len({among}) == 1", f"only({among})", self.value(t, depth - 1)
+                )
+            return self.guarded(
+                f"{among} != {{}}", f"{d.pick(['min', 'max'])}({among})", self.value(t, depth - 1)
+            )
+        having = self.matching(
+            lambda x: isinstance(x, Union) and any(f == t for r in x.variants for _, f in r.fields)
+        )
         if having and d.chance(60):
             place, path = d.pick(having)
             text = self.read((place, path))
-            every = [(r.name, f) for r in dict(parts(place.type, 2))[path].variants for f, ft in r.fields if ft == t]  # type: ignore[attr-defined]
+            every = [
+                (r.name, f)
+                for r in dict(parts(place.type, 2))[path].variants
+                for f, ft in r.fields
+                if ft == t
+            ]  # type: ignore[attr-defined]
             name, f = d.pick(every)
             return self.guarded(f"{text} in {name}", f"{text}.{f}", self.value(t, depth - 1))
         option = self.pick_place(lambda x: isinstance(x, Option) and x.elem == t)
@@ -353,12 +452,20 @@ class Phrases:
 
     def constructed(self, t: Type) -> str:
         """A newly constructed value, not a name."""
-        return f"(not {self.place_of(BOOL)})" if t == BOOL and self.place_of(BOOL) else MAKERS[type(t)](self, t, 2)
+        return (
+            f"(not {self.place_of(BOOL)})"
+            if t == BOOL and self.place_of(BOOL)
+            else MAKERS[type(t)](self, t, 2)
+        )
 
     def plain(self, t: Type) -> str:
         """A name or a literal."""
         named_ = [p.text for p in self.places if p.type == t]
-        return self.dice.pick(named_) if named_ and self.dice.chance(70) else MAKERS[type(t)](self, t, -1)
+        return (
+            self.dice.pick(named_)
+            if named_ and self.dice.chance(70)
+            else MAKERS[type(t)](self, t, -1)
+        )
 
     def call(self, t: Type, depth: int) -> str | None:
         """A call of a definition that returns a t."""
@@ -373,11 +480,17 @@ class Phrases:
 
     def int_(self, t: Int, depth: int) -> str:
         """A number in a range."""
-        d, lo, hi = self.dice, t.lo, t.hi
+        d = self.dice
+        lo = t.lo
+        hi = t.hi
         assert isinstance(lo, int) and isinstance(hi, int)
         how = d.upto(5) if depth > 0 else 0
         if how <= 2:
-            text = self.pick_place(lambda x: isinstance(x, Int) and lo <= x.lo and x.hi <= hi) if how else None  # type: ignore[operator]
+            text = (
+                self.pick_place(lambda x: isinstance(x, Int) and lo <= x.lo and x.hi <= hi)
+                if how
+                else None
+            )  # type: ignore[operator]
             return text or literal(lo + d.upto(min(hi - lo, 3)) if not d.chance(15) else hi)
         if self.risky():
             return self.number(depth - 1)
@@ -389,13 +502,23 @@ class Phrases:
         return str(self.dice.pick(t.members))
 
     def sort_(self, t: Sort, depth: int) -> str:
-        text = self.place_of(t) if depth >= 0 else next((p.text for p in self.places if p.type == t), None)
+        text = (
+            self.place_of(t)
+            if depth >= 0
+            else next((p.text for p in self.places if p.type == t), None)
+        )
         if text is None:
             raise Impossible
         return text
 
     def option_(self, t: Option, depth: int) -> str:
-        return "none" if self.dice.chance(40) else self.value(t.elem, depth - 1) if self.can_make(t.elem) else "none"
+        return (
+            "none"
+            if self.dice.chance(40)
+            else self.value(t.elem, depth - 1)
+            if self.can_make(t.elem)
+            else "none"
+        )
 
     def can_make(self, t: Type) -> bool:
         """Can a value of this type be written at all?"""
@@ -404,7 +527,10 @@ class Phrases:
         if isinstance(t, Union):
             return any(map(self.can_make, t.variants))
         if isinstance(t, Record | Tuple):
-            return all(self.can_make(x) for x in (t.elems if isinstance(t, Tuple) else [f for _, f in t.fields]))
+            return all(
+                self.can_make(x)
+                for x in (t.elems if isinstance(t, Tuple) else [f for _, f in t.fields])
+            )
         if isinstance(t, MapOf):
             return not isinstance(t.val, BagOf) and (t.key == t.val or self.can_make(t.val))
         return True
@@ -431,8 +557,15 @@ class Phrases:
         return "(" + ", ".join(self.value(e, depth - 1) for e in t.elems) + ")"
 
     def map_(self, t: MapOf, depth: int) -> str:
-        if depth > 0 and self.dice.chance(40) and (text := self.place_of(t)) and self.can_make(t.key):
-            return f"({text} with [{self.value(t.key, depth - 1)}] = {self.value(t.val, depth - 1)})"
+        if (
+            depth > 0
+            and self.dice.chance(40)
+            and (text := self.place_of(t))
+            and self.can_make(t.key)
+        ):
+            return (
+                f"({text} with [{self.value(t.key, depth - 1)}] = {self.value(t.val, depth - 1)})"
+            )
         if isinstance(t.val, BagOf):
             raise Impossible
         k = self.world.fresh("k")
@@ -447,21 +580,32 @@ class Phrases:
             n = min(int(t.cap), d.upto(2)) if self.can_make(t.elem) else 0  # type: ignore[arg-type]
             return "[" + ", ".join(self.value(t.elem, depth - 1) for _ in range(n)) + "]"
         if other := self._other_capacity(t):
-            more = d.pick([f"{text} + {other}", f"{other}[0:min({t.cap}, len({other}))]", f"{other} + {text}"])
+            more = d.pick(
+                [f"{text} + {other}", f"{other}[0:min({t.cap}, len({other}))]", f"{other} + {text}"]
+            )
             return self.guarded(f"len({more}) <= {t.cap}", more, text)
         if how == 2:
-            return self.guarded(f"len({text}) < {t.cap}", f"{text} + [{self.value(t.elem, depth - 1)}]", text)
+            return self.guarded(
+                f"len({text}) < {t.cap}", f"{text} + [{self.value(t.elem, depth - 1)}]", text
+            )
         if how == 3:
             return self.guarded(f"len({text}) > 0", f"{text}[1:len({text})]", text)
         if d.chance(40):
             return self._selected(text, t, depth)
         if how == 4:
-            return self.guarded(f"len({text}) > 0", f"({text} with [0] = {self.value(t.elem, depth - 1)})", text)
-        return self.guarded(f"len({text}) > 1", f"{text}[{d.pick(['0:1', '1:2', '0:len(' + text + ') - 1', '1:1'])}]", "[]")
+            return self.guarded(
+                f"len({text}) > 0", f"({text} with [0] = {self.value(t.elem, depth - 1)})", text
+            )
+        return self.guarded(
+            f"len({text}) > 1",
+            f"{text}[{d.pick(['0:1', '1:2', '0:len(' + text + ') - 1', '1:1'])}]",
+            "[]",
+        )
 
     def _selected(self, text: str, t: Seq, depth: int) -> str:
         """A comprehension over a sequence, or the sequence reversed or sorted."""
-        x, d = self.world.fresh("x"), self.dice
+        x = self.world.fresh("x")
+        d = self.dice
         if d.chance(25):
             return f"reversed({text})"
         if is_ordered(t.elem) and not isinstance(t.elem, Bool) and d.chance(30):
@@ -501,7 +645,8 @@ class Phrases:
         if other := self._other_capacity(t):
             return f"({other} {d.pick(['|', '&', '-', '+'])} {self.value(t, depth - 1)})"
         if how in (3, 4, 5) and self.place_of(t):
-            a, b = self.place_of(t), self.value(t, depth - 1)
+            a = self.place_of(t)
+            b = self.value(t, depth - 1)
             return f"({a} {d.pick(['|', '&', '-', '+'])} {b})"
         if how == 6 and isinstance(t.elem, Set) and t.elem.cap is None and card(t) <= 1 << 8:
             return f"subsets({self.value(t.elem, depth - 1)})"
@@ -526,27 +671,40 @@ class Phrases:
         text = self.pick_place(lambda x: isinstance(x, Seq) and x.elem == t.elem)
         if text:
             return f"elems({text})"
-        text = self.pick_place(lambda x: isinstance(x, MapOf) and isinstance(x.val, Set) and x.val.elem == t.elem)
+        text = self.pick_place(
+            lambda x: isinstance(x, MapOf) and isinstance(x.val, Set) and x.val.elem == t.elem
+        )
         if text:
             return f"{self.dice.pick(['union', 'intersection'])}(values({text}))"
         text = self.pick_place(lambda x: isinstance(x, MapOf) and t.elem in (x.val, x.key))
-        found = text and next(iter(self.matching(lambda x: isinstance(x, MapOf) and x.val == t.elem)), None)
+        found = text and next(
+            iter(self.matching(lambda x: isinstance(x, MapOf) and x.val == t.elem)), None
+        )
         return f"values({self.read(found)})" if found else f"keys({text})" if text else None
 
     def _comprehension(self, t: Set, depth: int) -> str:
         x = self.world.fresh("x")
-        domain, of = self.domain(depth - 1, t.elem if self.dice.chance(60) and card(t.elem) <= 64 else None)
+        domain, of = self.domain(
+            depth - 1, t.elem if self.dice.chance(60) and card(t.elem) <= 64 else None
+        )
         with self.in_scope(Place(x, of)):
             body = x if of == t.elem and self.dice.chance(60) else self.value(t.elem, depth - 1)
             where = f" if {self.condition(depth - 1)}" if self.dice.chance(70) else ""
         first = ""
         if self.dice.chance(30):
-            pairs = self.pick_place(lambda x: isinstance(x, Set | Seq) and isinstance(x.elem, Tuple) and len(x.elem.elems) == 2)
+            pairs = self.pick_place(
+                lambda x: (
+                    isinstance(x, Set | Seq)
+                    and isinstance(x.elem, Tuple)
+                    and len(x.elem.elems) == 2
+                )
+            )
             first = f" for {x}a, {x}b in {pairs}" if pairs else f" for {x}a in {self.domain(0)[0]}"
         return f"{{{body}{first} for {x} in {domain}{where}}}"
 
     def _capped(self, t: Set, depth: int) -> str:
-        d, text = self.dice, self.place_of(t)
+        d = self.dice
+        text = self.place_of(t)
         how = d.upto(4) if depth > 0 and text and self.can_make(t.elem) else 0
         if how == 0:
             n = min(int(t.cap), d.upto(2)) if self.can_make(t.elem) else 0  # type: ignore[arg-type]
@@ -563,7 +721,8 @@ class Phrases:
 
     def domain(self, depth: int, wanted: Type | None = None) -> tuple[str, Type]:
         """A set to range over, and the type of its elements."""
-        d, w = self.dice, self.world
+        d = self.dice
+        w = self.world
         if wanted is not None:
             found = self.pick_place(lambda x: isinstance(x, Set) and x.elem == wanted)
             if found and d.chance(50):
@@ -581,7 +740,12 @@ class Phrases:
         if d.chance(15) and (seq := self.pick_place(lambda x: isinstance(x, Seq))):
             return f"indices({seq})", Int(0, 2)
         if d.chance(15):
-            return d.pick([f"range({literal(d.upto(2) - 1)}, {d.upto(3)})", f"{literal(d.upto(2) - 1)}..{d.upto(2)}"]), Int(-1, 2)
+            return d.pick(
+                [
+                    f"range({literal(d.upto(2) - 1)}, {d.upto(3)})",
+                    f"{literal(d.upto(2) - 1)}..{d.upto(2)}",
+                ]
+            ), Int(-1, 2)
         t = Types(d, w).key()
         return w.show(t), t
 
@@ -611,7 +775,10 @@ class Phrases:
             return self._fold(depth)
         if how == 10:
             return self._extreme()
-        return f"({self.number(depth - 1)} if {self.condition(depth - 1)} else {self.number(depth - 1)})"
+        return (
+            f"({self.number(depth - 1)} if {self.condition(depth - 1)} else "
+            f"{self.number(depth - 1)})"
+        )
 
     def _counted(self) -> str:
         bag = self.matching(lambda x: isinstance(x, BagOf) and self.can_make(x.elem))
@@ -620,15 +787,23 @@ class Phrases:
             t = dict(parts(place.type, 2))[path]
             return f"count({self.read((place, path))}, {self.value(t.elem, 0)})"
         text = self.pick_place(lambda x: isinstance(x, Set | Seq | BagOf))
-        return f"len({text})" if text else f"len({self.world.sorts[0].name})" if self.world.sorts else "0"
+        return (
+            f"len({text})"
+            if text
+            else f"len({self.world.sorts[0].name})"
+            if self.world.sorts
+            else "0"
+        )
 
     def _fold(self, depth: int) -> str:
-        x, d = self.world.fresh("x"), self.dice
+        x = self.world.fresh("x")
+        d = self.dice
         domain, of = self.domain(depth - 1)
         seqs = self.matching(lambda x: isinstance(x, Seq))
         if seqs and d.chance(30):
             place, path = d.pick(seqs)
-            domain, of = self.read((place, path)), dict(parts(place.type, 2))[path].elem
+            domain = self.read((place, path))
+            of = dict(parts(place.type, 2))[path].elem
         kind = d.pick(["sum", "sum", "max", "min"])
         with self.in_scope(Place(x, of)):
             body = self.number(depth - 1)
@@ -657,11 +832,17 @@ class Phrases:
         if how <= 2:
             return self.equality(depth)
         if how == 3:
-            return f"{self.number(depth - 1)} {d.pick(['<', '<=', '>', '>=', '!='])} {self.number(depth - 1)}"
+            return (
+                f"{self.number(depth - 1)} {d.pick(['<', '<=', '>', '>=', '!='])} "
+                f"{self.number(depth - 1)}"
+            )
         if how == 4:
             return self._membership(depth)
         if how <= 6:
-            return f"({self.condition(depth - 1)} {d.pick(['and', 'or', 'implies'])} {self.condition(depth - 1)})"
+            return (
+                f"({self.condition(depth - 1)} {d.pick(['and', 'or', 'implies'])} "
+                f"{self.condition(depth - 1)})"
+            )
         if how == 7:
             return f"not ({self.condition(depth - 1)})"
         if how <= 9:
@@ -683,7 +864,9 @@ class Phrases:
         t = dict(parts(place.type, 2))[path]
         if isinstance(t, Option) and self.dice.chance(25) and self.can_make(t.elem):
             text = self.read((place, path))
-            return self.guarded(f"{text} != none", f"the({text}) == {self.value(t.elem, depth - 1)}", "false")
+            return self.guarded(
+                f"{text} != none", f"the({text}) == {self.value(t.elem, depth - 1)}", "false"
+            )
         text = self.read((place, path))
         if isinstance(t, Union) and self.dice.chance(50):
             return f"{text} in {self.dice.pick(t.variants).name}"
@@ -694,22 +877,35 @@ class Phrases:
 
     def _membership(self, depth: int) -> str:
         found = self.matching(
-            lambda x: isinstance(x, Set | Seq | BagOf) and self.can_make(x.elem) and not isinstance(x.elem, BagOf)
+            lambda x: (
+                isinstance(x, Set | Seq | BagOf)
+                and self.can_make(x.elem)
+                and not isinstance(x.elem, BagOf)
+            )
         )
         if not found:
             return self.equality(depth)
         place, path = self.dice.pick(found)
         t = dict(parts(place.type, 2))[path]
-        x = self.number(depth - 1) if isinstance(t.elem, Int) and self.dice.chance(50) else self.comparand(t.elem, depth - 1)
+        x = (
+            self.number(depth - 1)
+            if isinstance(t.elem, Int) and self.dice.chance(50)
+            else self.comparand(t.elem, depth - 1)
+        )
         return f"{x} {self.dice.pick(['in', 'not in'])} {self.read((place, path))}"
 
     def _ordered(self, depth: int) -> str:
-        found = self.matching(lambda x: isinstance(x, Enum) or (isinstance(x, Option | Tuple) and is_ordered(x)))
+        found = self.matching(
+            lambda x: isinstance(x, Enum) or (isinstance(x, Option | Tuple) and is_ordered(x))
+        )
         if not found:
             return self.equality(depth)
         place, path = self.dice.pick(found)
         t = dict(parts(place.type, 2))[path]
-        return f"{self.read((place, path))} {self.dice.pick(['<', '<=', '>', '>='])} {self.value(t, depth - 1)}"
+        return (
+            f"{self.read((place, path))} {self.dice.pick(['<', '<=', '>', '>='])} "
+            f"{self.value(t, depth - 1)}"
+        )
 
     def _subset(self, depth: int) -> str:
         found = self.matching(lambda x: isinstance(x, Set))
@@ -720,11 +916,16 @@ class Phrases:
         return f"{self.read((place, path))} subset {self.value(t, depth - 1)}"
 
     def quantified(self, depth: int) -> str:
-        x, kind = self.world.fresh("x"), self.dice.pick(["forall", "exists"])
+        x = self.world.fresh("x")
+        kind = self.dice.pick(["forall", "exists"])
         domain, of = self.domain(depth - 1)
         by = ":" if named(of, self.world) and domain == self.world.show(of) else " in"
         with self.in_scope(Place(x, of)):
-            inner = self._partly_settled(x, of, depth - 1) if self.dice.chance(40) else self.condition(depth - 1)
+            inner = (
+                self._partly_settled(x, of, depth - 1)
+                if self.dice.chance(40)
+                else self.condition(depth - 1)
+            )
             return f"({kind} {x}{by} {domain}. {inner})"
 
     def _partly_settled(self, x: str, of: Type, depth: int) -> str:
@@ -742,15 +943,28 @@ class Phrases:
     def _about(self, x: str, of: Type, depth: int) -> str:
         """A condition on an element that reads the state."""
         found = self.pick_place(
-            lambda t: isinstance(t, Set) and (t.elem == of or (isinstance(t.elem, Int) and isinstance(of, Int)))
+            lambda t: (
+                isinstance(t, Set)
+                and (t.elem == of or (isinstance(t.elem, Int) and isinstance(of, Int)))
+            )
         )
-        mapped = self.pick_place(lambda t: isinstance(t, Set) and isinstance(t.elem, Int)) if isinstance(of, Int) else None
+        mapped = (
+            self.pick_place(lambda t: isinstance(t, Set) and isinstance(t.elem, Int))
+            if isinstance(of, Int)
+            else None
+        )
         if found and self.dice.chance(70):
             return f"{x} in {found}"
-        return f"{x} + {self.dice.upto(3)} in {mapped}" if mapped and self.dice.chance(50) else self.condition(depth)
+        return (
+            f"{x} + {self.dice.upto(3)} in {mapped}"
+            if mapped and self.dice.chance(50)
+            else self.condition(depth)
+        )
 
     def _quorum(self, depth: int) -> str:
-        (name, sort), q, a = self.dice.pick(self.world.quorums), self.world.fresh("q"), self.world.fresh("a")
+        (name, sort) = self.dice.pick(self.world.quorums)
+        q = self.world.fresh("q")
+        a = self.world.fresh("a")
         with self.in_scope(Place(a, sort), Place(q, Set(sort))):
             inner = self.condition(depth - 1)
         kinds = self.dice.pick([("exists", "forall"), ("forall", "exists")])
@@ -758,7 +972,9 @@ class Phrases:
 
 
 def parts(t: Type, depth: int) -> list[tuple[tuple[Any, ...], Type]]:
-    """The type itself and what can be reached in it by indices and fields: (path, type); an index into a map is its key type."""
+    """The type itself and what can be reached in it by indices and fields: (path, type); an index
+    into a map is its key type.
+    """
     out: list[tuple[tuple[Any, ...], Type]] = [((), t)]
     if depth == 0:
         return out
@@ -777,7 +993,12 @@ def parts(t: Type, depth: int) -> list[tuple[tuple[Any, ...], Type]]:
 
 def differ_in_capacity(t: Type, other: Type) -> bool:
     """Two sets or two sequences that differ in their capacity only."""
-    return isinstance(t, Set | Seq) and type(t) is type(other) and t.elem == other.elem and t.cap != other.cap  # type: ignore[attr-defined]
+    return (
+        isinstance(t, Set | Seq)
+        and type(t) is type(other)
+        and t.elem == other.elem
+        and t.cap != other.cap
+    )  # type: ignore[attr-defined]
 
 
 def literal(n: int) -> str:

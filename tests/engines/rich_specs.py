@@ -1,5 +1,7 @@
-"""The random specs of open_specs.py with the rest of the language: records of several shapes, comprehensions, recursion,
-`enabled`, primes on expressions, `steps`, and sizes that are left out."""
+"""The random specs of open_specs.py with the rest of the language: records of several shapes,
+comprehensions, recursion, `enabled`, primes on expressions, `steps`, and sizes that are left
+out.
+"""
 
 import random
 import re
@@ -13,14 +15,18 @@ class RichWriter(Writer):
         super().__post_init__()
         self.unused_names = [f"name{i}" for i in range(300)] + self.unused_names
         self.arithmetic = self.chance(85)
-        self.shapes, self.union = {}, None  # the field of each record, by the record's name
-        self.recursive = []  # for each recursive definition: name, type of the argument, type of the result
+        # the field of each record, by the record's name
+        self.shapes = {}
+        self.union = None
+        # for each recursive definition: name, type of the argument, type of the result
+        self.recursive = []
         self.actions = []  # for each action and handler: name, types of the arguments
         self.in_property = False
 
     @contextmanager
     def bound(self, *types):
-        before, names = self.scope, [self.name() for _ in types]
+        before = self.scope
+        names = [self.name() for _ in types]
         self.scope = [*before, *map(Known, names, types)]
         try:
             yield names
@@ -48,24 +54,41 @@ class RichWriter(Writer):
 
     def start(self, t):
         if t.kind == "seq" and self.chance(60):
-            return self.attempt(lambda: f"[{', '.join(self.value(t.parts[0], 0) for _ in range(2))}]", "[]")
+            return self.attempt(
+                lambda: f"[{', '.join(self.value(t.parts[0], 0) for _ in range(2))}]", "[]"
+            )
         return super().start(t)
 
     def _definition(self):
         found = super()._definition()
         if self.arithmetic and self.chance(40):
-            self.scope, self.may_use_sent = [] if self.processes else list(self.variables), False
+            self.scope = [] if self.processes else list(self.variables)
+            self.may_use_sent = False
             self._recursive()
         return found
 
     def _recursive(self):
-        name, result = self.name(), self.pick([BOOL, T("int", "int"), self.pick(self.ranges)])
-        t = self.pick([*self.ranges[:1], T("int", "int"), self.enum, *(v.type for v in self.variables if v.type.kind == "seq")])
+        name = self.name()
+        result = self.pick([BOOL, T("int", "int"), self.pick(self.ranges)])
+        t = self.pick(
+            [
+                *self.ranges[:1],
+                T("int", "int"),
+                self.enum,
+                *(v.type for v in self.variables if v.type.kind == "seq"),
+            ]
+        )
         with self.bound(t) as (p,):
-            ways = {"int": (f"{p} {self.pick(['<= 0', '<= 0', '== 1'])}", f"{p} - 1"), "seq": (f"{p} == []", f"{p}[1:]")}
+            ways = {
+                "int": (f"{p} {self.pick(['<= 0', '<= 0', '== 1'])}", f"{p} - 1"),
+                "seq": (f"{p} == []", f"{p}[1:]"),
+            }
             end, smaller = ways.get(t.kind) or (self.condition(0), self.value(t, 0))
             join = self.pick(["and", "or", "!="]) if result == BOOL else "+"
-            body = f"{self.value(result, 0)} if {end} else {self.value(result, 1)} {join} {name}({smaller})"
+            body = (
+                f"{self.value(result, 0)} if {end} else {self.value(result, 1)} {join} "
+                f"{name}({smaller})"
+            )
         self.lines.append(f"def {name}({p}: {t.text}): {result.text} = {body}")
         self.recursive.append((name, t, result))
 
@@ -73,23 +96,42 @@ class RichWriter(Writer):
         first = len(lines)
         super()._action(lines, variables, is_global, me)
         name = re.match(r"action (\w+)", lines[first])[1]
-        params = [x.type for x in self.scope if x.text == "self" or re.search(rf"[( ]{x.text}: ", lines[first])]
+        params = [
+            x.type
+            for x in self.scope
+            if x.text == "self" or re.search(rf"[( ]{x.text}: ", lines[first])
+        ]
         self.actions.append((name, params))
         if self.chance(25):  # a guard after the assignments
             lines.append(f"    require {self.attempt(lambda: self.condition(1))}")
         if self.chance(15):
-            self.scope, self.may_use_sent = [*variables, *(me or [])], False
+            self.scope = [*variables, *(me or [])]
+            self.may_use_sent = False
             wait, leave = (self.attempt(lambda: self.condition(0)) for _ in range(2))
-            loop = [*lines[first:], f"if {leave}", f"    {self.pick(['break', 'continue'])}", f"await {wait}"]
-            lines[first:] = [f"steps {self.name()}", "    while true", *("        " + x for x in loop)]
+            loop = [
+                *lines[first:],
+                f"if {leave}",
+                f"    {self.pick(['break', 'continue'])}",
+                f"await {wait}",
+            ]
+            lines[first:] = [
+                f"steps {self.name()}",
+                "    while true",
+                *("        " + x for x in loop),
+            ]
 
     def _properties(self):
         self.in_property = True
-        self.actions += [(m, [*[p][: p.kind != "one"], *self.messages[m]]) for m, p in self.receivers.items()]
+        self.actions += [
+            (m, [*[p][: p.kind != "one"], *self.messages[m]]) for m, p in self.receivers.items()
+        ]
         super()._properties()
         self.may_use_sent = bool(self.messages)
         before, after = (self.attempt(lambda: self.condition(1)) for _ in range(2))
-        self.lines.append(f"step T: {before} implies ({after} and {self.variables[0].text} == {self.variables[0].text})'")
+        self.lines.append(
+            f"step T: {before} implies ({after} and {self.variables[0].text} == "
+            f"{self.variables[0].text})'"
+        )
         self.in_property = self.may_use_sent = False
 
     # expressions
@@ -109,16 +151,26 @@ class RichWriter(Writer):
         return f"{r}({self.value(self.shapes[r].type, depth - 1)})"
 
     def _made_seq(self, e):
-        rows, number = self.places(lambda u: u.kind == "seq"), self.ranges[-1]
-        if e.kind == "int" and self.chance(30) and (sets := self.places(lambda u: u.kind == "set" and u.parts[0].kind == "int")):
+        rows = self.places(lambda u: u.kind == "seq")
+        number = self.ranges[-1]
+        if (
+            e.kind == "int"
+            and self.chance(30)
+            and (sets := self.places(lambda u: u.kind == "set" and u.parts[0].kind == "int"))
+        ):
             return f"sorted({self.pick(sets).text})"
-        over, types = f"{self.pick(['0', '1'])}..{self.pick(['2', *self.numbers])}", [number]
+        over = f"{self.pick(['0', '1'])}..{self.pick(['2', *self.numbers])}"
+        types = [number]
         if rows and self.chance(85):
-            s, other = self.pick(rows), self.pick(rows)
+            s = self.pick(rows)
+            other = self.pick(rows)
             (item,) = s.type.parts
             if comparable(item, e) and item.kind == e.kind and self.chance(40):
                 return f"{self.pick(['reversed', 'sorted'] if e.kind in ('int', 'enum') else ['reversed'])}({s.text})"
-            pairs = [(f"enumerate({s.text})", [number, item]), (f"zip({s.text}, {other.text})", [item, *other.type.parts])]
+            pairs = [
+                (f"enumerate({s.text})", [number, item]),
+                (f"zip({s.text}, {other.text})", [item, *other.type.parts]),
+            ]
             over, types = self.pick([(s.text, [item])] * 3 + pairs)
         with self.bound(*types) as names:
             test = f"{names[-1]} {self.pick(['==', '!='])} {self.value(types[-1], 0)}"
@@ -126,21 +178,30 @@ class RichWriter(Writer):
             return f"[{self.value(e, 0)} for {', '.join(names)} in {over}{where}]"
 
     def _made_set(self, e):
-        one, other = self.key(), self.key()
-        first, second = self.domain(one), self.domain(other)
+        one = self.key()
+        other = self.key()
+        first = self.domain(one)
+        second = self.domain(other)
         if self.chance(50):
             with self.bound(one) as (a,):
-                return f"{self.pick(['union', 'intersection'])}({{{self.value(e, 0)}}} for {a} in {first})"
+                return (
+                    f"{self.pick(['union', 'intersection'])}({{{self.value(e, 0)}}} for {a} in "
+                    f"{first})"
+                )
         with self.bound(one, other) as (a, b):
             return f"{{{self.value(e, 0)} for {a} in {first} for {b} in {second} if {self.condition(0)}}}"
 
     def plain(self, depth):
         if self.in_property and self.chance(20):
             name, types = self.pick(self.actions)
-            args = ", ".join(self.attempt(lambda t=t: self.value(t, 0), "_") if self.chance(60) else "_" for t in types)
+            args = ", ".join(
+                self.attempt(lambda t=t: self.value(t, 0), "_") if self.chance(60) else "_"
+                for t in types
+            )
             return f"enabled {name}({args})" if args else f"enabled {name}"
         if self.chance(30) and (several := self.places(lambda u: u.kind == "union")):
-            x, (r, f) = self.pick(several).text, self.pick(list(self.shapes.items()))
+            x = self.pick(several).text
+            (r, f) = self.pick(list(self.shapes.items()))
             same = f"{x}.{f.text} == {self.value(f.type, 0)}"
             return self.pick([f"{x} in {r}", f"({x} in {r} and {same})", same])
         return super().plain(depth)

@@ -1,4 +1,6 @@
-"""The audit of `check`: what it covers, and that it stops a wrong `holds` when a bug is put into the engine."""
+"""The audit of `check`: what it covers, and that it stops a wrong `holds` when a bug is put into
+the engine.
+"""
 
 import shlex
 from dataclasses import replace
@@ -30,7 +32,10 @@ def write(tmp_path):
 
 @pytest.fixture
 def miscompile(monkeypatch):
-    """Makes the native engine run a changed instance, as a bug in lowering would.  Nothing wrong is cached."""
+    """Makes the native engine run a changed instance, as a bug in lowering would.
+
+    Nothing wrong is cached.
+    """
 
     def install(change):
         lower = run.lower
@@ -42,7 +47,9 @@ def miscompile(monkeypatch):
 
 
 def without_action(name):
-    return lambda instance: replace(instance, actions=tuple(a for a in instance.actions if a.name != name))
+    return lambda instance: replace(
+        instance, actions=tuple(a for a in instance.actions if a.name != name)
+    )
 
 
 def assert_stopped(spec, finding, **options):
@@ -97,7 +104,15 @@ def test_a_long_search_gets_a_longer_audit(monkeypatch):
 
 @pytest.mark.parametrize(
     ("given", "budget"),
-    [("off", None), ("0", None), ("0s", None), (0, None), ("2m", Budget(120)), (1.5, Budget(1.5)), (True, Budget())],
+    [
+        ("off", None),
+        ("0", None),
+        ("0s", None),
+        (0, None),
+        ("2m", Budget(120)),
+        (1.5, Budget(1.5)),
+        (True, Budget()),
+    ],
 )
 def test_values_of_the_option(given, budget):
     assert parse_budget(given) == budget
@@ -145,7 +160,9 @@ def test_a_view_that_hides_a_violation_gets_a_warning(write):
 
 
 def test_a_sample_does_not_depend_on_the_order_of_the_rows():
-    rows = np.unique(np.random.default_rng(1).integers(0, 50, (100_000, 3)).astype(np.uint64), axis=0)
+    rows = np.unique(
+        np.random.default_rng(1).integers(0, 50, (100_000, 3)).astype(np.uint64), axis=0
+    )
     shuffled = np.random.default_rng(2).permutation(rows)
     sample = sample_rows([rows], 3, 40)
     assert len(np.unique(sample, axis=0)) == 40
@@ -170,10 +187,19 @@ DIAL = """
     [
         ("action Lost\n        x := 4\n    terminal: true", "the search has not explored"),
         ("action Lost\n        x := 0\n    terminal: true", "there are 5 transitions, not 2"),
-        ("action Lost\n        x := 4\n    invariant Low: x < 4\n    terminal: true", "Low is false"),
-        ("action Lost\n        x := 0\n    step Rises: x' > x\n    terminal: true", "Rises is false of the last step"),
+        (
+            "action Lost\n        x := 4\n    invariant Low: x < 4\n    terminal: true",
+            "Low is false",
+        ),
+        (
+            "action Lost\n        x := 0\n    step Rises: x' > x\n    terminal: true",
+            "Rises is false of the last step",
+        ),
         ("action Lost\n        x := x + 3\n    terminal: true", "Lost has a spec fault"),
-        ("action Lost\n        require x == 0\n        x := 4\n    terminal: x == 2", "there is a deadlock"),
+        (
+            "action Lost\n        require x == 0\n        x := 4\n    terminal: x == 2",
+            "there is a deadlock",
+        ),
     ],
 )
 def test_a_lost_action(write, miscompile, more, finding):
@@ -182,7 +208,9 @@ def test_a_lost_action(write, miscompile, more, finding):
 
 
 def test_a_lost_action_deep_in_a_large_instance(write, miscompile):
-    """Neither the breadth-first search nor a walk comes this far: only the sample of stored states does."""
+    """Neither the breadth-first search nor a walk comes this far: only the sample of stored states
+    does.
+    """
     spec = write("""
         protocol deep
         var x: 0..50000 = 0
@@ -214,7 +242,9 @@ def test_a_lost_overflow(write, miscompile):
 
 
 def test_the_command_prints_a_reproducer(write, miscompile, capsys):
-    spec = write(DIAL.format(more="param n: int = 3\n    action Lost\n        x := n\n    terminal: true"))
+    spec = write(
+        DIAL.format(more="param n: int = 3\n    action Lost\n        x := n\n    terminal: true")
+    )
     miscompile(without_action("Lost"))
     error = assert_stopped(spec, "1  Lost", sizes={"n": 4}, deadlock=False)
     assert run_command(shlex.split(error.reproducer)[1:]) == 71
@@ -252,8 +282,18 @@ SENDER = """
     ("forgotten", "network", "body", "claim"),
     [
         ("count_copies", "bag", "for _k in 0..mode\n                send Note(0)", "len(seen) < 2"),
-        ("order_by_channel", "fifo", "send Note(mode)\n            send Note(1 - mode)", "seen != [1, 0]"),
-        ("count_ghost_updates", "bag", "for _k in 0..mode\n                spent += 1", "spent < 2"),
+        (
+            "order_by_channel",
+            "fifo",
+            "send Note(mode)\n            send Note(1 - mode)",
+            "seen != [1, 0]",
+        ),
+        (
+            "count_ghost_updates",
+            "bag",
+            "for _k in 0..mode\n                spent += 1",
+            "spent < 2",
+        ),
     ],
 )
 def test_a_reduction_that_forgets_an_effect(write, monkeypatch, forgotten, network, body, claim):
@@ -308,7 +348,14 @@ def first_only(_instance, items, key):
 
 
 def home_only(write, claim):
-    return write(VISITS.format(name="trips", parameter="param home: Town", visit="\n        visited += {home}", claim=claim))
+    return write(
+        VISITS.format(
+            name="trips",
+            parameter="param home: Town",
+            visit="\n        visited += {home}",
+            claim=claim,
+        )
+    )
 
 
 def test_liveness_that_is_checked_for_the_parameter_only(write, monkeypatch):
@@ -319,7 +366,11 @@ def test_liveness_that_is_checked_for_the_parameter_only(write, monkeypatch):
 
 
 def test_abstract_fairness_that_is_checked_for_the_parameter_only(write, monkeypatch):
-    write(VISITS.format(name="tour", parameter="", visit="(t: Town)\n        visited += {t}", claim=""))
+    write(
+        VISITS.format(
+            name="tour", parameter="", visit="(t: Town)\n        visited += {t}", claim=""
+        )
+    )
     spec = home_only(write, "refines tour")
     assert spectrace.check(spec).verdict == "violated"
     monkeypatch.setattr(abstract_fairness, "skip_symmetric", first_only)
@@ -327,7 +378,14 @@ def test_abstract_fairness_that_is_checked_for_the_parameter_only(write, monkeyp
 
 
 def test_a_refinement_that_is_not_checked(write, monkeypatch):
-    write(VISITS.format(name="tour", parameter="", visit="\n        visited := Town", claim="").replace("fair ", ""))
+    write(
+        VISITS.format(
+            name="tour", parameter="", visit="\n        visited := Town", claim=""
+        ).replace("fair ", "")
+    )
     spec = home_only(write, "refines tour")
-    monkeypatch.setattr("spectrace.engines.native.refinement.check_refinements", lambda _exploration, result, *_, **__: result)
+    monkeypatch.setattr(
+        "spectrace.engines.native.refinement.check_refinements",
+        lambda _exploration, result, *_, **__: result,
+    )
     assert_stopped(spec, "tour does not allow the last step")

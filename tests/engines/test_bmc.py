@@ -1,4 +1,6 @@
-"""Bounded model checking against the oracle: the same verdict, property and length of the counterexample."""
+"""Bounded model checking against the oracle: the same verdict, property and length of the
+counterexample.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +24,9 @@ from spectrace.sizing.trial import with_trial_capacities
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 DEPTH = 3
 MAX_STATES = 400  # most states of the oracle within that depth
-MAX_STEPS = 1500  # most steps of the oracle; without it, a few specs would take a hundred times as long as all others together
+# most steps of the oracle; without it, a few specs would take a hundred times as long as all others
+# together
+MAX_STEPS = 1500
 
 
 def compare(text: str) -> None:
@@ -53,17 +57,26 @@ def compare(text: str) -> None:
 def agree(instance: Instance, oracle: ReferenceSearch, expected: Result, found: Result) -> None:
     within = expected.trace is not None and len(expected.trace) <= DEPTH
     if not within:
-        assert found.trace is None, f"{found.verdict} {found.property or found.message}, {expected.verdict} expected"
+        assert found.trace is None, (
+            f"{found.verdict} {found.property or found.message}, {expected.verdict} expected"
+        )
         assert {n: d for n, d in expected.witnesses.items() if d <= found.depth} == found.witnesses
-        if found.stopped_by == "bound":  # no initial state is within the bound, or a witness may lie beyond it
+        # no initial state is within the bound, or a witness may lie beyond it
+        if found.stopped_by == "bound":
             assert expected.cut + expected.excluded and expected.verdict != Verdict.HOLDS
         elif found.stopped_by is None:
             assert (expected.verdict, expected.property) == (found.verdict, found.property)
         else:
             assert (found.verdict, found.depth) == (Verdict.UNKNOWN, DEPTH)
         return
-    assert found.trace is not None, f"{expected.verdict} {expected.property or expected.message} was not found"
-    assert (found.verdict, found.property, len(found.trace)) == (expected.verdict, expected.property, len(expected.trace or ()))
+    assert found.trace is not None, (
+        f"{expected.verdict} {expected.property or expected.message} was not found"
+    )
+    assert (found.verdict, found.property, len(found.trace)) == (
+        expected.verdict,
+        expected.property,
+        len(expected.trace or ()),
+    )
     assert_behaviour(instance, found.trace)
     if found.verdict == Verdict.SPEC_FAULT:
         assert (found.message, found.place) in faults(oracle, len(found.trace))
@@ -99,17 +112,29 @@ SHIPPED = [
 @pytest.mark.parametrize(("spec", "name"), SHIPPED)
 def test_bmc_agrees_with_check(spec: str, name: str) -> None:
     instance, _ = with_trial_capacities(spectrace.bind(spec, name))
-    explored, found = spectrace.explore(instance), check(instance, 20)
+    explored = spectrace.explore(instance)
+    found = check(instance, 20)
     assert found.trace is not None and explored.trace is not None
-    assert (found.verdict, found.property, len(found.trace)) == (explored.verdict, explored.property, len(explored.trace))
+    assert (found.verdict, found.property, len(found.trace)) == (
+        explored.verdict,
+        explored.property,
+        len(explored.trace),
+    )
 
 
 def test_all_behaviours_without_idle_steps() -> None:
     """Two-phase commit terminates: its longest behaviour has ten steps that change the state."""
     instance = spectrace.bind("two_phase_commit", "three")
-    assert (check(instance, 10).verdict, check(instance, 10).stopped_by) == (Verdict.UNKNOWN, "depth")
+    assert (check(instance, 10).verdict, check(instance, 10).stopped_by) == (
+        Verdict.UNKNOWN,
+        "depth",
+    )
     found = check(instance, 11)
-    assert (found.verdict, found.exhaustive, found.witnesses) == (Verdict.HOLDS, True, {"Committed": 10})
+    assert (found.verdict, found.exhaustive, found.witnesses) == (
+        Verdict.HOLDS,
+        True,
+        {"Committed": 10},
+    )
 
 
 def test_a_witness_trace_ends_in_the_witness() -> None:
@@ -165,20 +190,28 @@ instance one: Node = 3
 @pytest.mark.parametrize("text", IDENTITIES)
 def test_symmetry_breaking_keeps_counterexamples(text: str) -> None:
     instance = instance_of(text)
-    explored, found = spectrace.explore(instance), check(instance, 8)
+    explored = spectrace.explore(instance)
+    found = check(instance, 8)
     assert explored.trace is not None and found.trace is not None
-    assert (found.verdict, found.property, len(found.trace)) == (explored.verdict, explored.property, len(explored.trace))
+    assert (found.verdict, found.property, len(found.trace)) == (
+        explored.verdict,
+        explored.property,
+        len(explored.trace),
+    )
 
 
 @pytest.mark.parametrize(
-    ("chosen", "demanded"), [([0, 1, 0], (0, 2)), ([1, 0], (1, 2)), ([0, 2, 1], (2, 3)), ([2, 2], (2, 3)), ([], (0, 0))]
+    ("chosen", "demanded"),
+    [([0, 1, 0], (0, 2)), ([1, 0], (1, 2)), ([0, 2, 1], (2, 3)), ([2, 2], (2, 3)), ([], (0, 0))],
 )
 def test_what_a_choice_of_identities_demands(chosen: list[int], demanded: tuple[int, int]) -> None:
     assert demand([Id("Node", i) for i in chosen]) == demanded
 
 
 def test_a_stuttering_step_can_violate_a_step_property() -> None:
-    """A step that changes nothing can violate a step property, so such a step must not be skipped."""
+    """A step that changes nothing can violate a step property, so such a step must not be
+    skipped.
+    """
     text = """protocol t
 var n: 0..3 = 0
 var said: bool = false
@@ -194,7 +227,11 @@ instance one:
 """
     instance = instance_of(text)
     found = check(instance, 8)
-    assert (found.verdict, found.property, found.trace is not None and len(found.trace)) == (Verdict.VIOLATED, "Moves", 4)
+    assert (found.verdict, found.property, found.trace is not None and len(found.trace)) == (
+        Verdict.VIOLATED,
+        "Moves",
+        4,
+    )
 
 
 def test_of_two_faults_at_one_depth_the_same_is_reported() -> None:

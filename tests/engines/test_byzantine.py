@@ -1,4 +1,7 @@
-"""Byzantine processes: their steps, the labels of these, and errors.  test_constructs.py compares the engines on them."""
+"""Byzantine processes: their steps, the labels of these, and errors.
+
+test_constructs.py compares the engines on them.
+"""
 
 from __future__ import annotations
 
@@ -45,9 +48,16 @@ def gossip(network: str, budget: int = 1, field: str = "0..1") -> Instance:
 
 
 def byzantine_steps(instance: Instance, who: frozenset[int]) -> list[tuple[Step, dict[str, Any]]]:
-    """The Byzantine steps from an initial state in which the nodes `who` are Byzantine, each paired with that state."""
+    """The Byzantine steps from an initial state in which the nodes `who` are Byzantine, each paired
+    with that state.
+    """
     state = next(s for s in initial_states(instance) if s["byzantine Node"] == who)
-    steps = [as_step(a, o) for a in instance.actions if a.kind == "byzantine" for o in successors(instance, a, state)]
+    steps = [
+        as_step(a, o)
+        for a in instance.actions
+        if a.kind == "byzantine"
+        for o in successors(instance, a, state)
+    ]
     return [(s, state) for s in steps]
 
 
@@ -58,7 +68,10 @@ def test_the_budget_limits_the_byzantine_sets(budget: int, sets: int) -> None:
 
 def test_any_message_can_be_sent_on_a_set_network() -> None:
     instance = gossip("set")
-    told = {Display(instance).label(s, before) for s, before in byzantine_steps(instance, frozenset({2}))}
+    told = {
+        Display(instance).label(s, before)
+        for s, before in byzantine_steps(instance, frozenset({2}))
+    }
     words = {f"Byzantine Node 2 sends Word({n}, {of})" for n in (0, 1) for of in (1, 2, 3)}
     assert told == words | {f"Byzantine Node 2 sends Ack to Node {to}" for to in (1, 2, 3)}
     assert not byzantine_steps(instance, frozenset())

@@ -1,4 +1,6 @@
-"""Recursive definitions with compiled bodies give the same results as the definition (`meaning`)."""
+"""Recursive definitions with compiled bodies give the same results as the definition
+(`meaning`).
+"""
 
 from __future__ import annotations
 
@@ -47,14 +49,19 @@ def test_compiled_calls_have_the_same_values_and_faults(monkeypatch: pytest.Monk
     monkeypatch.setattr(recursion, "CACHED_CALLS", 4)
     for module in (recursion, functions):
         monkeypatch.setattr(module, "MAX_NESTED", 50)
-    instance = bind(replace(load_model(Source("called.spec", SPEC)), capacities=UNLIMITED_CAPACITIES))
-    compiled, faults = CompiledInstance(instance), set()
+    instance = bind(
+        replace(load_model(Source("called.spec", SPEC)), capacities=UNLIMITED_CAPACITIES)
+    )
+    compiled = CompiledInstance(instance)
+    faults = set()
     assert any(isinstance(x, recursion.CompiledFunction) for x in compiled.module.space.values())
     (state,) = compiled.initial()
     for step in range(24):
         for action in instance.actions:
             both = compiled.successors(action, state), successors(instance, action, state)
-            found, wanted = ([(o.state, o.fault and o.fault.text) for o in outcomes] for outcomes in both)
+            found, wanted = (
+                [(o.state, o.fault and o.fault.text) for o in outcomes] for outcomes in both
+            )
             assert found == wanted
             faults |= {action.name for _, fault in found if fault}
         state = list(compiled.successors("Add", state))[step % 3 == 0].state

@@ -1,8 +1,8 @@
 """Canonical forms, compared with brute force and with the known numbers of graphs.
 
-A state is a directed graph, with one word of edges per node, whose nodes form one sort or several.  That is the hard case for
-symmetry: each fact mentions two elements.  Each orbit must have one form, which is a member of the orbit, and highly symmetric
-graphs must not take n! permutations.
+A state is a directed graph, with one word of edges per node, whose nodes form one sort or several.
+That is the hard case for symmetry: each fact mentions two elements.  Each orbit must have one form,
+which is a member of the orbit, and highly symmetric graphs must not take n! permutations.
 """
 
 import itertools
@@ -29,7 +29,9 @@ def set_shape(sorts: tuple[int, ...], row_bits: int) -> None:
 
 @cache
 def plan(sorts: tuple[int, ...]) -> CanonicalPlan:
-    return CanonicalPlan(sum(sorts), sorts, SYSTEM.address("graph_refine"), SYSTEM.address("graph_permute"))
+    return CanonicalPlan(
+        sum(sorts), sorts, SYSTEM.address("graph_refine"), SYSTEM.address("graph_permute")
+    )
 
 
 def form(graph: Graph, *sorts: int) -> Graph:
@@ -53,7 +55,7 @@ def random_names(sorts: tuple[int, ...], rng: random.Random) -> tuple[int, ...]:
     return tuple(names)
 
 
-# -- exhaustive ------------------------------------------------------------------------------------------------------------
+# exhaustive
 
 
 @pytest.mark.parametrize(("n", "count"), [(1, 2), (2, 10), (3, 104), (4, 3044)])
@@ -76,7 +78,9 @@ def test_tournaments_up_to_isomorphism(n: int, count: int) -> None:
     assert len(forms) == count
 
 
-@pytest.mark.parametrize(("sorts", "count"), [((2, 2), 7), ((3, 3), 36), ((3, 4), 87), ((2, 5), 34)])
+@pytest.mark.parametrize(
+    ("sorts", "count"), [((2, 2), 7), ((3, 3), 36), ((3, 4), 87), ((2, 5), 34)]
+)
 def test_relations_between_two_sorts(sorts: tuple[int, int], count: int) -> None:
     """Binary matrices up to permutations of rows and of columns: OEIS A028657."""
     a, b = sorts
@@ -86,7 +90,9 @@ def test_relations_between_two_sorts(sorts: tuple[int, int], count: int) -> None
 
 
 def test_all_graphs_on_four_nodes_against_all_permutations() -> None:
-    """Two graphs have the same form exactly if some permutation maps one to the other; the form is one of them."""
+    """Two graphs have the same form exactly if some permutation maps one to the other; the form is
+    one of them.
+    """
     orders = list(itertools.permutations(range(4)))
     unseen = set(itertools.product(range(16), repeat=4))
     forms = set()
@@ -100,7 +106,7 @@ def test_all_graphs_on_four_nodes_against_all_permutations() -> None:
     assert len(forms) == 3044
 
 
-# -- hard and large --------------------------------------------------------------------------------------------------------
+# hard and large
 
 
 def cycles(*lengths: int) -> Graph:
@@ -123,8 +129,18 @@ def undirected(n: int, edges: list[tuple[int, int]]) -> Graph:
 CUBE = undirected(8, [(a, a ^ 1 << i) for a in range(8) for i in range(3)])
 PETERSEN = undirected(10, [(i, (i + 1) % 5) for i in range(5)] + [(i, i + 5) for i in range(5)]
                       + [(5 + i, 5 + (i + 2) % 5) for i in range(5)])  # fmt: skip
-ROOK = undirected(16, [(a, b) for a, b in itertools.combinations(range(16), 2) if a // 4 == b // 4 or a % 4 == b % 4])
-SHRIKHANDE = undirected(16, [(a, (a // 4 + i) % 4 * 4 + (a + j) % 4) for a in range(16) for i, j in ((0, 1), (1, 0), (1, 1))])
+ROOK = undirected(
+    16,
+    [(a, b) for a, b in itertools.combinations(range(16), 2) if a // 4 == b // 4 or a % 4 == b % 4],
+)
+SHRIKHANDE = undirected(
+    16,
+    [
+        (a, (a // 4 + i) % 4 * 4 + (a + j) % 4)
+        for a in range(16)
+        for i, j in ((0, 1), (1, 0), (1, 1))
+    ],
+)
 
 HARD_GRAPHS = {
     "empty": (0,) * 12,
@@ -145,7 +161,8 @@ HARD_GRAPHS = {
 
 @pytest.mark.parametrize("name", HARD_GRAPHS)
 def test_symmetric_graphs_have_one_form_with_few_permutations(name: str) -> None:
-    graph, rng = HARD_GRAPHS[name], random.Random(7)
+    graph = HARD_GRAPHS[name]
+    rng = random.Random(7)
     n = len(graph)
     forms = set()
     for _ in range(40):
@@ -168,32 +185,41 @@ def test_what_refinement_cannot_tell_apart_has_different_forms() -> None:
 
 @pytest.mark.parametrize("sorts", [(5,), (6,), (3, 3), (2, 2, 2), (1, 4, 1), (9,), (4, 5)])
 def test_random_graphs_have_one_form_under_any_names(sorts: tuple[int, ...]) -> None:
-    n, rng = sum(sorts), random.Random(11)
+    n = sum(sorts)
+    rng = random.Random(11)
     for density in (0.1, 0.3, 0.5, 0.9):
         for _ in range(60):
             graph = tuple(sum((rng.random() < density) << b for b in range(n)) for _ in range(n))
             one = form(graph, *sorts)
             assert form(renamed(graph, random_names(sorts, rng)), *sorts) == one
             assert form(one, *sorts) == one
-            assert sorted(word.bit_count() for word in one) == sorted(word.bit_count() for word in graph)
+            assert sorted(word.bit_count() for word in one) == sorted(
+                word.bit_count() for word in graph
+            )
 
 
 @pytest.mark.parametrize("sorts", [(5,), (3, 3), (2, 1, 3)])
 def test_random_graphs_share_a_form_only_within_an_orbit(sorts: tuple[int, ...]) -> None:
-    n, rng = sum(sorts), random.Random(13)
+    n = sum(sorts)
+    rng = random.Random(13)
     groups = [itertools.permutations(range(size)) for size in sorts]
     offsets = [0, *itertools.accumulate(sorts)]
-    orders = [tuple(offsets[s] + i for s, part in enumerate(parts) for i in part) for parts in itertools.product(*groups)]
+    orders = [
+        tuple(offsets[s] + i for s, part in enumerate(parts) for i in part)
+        for parts in itertools.product(*groups)
+    ]
     for _ in range(60):
         graph = tuple(sum((rng.random() < 0.3) << b for b in range(n)) for _ in range(n))
         assert form(graph, *sorts) in {renamed(graph, names) for names in orders}
 
 
-# -- with a key, and in the search -------------------------------------------------------------------------------------------
+# with a key, and in the search
 
 
 def test_with_keys_the_form_is_sorted_within_each_sort() -> None:
-    sort_bytes = CanonicalPlan(1, (5, 3), 0, SYSTEM.address("permute_bytes"), SYSTEM.address("byte_keys"))
+    sort_bytes = CanonicalPlan(
+        1, (5, 3), 0, SYSTEM.address("permute_bytes"), SYSTEM.address("byte_keys")
+    )
     rng = random.Random(17)
     for _ in range(200):
         data = [rng.choice((0, 1, 200, rng.randrange(256))) for _ in range(8)]

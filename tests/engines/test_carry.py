@@ -1,4 +1,6 @@
-"""A search that outgrows a room continues from its finished levels, and gives the same result as one with enough room."""
+"""A search that outgrows a room continues from its finished levels, and gives the same result as
+one with enough room.
+"""
 
 from __future__ import annotations
 
@@ -19,13 +21,17 @@ from spectrace.language.load import load_model
 
 @pytest.fixture
 def carried(monkeypatch: pytest.MonkeyPatch) -> list[int]:
-    """Records how many states each search takes over.  Makes the first rooms tiny, and small searches act like large ones."""
+    """Records how many states each search takes over.
+
+    Makes the first rooms tiny, and small searches act like large ones.
+    """
     monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_ELEMENTS", 1)
     monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_MAGNITUDE", 2)
     monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 8)
     monkeypatch.setattr(finished, "PIECE_BYTES", 400)
-    found, run = [], search.MemorySearch.run
+    found = []
+    run = search.MemorySearch.run
 
     def counted(self: search.MemorySearch) -> search.SearchOutcome:
         outcome = run(self)
@@ -36,9 +42,13 @@ def carried(monkeypatch: pytest.MonkeyPatch) -> list[int]:
     return found
 
 
-def explored(text: str, capacities: dict[str, int] | None = None, limits: Limits | None = None, **settings) -> Result:
+def explored(
+    text: str, capacities: dict[str, int] | None = None, limits: Limits | None = None, **settings
+) -> Result:
     return spectrace.explore(
-        bind(replace(load_model(Source("open.spec", text)), capacities=capacities or {})), limits, **settings
+        bind(replace(load_model(Source("open.spec", text)), capacities=capacities or {})),
+        limits,
+        **settings,
     )
 
 
@@ -48,16 +58,24 @@ def facts(r: Result) -> tuple[object, ...]:
 
 
 def agree(text: str, **settings) -> Result:
-    """Explores, and asserts that a search that starts with the final rooms gives the same result."""
+    """Explores, and asserts that a search that starts with the final rooms gives the same
+    result.
+    """
     found = explored(text, witnesses=["Soon"], **settings)
-    again = explored(text, dict(found.reporter.instance.model.capacities), symmetry=settings.get("symmetry", True))
+    again = explored(
+        text,
+        dict(found.reporter.instance.model.capacities),
+        symmetry=settings.get("symmetry", True),
+    )
     assert facts(found) == facts(again), text
     assert len(found.witness_traces["Soon"]) == found.witnesses["Soon"]
     return found
 
 
 def shape(rng: random.Random, depth: int) -> tuple[str, str, str]:
-    """Three texts: a random type, an initial value of it, and an expression of it that uses the node `n` and the time `t`."""
+    """Three texts: a random type, an initial value of it, and an expression of it that uses the
+    node `n` and the time `t`.
+    """
     number = rng.choice(["t", "-t", "t * t * t", "1 - 40 * t"])
     plain = [
         ("int", "0", number),
@@ -67,21 +85,29 @@ def shape(rng: random.Random, depth: int) -> tuple[str, str, str]:
     ]
     if not depth:
         return rng.choice(plain)
-    (a, first, x), (b, second, y) = shape(rng, depth - 1), shape(rng, rng.randrange(depth))
+    (a, first, x) = shape(rng, depth - 1)
+    (b, second, y) = shape(rng, rng.randrange(depth))
     return rng.choice(
         [
             (f"seq[{a}]", "[]", f"[{x}, {first}, {x}][0:min(t, 3)]"),
             (f"set[{a}]", "{}", f"({{{x}, {first}}} if t > 1 else {{{x}}})"),
             (f"({a}, {b})", f"({first}, {second})", f"({x}, {y})"),
-            (f"(map Node -> {a})", f"{{m{depth}: {first} for m{depth} in Node}}", f"{{m{depth}: {x} for m{depth} in Node}}"),
+            (
+                f"(map Node -> {a})",
+                f"{{m{depth}: {first} for m{depth} in Node}}",
+                f"{{m{depth}: {x} for m{depth} in Node}}",
+            ),
         ]
     )
 
 
 def random_spec(seed: int) -> str:
     rng = random.Random(seed)
-    (a, first, x), (b, _, y) = shape(rng, rng.randrange(3)), shape(rng, rng.randrange(2))
-    kind, grown = rng.choice([("seq", f"all + [{y}]"), ("set", f"all | {{{y}}}"), ("bag", f"add(all, {y})")])
+    (a, first, x) = shape(rng, rng.randrange(3))
+    (b, _, y) = shape(rng, rng.randrange(2))
+    kind, grown = rng.choice(
+        [("seq", f"all + [{y}]"), ("set", f"all | {{{y}}}"), ("bag", f"add(all, {y})")]
+    )
     return f"""
 sort Node
 record A(who: Node, n: int)
@@ -105,7 +131,9 @@ instance i: Node = {rng.choice([2, 3])}
 """
 
 
-@pytest.mark.parametrize("seeds", [range(1), pytest.param(range(1, 9), marks=pytest.mark.slow)], ids=["few", "many"])
+@pytest.mark.parametrize(
+    "seeds", [range(1), pytest.param(range(1, 9), marks=pytest.mark.slow)], ids=["few", "many"]
+)
 def test_random_specs(carried: list[int], seeds: range) -> None:
     for seed in seeds:
         agree(random_spec(seed), threads=1 + (seed + 1) % 3, symmetry=seed % 4 < 3)
@@ -131,10 +159,14 @@ instance i: Node = 3
 @pytest.mark.parametrize("threads", [1, 3])
 def test_nothing_but_the_last_level_is_explored_again(carried: list[int], threads: int) -> None:
     found = agree(LATE, symmetry=False, threads=threads)
-    assert (found.property, len(found.trace)) == ("Little", 8) and carried[1] == sum(found.levels[:7])
+    assert (found.property, len(found.trace)) == ("Little", 8) and carried[1] == sum(
+        found.levels[:7]
+    )
 
 
-def test_the_search_restarts_if_memory_is_short(carried: list[int], monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_search_restarts_if_memory_is_short(
+    carried: list[int], monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(finished, "OVERHEAD_BYTES", 1 << 40)
     assert agree(LATE, symmetry=False).property == "Little" and not any(carried)
 
@@ -148,14 +180,24 @@ def test_a_set_that_gets_a_room_may_not_fit(carried: list[int], tmp_path: Path) 
 @pytest.mark.parametrize("threads", [1, 2])
 def test_a_saved_search_is_carried_over(carried: list[int], tmp_path: Path, threads: int) -> None:
     settings = {"symmetry": False, "threads": threads}
-    assert explored(LATE, limits=Limits(max_depth=4), save=tmp_path, **settings).stopped_by == "depth"
-    assert explored(LATE, limits=Limits(max_depth=7), resume=tmp_path, **settings).stopped_by == "depth" and carried[-1]
+    assert (
+        explored(LATE, limits=Limits(max_depth=4), save=tmp_path, **settings).stopped_by == "depth"
+    )
+    assert (
+        explored(LATE, limits=Limits(max_depth=7), resume=tmp_path, **settings).stopped_by
+        == "depth"
+        and carried[-1]
+    )
     assert not list(tmp_path.glob("*.new"))
     found = explored(LATE, resume=tmp_path, **settings)
-    assert facts(found) == facts(explored(LATE, dict(found.reporter.instance.model.capacities), **settings))
+    assert facts(found) == facts(
+        explored(LATE, dict(found.reporter.instance.model.capacities), **settings)
+    )
 
 
-def test_saved_levels_outlast_a_conversion_that_is_stopped(carried: list[int], tmp_path: Path, monkeypatch) -> None:
+def test_saved_levels_outlast_a_conversion_that_is_stopped(
+    carried: list[int], tmp_path: Path, monkeypatch
+) -> None:
     def interrupted(*_: object):
         raise KeyboardInterrupt
         yield

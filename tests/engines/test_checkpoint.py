@@ -16,7 +16,17 @@ import spectrace
 from spectrace.checking.distributed import copies
 from spectrace.engines.native.searching import checkpoint, levels, search
 
-FIELDS = ("verdict", "property", "distinct_states", "transitions", "depth", "fired", "witnesses", "cut", "exhaustive")
+FIELDS = (
+    "verdict",
+    "property",
+    "distinct_states",
+    "transitions",
+    "depth",
+    "fired",
+    "witnesses",
+    "cut",
+    "exhaustive",
+)
 
 
 def outcome(r: spectrace.Result) -> dict[str, object]:
@@ -50,16 +60,27 @@ def test_other_numbers_of_threads(tmp_path: Path, before: int, after: int, symme
     given = {"spec": "two_phase_commit", "sizes": {"RM": 4}, "symmetry": symmetry}
     spectrace.check(**given, threads=before, max_depth=5, save=tmp_path)
     spectrace.check(**given, threads=after, max_states=150 if symmetry else 900, resume=tmp_path)
-    assert outcome(spectrace.check(**given, threads=before, resume=tmp_path)) == outcome(spectrace.check(**given))
+    assert outcome(spectrace.check(**given, threads=before, resume=tmp_path)) == outcome(
+        spectrace.check(**given)
+    )
 
 
 @pytest.mark.usefixtures("eager")
-@pytest.mark.parametrize("spec, instance, symmetry", [("two_phase_commit", "hasty", False), ("paxos", "amnesia", True)])
+@pytest.mark.parametrize(
+    "spec, instance, symmetry", [("two_phase_commit", "hasty", False), ("paxos", "amnesia", True)]
+)
 def test_the_same_counterexample(tmp_path: Path, spec: str, instance: str, symmetry: bool) -> None:
     whole = spectrace.check(spec, instance, symmetry=symmetry)
     for before, after in ((1, 1), (1, 2), (3, 1)):
         folder = tmp_path / f"{before}{after}"
-        spectrace.check(spec, instance, symmetry=symmetry, max_depth=len(whole.trace) * 2 // 3, threads=before, save=folder)
+        spectrace.check(
+            spec,
+            instance,
+            symmetry=symmetry,
+            max_depth=len(whole.trace) * 2 // 3,
+            threads=before,
+            save=folder,
+        )
         found = spectrace.check(spec, instance, symmetry=symmetry, threads=after, resume=folder)
         assert outcome(found) == outcome(whole) and found.trace.states == whole.trace.states
 
@@ -68,7 +89,9 @@ def test_the_same_counterexample(tmp_path: Path, spec: str, instance: str, symme
 @pytest.mark.parametrize("name", ["index", "states", "lock"])
 def test_files_of_the_user_stay(tmp_path: Path, how: str, name: str) -> None:
     (tmp_path / name).write_text("mine")
-    with pytest.raises(spectrace.Error, match="no saved search" if how == "resume" else f"would replace .*{name}"):
+    with pytest.raises(
+        spectrace.Error, match="no saved search" if how == "resume" else f"would replace .*{name}"
+    ):
         spectrace.check("two_phase_commit", **{how: tmp_path})
     assert {path.name: path.read_text() for path in tmp_path.iterdir()} == {name: "mine"}
 
@@ -78,7 +101,11 @@ def test_folders_of_the_user_stay(tmp_path: Path) -> None:
         (tmp_path / name).parent.mkdir()
         (tmp_path / name).touch()
     copies.remove_stale_copies(tmp_path, 2)
-    assert {path.parent.name for path in tmp_path.glob("*/*")} == {"proof-of-concept", "1-of-3", "0-of-2"}
+    assert {path.parent.name for path in tmp_path.glob("*/*")} == {
+        "proof-of-concept",
+        "1-of-3",
+        "0-of-2",
+    }
 
 
 def test_a_search_that_is_refused_changes_nothing(tmp_path: Path) -> None:
@@ -130,7 +157,9 @@ def test_damaged_folders(tmp_path: Path) -> None:
 
 @pytest.mark.usefixtures("eager")
 @pytest.mark.parametrize("most", [100, 700, 3000])
-def test_a_full_disk_keeps_what_was_saved(tmp_path: Path, most: int, whole: spectrace.Result) -> None:
+def test_a_full_disk_keeps_what_was_saved(
+    tmp_path: Path, most: int, whole: spectrace.Result
+) -> None:
     """A limit of `most` bytes on the size of files simulates the full disk."""
     before = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (most, before[1]))
@@ -146,8 +175,20 @@ def test_a_full_disk_keeps_what_was_saved(tmp_path: Path, most: int, whole: spec
 @pytest.mark.slow
 @pytest.mark.parametrize("memory", ["1G", "8M"])
 def test_kill_at_any_moment(tmp_path: Path, memory: str) -> None:
-    """Kills the process repeatedly, at varying times after a checkpoint; in memory, and from disk."""
-    given = [sys.executable, "-m", "spectrace", "check", "two_phase_commit", "-D", "RM=8", "--no-symmetry", "--json"]
+    """Kills the process repeatedly, at varying times after a checkpoint; in memory, and from
+    disk.
+    """
+    given = [
+        sys.executable,
+        "-m",
+        "spectrace",
+        "check",
+        "two_phase_commit",
+        "-D",
+        "RM=8",
+        "--no-symmetry",
+        "--json",
+    ]
     given += ["--max-memory", memory]
     folder = tmp_path / "levels"
     manifest = folder / "checkpoint.json"
@@ -166,21 +207,32 @@ def test_kill_at_any_moment(tmp_path: Path, memory: str) -> None:
             time.sleep(0.03 * n)
             killed += process.poll() is None
             process.kill()
-    found = json.loads(subprocess.run([*given, "--resume", str(folder)], stdout=subprocess.PIPE).stdout)
+    found = json.loads(
+        subprocess.run([*given, "--resume", str(folder)], stdout=subprocess.PIPE).stdout
+    )
     assert killed and [found[name] for name in FIELDS[:5]] == [whole[name] for name in FIELDS[:5]]
     assert found["fired"] == whole["fired"] and found["witnesses"] == whole["witnesses"]
 
 
 @pytest.mark.usefixtures("eager")
 @pytest.mark.parametrize("before, after", [("disk", 1), ("save", 2)])
-def test_a_search_that_went_on_from_disk(tmp_path: Path, before: str, after: int, whole: spectrace.Result) -> None:
+def test_a_search_that_went_on_from_disk(
+    tmp_path: Path, before: str, after: int, whole: spectrace.Result
+) -> None:
     """The search is stopped twice on disk, and finishes with more memory than it needs."""
     folder = tmp_path / "levels"
     given = {"disk": folder} if before == "disk" else {"disk": True, "save": folder}
     found = spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, max_depth=14, **given)
     assert found.stopped_by == "depth" and f"--resume {folder} goes on" in str(found)
-    assert {path.name for path in folder.iterdir()} == {"checkpoint.json", "sorted", "index", "lock"}
-    spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, max_states=200_000, threads=after, resume=folder)
+    assert {path.name for path in folder.iterdir()} == {
+        "checkpoint.json",
+        "sorted",
+        "index",
+        "lock",
+    }
+    spectrace.check(
+        **LARGE, max_memory=LITTLE_MEMORY, max_states=200_000, threads=after, resume=folder
+    )
     assert outcome(spectrace.check(**LARGE, resume=folder)) == outcome(whole)
 
 
@@ -209,8 +261,11 @@ def test_saved_states_that_no_longer_fit_into_memory(
 
 
 def test_a_behaviour_that_was_found_on_disk(tmp_path: Path, whole: spectrace.Result) -> None:
-    part = spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, disk=tmp_path / "levels", witnesses=["Committed"])
-    (memory,), (disk,) = whole.witness_traces.values(), part.witness_traces.values()
+    part = spectrace.check(
+        **LARGE, max_memory=LITTLE_MEMORY, disk=tmp_path / "levels", witnesses=["Committed"]
+    )
+    (memory,) = whole.witness_traces.values()
+    (disk,) = part.witness_traces.values()
     assert len(disk) == len(memory) == 22 and disk.states == memory.states
 
 
@@ -227,12 +282,19 @@ def test_only_one_search_can_use_a_folder(tmp_path: Path, monkeypatch: pytest.Mo
     assert seen
 
 
-def test_reduction_on_disk(tmp_path: Path, whole: spectrace.Result, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The reduction merges no states of this spec, but still looks each one up.  A stopped search leaves no files."""
+def test_reduction_on_disk(
+    tmp_path: Path, whole: spectrace.Result, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The reduction merges no states of this spec, but still looks each one up.
+
+    A stopped search leaves no files.
+    """
     monkeypatch.setattr("spectrace.engines.reduction.explore.memory_limit", lambda _: None)
     given = {**LARGE, "reduce": True}
     spectrace.check(**given, max_depth=1)  # compiling takes more memory than the limit below
     given |= {"max_memory": LITTLE_MEMORY, "disk": tmp_path / "levels"}
     found = spectrace.check(**given, witnesses=["Committed"])
     assert outcome(found) == outcome(whole) and len(found.witness_traces["Committed"]) == 22
-    assert spectrace.check(**given, max_depth=15).stopped_by == "depth" and not list(tmp_path.iterdir())
+    assert spectrace.check(**given, max_depth=15).stopped_by == "depth" and not list(
+        tmp_path.iterdir()
+    )

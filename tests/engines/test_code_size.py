@@ -21,7 +21,8 @@ action Add(n: Node, m: Node)
 INVARIANTS = (
     "forall a in all. forall b in all. forall c in all. a & b subset c or all != {a, b, c}",
     "len(all) < 9 or all - {x for x in all if len(x) > 1} subset all",
-    "forall s in {t for t in all if exists u in {v for v in all if len(v) > 1}. t subset u}. s in all",
+    "forall s in {t for t in all if exists u in {v for v in all if len(v) > 1}. t subset u}. "
+    "s in all",
 )
 
 
@@ -55,10 +56,15 @@ def test_optimised_code_does_what_the_draft_does() -> None:
     unoptimised.compiled.optimise()
     better = Exploration(unoptimised.instance)
     better.__dict__["compiled"] = unoptimised.compiled
-    for again in (better, Exploration(unoptimised.instance)):  # the second finds the optimised code in the cache
+    # the second finds the optimised code in the cache
+    for again in (better, Exploration(unoptimised.instance)):
         second = again.run()
         assert again.compiled.break_even_seconds == math.inf
-        assert (first.verdict, first.message, first.place) == (second.verdict, second.message, second.place)
+        assert (first.verdict, first.message, first.place) == (
+            second.verdict,
+            second.message,
+            second.place,
+        )
         assert (first.distinct_states, first.transitions, first.fired) == (
             second.distinct_states,
             second.transitions,

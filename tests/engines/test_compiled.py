@@ -1,4 +1,6 @@
-"""The compiled form of an instance takes exactly the steps of `meaning`: the same choices, messages, states and faults."""
+"""The compiled form of an instance takes exactly the steps of `meaning`: the same choices,
+messages, states and faults.
+"""
 
 from __future__ import annotations
 
@@ -19,14 +21,27 @@ from spectrace.base.source import Source
 from spectrace.base.spec_files import shipped_specs
 from spectrace.conformance.monitor.follower import MessageLog
 from spectrace.core.instantiate.local import NotRunnable, bind_local, find_obstacles
-from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
+from spectrace.core.semantics.interpreter import (
+    ActionOutcome,
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+    successors,
+)
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.ir import Assign, base_name
 from spectrace.core.typed.traversal import statements
 from spectrace.core.typed.types import values
 from spectrace.core.typed.values import Map, Rec
 from spectrace.engines.python.compiled import CompiledInstance
-from spectrace.engines.python.node import BlockedStep, CompiledProcesses, LocalAction, LocalStep, SentMessage
+from spectrace.engines.python.node import (
+    BlockedStep,
+    CompiledProcesses,
+    LocalAction,
+    LocalStep,
+    SentMessage,
+)
 from spectrace.engines.results import Limits
 from spectrace.language.load import load_model
 
@@ -35,9 +50,16 @@ COMMON = settings(deadline=None, database=None, suppress_health_check=list(Healt
 
 
 def comparable(o: ActionOutcome) -> Any:
-    """The parts of an outcome that must agree: not which of several faults comes first, nor the order in which a `for` sends."""
+    """The parts of an outcome that must agree: not which of several faults comes first, nor the
+    order in which a `for` sends.
+    """
     after = None if o.state is None else frozenset(o.state.items())
-    return o.choices, o.received, frozenset(Counter(o.sent).items()) if after is not None else (), after
+    return (
+        o.choices,
+        o.received,
+        frozenset(Counter(o.sent).items()) if after is not None else (),
+        after,
+    )
 
 
 def value(ask: Any, *args: Any) -> Any:
@@ -48,8 +70,11 @@ def value(ask: Any, *args: Any) -> Any:
 
 
 def agree(instance: Instance, states: list[State]) -> int:
-    """Compares the compiled form with the definition in these states; returns the number of outcomes."""
-    compiled, n = CompiledInstance(instance), 0
+    """Compares the compiled form with the definition in these states; returns the number of
+    outcomes.
+    """
+    compiled = CompiledInstance(instance)
+    n = 0
     for state in states:
         world = EvaluationScope(instance, state)
         for action in instance.actions:
@@ -84,19 +109,30 @@ def check(text: str, most: int) -> None:
         raise AssertionError(f"{type(failure).__name__}: {failure}\n\n{text}") from failure
 
 
-# ── one process at a time ────────────────────────────────────────────────────────────────────────────────────────────
+# one process at a time
 
 
 def local_agree(instance: Instance, states: list[State]) -> int:
-    """Asserts that each step of a process, executed by its node, has the same choices, variables and messages as in the instance.
-    Skips actions that share their name.  Returns the number of steps compared."""
-    nodes, compiled, n = CompiledProcesses(bind_local(instance.model)), CompiledInstance(instance), 0
+    """Asserts that each step of a process, executed by its node, has the same choices, variables
+    and messages as in the instance.  Skips actions that share their name.  Returns the number of
+    steps compared.
+    """
+    nodes = CompiledProcesses(bind_local(instance.model))
+    compiled = CompiledInstance(instance)
+    n = 0
     whole = {a.name: a for a in instance.actions}
     for action in nodes.actions:
         a = action.action
-        if a.kind not in ("action", "handler") or len([x for x in instance.actions if x.name == a.name]) > 1:
+        if (
+            a.kind not in ("action", "handler")
+            or len([x for x in instance.actions if x.name == a.name]) > 1
+        ):
             continue
-        ghosts = {s.span.line for s in statements(a.body) if isinstance(s, Assign) and s.span and instance.vars[s.var].ghost}
+        ghosts = {
+            s.span.line
+            for s in statements(a.body)
+            if isinstance(s, Assign) and s.span and instance.vars[s.var].ghost
+        }
         for state in states:
             for o in compiled.successors(whole[a.name], state):
                 at = o.fault.node.span if o.fault else None
@@ -108,8 +144,11 @@ def local_agree(instance: Instance, states: list[State]) -> int:
 
 
 def outcome(nodes: CompiledProcesses, action: LocalAction, state: State, o: ActionOutcome) -> Any:
-    """The step of the node that matches the outcome `o`; "fault" if both fault; None if nothing matches."""
-    a, given = action.action, dict(o.choices)
+    """The step of the node that matches the outcome `o`; "fault" if both fault; None if nothing
+    matches.
+    """
+    a = action.action
+    given = dict(o.choices)
     me = given.get("self")
     mine = {v: cell(nodes, v, state[v], me) for v in nodes.processes[a.process or ""].vars}
     fields = o.received.values[: len(a.receive.fields)] if a.receive and o.received else ()
@@ -123,7 +162,9 @@ def outcome(nodes: CompiledProcesses, action: LocalAction, state: State, o: Acti
     for way in ways:
         if isinstance(way, LocalStep) and o.state is not None:
             after = {v: cell(nodes, v, o.state[v], me) for v in mine}
-            if way.state == after and Counter(r for s in way.sent for r in messages_of(nodes, s, me)) == Counter(o.sent):
+            if way.state == after and Counter(
+                r for s in way.sent for r in messages_of(nodes, s, me)
+            ) == Counter(o.sent):
                 return way
     return None
 
@@ -188,7 +229,9 @@ def test_what_blocks_an_action_is_named() -> None:
     compiled = CompiledInstance(bind(load("two_phase_commit")))
     (state,) = compiled.initial()
     ((_, node),) = compiled.blocked("DecideCommit", state)
-    assert node.span is not None and "require tm == init" in compiled.instance.model.source.line(node.span.line)
+    assert node.span is not None and "require tm == init" in compiled.instance.model.source.line(
+        node.span.line
+    )
 
 
 @settings(COMMON, max_examples=8, derandomize=True, phases=[Phase.generate])
@@ -217,7 +260,8 @@ def check_nodes(text: str) -> None:
 def test_nodes_run_with_huge_bounds() -> None:
     """No domain is enumerated, so ballots, values and sequence lengths can have huge bounds."""
     nodes = CompiledProcesses(bind_local(load("paxos"), None, {"rounds": 2**60, "Value": 2**80}))
-    proposer, acceptor = nodes.processes["Proposer"], nodes.processes["Acceptor"]
+    proposer = nodes.processes["Proposer"]
+    acceptor = nodes.processes["Acceptor"]
     started = proposer.start.first(None, 1)
     assert isinstance(started, LocalStep)
     begun = proposer.spontaneous["Begin"].first({**started.state, "ballot": 2**59 + 1}, 1)
@@ -253,14 +297,18 @@ def test_a_node_has_no_ghosts() -> None:
     assert any(o.fault for s in states for o in CompiledInstance(instance).successors("Count", s))
     assert local_agree(instance, states)
     process = CompiledProcesses(bind_local(instance.model)).processes["Node"]
-    assert isinstance(process.spontaneous["Count"].first({"n": 0}, process.identities[0], (-2,)), LocalStep)
+    assert isinstance(
+        process.spontaneous["Count"].first({"n": 0}, process.identities[0], (-2,)), LocalStep
+    )
 
 
 def test_a_global_action_cannot_run_on_a_node() -> None:
     model = load("die_hard")
     with pytest.raises(NotRunnable, match="global") as why:
         bind_local(model)
-    assert why.value.span is not None and model.source.line(why.value.span.line).startswith("var jugs")
+    assert why.value.span is not None and model.source.line(why.value.span.line).startswith(
+        "var jugs"
+    )
 
 
 LOOPS = """\
@@ -300,16 +348,25 @@ instance small: P = 2
 def test_loop_invariants_are_hoisted() -> None:
     """A hoisted expression must fault exactly when the original would."""
     instance = bind(load_model(Source("loops", LOOPS)))
-    compiled, rng = CompiledInstance(instance), Random(1)
+    compiled = CompiledInstance(instance)
+    rng = Random(1)
     (first,) = compiled.initial()
     assert "is NEW" in compiled.module.source and "places(" in compiled.module.source
     says: dict[str, set[Any]] = {}
     items = [Rec("Item", (n, m)) for n in range(3) for m in range(3)]
     for _ in range(400):
         log = {p: tuple(rng.choices(items, k=rng.randrange(4))) for p in first["log"]}
-        agreed = tuple(rng.choices(items + [x for s in log.values() for x in 3 * s], k=rng.randrange(4)))
+        agreed = tuple(
+            rng.choices(items + [x for s in log.values() for x in 3 * s], k=rng.randrange(4))
+        )
         done = {p: rng.randrange(min(4, len(log[p]) + 2)) for p in log}
-        state = {**first, "log": Map(log), "agreed": agreed, "done": Map(done), "level": rng.choice(("low", "middle", "high"))}
+        state = {
+            **first,
+            "log": Map(log),
+            "agreed": agreed,
+            "done": Map(done),
+            "level": rng.choice(("low", "middle", "high")),
+        }
         world = EvaluationScope(instance, state)
         for p in compiled.predicates:
             expected = value(evaluate, p.property.expr, {}, world)
@@ -321,22 +378,29 @@ def test_loop_invariants_are_hoisted() -> None:
 
 @pytest.mark.parametrize("name", ["paxos", "multi_paxos"])
 def test_properties_over_an_indexed_message_log(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Properties over a message log visit only the messages that matter, with the same results for arbitrary messages."""
+    """Properties over a message log visit only the messages that matter, with the same results for
+    arbitrary messages.
+    """
     monkeypatch.setattr("spectrace.engines.python.loops.MAX_TRIED", 0)
-    instance, rng = bind(load(name)), Random(1)
-    compiled, says = CompiledInstance(instance, log=True), set[Any]()
+    instance = bind(load(name))
+    rng = Random(1)
+    compiled = CompiledInstance(instance, log=True)
+    says = set[Any]()
     assert "LOG.having(" in compiled.module.source
     kinds = {m: [list(values(t)) for _, t in m.full.fields] for m in instance.messages.values()}
     (state,) = compiled.initial()
     for _ in range(120):
-        log, found = (
-            MessageLog(),
-            {m: {Rec(m.name, tuple(map(rng.choice, f))) for _ in range(rng.randrange(9))} for m, f in kinds.items()},
-        )
+        log = MessageLog()
+        found = {
+            m: {Rec(m.name, tuple(map(rng.choice, f))) for _ in range(rng.randrange(9))}
+            for m, f in kinds.items()
+        }
         for x in sorted((x for xs in found.values() for x in xs), key=repr):
             log.add(x, 2)
             log.add(x, -1)
-        world = EvaluationScope(instance, {**state, **{m.var: frozenset(xs) for m, xs in found.items()}})
+        world = EvaluationScope(
+            instance, {**state, **{m.var: frozenset(xs) for m, xs in found.items()}}
+        )
         for p in compiled.predicates:
             if p.property.kind != "step":
                 expected = value(evaluate, p.property.expr, {}, world)

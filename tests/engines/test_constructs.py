@@ -1,4 +1,5 @@
-"""One dense spec for each rare feature of the language, on which both engines must agree, with symmetry and threads.
+"""One dense spec for each rare feature of the language, on which both engines must agree, with
+symmetry and threads.
 
 Random specs seldom have these features.  The oracle gives the expected results.
 """

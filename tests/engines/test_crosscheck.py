@@ -1,4 +1,6 @@
-"""The solver and the machine code agree on the states of random specs, and any disagreement is reported."""
+"""The solver and the machine code agree on the states of random specs, and any disagreement is
+reported.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +40,8 @@ def compare(text: str) -> None:
 
 def test_stored_states_are_compared_with_their_identity_parameters() -> None:
     instance = instance_of(
-        "protocol relay\nsort Node\nparam first: Node\nparam second: Node\nvar lit: set[Node] = {}\n"
+        "protocol relay\nsort Node\nparam first: Node\nparam second: Node\n"
+        "var lit: set[Node] = {}\n"
         "action Light(n: Node)\n    require n != second\n    lit += {n}\n"
         "invariant Dark: second not in lit\ninstance three: Node = 3\n"
     )
@@ -73,13 +76,25 @@ def test_skipped_parts_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
 
     monkeypatch.setattr(Template, "_rules_and_faults", property(late))
     found = crosscheck(instance)
-    assert (found.left_out, found.properties, found.actions, found.disagreements) == (True, 7, 0, [])
-    assert "0 actions (the others take too long to write) in 80 reachable states" in str(found.lines(instance)[0])
+    assert (found.left_out, found.properties, found.actions, found.disagreements) == (
+        True,
+        7,
+        0,
+        [],
+    )
+    assert "0 actions (the others take too long to write) in 80 reachable states" in str(
+        found.lines(instance)[0]
+    )
     monkeypatch.setattr(Template, "_rules_and_faults", rules)
-    monkeypatch.setattr("spectrace.engines.smt.evaluator.seconds_left", lambda end: 1.0 if next(asked) < 20 else late(end))
+    monkeypatch.setattr(
+        "spectrace.engines.smt.evaluator.seconds_left",
+        lambda end: 1.0 if next(asked) < 20 else late(end),
+    )
     asked = count()
     found = crosscheck(instance)
-    assert (found.states, found.chosen) == (20, 80) and "in 20 of 80 reachable states" in str(found.lines(instance)[0])
+    assert (found.states, found.chosen) == (20, 80) and "in 20 of 80 reachable states" in str(
+        found.lines(instance)[0]
+    )
     monkeypatch.setattr("spectrace.auditing.crosscheck.SECONDS", 0.0)
     assert "not cross-checked: " in str(crosscheck(instance).lines(instance)[0])
 
@@ -117,6 +132,9 @@ def test_a_wrong_term_is_found(monkeypatch: pytest.MonkeyPatch) -> None:
     found = CliRunner().invoke(app, ["check", "two_phase_commit", "--crosscheck", "--json"])
     said = json.loads(found.stdout)["crosscheck"]
     assert said["agrees"] is False and len(said["disagreements"]) == 80
-    assert said["disagreements"][0]["what"] == "Consistent is hit, says the solver; the native code says no"
+    assert (
+        said["disagreements"][0]["what"]
+        == "Consistent is hit, says the solver; the native code says no"
+    )
     shown = CliRunner().invoke(app, ["check", "two_phase_commit", "--crosscheck"])
     assert "ENGINES DISAGREE: 80 disagreements" in shown.stdout and "rm_state" in shown.stdout

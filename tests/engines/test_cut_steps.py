@@ -63,9 +63,12 @@ RECEIVED_WAS_THERE = [
 @pytest.mark.parametrize("network", ["fifo", "bag"])
 def test_the_state_before_a_step_has_the_received_message(tmp_path: Path, network: str) -> None:
     condition = " and ".join(f"({part})" for part in RECEIVED_WAS_THERE)
-    asked = write(tmp_path, JOBS.format(network=network, property=f"step Was: {condition}", bound=""), "asked")
+    asked = write(
+        tmp_path, JOBS.format(network=network, property=f"step Was: {condition}", bound=""), "asked"
+    )
     bounded = write(tmp_path, JOBS.format(network=network, property="", bound=f"bound {condition}"))
-    plain, result = check(asked), check(bounded)
+    plain = check(asked)
+    result = check(bounded)
     assert (plain.verdict, result.verdict) == ("holds", "holds")
     assert (result.cut, result.distinct_states) == (0, plain.distinct_states)
     assert spectrace.simulate(asked, traces=20, seed=1).result.verdict == "unknown"
@@ -73,20 +76,39 @@ def test_the_state_before_a_step_has_the_received_message(tmp_path: Path, networ
 
 @pytest.mark.parametrize("network", ["fifo", "bag"])
 def test_a_bound_can_cut_exactly_the_steps_that_receive(tmp_path: Path, network: str) -> None:
-    result = check(write(tmp_path, JOBS.format(network=network, property="", bound="bound in_flight' >= in_flight")))
+    result = check(
+        write(
+            tmp_path,
+            JOBS.format(network=network, property="", bound="bound in_flight' >= in_flight"),
+        )
+    )
     assert result.cut == result.fired["on Done"] > 0
 
 
 def test_a_scenario_under_a_bound_that_reads_a_channel(tmp_path: Path) -> None:
-    scenario = "scenario served\n        Boss: Give\n        _ receives Job(1)\n        Boss receives Done"
-    path = write(tmp_path, JOBS.format(network="fifo", property=scenario, bound="bound sent Done or finished' == finished"))
+    scenario = (
+        "scenario served\n        Boss: Give\n        _ receives Job(1)\n        Boss receives Done"
+    )
+    path = write(
+        tmp_path,
+        JOBS.format(
+            network="fifo", property=scenario, bound="bound sent Done or finished' == finished"
+        ),
+    )
     assert spectrace.check(path, max_memory=1 << 28).verdict == "holds"
 
 
-# The declaration with a place for the type, the types that overflow and that do not, the statement, and the value.
+# The declaration with a place for the type, the types that overflow and that do not, the statement,
+# and the value.
 STORES = {
     "number": ("var v: {} = 0", "0..2", "int", "v += 1", "v{}"),
-    "cell": ("var v: map bool -> {} = {{b: 0 for b in bool}}", "0..2", "int", "v[true] += 1", "v{}[true]"),
+    "cell": (
+        "var v: map bool -> {} = {{b: 0 for b in bool}}",
+        "0..2",
+        "int",
+        "v[true] += 1",
+        "v{}[true]",
+    ),
     "sequence": ("var v: {} = []", "seq[bool, 2]", "seq[bool]", "v := v + [true]", "len(v{})"),
 }
 
@@ -97,7 +119,8 @@ STORES = {
 )
 def test_step_properties_see_a_value_that_overflows(tmp_path: Path, store: str, bound: str) -> None:
     declaration, narrow, wide, statement, value = STORES[store]
-    before, after = value.format(""), value.format("'")
+    before = value.format("")
+    after = value.format("'")
     text = f"""
 action Step
     {statement}
@@ -107,7 +130,9 @@ instance i:
     bound {bound.format(before, after)}
 """
     result = check(write(tmp_path, declaration.format(narrow) + text))
-    twin = spectrace.check(write(tmp_path, declaration.format(wide) + text, "twin"), engine="python")
+    twin = spectrace.check(
+        write(tmp_path, declaration.format(wide) + text, "twin"), engine="python"
+    )
     assert summary(result) == summary(twin) == ("violated", "Low", 3, 3, 1)
     assert result.data()["trace"] == twin.data()["trace"]
     assert [part["text"] for part in result.data()["reason"]["parts"]] == [f"{after} < 3"]
@@ -142,7 +167,9 @@ def test_a_later_guard_on_other_variables_still_disables_the_step(tmp_path: Path
 
 
 def test_a_proof_finds_the_violation_by_an_overflowing_step(tmp_path: Path) -> None:
-    path = write(tmp_path, COPY.format(rest="copy += 1").replace("copy' >= n'", "n' < 3 or copy != 2"))
+    path = write(
+        tmp_path, COPY.format(rest="copy += 1").replace("copy' >= n'", "n' < 3 or copy != 2")
+    )
     proof = spectrace.prove(path)
     assert (proof.verdict, proof.data()["trace"][-1]["state"]) == ("violated", {"n": 3, "copy": 3})
 

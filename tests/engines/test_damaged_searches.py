@@ -14,7 +14,10 @@ from spectrace.engines.native.searching.external import DiskSearch
 REQUEST = {"spec": "two_phase_commit", "sizes": {"RM": 6}, "symmetry": False}
 SAVES = {
     "memory": ({"max_depth": 4}, ["checkpoint.json", "parents", "states"]),
-    "disk": ({"max_depth": 8, "max_memory": 1 << 20, "disk": True}, ["checkpoint.json", "index", "sorted"]),
+    "disk": (
+        {"max_depth": 8, "max_memory": 1 << 20, "disk": True},
+        ["checkpoint.json", "index", "sorted"],
+    ),
 }
 
 
@@ -64,7 +67,9 @@ def test_a_changed_bit_or_a_missing_end_is_refused(kind, tmp_path):
 def test_a_damaged_format_number_does_not_switch_the_checksums_off(kind, tmp_path):
     spectrace.check(**REQUEST, **SAVES[kind][0], save=tmp_path)
     path = tmp_path / "checkpoint.json"
-    path.write_text(path.read_text().replace('"format": 4', '"format": 1').replace('"format": 5', '"format": 2'))
+    path.write_text(
+        path.read_text().replace('"format": 4', '"format": 1').replace('"format": 5', '"format": 2')
+    )
     assert_refused(tmp_path, path)
 
 

@@ -21,7 +21,9 @@ def pairs(found: EprReport) -> set[tuple[str, str]]:
     return {(e.source, e.target) for e in found.edges}
 
 
-HEAD = "protocol x\nsort A, B\nvar r: set[A] = {}\nvar s: set[B] = {}\naction Go(a: A)\n    r += {a}\n"
+HEAD = (
+    "protocol x\nsort A, B\nvar r: set[A] = {}\nvar s: set[B] = {}\naction Go(a: A)\n    r += {a}\n"
+)
 TAIL = "\ninstance one: A = 2, B = 2\n"
 
 
@@ -36,17 +38,27 @@ CASES = {
 
 @pytest.mark.parametrize("text", CASES)
 def test_edges_of_a_property(text: str) -> None:
-    mine = {(e.source, e.target) for e in graph(instance_of(f"{HEAD}lemma L: {text}{TAIL}")).edges if e.why == "lemma L"}
+    mine = {
+        (e.source, e.target)
+        for e in graph(instance_of(f"{HEAD}lemma L: {text}{TAIL}")).edges
+        if e.why == "lemma L"
+    }
     assert mine == CASES[text]
 
 
 def test_maps_in_both_directions_make_a_cycle() -> None:
-    text = "protocol x\nsort A, B\nvar m: map A -> B? = {a: none for a in A}\nvar n: map B -> A? = {b: none for b in B}\n"
+    text = (
+        "protocol x\nsort A, B\nvar m: map A -> B? = {a: none for a in A}\n"
+        "var n: map B -> A? = {b: none for b in B}\n"
+    )
     found = graph(instance_of(text + "action Go(a: A, b: B)\n    m[a] := b\n    n[b] := a" + TAIL))
     assert pairs(found) == {("A", "B"), ("B", "A")}
     assert cycles(found.edges) == [["A", "B", "A"]]
     said = "\n".join(map(str, found.lines()))
-    assert "`m` has a value for every key (random:3)" in said and "to break it here: compare the value" in said
+    assert (
+        "`m` has a value for every key (random:3)" in said
+        and "to break it here: compare the value" in said
+    )
 
 
 def test_shipped_specs() -> None:

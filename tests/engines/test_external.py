@@ -1,4 +1,6 @@
-"""The search from disk, started at the first level with almost no memory, gives the same results as the search in memory."""
+"""The search from disk, started at the first level with almost no memory, gives the same results as
+the search in memory.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +25,11 @@ from spectrace.engines.native.searching.temporary import make_temporary_folder
 
 @pytest.fixture(params=[1, 3])
 def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> int:
-    """The number of threads.  Also shrinks blocks, chunks, buffers and the levels that threads share, to suit small searches."""
+    """The number of threads.
+
+    Also shrinks blocks, chunks, buffers and the levels that threads share, to suit small
+    searches.
+    """
     monkeypatch.setattr(blockfile, "BLOCK_ROWS", 8)
     monkeypatch.setattr(external, "CHUNK", 64)
     monkeypatch.setattr(external, "MERGE_STATES", 100)
@@ -33,14 +39,18 @@ def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> 
     return int(request.param)
 
 
-def from_disk(kernel: Kernel, path: Path, threads: int, **limits: Any) -> tuple[DiskSearch, SearchOutcome]:
+def from_disk(
+    kernel: Kernel, path: Path, threads: int, **limits: Any
+) -> tuple[DiskSearch, SearchOutcome]:
     first = MemorySearch(kernel, Limits(max_depth=0))
     first.run()
     now = SearchClock(time.perf_counter(), time.process_time(), None)
     levels = DiskLevels(SearchFolder(path, False, {}, {}, ""), kernel.words, "")
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(partition, "MAX_IDS", 3000)
-        search = DiskSearch(kernel, Limits(**limits), threads, threads << 24, levels, first.known(), now)
+        search = DiskSearch(
+            kernel, Limits(**limits), threads, threads << 24, levels, first.known(), now
+        )
         assert search.take(first.hand_over()) is None
         return search, search.run()
 
@@ -53,7 +63,8 @@ def in_memory(kernel: Kernel, **limits: Any) -> tuple[MemorySearch, SearchOutcom
 @pytest.mark.parametrize("symmetry", ["", "key", "refine"])
 def test_two_phase_commit(tmp_path: Path, threads: int, symmetry: str) -> None:
     kernel = two_phase_kernel(6, symmetry, watch=6)
-    (memory, expected), (disk, outcome) = in_memory(kernel), from_disk(kernel, tmp_path, threads)
+    (memory, expected) = in_memory(kernel)
+    (disk, outcome) = from_disk(kernel, tmp_path, threads)
     assert summary(outcome) == summary(expected)
     assert disk.level_sizes == memory.level_sizes
     stored = [np.sort(np.concatenate(list(search.states()))[:, 0]) for search in (disk, memory)]
@@ -61,7 +72,9 @@ def test_two_phase_commit(tmp_path: Path, threads: int, symmetry: str) -> None:
     disk.close()
 
 
-def test_violations_faults_and_limits_end_a_search_as_in_memory(tmp_path: Path, threads: int) -> None:
+def test_violations_faults_and_limits_end_a_search_as_in_memory(
+    tmp_path: Path, threads: int
+) -> None:
     cases: list[tuple[dict[str, int], dict[str, Any], dict[str, Any]]] = [
         ({}, {"stop": 1, "watch": 2}, {}),
         ({}, {"stop": 1 << 61, "watch": 14, "touched": LATTICE.address("lattice_touched")}, {}),
@@ -78,9 +91,15 @@ def test_violations_faults_and_limits_end_a_search_as_in_memory(tmp_path: Path, 
                 in_memory(kernel(**changes), **limits),
                 from_disk(kernel(**changes), tmp_path / str(n), threads, **limits),
             ):
-                ids = [e.state_id for e in outcome.events] + [i for i, _ in outcome.witnesses.values()]
+                ids = [e.state_id for e in outcome.events] + [
+                    i for i, _ in outcome.witnesses.values()
+                ]
                 paths = [search.path(i) for i in ids]
-                assert all(np.abs(b.astype(int) - a.astype(int)).sum() == 1 for p in paths for a, b in itertools.pairwise(p))
+                assert all(
+                    np.abs(b.astype(int) - a.astype(int)).sum() == 1
+                    for p in paths
+                    for a, b in itertools.pairwise(p)
+                )
                 results.append((summary(outcome), [p.tolist() for p in paths]))
                 search.close()
             assert results[0] == results[1]
@@ -91,10 +110,15 @@ def test_path_find_and_sweep(tmp_path: Path, threads: int) -> None:
     memory, _ = in_memory(kernel)
     disk, _ = from_disk(kernel, tmp_path, threads)
     for row in next(memory.states())[::700]:
-        found, known = disk.find(row), memory.find(row)
+        found = disk.find(row)
+        known = memory.find(row)
         assert found is not None and known is not None
         path = disk.path(found)
-        assert np.array_equal(path, memory.path(known)) and path[-1].tolist() == row.tolist() and path[0].tolist() == [0]
+        assert (
+            np.array_equal(path, memory.path(known))
+            and path[-1].tolist() == row.tolist()
+            and path[0].tolist() == [0]
+        )
         assert all(int(b[0]) in successors(kernel, a) for a, b in itertools.pairwise(path))
     assert disk.find(np.array([1 << 60], np.uint64)) is None
     assert disk.sweep(two_phase(5).address("two_phase_check"), 0b111) == 0b110

@@ -1,7 +1,7 @@
 """Nothing false is proved.
 
-The definition explores random specs at small sizes.  Every encoding must allow the steps found there, and no method may prove
-a property that is violated there.
+The definition explores random specs at small sizes.  Every encoding must allow the steps found
+there, and no method may prove a property that is violated there.
 """
 
 from __future__ import annotations
@@ -36,7 +36,8 @@ from spectrace.sizing.widening import with_unlimited_capacities
 
 MAX_EVENTS = 3  # events that are checked in an instance
 MAX_STATES = 60  # most states that are searched for a violation
-# The probability that a violation in an initial state is used.  Otherwise the property is dropped, to find a later violation.
+# The probability that a violation in an initial state is used.  Otherwise the property is dropped,
+# to find a later violation.
 INITIAL_SHARE = 0.2
 
 
@@ -48,15 +49,20 @@ def model_of(text: str) -> Model | None:
 
 
 def excluded_event(seed: int, write=write) -> str | None:
-    """Describes an event of a small instance that the encoding without sizes excludes; None if there is none in the sample."""
-    spec, rng = write(seed, counted=False), random.Random(seed)
+    """Describes an event of a small instance that the encoding without sizes excludes; None if
+    there is none in the sample.
+    """
+    spec = write(seed, counted=False)
+    rng = random.Random(seed)
     if (model := model_of(spec.text)) is None:
         return None
     try:
         encoded = encode(model, next(iter(model.instances.values())), {})
     except NotEncodable:
         return None
-    for instance in instances(replace(model, capacities=UNLIMITED_CAPACITIES), [*spec.sorts, *spec.numbers], rng, 3):
+    for instance in instances(
+        replace(model, capacities=UNLIMITED_CAPACITIES), [*spec.sorts, *spec.numbers], rng, 3
+    ):
         for e in sample(list(events(instance)), rng):
             if (what := excluded(encoded, e)) is not None:
                 return f"{what} at {instance.sizes}, from {e.before} to {e.after}\n\n{spec.text}"
@@ -64,46 +70,67 @@ def excluded_event(seed: int, write=write) -> str | None:
 
 
 def sample(happened: list[Event], rng: random.Random) -> list[Event]:
-    """A sample of events: a random one, and the last ones of some actions, which have the longest histories."""
+    """A sample of events: a random one, and the last ones of some actions, which have the longest
+    histories.
+    """
     last = list({(e.action, e.after is None): e for e in happened}.values())
-    return [*rng.sample(happened, min(1, len(happened))), *rng.sample(last, min(MAX_EVENTS - 1, len(last)))]
+    return [
+        *rng.sample(happened, min(1, len(happened))),
+        *rng.sample(last, min(MAX_EVENTS - 1, len(last))),
+    ]
 
 
 def violated_instance(seed: int, write) -> tuple[Instance, Result] | None:
-    """An instance of a random spec in which the definition finds a violation or a fault, other than a full network."""
-    spec, rng = write(seed), random.Random(seed)
+    """An instance of a random spec in which the definition finds a violation or a fault, other than
+    a full network.
+    """
+    spec = write(seed)
+    rng = random.Random(seed)
     if (model := model_of(spec.text)) is None:
         return None
     for _ in range(len(model.properties)):
         for instance in instances(model, [*spec.sorts, *spec.numbers], rng, 3):
             result = ReferenceSearch(instance, Limits(max_states=MAX_STATES), deadlock=False).run()
-            if result.trace is not None and result.error_kind not in (ErrorKind.NETWORK_FULL, ErrorKind.OVERFLOW):
+            if result.trace is not None and result.error_kind not in (
+                ErrorKind.NETWORK_FULL,
+                ErrorKind.OVERFLOW,
+            ):
                 break
         else:
             return None
         if len(result.trace) or result.property is None or rng.random() < INITIAL_SHARE:
             return instance, result
-        model = replace(model, properties=tuple(p for p in model.properties if p.name != result.property))
+        model = replace(
+            model, properties=tuple(p for p in model.properties if p.name != result.property)
+        )
     return None
 
 
 def false_proof(seed: int, write=write) -> str | None:
-    """Describes a method that proves a violated property, or gives another verdict or length of counterexample than the
-    definition; None if there is none."""
+    """Describes a method that proves a violated property, or gives another verdict or length of
+    counterexample than the definition; None if there is none.
+    """
     found = violated_instance(seed, write)
     if found is None:
         return None
     instance, result = found
     assert result.trace is not None
-    said = f"{result.verdict} of {result.property or result.message} at {instance.sizes}\n\n{instance.model.source.text}"
+    said = (
+        f"{result.verdict} of {result.property or result.message} at {instance.sizes}\n\n"
+        f"{instance.model.source.text}"
+    )
     try:
         other = bmc(instance, len(result.trace), False)
-        if other.trace is None or (other.verdict, len(other.trace)) != (result.verdict, len(result.trace)):
+        if other.trace is None or (other.verdict, len(other.trace)) != (
+            result.verdict,
+            len(result.trace),
+        ):
             return f"bmc: {other.verdict} after {other.depth + 1} steps, not {said}"
         for k in (1, 2):
             attempt = Attempt(instance, Settings(k, deadlock=False))
             attempt.ask()
-            if (k == 1 or len(result.trace) > k) and attempt.proof.verdict is Verdict.HOLDS:  # `ask` leaves out the base case
+            # `ask` leaves out the base case
+            if (k == 1 or len(result.trace) > k) and attempt.proof.verdict is Verdict.HOLDS:
                 return f"{k}-induction: holds, not {said}"
     except TooLarge:
         return None
@@ -111,17 +138,24 @@ def false_proof(seed: int, write=write) -> str | None:
 
 
 def native_difference(seed: int, write) -> str | None:
-    """Describes how the native search, which uses rooms and unfolds calls, differs from the definition; None if it does not."""
+    """Describes how the native search, which uses rooms and unfolds calls, differs from the
+    definition; None if it does not.
+    """
     if (model := model_of(write(seed).text)) is None:
         return None
     for instance in instances(model, [], random.Random(seed), 1):
         limits = Limits(max_depth=3)
-        expected = ReferenceSearch(with_unlimited_capacities(instance), replace(limits, max_states=300), deadlock=False).run()
+        expected = ReferenceSearch(
+            with_unlimited_capacities(instance), replace(limits, max_states=300), deadlock=False
+        ).run()
         if expected.stopped_by == "states" or "without end" in expected.message:
             return None
         with suppress(UnsupportedError, BindError):
             found = explore(instance, limits, deadlock=False, symmetry=False)
-            ours, theirs = (("step", len(r.trace)) if r.trace is not None else r.distinct_states for r in (found, expected))
+            ours, theirs = (
+                ("step", len(r.trace)) if r.trace is not None else r.distinct_states
+                for r in (found, expected)
+            )
             return None if ours == theirs else f"{ours}, not {theirs}\n\n{model.source.text}"
     return None
 
@@ -139,7 +173,9 @@ def test_violated_properties_are_not_proved(first: int) -> None:
 @pytest.mark.parametrize("what", [*ANY_SIZE, *ONE_SIZE])
 def test_each_mistake_in_an_encoding_is_found(monkeypatch: pytest.MonkeyPatch, what: str) -> None:
     """If the generator changes, search from 0 for the first seed that detects the defect."""
-    defect, look = (ANY_SIZE[what], excluded_event) if what in ANY_SIZE else (ONE_SIZE[what], false_proof)
+    defect, look = (
+        (ANY_SIZE[what], excluded_event) if what in ANY_SIZE else (ONE_SIZE[what], false_proof)
+    )
     for where, name, wrong_ in defect.places:
         monkeypatch.setattr(where, name, wrong_)
     try:
@@ -156,6 +192,8 @@ def test_many_false_specs(chunk: int) -> None:
 
 
 @pytest.mark.parametrize("look", [excluded_event, false_proof, native_difference])
-@pytest.mark.parametrize("seeds", [range(3), pytest.param(range(3, 40), marks=pytest.mark.slow)], ids=["few", "many"])
+@pytest.mark.parametrize(
+    "seeds", [range(3), pytest.param(range(3, 40), marks=pytest.mark.slow)], ids=["few", "many"]
+)
 def test_specs_with_the_whole_language(look, seeds) -> None:
     assert [x for seed in seeds if (x := look(seed, write_rich))] == []

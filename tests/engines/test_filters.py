@@ -1,6 +1,7 @@
 """Filters of sets in slots, compared with the definition.
 
-Slot layouts and conditions are random; the filter ends every action or only one; the code is made with and without BMI2.
+Slot layouts and conditions are random; the filter ends every action or only one; the code is made
+with and without BMI2.
 """
 
 from __future__ import annotations
@@ -19,7 +20,11 @@ from spectrace.core.lower.lowering import lower
 from spectrace.engines.native.codegen.filters import find_redundant_filters, is_filter
 
 COMMON = settings(
-    deadline=None, database=None, derandomize=True, phases=[Phase.generate], suppress_health_check=list(HealthCheck)
+    deadline=None,
+    database=None,
+    derandomize=True,
+    phases=[Phase.generate],
+    suppress_health_check=list(HealthCheck),
 )
 
 SPEC = """# deadlock: off
@@ -165,7 +170,8 @@ def conditions(draw: st.DrawFn, depth: int = 2) -> str:
 @st.composite
 def specs(draw: st.DrawFn) -> str:
     more, filling = draw(st.sampled_from(SHAPES))
-    most, capacity = draw(st.sampled_from((2, 2, 100))), draw(st.integers(2, 4))
+    most = draw(st.sampled_from((2, 2, 100)))
+    capacity = draw(st.integers(2, 4))
     if more == "" and most == 2:
         capacity = draw(st.sampled_from((2, 3, 7)))
     keep = "    q := {e for e in q if wanted(e)}"
@@ -184,9 +190,16 @@ def specs(draw: st.DrawFn) -> str:
 @st.composite
 def discards(draw: st.DrawFn) -> str:
     more, filling = draw(st.sampled_from(SHAPES))
-    most, capacity = draw(st.sampled_from((2, 100))), draw(st.integers(2, 5))
+    most = draw(st.sampled_from((2, 100)))
+    capacity = draw(st.integers(2, 5))
     condition = draw(conditions()).format(most=most)
-    for whole, part in (("e.n", "n"), ("e.b", "b"), ("m[e.a]", "m"), ("l[e.a]", "l"), ("e.a", "self")):
+    for whole, part in (
+        ("e.n", "n"),
+        ("e.b", "b"),
+        ("m[e.a]", "m"),
+        ("l[e.a]", "l"),
+        ("e.a", "self"),
+    ):
         condition = condition.replace(whole, part)
     return DISCARDS.format(
         most=most,
@@ -203,28 +216,43 @@ def discards(draw: st.DrawFn) -> str:
 @st.composite
 def in_a_row(draw: st.DrawFn) -> str:
     """Filters of sets that `discard` conditions read: a filter alone may make a message useless."""
-    lines = [f"        {f}" for f in draw(st.lists(st.sampled_from(FILTERS), min_size=1, max_size=3))]
-    first, second = draw(st.sampled_from(USELESS)), draw(st.sampled_from(USELESS[:-1]))
+    lines = [
+        f"        {f}" for f in draw(st.lists(st.sampled_from(FILTERS), min_size=1, max_size=3))
+    ]
+    first = draw(st.sampled_from(USELESS))
+    second = draw(st.sampled_from(USELESS[:-1]))
     after = lines[0] if draw(st.booleans()) else ""
     most = draw(st.sampled_from((2, 9)))
-    return IN_A_ROW.format(most=most, first=first, second=second, filters="\n".join(lines), after=after)
+    return IN_A_ROW.format(
+        most=most, first=first, second=second, filters="\n".join(lines), after=after
+    )
 
 
 @pytest.fixture(autouse=True)
-def own_cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+def own_cache(
+    tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch
+) -> Iterator[None]:
     compile_search()
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path_factory.mktemp("cache")))
     yield
 
 
 def compare_many(examples: int, seen: list[Any]) -> None:
-    """Compares the engines on random specs.  For each, appends to `seen` whether it has a filter, and a `find_redundant_filters` one."""
+    """Compares the engines on random specs.
+
+    For each, appends to `seen` whether it has a filter, and a `find_redundant_filters` one.
+    """
 
     @settings(COMMON, max_examples=examples)
     @given(st.one_of(specs(), discards()))
     def run(text: str) -> None:
         program = lower(instance_of(text))
-        seen.append((any(is_filter(s) for a in program.actions for s in a.body), bool(find_redundant_filters(program))))
+        seen.append(
+            (
+                any(is_filter(s) for a in program.actions for s in a.body),
+                bool(find_redundant_filters(program)),
+            )
+        )
         with suppress(TooLarge):
             agree(text)
 
@@ -255,8 +283,18 @@ def test_filters_of_sets_that_other_filters_read(examples: int) -> None:
 
 
 def test_a_filter_is_settled_only_if_every_action_ends_with_it() -> None:
-    parts = {"most": 2, "capacity": 3, "more": "", "filling": "", "rest": "", "to": "", "total": "in_flight"}
+    parts = {
+        "most": 2,
+        "capacity": 3,
+        "more": "",
+        "filling": "",
+        "rest": "",
+        "to": "",
+        "total": "in_flight",
+    }
     text = DISCARDS.format(**parts, condition="m <= x")
     assert find_redundant_filters(lower(instance_of(text)))
-    own = SPEC.format(most=2, capacity=3, more="", filling="", condition="m[e.a] <= x", nodes=1, each="", after="")
+    own = SPEC.format(
+        most=2, capacity=3, more="", filling="", condition="m[e.a] <= x", nodes=1, each="", after=""
+    )
     assert not find_redundant_filters(lower(instance_of(own)))

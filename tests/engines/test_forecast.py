@@ -9,19 +9,29 @@ from spectrace.report.forecast import forecast
 
 
 def test_no_forecast_from_small_or_few_levels() -> None:
-    assert forecast([]) is None and forecast([5000, 9000]) is None and forecast([10, 20, 40]) is None
+    assert (
+        forecast([]) is None and forecast([5000, 9000]) is None and forecast([10, 20, 40]) is None
+    )
 
 
 def test_no_estimate_while_levels_grow_steadily() -> None:
     found = forecast([1000, 2000, 4000])
-    assert found and found.left is None and "2.0 times" in str(found) and found.short == "levels ×2.0, end unknown"
+    assert (
+        found
+        and found.left is None
+        and "2.0 times" in str(found)
+        and found.short == "levels ×2.0, end unknown"
+    )
 
 
 def test_levels_that_grow_less_and_less() -> None:
-    """After just over half of the states, the forecast gives the number of the rest within a factor of two, and their memory."""
+    """After just over half of the states, the forecast gives the number of the rest within a factor
+    of two, and their memory.
+    """
     levels = spectrace.check("two_phase_commit", sizes={"RM": 7}, symmetry=False).levels
     half = next(i for i in range(len(levels)) if 2 * sum(levels[:i]) > sum(levels))
-    found, left = forecast(levels[:half], 20.0), sum(levels[half:])
+    found = forecast(levels[:half], 20.0)
+    left = sum(levels[half:])
     assert found and found.left and found.growth >= 1 and left / 2 < found.left < 2 * left
     assert "or a few times as many; they would take" in str(found) and "MB)" in found.short
 
@@ -36,8 +46,15 @@ def test_a_search_that_was_stopped_near_its_end() -> None:
     whole = spectrace.check("two_phase_commit", sizes={"RM": 7}, symmetry=False)
     part = spectrace.check("two_phase_commit", sizes={"RM": 7}, symmetry=False, max_depth=18)
     found = forecast(part.levels)
-    assert part.levels == whole.levels[: len(part.levels)] and sum(whole.levels) == whole.distinct_states
-    assert found and found.left and whole.distinct_states <= part.distinct_states + found.left < 2 * whole.distinct_states
+    assert (
+        part.levels == whole.levels[: len(part.levels)]
+        and sum(whole.levels) == whole.distinct_states
+    )
+    assert (
+        found
+        and found.left
+        and whole.distinct_states <= part.distinct_states + found.left < 2 * whole.distinct_states
+    )
     assert f"some {found.left:,} states are still to come" in str(part)
 
 
@@ -45,5 +62,7 @@ def test_a_search_that_was_stopped_near_its_end() -> None:
 def test_progress_reports_the_last_levels(threads: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.engines.native.searching.search.PROGRESS_SECONDS", 0.0)
     seen = []
-    spectrace.check("two_phase_commit", sizes={"RM": 7}, symmetry=False, threads=threads, progress=seen.append)
+    spectrace.check(
+        "two_phase_commit", sizes={"RM": 7}, symmetry=False, threads=threads, progress=seen.append
+    )
     assert any(len(p.levels) == 8 and min(p.levels) > 0 for p in seen)

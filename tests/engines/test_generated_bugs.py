@@ -48,7 +48,9 @@ invariant Unsold: not sold
 instance i: fault byzantine(Buyer) <= 1
 """,
     )
-    assert "Seller receives Bid(1) from Byzantine Buyer" in str(spectrace.check(spec, deadlock=False))
+    assert "Seller receives Bid(1) from Byzantine Buyer" in str(
+        spectrace.check(spec, deadlock=False)
+    )
 
 
 def test_two_lines_of_a_scenario_choose_in_one_action(tmp_path):

@@ -1,4 +1,6 @@
-"""An identity parameter is not interchangeable with the other identities of its sort, in any engine."""
+"""An identity parameter is not interchangeable with the other identities of its sort, in any
+engine.
+"""
 
 import pytest
 
@@ -75,7 +77,10 @@ def test_fairness_of_the_parameters_says_nothing_of_the_others(tmp_path, claim, 
 
 @pytest.mark.parametrize("method", ["bmc", "k-induction"])
 def test_a_path_may_begin_with_an_identity_that_no_parameter_has(tmp_path, method):
-    path = written(tmp_path, f"{RELAY}invariant Ends: forall h in reached. h == source or h == sink or source in reached\n")
+    path = written(
+        tmp_path,
+        f"{RELAY}invariant Ends: forall h in reached. h == source or h == sink or source in reached\n",
+    )
     assert spectrace.prove(path, method=method).verdict == "violated"
 
 
@@ -88,11 +93,14 @@ def test_reduce_knows_the_local_states_of_all_identities(tmp_path, symmetry):
 def test_a_scenario_may_give_a_parameter_any_name(tmp_path):
     path = written(tmp_path, RELAY)
     assert spectrace.scenario(path, ["Stray(Host1)", "Reach(Host3)"]).verdict == "possible"
-    assert spectrace.scenario(path, ["expect source == Host1", "Stray(Host1)"]).verdict == "impossible"
+    assert (
+        spectrace.scenario(path, ["expect source == Host1", "Stray(Host1)"]).verdict == "impossible"
+    )
     assert spectrace.scenario(path, ["Stray(Host1)", "Stray(Host2)"]).verdict == "impossible"
 
 
 def test_a_trace_that_begins_with_a_stored_state_has_the_parameters_in_place(tmp_path, monkeypatch):
-    monkeypatch.setattr(run, "MAX_INITIAL", 0)  # as if there were too many initial states to search them
+    # as if there were too many initial states to search them
+    monkeypatch.setattr(run, "MAX_INITIAL", 0)
     path = written(tmp_path, f"{RELAY}invariant Few: len(reached) < 3\n")
     assert [dict(spectrace.check(path).trace.initial)] == list(initial_states(spectrace.bind(path)))

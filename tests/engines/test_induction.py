@@ -1,4 +1,6 @@
-"""Induction by the solver, compared with brute force over all states of a tiny model, reachable or not."""
+"""Induction by the solver, compared with brute force over all states of a tiny model, reachable or
+not.
+"""
 
 from __future__ import annotations
 
@@ -42,13 +44,19 @@ class BruteForce:
     """Answers queries by trying all states."""
 
     def __init__(self, instance: Instance, induction: Induction) -> None:
-        self.instance, self.plan = instance, induction.plan
-        self.props = {x.name: x for x in (*instance.properties, *(asked for asked, _ in instance.asked()))}
+        self.instance = instance
+        self.plan = induction.plan
+        self.props = {
+            x.name: x for x in (*instance.properties, *(asked for asked, _ in instance.asked()))
+        }
         self.names = [*self.plan.lemmas, *self.plan.invariants]
         self.all = [s for s in self.states() if self.within_bound(s) and self.is_admissible(s)]
         self.start = [s for s in initial_states(instance) if self.within_bound(s)]
         self.good = [s for s in self.all if self.holds(self.names, s)]
-        self.after = {i: [(s, o) for s in self.good for o in successors(instance, a, s)] for i, a in enumerate(instance.actions)}
+        self.after = {
+            i: [(s, o) for s in self.good for o in successors(instance, a, s)]
+            for i, a in enumerate(instance.actions)
+        }
 
     def states(self) -> Iterator[dict[str, Any]]:
         names = list(self.instance.vars)
@@ -56,16 +64,25 @@ class BruteForce:
             yield dict(zip(names, row, strict=True))
 
     def is_admissible(self, s: dict[str, Any]) -> bool:
-        """Do the variables that no action assigns have initial values, and is the budget of stopped processes respected?"""
+        """Do the variables that no action assigns have initial values, and is the budget of stopped
+        processes respected?
+        """
         done = [x for a in self.instance.actions for x in statements(a.body)]
         sent = {self.instance.messages[x.message].var for x in done if isinstance(x, Send)}
         assigned = sent | {x.var for x in done if isinstance(x, Assign)}
-        stops = [f for f in self.instance.model.instances[self.instance.name].faults if f.kind == "stop"]
+        stops = [
+            f for f in self.instance.model.instances[self.instance.name].faults if f.kind == "stop"
+        ]
         few = all(len(s[f"stopped {f.target}"]) <= f.budget.value for f in stops)
-        return few and any(all(s[v] == first[v] for v in s if v not in assigned) for first in initial_states(self.instance))
+        return few and any(
+            all(s[v] == first[v] for v in s if v not in assigned)
+            for first in initial_states(self.instance)
+        )
 
     def within_bound(self, s: dict[str, Any]) -> bool:
-        return self.instance.bound is None or bool(evaluate(self.instance.bound, {}, EvaluationScope(self.instance, s)))
+        return self.instance.bound is None or bool(
+            evaluate(self.instance.bound, {}, EvaluationScope(self.instance, s))
+        )
 
     def holds(self, names: Any, s: dict[str, Any]) -> bool:
         return all(evaluate_property(self.instance, self.props[n], s) is True for n in names)
@@ -78,24 +95,34 @@ class BruteForce:
             case p.INITIALLY:
                 return any(not self.holds([q.target], s) for s in self.start)
             case p.IMPLIED:
-                return any(self.holds(q.given, s) and not self.holds([q.target], s) for s in self.all)
+                return any(
+                    self.holds(q.given, s) and not self.holds([q.target], s) for s in self.all
+                )
             case p.PRESERVED:
                 new = [o.state for _, o in outcomes if o.state is not None]
                 return any(self.within_bound(s) and not self.holds([q.target], s) for s in new)
             case p.STEP:
                 assert prop
                 return any(
-                    o.state is not None and evaluate_property(self.instance, prop, s, o.state) is not True for s, o in outcomes
+                    o.state is not None
+                    and evaluate_property(self.instance, prop, s, o.state) is not True
+                    for s, o in outcomes
                 )
             case p.FAULT:
                 return any(o.fault for _, o in outcomes)
             case p.DEFINED:
                 assert prop
-                return any(not isinstance(evaluate_property(self.instance, prop, s), bool) for s in self.good)
+                return any(
+                    not isinstance(evaluate_property(self.instance, prop, s), bool)
+                    for s in self.good
+                )
             case p.DEADLOCK:
                 moving = {id(s) for found in self.after.values() for s, _ in found}
                 stuck = [s for s in self.good if id(s) not in moving]
-                return any(not evaluate(self.instance.terminal, {}, EvaluationScope(self.instance, s)) for s in stuck)
+                return any(
+                    not evaluate(self.instance.terminal, {}, EvaluationScope(self.instance, s))
+                    for s in stuck
+                )
         return any(o.state is not None for _, o in outcomes)
 
 
@@ -188,7 +215,9 @@ instance main: N = 3
 
 
 def test_the_smallest_counterexample() -> None:
-    """Before the step, s needs one element, which is the first identity; a is as low as possible."""
+    """Before the step, s needs one element, which is the first identity; a is as low as
+    possible.
+    """
     induction = Induction(instance_of(RING), deadlock=False)
     put = next(i for i, a in enumerate(induction.instance.actions) if a.name == "Put")
     cti = find(induction, Query(p.PRESERVED, "Low", put))
@@ -236,7 +265,9 @@ def test_a_child_that_takes_too_much_memory_is_ended() -> None:
 
 
 def test_children_end_with_a_parent_that_is_killed() -> None:
-    """A pipe stays open while any process can write to it, so EOF shows that all children have ended."""
+    """A pipe stays open while any process can write to it, so EOF shows that all children have
+    ended.
+    """
     context = get_context("fork")
     ours, theirs = context.Pipe(duplex=False)
 
@@ -302,23 +333,34 @@ def test_counterexamples_with_channels_can_be_replayed() -> None:
     for q in induction.plan.rest(frozenset()):
         if q.kind != p.POSSIBLE and induction.ask(q).status == "refuted":
             assert find(induction, q) is not None, q  # replayed by the definition
-    assert all(induction.ask(q).status == "proved" for q in induction.plan.rest(frozenset()) if q.kind == p.PRESERVED)
+    assert all(
+        induction.ask(q).status == "proved"
+        for q in induction.plan.rest(frozenset())
+        if q.kind == p.PRESERVED
+    )
 
 
 @pytest.mark.parametrize("refuted", [False, True])
 def test_slow_queries_are_retried_unless_one_is_refuted(refuted: bool) -> None:
     instance = spectrace.bind(spectrace.load("two_phase_commit"), "three")
-    plan, asked = Induction(instance, 1, True).plan, []
+    plan = Induction(instance, 1, True).plan
+    asked = []
     proof = Proof(instance, Settings(timeout=60), plan, distinct(instance.actions), [])
     quick = plan.rest(proof.implied)[0]
 
     def ask(q: Query, seconds: float | None) -> Answered:
         asked.append(q)
         slow = seconds is not None and seconds < 60
-        return Answered(q, "refuted" if q == quick and refuted else "unknown" if slow and q != quick else "proved", 0.0)
+        return Answered(
+            q,
+            "refuted" if q == quick and refuted else "unknown" if slow and q != quick else "proved",
+            0.0,
+        )
 
     ask_all(proof, ask)
     rest = [a for a in proof.answered if a.query in plan.rest(proof.implied)]
     assert len(rest) == len(plan.rest(proof.implied))
     assert {a.status for a in rest if a.query != quick} == {"unknown" if refuted else "proved"}
-    assert asked.count(quick) == 1 and {asked.count(a.query) for a in rest if a.query != quick} == {1 if refuted else 2}
+    assert asked.count(quick) == 1 and {asked.count(a.query) for a in rest if a.query != quick} == {
+        1 if refuted else 2
+    }

@@ -7,14 +7,20 @@ from pathlib import Path
 import pytest
 
 from spectrace.engines.native.kernels import kernel_code
-from spectrace.engines.native.kernels.kernel_code import generated_file, hash_sources, read_generated_ir
+from spectrace.engines.native.kernels.kernel_code import (
+    generated_file,
+    hash_sources,
+    read_generated_ir,
+)
 
 WRITER = runpy.run_path(str(Path(__file__).parent.parent / "generate_kernels.py"))
 SOURCES: list[Path] = WRITER["SOURCES"]
 
 
 def test_every_file_with_kernels_is_listed() -> None:
-    found = {path.name for path in kernel_code.HERE.glob("*.py") if "\n@kernel(" in path.read_text()}
+    found = {
+        path.name for path in kernel_code.HERE.glob("*.py") if "\n@kernel(" in path.read_text()
+    }
     assert found == {source.name for source in SOURCES if source.parent == kernel_code.HERE}
 
 
@@ -23,7 +29,9 @@ def test_generated_kernels_are_those_of_their_sources(source: Path) -> None:
     assert read_generated_ir(source, hash_sources(source)), "run: python tests/generate_kernels.py"
 
 
-@pytest.mark.parametrize("line", ["from .numbers import ONE", "from . import numbers as n", "from numbers import ONE"])
+@pytest.mark.parametrize(
+    "line", ["from .numbers import ONE", "from . import numbers as n", "from numbers import ONE"]
+)
 def test_a_change_of_what_kernels_use_is_noticed(line: str, tmp_path: Path) -> None:
     (tmp_path / "loops.py").write_text("from .parts import step\n")
     (tmp_path / "parts.py").write_text(f"{line}\n")

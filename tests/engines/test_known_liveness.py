@@ -1,4 +1,7 @@
-"""Verdicts that TLC gave for exported modules with the same fairness and properties.  No counterexample is longer than TLC's."""
+"""Verdicts that TLC gave for exported modules with the same fairness and properties.
+
+No counterexample is longer than TLC's.
+"""
 
 from __future__ import annotations
 
@@ -32,19 +35,52 @@ DECIDED = "eventually forall r: RM. rm_state[r] in {committed, aborted}"
 RMS = "fair on Prepared, fair Prepare, fair on Commit, fair on Abort"
 RAFT = "Node = 3, max_term = 2, fair Timeout, fair Grant, fair BecomeLeader"
 QUEUE = "Thread = 6, producers = 3, capacity = 2, notify = other_kind, fair Put, fair Take"
-KNOWN = [  # spec, sizes and fairness, property, states of TLC's counterexample (0: it holds), does it end in stuttering?
+# spec, sizes and fairness, property, states of TLC's counterexample (0: it holds), does it end in
+# stuttering?
+KNOWN = [
     ("peterson", "Thread = 2, fair First, fair Second, fair Pass, fair Leave", PETERSON, 0, False),
     ("peterson", "Thread = 2", PETERSON, 8, True),
-    ("ewd840", "nodes = 3, fair InitiateProbe, fair PassToken", "terminated() leads_to detected()", 0, False),
-    ("ewd840", "nodes = 3, fair InitiateProbe, fair PassToken", "terminated() leads_to always detected()", 0, False),
-    ("ewd840", "nodes = 3, fair InitiateProbe, fair PassToken, fair Deactivate", "eventually terminated()", 12, False),
+    (
+        "ewd840",
+        "nodes = 3, fair InitiateProbe, fair PassToken",
+        "terminated() leads_to detected()",
+        0,
+        False,
+    ),
+    (
+        "ewd840",
+        "nodes = 3, fair InitiateProbe, fair PassToken",
+        "terminated() leads_to always detected()",
+        0,
+        False,
+    ),
+    (
+        "ewd840",
+        "nodes = 3, fair InitiateProbe, fair PassToken, fair Deactivate",
+        "eventually terminated()",
+        12,
+        False,
+    ),
     ("lock", "Client = 2, fair Free, fair Get", SERVED, 5, False),
     ("lock", "Client = 2, fair Free, strongly fair Get", SERVED, 0, False),
     ("lock", "Client = 2, fair Free, jointly strongly fair Get", SERVED, 5, False),
     ("two_phase_commit", f"RM = 3, {RMS}, fair DecideCommit, fair DecideAbort", DECIDED, 0, False),
     ("two_phase_commit", f"RM = 3, {RMS}", DECIDED, 7, True),
-    ("chang_roberts", "nodes = 3, fair Node", "eventually always forall p: Node. chief[p] != none", 0, False),
-    pytest.param("raft_election", RAFT, "eventually exists n: Node. leads[n] != {}", 6, True, marks=pytest.mark.slow),
+    (
+        "chang_roberts",
+        "nodes = 3, fair Node",
+        "eventually always forall p: Node. chief[p] != none",
+        0,
+        False,
+    ),
+    pytest.param(
+        "raft_election",
+        RAFT,
+        "eventually exists n: Node. leads[n] != {}",
+        6,
+        True,
+        marks=pytest.mark.slow,
+    ),
     ("blocking_queue", QUEUE, "forall t: Thread. always eventually t not in waiting", 10, False),
 ]
 
@@ -52,9 +88,12 @@ KNOWN = [  # spec, sizes and fairness, property, states of TLC's counterexample 
 @pytest.mark.parametrize(("spec", "how", "asked", "states", "rests"), KNOWN)
 def test_as_tlc_says(spec: str, how: str, asked: str, states: int, rests: bool) -> None:
     text = LOCK if spec == "lock" else read(spec).text
-    model = load_model(Source(f"{spec}.spec", f"{text}\nliveness Asked: {asked}\ninstance fairly: {how}\n"))
+    model = load_model(
+        Source(f"{spec}.spec", f"{text}\nliveness Asked: {asked}\ninstance fairly: {how}\n")
+    )
     instance = bind(model, "fairly")
-    for engine in ("native", "python") if spec != "blocking_queue" else ("native",):  # its 8,620 states are slow in Python
+    # its 8,620 states are slow in Python
+    for engine in ("native", "python") if spec != "blocking_queue" else ("native",):
         result = explore(instance, deadlock=False, engine=engine)
         if not states:
             assert result.verdict is Verdict.HOLDS

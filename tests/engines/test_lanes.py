@@ -1,7 +1,7 @@
 """Branch-free quantifiers, compared with the definition.
 
-Random conditions are evaluated in random states, with and without BMI2.  The state has every kind of variable that lanes can
-gather bits from.
+Random conditions are evaluated in random states, with and without BMI2.  The state has every kind
+of variable that lanes can gather bits from.
 """
 
 from __future__ import annotations
@@ -25,7 +25,11 @@ from spectrace.engines.native.evaluator import NativeEvaluator
 from spectrace.engines.native.run import Exploration
 
 COMMON = settings(
-    deadline=None, database=None, derandomize=True, phases=[Phase.generate], suppress_health_check=list(HealthCheck)
+    deadline=None,
+    database=None,
+    derandomize=True,
+    phases=[Phase.generate],
+    suppress_health_check=list(HealthCheck),
 )
 
 SPEC = """# deadlock: off
@@ -85,12 +89,22 @@ Scope = dict[str, list[str]]
 def filled(draw: st.DrawFn, template: str, scope: Scope) -> str:
     """A template with names that are in scope."""
     kinds = {"a": "A", "c": "A", "b": "B", "d": "B", "i": "i"}
-    return template.format(**{k: draw(st.sampled_from(scope[of])) for k, of in kinds.items() if "{" + k + "}" in template})
+    return template.format(
+        **{
+            k: draw(st.sampled_from(scope[of]))
+            for k, of in kinds.items()
+            if "{" + k + "}" in template
+        }
+    )
 
 
 @st.composite
 def conditions(draw: st.DrawFn, scope: Scope, depth: int = 3) -> str:
-    kind = draw(st.sampled_from(("atom", "not", "and", "or", "implies", "some", "all", "quorum"))) if depth else "atom"
+    kind = (
+        draw(st.sampled_from(("atom", "not", "and", "or", "implies", "some", "all", "quorum")))
+        if depth
+        else "atom"
+    )
     if kind == "atom":
         return filled(draw, draw(st.sampled_from(ATOMS)), scope)
     if kind == "not":
@@ -100,7 +114,9 @@ def conditions(draw: st.DrawFn, scope: Scope, depth: int = 3) -> str:
         of, domain = ("A", f" in q{new}") if kind == "quorum" else draw(st.sampled_from(DOMAINS))
         inner = draw(conditions({**scope, of: [*scope[of], new]}, depth - 1))
         some = draw(st.sampled_from(("forall", "exists")))
-        outer = f"{draw(st.sampled_from(('forall', 'exists')))} q{new}: Q. " if kind == "quorum" else ""
+        outer = (
+            f"{draw(st.sampled_from(('forall', 'exists')))} q{new}: Q. " if kind == "quorum" else ""
+        )
         return f"({outer}{some} {new}{filled(draw, domain, scope)}. {inner})"
     return f"(({draw(conditions(scope, depth - 1))}) {kind} ({draw(conditions(scope, depth - 1))}))"
 
@@ -111,15 +127,24 @@ def closed(draw: st.DrawFn) -> str:
     binders = draw(st.permutations(["a: A", "c: A", "b: B", "d: B", "i: 0..2"]))
     kinds = [draw(st.sampled_from(("forall", "exists"))) for _ in binders]
     inner = draw(conditions({"A": ["a", "c"], "B": ["b", "d"], "i": ["i"]}))
-    return " ".join(f"{kind} {binder}." for kind, binder in zip(kinds, binders, strict=True)) + " " + inner
+    return (
+        " ".join(f"{kind} {binder}." for kind, binder in zip(kinds, binders, strict=True))
+        + " "
+        + inner
+    )
 
 
 def some_value(t: Type, random: Random) -> Value:
-    """A random value of a type.  Sets and maps are drawn element by element, so that sparse and dense ones both occur."""
+    """A random value of a type.
+
+    Sets and maps are drawn element by element, so that sparse and dense ones both occur.
+    """
     match t:
         case Set():
             dense = random.choice((0.1, 0.5, 0.9))
-            return frozenset(unrank(t.elem, i) for i in range(card(t.elem)) if random.random() < dense)
+            return frozenset(
+                unrank(t.elem, i) for i in range(card(t.elem)) if random.random() < dense
+            )
         case MapOf():
             return Map((unrank(t.key, i), some_value(t.val, random)) for i in range(card(t.key)))
     return unrank(t, random.randrange(card(t)))
@@ -130,10 +155,13 @@ def compare(condition: str, other: str, seed: int) -> None:
 
 
 def compare_text(text: str, seed: int) -> None:
-    """Compares the machine code of the invariants and guards with the definition, in random states."""
+    """Compares the machine code of the invariants and guards with the definition, in random
+    states.
+    """
     instance = instance_of(text)
     exploration = Exploration(instance, symmetry=False)
-    judge, random = NativeEvaluator(exploration), Random(seed)
+    judge = NativeEvaluator(exploration)
+    random = Random(seed)
     for _ in range(8):
         state = {name: some_value(t, random) for name, t in exploration.program.vars.items()}
         world = EvaluationScope(instance, state)
@@ -141,12 +169,23 @@ def compare_text(text: str, seed: int) -> None:
         judged = judge(state)
         assert judged.hits == expected, f"{text}\n{state}"
         guards = [p.expr for p in instance.properties[: len(instance.actions)]]
-        assert judged.enabled == [evaluate(guard, {}, world) for guard in guards], f"{text}\n{state}"
+        assert judged.enabled == [evaluate(guard, {}, world) for guard in guards], (
+            f"{text}\n{state}"
+        )
 
 
-# ranges of 63, 64 and 65 values; conditions on their elements, with numbers in and outside the range
+# ranges of 63, 64 and 65 values; conditions on their elements, with numbers in and outside the
+# range
 
-ROWS = ((0, 62), (0, 63), (0, 63), (0, 64), (-1, 62), (-64, -1), (9223372036854775800, 9223372036854775863))
+ROWS = (
+    (0, 62),
+    (0, 63),
+    (0, 63),
+    (0, 64),
+    (-1, 62),
+    (-64, -1),
+    (9223372036854775800, 9223372036854775863),
+)
 OF_ROWS = (
     "j < {n}",
     "j > {n}",
@@ -163,16 +202,22 @@ OF_ROWS = (
 
 def about_rows(random: Random, lo: int, hi: int, depth: int = 2) -> str:
     n = f"({random.choice((lo - 9, lo - 1, lo, lo + 5, hi, hi + 1, hi + 9))})"
-    if depth == 2 and random.random() < 0.5:  # combines a (nearly) constant condition with one that varies
+    # combines a (nearly) constant condition with one that varies
+    if depth == 2 and random.random() < 0.5:
         sides = [random.choice(OF_ROWS[:4]), random.choice(OF_ROWS[4:])]
         random.shuffle(sides)
-        return f"{random.choice(('', 'not '))}({sides[0]} {random.choice(('and', 'or', 'implies'))} {sides[1]})".format(n=n)
+        return f"{random.choice(('', 'not '))}({sides[0]} {random.choice(('and', 'or', 'implies'))} {sides[1]})".format(
+            n=n
+        )
     kind = random.choice(("atom", "not", "and", "or", "implies")) if depth else "atom"
     if kind == "atom":
         return random.choice(OF_ROWS).format(n=n)
     if kind == "not":
         return f"not ({about_rows(random, lo, hi, depth - 1)})"
-    return f"(({about_rows(random, lo, hi, depth - 1)}) {kind} ({about_rows(random, lo, hi, depth - 1)}))"
+    return (
+        f"(({about_rows(random, lo, hi, depth - 1)}) {kind} "
+        f"({about_rows(random, lo, hi, depth - 1)}))"
+    )
 
 
 def compare_rows(seed: int, conditions: int = 12) -> None:
@@ -205,7 +250,9 @@ def test_many_rows_as_long_as_a_word() -> None:
 
 
 @pytest.fixture(autouse=True)
-def own_cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+def own_cache(
+    tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch
+) -> Iterator[None]:
     compile_search()
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path_factory.mktemp("cache")))
     yield

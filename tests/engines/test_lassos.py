@@ -36,7 +36,10 @@ instance main:
     ],
 )
 def test_steps_are_left_out(tick: str, back: str, without: str | None, steps: int | None) -> None:
-    """`without`: the action that the lasso must avoid.  `steps`: the length of its cycle; None if there is no fair lasso."""
+    """`without`: the action that the lasso must avoid.
+
+    `steps`: the length of its cycle; None if there is no fair lasso.
+    """
     exploration = Exploration(bind(load_model(Source("clock", CLOCK.format(tick=tick, back=back)))))
     try:
         exploration.run()

@@ -1,4 +1,6 @@
-"""The search for lemmas: those that it finds parse and complete the proof, and a failure is reported."""
+"""The search for lemmas: those that it finds parse and complete the proof, and a failure is
+reported.
+"""
 
 from __future__ import annotations
 
@@ -31,21 +33,33 @@ def without_lemmas(spec: str) -> Source:
         if isinstance(d, PropertyDecl) and d.kind == "lemma":
             for n in range(d.span.line - 1, d.expr.span.end_line):
                 lines[n] = ""
-            lines = ["" if line.strip() == f"expect violates {d.name.name}" else line for line in lines]
+            lines = [
+                "" if line.strip() == f"expect violates {d.name.name}" else line for line in lines
+            ]
     assert lines != source.text.split("\n")
     return Source(source.name, "\n".join(lines))
 
 
-def find_lemmas(source: Source, instance: str | None, unbounded: bool, seconds: float = 100.0) -> tuple[Instance, FoundLemmas]:
+def find_lemmas(
+    source: Source, instance: str | None, unbounded: bool, seconds: float = 100.0
+) -> tuple[Instance, FoundLemmas]:
     bound = bind(load_model(source), instance)
     return bound, Finder(bound, Settings(deadlock=not unbounded), unbounded, seconds).run()
 
 
 def pasted(source: Source, found: FoundLemmas, instance: Instance) -> Instance:
-    return bind(load_model(Source(source.name, "\n".join([source.text, *found.lemmas, ""]))), instance.name)
+    return bind(
+        load_model(Source(source.name, "\n".join([source.text, *found.lemmas, ""]))), instance.name
+    )
 
 
-ANY = ["two_phase_commit", *(pytest.param(s, marks=pytest.mark.slow) for s in ("lock_server", "ring_election", "raft_election"))]
+ANY = [
+    "two_phase_commit",
+    *(
+        pytest.param(s, marks=pytest.mark.slow)
+        for s in ("lock_server", "ring_election", "raft_election")
+    ),
+]
 
 
 @pytest.mark.parametrize("spec", ANY)
@@ -178,14 +192,18 @@ instance two: Replica = 2, most = 2
 """
 
 
-@pytest.mark.parametrize("text", [LOCK, ANSWERS, COPIES], ids=["four names", "words of the spec", "bag"])
+@pytest.mark.parametrize(
+    "text", [LOCK, ANSWERS, COPIES], ids=["four names", "words of the spec", "bag"]
+)
 def test_lemmas_of_other_shapes_are_found(text: str) -> None:
     _, found = find_lemmas(Source("shapes.spec", text), None, True)
     assert found.proof is not None, found.why
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("spec", "instance"), [("peterson", "two"), ("german", "two"), ("two_phase_commit", "seven")])
+@pytest.mark.parametrize(
+    ("spec", "instance"), [("peterson", "two"), ("german", "two"), ("two_phase_commit", "seven")]
+)
 def test_lemmas_of_shipped_instances_are_found(spec: str, instance: str) -> None:
     source = read(spec) if spec == "peterson" else without_lemmas(spec)
     bound, found = find_lemmas(source, instance, False)
@@ -221,8 +239,11 @@ def test_the_time_limit_ends_the_search() -> None:
 
 @st.composite
 def tables(draw: st.DrawFn) -> tuple[np.ndarray, np.ndarray]:
-    width, height = draw(st.integers(1, 6)), draw(st.integers(1, 12))
-    bits = draw(st.lists(st.booleans(), min_size=width * (height + 1), max_size=width * (height + 1)))
+    width = draw(st.integers(1, 6))
+    height = draw(st.integers(1, 12))
+    bits = draw(
+        st.lists(st.booleans(), min_size=width * (height + 1), max_size=width * (height + 1))
+    )
     rows = np.array(bits, dtype=np.bool_).reshape(height + 1, width)
     return rows[1:], rows[0]
 
@@ -230,7 +251,9 @@ def tables(draw: st.DrawFn) -> tuple[np.ndarray, np.ndarray]:
 @given(tables())
 @settings(max_examples=200, deadline=None)
 def test_covers_are_all_smallest_covers(table: tuple[np.ndarray, np.ndarray]) -> None:
-    """The covers include all smallest sets of columns in which the row differs from every other, and no invalid set."""
+    """The covers include all smallest sets of columns in which the row differs from every other,
+    and no invalid set.
+    """
     rows, bad = table
 
     def tells(columns: tuple[int, ...]) -> bool:

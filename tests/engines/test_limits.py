@@ -1,4 +1,6 @@
-"""Limits apply in every phase: during compilation, in the initial states, and inside a single condition."""
+"""Limits apply in every phase: during compilation, in the initial states, and inside a single
+condition.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +35,9 @@ instance main:
 
 
 def run(text: str, limits: Limits, compiled: bool = False) -> Result:
-    """compiled: compile before the limits start, so that a short time limit expires in the search."""
+    """compiled: compile before the limits start, so that a short time limit expires in the
+    search.
+    """
     exploration = Exploration(instance_of(text))
     try:
         if compiled:
@@ -46,21 +50,37 @@ def run(text: str, limits: Limits, compiled: bool = False) -> Result:
 
 @pytest.mark.parametrize(
     ("limits", "why", "states"),
-    [(Limits(time_limit=0.3), "time", 0), (Limits(max_memory=30_000_000), "memory", 0), (Limits(max_states=50), "states", 50)],
+    [
+        (Limits(time_limit=0.3), "time", 0),
+        (Limits(max_memory=30_000_000), "memory", 0),
+        (Limits(max_states=50), "states", 50),
+    ],
 )
 def test_initial_states_without_end(limits: Limits, why: str, states: int) -> None:
     result = run(MANY_STARTS, limits, compiled=why == "time")
-    assert (result.verdict, result.stopped_by, result.distinct_states) == (Verdict.UNKNOWN, why, states)
+    assert (result.verdict, result.stopped_by, result.distinct_states) == (
+        Verdict.UNKNOWN,
+        why,
+        states,
+    )
 
 
 def test_a_condition_that_takes_for_ever_is_ended() -> None:
     result = run(LONG_CONDITION, Limits(time_limit=0.3), compiled=True)
-    assert (result.verdict, result.stopped_by, result.exhaustive) == (Verdict.UNKNOWN, "time", False)
+    assert (result.verdict, result.stopped_by, result.exhaustive) == (
+        Verdict.UNKNOWN,
+        "time",
+        False,
+    )
 
 
 def test_no_time_at_all() -> None:
     result = run(WIDE, Limits(time_limit=0.001))
-    assert (result.verdict, result.stopped_by, result.distinct_states) == (Verdict.UNKNOWN, "time", 0)
+    assert (result.verdict, result.stopped_by, result.distinct_states) == (
+        Verdict.UNKNOWN,
+        "time",
+        0,
+    )
 
 
 def test_states_of_50_kb_are_searched_in_20_mb() -> None:
@@ -91,10 +111,13 @@ instance main: N = 2
         run(text, Limits())
 
 
-def test_a_long_module_is_compiled_in_a_subprocess(monkeypatch: pytest.MonkeyPatch, tmp_path: object) -> None:
+def test_a_long_module_is_compiled_in_a_subprocess(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: object
+) -> None:
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     monkeypatch.setattr(child_process, "SUBPROCESS_LINES", 0)
-    monkeypatch.delattr(child_process, "compile_ir")  # this fallback would hide a failure of the subprocess
+    # this fallback would hide a failure of the subprocess
+    monkeypatch.delattr(child_process, "compile_ir")
     assert run(WIDE, Limits()).distinct_states == 3
 
 
@@ -115,6 +138,9 @@ instance main:
 
 def test_walks_end_if_the_bound_excludes_all_initial_states() -> None:
     """Sampling until an initial state is within the bound would never end."""
-    text = "type Byte = 0..199\nvar a: Byte in Byte\nvar b: Byte in Byte\naction Go\n    a := 0\ninstance main:\n"
+    text = (
+        "type Byte = 0..199\nvar a: Byte in Byte\nvar b: Byte in Byte\naction Go\n    a := 0\n"
+        "instance main:\n"
+    )
     assert simulate(instance_of(text), traces=2, depth=1, seed=1).traces
     assert not simulate(instance_of(text + "    bound a + b > 500\n"), traces=2, seed=1).traces

@@ -17,7 +17,12 @@ from spectrace import Limits, Verdict
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
 from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.liveness import build_graph, find_unrecoverable_states, find_violation, quantifier_cases
+from spectrace.core.semantics.liveness import (
+    build_graph,
+    find_unrecoverable_states,
+    find_violation,
+    quantifier_cases,
+)
 from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.liveness import edge_collector, edges, lassos, properties
 from spectrace.engines.native.liveness.properties import LivenessChecker
@@ -29,7 +34,9 @@ from spectrace.language.load import load_model
 
 @pytest.fixture(autouse=True)
 def strict_kernels(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Checks the item types of the arrays passed to kernels, and makes buffers tiny so that they have to grow."""
+    """Checks the item types of the arrays passed to kernels, and makes buffers tiny so that they
+    have to grow.
+    """
     monkeypatch.setattr(edge_collector, "FIRST_CAP", 1)
     monkeypatch.setattr(edge_collector, "FIRST_ROOM", 1)
     for module in (edge_collector, edges, properties):
@@ -40,28 +47,51 @@ def strict_kernels(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 FAIR = ["", "", "fair ", "fair ", "strongly fair ", "jointly fair ", "jointly strongly fair "]
-KINDS = ["eventually {p}", "always eventually {p}", "eventually always {p}", "{p} leads_to {q}", "{p} leads_to always {q}"]
+KINDS = [
+    "eventually {p}",
+    "always eventually {p}",
+    "eventually always {p}",
+    "{p} leads_to {q}",
+    "{p} leads_to always {q}",
+]
 
 
 def random_text(number: int) -> str:
-    """A random spec whose properties are turned into liveness properties, and some of whose actions are fair."""
+    """A random spec whose properties are turned into liveness properties, and some of whose actions
+    are fair.
+    """
     rng = random.Random(number)
     while True:
         with suppress(Impossible):
-            lines, conditions, kept = write(Dice(rng.randint)).split("\n"), ["true"], list[str]()
+            lines = write(Dice(rng.randint)).split("\n")
+            conditions = ["true"]
+            kept = list[str]()
             break
     for line in lines:
         if found := re.match(r"(?:invariant|reachable) \w+: (.*)", line):
             conditions.append(f"({found[1]})")
         elif not re.match(r"(lemma|step|terminal)\b", line):
-            kept.append(re.sub(r"^( *)(action|on) (?!restart)", lambda m: f"{m[1]}{rng.choice(FAIR)}{m[2]} ", line))
+            kept.append(
+                re.sub(
+                    r"^( *)(action|on) (?!restart)",
+                    lambda m: f"{m[1]}{rng.choice(FAIR)}{m[2]} ",
+                    line,
+                )
+            )
     at = next(i for i, line in enumerate(kept) if line.startswith("instance"))
-    asked = [f"liveness L{n}: {kind.format(p=rng.choice(conditions), q=rng.choice(conditions))}" for n, kind in enumerate(KINDS)]
-    return "\n".join([*kept[:at], *asked, f"recoverable Back: {rng.choice(conditions)}", *kept[at:]])
+    asked = [
+        f"liveness L{n}: {kind.format(p=rng.choice(conditions), q=rng.choice(conditions))}"
+        for n, kind in enumerate(KINDS)
+    ]
+    return "\n".join(
+        [*kept[:at], *asked, f"recoverable Back: {rng.choice(conditions)}", *kept[at:]]
+    )
 
 
 def circling_text(number: int) -> str:
-    """A small spec with many cycles: two global counters, a counter in each process, and messages."""
+    """A small spec with many cycles: two global counters, a counter in each process, and
+    messages.
+    """
     rng = random.Random(number)
     network = rng.choice(["set", "bag capacity 2", "fifo capacity 1"])
 
@@ -70,7 +100,8 @@ def circling_text(number: int) -> str:
 
     def condition(where: str) -> str:
         return (
-            f"{rng.choice(['x', 'y', *(['s'] if where == 'process' else [])])} {rng.choice(['==', '!=', '<'])} {number_(where)}"
+            f"{rng.choice(['x', 'y', *(['s'] if where == 'process' else [])])} "
+            f"{rng.choice(['==', '!=', '<'])} {number_(where)}"
         )
 
     def update(where: str) -> str:
@@ -80,9 +111,13 @@ def circling_text(number: int) -> str:
     def action(name: str, where: str) -> list[str]:
         params = rng.choice(["", "", "(b: bool)"])
         guards = [f"    require {condition(where)}" for _ in range(rng.randint(0, 2))]
-        sends = [f"    send M({number_(where)})"] if where == "process" and rng.random() < 0.3 else []
+        sends = (
+            [f"    send M({number_(where)})"] if where == "process" and rng.random() < 0.3 else []
+        )
         chosen = (
-            ["    choose z in {0, 1}", "    x := z"] if where == "global" and rng.random() < 0.2 else [f"    {update(where)}"]
+            ["    choose z in {0, 1}", "    x := z"]
+            if where == "global" and rng.random() < 0.2
+            else [f"    {update(where)}"]
         )
         return [f"{rng.choice(FAIR)}action {name}{params}", *guards, *chosen, *sends, ""]
 
@@ -103,20 +138,32 @@ def circling_text(number: int) -> str:
     text += ["process P", *(f"    {line}" for line in ["var s: 0..2 = 0", "", *local, *handler])]
     conditions = [condition("global") for _ in range(3)]
     for n, kind in enumerate(KINDS):
-        p, q = rng.choice([*conditions, "s[p] == 1"]), rng.choice([*conditions, "s[p] == 2"])
-        text.append(f"liveness L{n}: {'forall p: P. ' if 's[p]' in p + q else ''}{kind.format(p=p, q=q)}")
+        p = rng.choice([*conditions, "s[p] == 1"])
+        q = rng.choice([*conditions, "s[p] == 2"])
+        text.append(
+            f"liveness L{n}: {'forall p: P. ' if 's[p]' in p + q else ''}{kind.format(p=p, q=q)}"
+        )
     text.append(f"recoverable Back: {rng.choice([*conditions, 'forall p: P. s[p] == 0'])}")
     return "\n".join([*text, f"instance main: P = {rng.randint(1, 2)}", ""])
 
 
 def passing_text(number: int) -> str:
-    """A small spec whose state holds identities, so that symmetry renames them from step to step."""
+    """A small spec whose state holds identities, so that symmetry renames them from step to
+    step.
+    """
     rng = random.Random(number)
     others = rng.random() < 0.3  # a second sort
 
     def condition(*names: str) -> str:
-        x, own = rng.choice(names), ["{x} in want", "{x} not in want", "holder == {x}", "holder != {x}", "at[{x}] == {n}"]
-        every = ["holder == none", "holder != none", "want == {{}}", "len(want) < {n}", "exists a: P. at[a] == {n}"]
+        x = rng.choice(names)
+        own = ["{x} in want", "{x} not in want", "holder == {x}", "holder != {x}", "at[{x}] == {n}"]
+        every = [
+            "holder == none",
+            "holder != none",
+            "want == {{}}",
+            "len(want) < {n}",
+            "exists a: P. at[a] == {n}",
+        ]
         if others:
             own.append("gift[{x}] == none")
             every.append("exists a: P. gift[a] != none")
@@ -125,29 +172,46 @@ def passing_text(number: int) -> str:
         return rng.choice(own * 2 + every if x else every).format(x=x, n=rng.randint(0, 1))
 
     def update(x: str) -> str:
-        own = ["want += {{{x}}}", "want -= {{{x}}}", "holder := {x}", "at[{x}] := {n}", "at[{x}] := 1 - at[{x}]"]
+        own = [
+            "want += {{{x}}}",
+            "want -= {{{x}}}",
+            "holder := {x}",
+            "at[{x}] := {n}",
+            "at[{x}] := 1 - at[{x}]",
+        ]
         if others:
             own += ["choose g in Q", "gift[{x}] := none"]
-        done = rng.choice(own if x else ["holder := none", "want := {{}}"]).format(x=x, n=rng.randint(0, 1))
+        done = rng.choice(own if x else ["holder := none", "want := {{}}"]).format(
+            x=x, n=rng.randint(0, 1)
+        )
         return f"{done}\n    gift[{x}] := g" if done.startswith("choose") else done
 
     text = ["protocol passing", "sort P", *(["sort Q"] if others else [])]
-    text += ["var holder: P? = none", "var want: set[P] = {}", "var at: map P -> 0..1 = {a: 0 for a in P}"]
+    text += [
+        "var holder: P? = none",
+        "var want: set[P] = {}",
+        "var at: map P -> 0..1 = {a: 0 for a in P}",
+    ]
     text += ["var gift: map P -> Q? = {a: none for a in P}"] if others else []
     for n in range(rng.randint(2, 4)):
         names = rng.choice([["p"], ["p"], ["p"], ["p", "q"], [""]])
         params = ", ".join(f"{x}: P" for x in names if x)
         changes = dict.fromkeys(update(rng.choice(names)) for _ in range(rng.randint(1, 2)))
-        different = {re.findall(r"want|holder|at\b|gift", x)[0]: x for x in changes}  # one assignment to each variable
+        # one assignment to each variable
+        different = {re.findall(r"want|holder|at\b|gift", x)[0]: x for x in changes}
         text += [f"{rng.choice(FAIR)}action A{n}{f'({params})' if params else ''}"]
         text += [f"    require {condition(*names)}" for _ in range(rng.randint(1, 2))]
         text += [f"    {x}" for x in different.values()]
     for n, kind in enumerate(KINDS):
         names = rng.choice([["p"], ["p"], ["p", "q"], [""]])
         outer = f"forall {', '.join(names)}: P. " if names != [""] else ""
-        text.append(f"liveness L{n}: {outer}{kind.format(p=condition(*names), q=condition(*names))}")
+        text.append(
+            f"liveness L{n}: {outer}{kind.format(p=condition(*names), q=condition(*names))}"
+        )
     text.append(f"recoverable Back: {condition('')}")
-    return "\n".join([*text, f"instance main: P = {rng.choice([2, 3, 3])}{', Q = 2' if others else ''}", ""])
+    return "\n".join(
+        [*text, f"instance main: P = {rng.choice([2, 3, 3])}{', Q = 2' if others else ''}", ""]
+    )
 
 
 def small(instance: Instance) -> bool:
@@ -157,7 +221,11 @@ def small(instance: Instance) -> bool:
 
 
 def agree(text: str, threads: int = 1) -> dict[str, bool] | None:
-    """Compares the engines.  Returns whether each property holds; None if the spec is too large, faults, or cannot be bound."""
+    """Compares the engines.
+
+    Returns whether each property holds; None if the spec is too large, faults, or cannot be
+    bound.
+    """
     try:
         instance = bind(load_model(Source("random", text)))
     except BindError:
@@ -173,7 +241,9 @@ def agree(text: str, threads: int = 1) -> dict[str, bool] | None:
             with exploration.search.halting():
                 for t in instance.temporal:
                     trace = judge.counterexample(t)
-                    assert (trace is None) == meant[t.name], f"{t.name} with{'' if symmetry else 'out'} symmetry: {meant[t.name]}"
+                    assert (trace is None) == meant[t.name], (
+                        f"{t.name} with{'' if symmetry else 'out'} symmetry: {meant[t.name]}"
+                    )
                     assert trace is None or is_counterexample(instance, t, trace), t.name
         finally:
             exploration.close()

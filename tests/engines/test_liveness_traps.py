@@ -1,4 +1,6 @@
-"""Small specs on which other liveness checkers were once wrong, each with the verdict that follows from the definition."""
+"""Small specs on which other liveness checkers were once wrong, each with the verdict that follows
+from the definition.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +14,8 @@ from spectrace.base.source import Source
 from spectrace.language.load import load_model
 
 CLIMB = (
-    "var x: 0..9 = 0\n{}action Up\n    require x < 9\n    x += 1\nliveness L: eventually x == 9\ninstance main:\n    bound x < 5"
+    "var x: 0..9 = 0\n{}action Up\n    require x < 9\n    x += 1\nliveness L: eventually x == 9\n"
+    "instance main:\n    bound x < 5"
 )
 FLIP = "var x: 0..1 = 0\n{}action Flip\n    x := 1 - x\n"
 TRAPS = {
@@ -20,7 +23,8 @@ TRAPS = {
     "something has to": (FLIP.format("fair ") + "liveness L: eventually x == 1", "holds"),
     # Go(false) changes nothing, so taking it for ever does not satisfy the fairness of Go.
     "a way that changes nothing does not stand for another one": (
-        "var x: 0..1 = 0\nfair action Go(to: bool)\n    x := 1 if to else x\nliveness L: eventually x == 1",
+        "var x: 0..1 = 0\nfair action Go(to: bool)\n    x := 1 if to else x\n"
+        "liveness L: eventually x == 1",
         "holds",
     ),
     # Stay is fair but changes nothing, so it does not force Flip.
@@ -30,21 +34,27 @@ TRAPS = {
     ),
     # Every step of Other is also a step of Flip.
     "a component is judged by its steps": (
-        "var y: bool = false\n" + FLIP.format("fair ") + "fair action Other\n    require x == 0\n    x := 1\n"
-        "strongly fair action Done\n    require x == 1 and not y\n    y := true\nliveness L: eventually y",
+        "var y: bool = false\n"
+        + FLIP.format("fair ")
+        + "fair action Other\n    require x == 0\n    x := 1\n"
+        "strongly fair action Done\n    require x == 1 and not y\n    y := true\n"
+        "liveness L: eventually y",
         "holds",
     ),
     "a cycle is not the whole component": (
-        "var x: 0..2 = 0\nfair action Up\n    require x < 2\n    x += 1\nfair action Down\n    x := 0\n"
+        "var x: 0..2 = 0\nfair action Up\n    require x < 2\n    x += 1\nfair action Down\n"
+        "    x := 0\n"
         "liveness L: always eventually x == 2",
         "violated",
     ),
     "a deadlock is endless": (
-        "var x: 0..2 = 0\nfair action Up\n    require x < 2\n    x += 1\nliveness L: always eventually x == 0",
+        "var x: 0..2 = 0\nfair action Up\n    require x < 2\n    x += 1\n"
+        "liveness L: always eventually x == 0",
         "violated",
     ),
     "both contradictory properties are false": (
-        FLIP.format("fair ") + "liveness L: eventually always x == 0\nliveness M: eventually always x == 1",
+        FLIP.format("fair ")
+        + "liveness L: eventually always x == 0\nliveness M: eventually always x == 1",
         "violated",
     ),
     "a bound hides behaviours": (CLIMB.format("fair "), "unknown"),
@@ -55,13 +65,19 @@ TRAPS = {
 def result(text: str, engine: str, limits: Limits | None = None) -> Result:
     """Adds a sort to the spec, so that symmetry reduction applies, and checks it."""
     head, _, instance = text.partition("instance main:")
-    named = "sort P\nvar last: P? = none\naction Name(p: P)\n    require last == none\n    last := p"
+    named = (
+        "sort P\nvar last: P? = none\naction Name(p: P)\n    require last == none\n    last := p"
+    )
     text = f"protocol trap\n{named}\n{head.rstrip()}\ninstance main: P = 2{instance}\n"
     bound = bind(load_model(Source("trap", text)))
-    found = explore(bound, limits, deadlock=False, engine=engine.split()[0], symmetry="plain" not in engine)
+    found = explore(
+        bound, limits, deadlock=False, engine=engine.split()[0], symmetry="plain" not in engine
+    )
     if found.verdict is Verdict.VIOLATED:
         assert found.trace is not None
-        assert is_counterexample(bound, next(t for t in bound.temporal if t.name == found.property), found.trace)
+        assert is_counterexample(
+            bound, next(t for t in bound.temporal if t.name == found.property), found.trace
+        )
     return found
 
 
@@ -86,4 +102,7 @@ def test_the_steps_count_as_memory() -> None:
     assert both.peak_memory_bytes > safety.peak_memory_bytes + 4 * both.transitions
     for more, verdict in ((4 * both.transitions, Verdict.UNKNOWN), (4_000_000, Verdict.HOLDS)):
         found = explore(bound, Limits(max_memory=safety.peak_memory_bytes + more), symmetry=False)
-        assert (found.verdict, found.stopped_by) == (verdict, "memory" if verdict is Verdict.UNKNOWN else None)
+        assert (found.verdict, found.stopped_by) == (
+            verdict,
+            "memory" if verdict is Verdict.UNKNOWN else None,
+        )

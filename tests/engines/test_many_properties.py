@@ -37,7 +37,14 @@ def write(folder: Path, *properties: str, instance: str = "") -> Path:
 
 def summary(result: Result) -> tuple[object, ...]:
     length = None if result.trace is None else len(result.trace)
-    return result.verdict, result.property, result.message, length, result.distinct_states, result.witnesses
+    return (
+        result.verdict,
+        result.property,
+        result.message,
+        length,
+        result.distinct_states,
+        result.witnesses,
+    )
 
 
 # At depth 3 both are false, in different states; the one that is declared first must be reported.
@@ -52,7 +59,10 @@ FAILURES = {
 QUICK = ("mirrored invariant", "mirrored step")
 
 
-@pytest.mark.parametrize("failure", [name if name in QUICK else pytest.param(name, marks=pytest.mark.slow) for name in FAILURES])
+@pytest.mark.parametrize(
+    "failure",
+    [name if name in QUICK else pytest.param(name, marks=pytest.mark.slow) for name in FAILURES],
+)
 def test_a_late_property_fails_as_in_the_reference_engine(tmp_path: Path, failure: str) -> None:
     late, name = FAILURES[failure]
     early = {"step": TRUE_STEPS, "reachable": CELLS}.get(late[0].split()[0], TRUE_INVARIANTS)
@@ -67,7 +77,9 @@ def test_a_late_property_fails_as_in_the_reference_engine(tmp_path: Path, failur
 
 
 def test_all_hold_and_have_their_witnesses(tmp_path: Path) -> None:
-    path = write(tmp_path, *TRUE_INVARIANTS, "invariant Empty: x > 8 implies y > 8", *TRUE_STEPS, *CELLS)
+    path = write(
+        tmp_path, *TRUE_INVARIANTS, "invariant Empty: x > 8 implies y > 8", *TRUE_STEPS, *CELLS
+    )
     depths = {f"Cell{i}": i // 9 + i % 9 for i in range(MANY)}
     result = spectrace.check(path, witnesses=["Cell69"])
     assert (result.verdict, result.witnesses) == ("holds", depths)
@@ -80,8 +92,12 @@ def test_all_hold_and_have_their_witnesses(tmp_path: Path) -> None:
 @pytest.mark.parametrize("how", ["threads", "reduce", "view", "resume", "every", "crosscheck"])
 def test_other_kinds_of_search(tmp_path: Path, how: str) -> None:
     late = ["invariant A: x + y < 15 or x < y", "invariant B: x + y < 15 or y < x"]
-    path = write(tmp_path, *TRUE_INVARIANTS, *CELLS, *late, instance="view x, y" if how == "view" else "")
-    options = {"threads": {"threads": 2}, "view": {}, "resume": {"resume": tmp_path / "saved"}}.get(how, {how: True})
+    path = write(
+        tmp_path, *TRUE_INVARIANTS, *CELLS, *late, instance="view x, y" if how == "view" else ""
+    )
+    options = {"threads": {"threads": 2}, "view": {}, "resume": {"resume": tmp_path / "saved"}}.get(
+        how, {how: True}
+    )
     if how == "resume":
         assert spectrace.check(path, save=tmp_path / "saved", max_depth=6).verdict == "unknown"
     result = spectrace.check(path, **options)
@@ -93,11 +109,17 @@ def test_other_kinds_of_search(tmp_path: Path, how: str) -> None:
 @pytest.mark.slow
 def test_the_commands(tmp_path: Path) -> None:
     path = write(
-        tmp_path, *(f"invariant Low{i}: y < {i + 10}" for i in range(MANY)), "invariant Edge: x < 9", instance="expect holds"
+        tmp_path,
+        *(f"invariant Low{i}: y < {i + 10}" for i in range(MANY)),
+        "invariant Edge: x < 9",
+        instance="expect holds",
     )
     for command in ("check", "test", "weaken"):
         done = subprocess.run(
-            [sys.executable, "-m", "spectrace", command, str(path), "--json"], capture_output=True, text=True, check=False
+            [sys.executable, "-m", "spectrace", command, str(path), "--json"],
+            capture_output=True,
+            text=True,
+            check=False,
         )
         assert done.returncode == 0, done.stdout + done.stderr
     assert '["Edge"]' in json.dumps(json.loads(done.stdout))
@@ -107,4 +129,7 @@ def test_the_commands(tmp_path: Path) -> None:
 def test_more_than_a_thousand_invariants(tmp_path: Path) -> None:
     invariants = [f"invariant P{i}: x + y < {2 if i == 999 else i + 20}" for i in range(1005)]
     path = write(tmp_path, *invariants, "reachable Far: x == 8")
-    assert [spectrace.check(path, engine=engine).property for engine in ("native", "python")] == ["P999", "P999"]
+    assert [spectrace.check(path, engine=engine).property for engine in ("native", "python")] == [
+        "P999",
+        "P999",
+    ]

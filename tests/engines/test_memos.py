@@ -1,4 +1,7 @@
-"""Optimised code memoises results and drops stuttering steps.  Results stay the same, even with tiny memo tables."""
+"""Optimised code memoises results and drops stuttering steps.
+
+Results stay the same, even with tiny memo tables.
+"""
 
 import random
 from contextlib import suppress
@@ -15,11 +18,24 @@ from test_filters import COMMON, discards, in_a_row, specs
 
 from spectrace.base.errors import BindError
 from spectrace.core.instantiate.bind import bind
-from spectrace.engines.native.codegen import actions, compile, filter_memos, filter_tables, memos, receivers
+from spectrace.engines.native.codegen import (
+    actions,
+    compile,
+    filter_memos,
+    filter_tables,
+    memos,
+    receivers,
+)
 from spectrace.engines.native.jit import objects
 from spectrace.engines.native.run import Exploration
 
-EAGER = {"MIN_COST": 0, "SCREEN_LINES": 0, "TABLE_WORDS": 32, "SCREEN_WORDS": 128, "MAX_KEY_SHARE": 1}
+EAGER = {
+    "MIN_COST": 0,
+    "SCREEN_LINES": 0,
+    "TABLE_WORDS": 32,
+    "SCREEN_WORDS": 128,
+    "MAX_KEY_SHARE": 1,
+}
 
 VOTES = """
 sort Node
@@ -65,11 +81,14 @@ def test_guards_and_properties(eager, extracts):
 
 @pytest.mark.parametrize("place", ["guard", "groups"])
 def test_a_key_that_lacks_bits_is_noticed(eager, extracts, place, monkeypatch):
-    whole, footprint = getattr(memos, place), memos.footprint
+    whole = getattr(memos, place)
+    footprint = memos.footprint
 
     def careless(*args):
         with monkeypatch.context() as patch:
-            patch.setattr(memos, "footprint", lambda *a: tuple(mask & 0x5555 for mask in footprint(*a)))
+            patch.setattr(
+                memos, "footprint", lambda *a: tuple(mask & 0x5555 for mask in footprint(*a))
+            )
             return whole(*args)
 
     monkeypatch.setattr(memos, place, careless)
@@ -77,7 +96,8 @@ def test_a_key_that_lacks_bits_is_noticed(eager, extracts, place, monkeypatch):
         agree(VOTES)
 
 
-# The memo keys of X at x = 3 and of Y at y = 3 are equal, with bit extraction and without.  X stores its result first.
+# The memo keys of X at x = 3 and of Y at y = 3 are equal, with bit extraction and without.  X
+# stores its result first.
 TWINS = """
 var x: 0..3 = 0
 var y: 0..3 = 0
@@ -146,9 +166,20 @@ process A
         seen += {{a}}
 instance main: A = 3
 """
-BY_FIELDS = {"useless": "n == m + 1 and a in seen", "most": 3, "filling": "999", "capacity": " capacity 3"}
+BY_FIELDS = {
+    "useless": "n == m + 1 and a in seen",
+    "most": 3,
+    "filling": "999",
+    "capacity": " capacity 3",
+}
 BY_ELEMENTS = {**BY_FIELDS, "useless": "b and a in seen or n == m + 30", "most": 31}
-BITS = {**BY_ELEMENTS, "useless": "b and a in seen or a == self", "pad": "0..0", "filling": "0", "capacity": " capacity 30"}
+BITS = {
+    **BY_ELEMENTS,
+    "useless": "b and a in seen or a == self",
+    "pad": "0..0",
+    "filling": "0",
+    "capacity": " capacity 30",
+}
 SHAPES = {  # the kinds of sets in filter_memos.py; a long one has two messages in a word
     "bits": {**BITS, "most": 2},
     "words of bits": {**BITS, "most": 9},
@@ -157,17 +188,29 @@ SHAPES = {  # the kinds of sets in filter_memos.py; a long one has two messages 
     "elements": {**BY_ELEMENTS, "pad": "0..1000"},
     "elements, long": {**BY_ELEMENTS, "pad": "0..1000000"},
 }
-QUICK = {("words of bits", True, True), ("fields, long", False, True), ("elements, long", True, True)}
+QUICK = {
+    ("words of bits", True, True),
+    ("fields, long", False, True),
+    ("elements, long", True, True),
+}
 
 
 def assert_like_draft(shape, addressed):
     """Asserts that optimised code gives the same results as a draft, which has no memo."""
-    instance = instance_of(MESSAGES.format(**SHAPES[shape], to=" to a" * addressed) + "reachable Last: forall a: A. m[a] == 3")
+    instance = instance_of(
+        MESSAGES.format(**SHAPES[shape], to=" to a" * addressed)
+        + "reachable Last: forall a: A. m[a] == 3"
+    )
     exploration = Exploration(instance, symmetry=False, deadlock=False)
     found = []
     for _ in range(2):
         result = exploration.run()
-        found.append((numbers(result), {row.tobytes() for rows in exploration.search.states() for row in rows}))
+        found.append(
+            (
+                numbers(result),
+                {row.tobytes() for rows in exploration.search.states() for row in rows},
+            )
+        )
         assert found[0] == found[-1]
         assert len(exploration.witness("Last")) == result.witnesses["Last"]
         exploration.close()
@@ -177,16 +220,25 @@ def assert_like_draft(shape, addressed):
 
 @pytest.mark.parametrize(
     ("shape", "addressed", "extracts"),
-    [pytest.param(*case, marks=() if case in QUICK else pytest.mark.slow) for case in product(SHAPES, *[(True, False)] * 2)],
+    [
+        pytest.param(*case, marks=() if case in QUICK else pytest.mark.slow)
+        for case in product(SHAPES, *[(True, False)] * 2)
+    ],
     indirect=["extracts"],
 )
 def test_each_receiver_has_its_own_table(small_tables, shape, addressed, extracts, monkeypatch):
-    made, reserved = [], filter_memos.reserve_tables
-    monkeypatch.setattr(filter_memos, "reserve_tables", lambda *args: made.append(reserved(*args)) or made[-1])
+    made = []
+    reserved = filter_memos.reserve_tables
+    monkeypatch.setattr(
+        filter_memos, "reserve_tables", lambda *args: made.append(reserved(*args)) or made[-1]
+    )
     assert_like_draft(shape, addressed)
     (tables,) = made
     by_elements = shape.startswith("elements")
-    assert (tables.size > 6, len(tables.starts)) == (by_elements, 1 if by_elements and not addressed else 3)
+    assert (tables.size > 6, len(tables.starts)) == (
+        by_elements,
+        1 if by_elements and not addressed else 3,
+    )
 
 
 @pytest.mark.slow
@@ -194,7 +246,11 @@ def test_each_receiver_has_its_own_table(small_tables, shape, addressed, extract
 @pytest.mark.parametrize("addressed", [True, False])
 def test_a_table_for_too_few_bits_is_noticed(small_tables, shape, addressed, monkeypatch):
     footprint = receivers.footprint
-    monkeypatch.setattr(receivers, "footprint", lambda *a: tuple(mask & 0x5555555555555555 for mask in footprint(*a)))
+    monkeypatch.setattr(
+        receivers,
+        "footprint",
+        lambda *a: tuple(mask & 0x5555555555555555 for mask in footprint(*a)),
+    )
     with pytest.raises(AssertionError):
         assert_like_draft(shape, addressed)
 
@@ -227,7 +283,13 @@ def test_random_specs(eager, seed):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("spec", "name"),
-    [("lamport_paxos", "small"), ("raft", "four_terms"), ("raft", "values"), ("raft_membership", "three"), ("paxos", "small")],
+    [
+        ("lamport_paxos", "small"),
+        ("raft", "four_terms"),
+        ("raft", "values"),
+        ("raft_membership", "three"),
+        ("paxos", "small"),
+    ],
 )
 def test_shipped_counts(eager, spec, name):
     instance = bind(shipped.load(spec), name)
@@ -250,7 +312,9 @@ step S: {property}
 
 
 @pytest.mark.parametrize("asked", ["x' >= x", "x' != x", "x' >= x or seen' == 2"])
-def test_step_properties_are_skipped_only_where_nothing_that_they_read_has_changed(eager, asked, monkeypatch):
+def test_step_properties_are_skipped_only_where_nothing_that_they_read_has_changed(
+    eager, asked, monkeypatch
+):
     for module in (actions, compile):
         monkeypatch.setattr(module, "STEP_BUDGET", 0)
     agree(STEPS.format(property=asked))

@@ -125,6 +125,9 @@ def test_engines_agree_on_large_numbers(name: str) -> None:
 
 def test_what_is_too_large_is_refused_with_its_place() -> None:
     squares = "".join(f"    let y{i} = y{i - 1} * y{i - 1}\n" for i in range(1, 9))
-    text = f"var x: 0..4294967296 = 2\naction Go\n    let y0 = x\n{squares}    require y8 > 3\ninstance main:\n"
+    text = (
+        f"var x: 0..4294967296 = 2\naction Go\n    let y0 = x\n{squares}    require y8 > 3\n"
+        "instance main:\n"
+    )
     with pytest.raises(TooWide, match=r"number of .* bits \(random:10\)"):
         Exploration(instance_of(text)).run()

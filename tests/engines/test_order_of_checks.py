@@ -1,4 +1,6 @@
-"""Which property is reported does not depend on guessed capacities, or on what a bound leaves open."""
+"""Which property is reported does not depend on guessed capacities, or on what a bound leaves
+open.
+"""
 
 from __future__ import annotations
 
@@ -33,9 +35,12 @@ instance i:
 
 @pytest.mark.parametrize("engine", ["native", "python"])
 @pytest.mark.parametrize(
-    ("more", "name"), [("refines lamp\n    lit = false", "lamp"), ("impossible scenario hums\n    Hum", "hums")]
+    ("more", "name"),
+    [("refines lamp\n    lit = false", "lamp"), ("impossible scenario hums\n    Hum", "hums")],
 )
-def test_liveness_that_a_bound_leaves_open_hides_no_violation(tmp_path: Path, engine: str, more: str, name: str) -> None:
+def test_liveness_that_a_bound_leaves_open_hides_no_violation(
+    tmp_path: Path, engine: str, more: str, name: str
+) -> None:
     (tmp_path / "lamp.spec").write_text(LAMP)
     (tmp_path / "idle.spec").write_text(IDLE.format(more=more))
     result = spectrace.check(tmp_path / "idle.spec", engine=engine)
@@ -54,7 +59,9 @@ instance i:
 """
 
 
-def test_the_trial_search_decides_no_refinement(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_trial_search_decides_no_refinement(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(widening, "TRIAL", spectrace.Limits(max_states=20, max_memory=1 << 28))
     (tmp_path / "lamp.spec").write_text(LAMP)
     (tmp_path / "counter.spec").write_text(COUNTER)

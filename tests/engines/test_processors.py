@@ -1,4 +1,7 @@
-"""The machine code can be compiled for ARM too.  LLVM aborts on an unsupported instruction, so it runs in a subprocess."""
+"""The machine code can be compiled for ARM too.
+
+LLVM aborts on an unsupported instruction, so it runs in a subprocess.
+"""
 
 import subprocess
 import sys
@@ -28,8 +31,12 @@ def test_the_search_of_raft(triple, tmp_path, monkeypatch):
     monkeypatch.setattr(compile, "has_fast_bmi2", lambda: False)
     files = sorted((kernel_code.HERE / "generated").glob("*.ll"))
     assert files
-    for i, module in enumerate(compile.generate_ir(lower(spectrace.bind("raft", "four_terms")), symmetry=True)[1]):
+    for i, module in enumerate(
+        compile.generate_ir(lower(spectrace.bind("raft", "four_terms")), symmetry=True)[1]
+    ):
         files.append(tmp_path / f"{i}.ll")
         files[-1].write_text(module)
-    done = subprocess.run([sys.executable, "-c", EMIT, triple, *files], capture_output=True, text=True)
+    done = subprocess.run(
+        [sys.executable, "-c", EMIT, triple, *files], capture_output=True, text=True
+    )
     assert done.returncode == 0, done.stderr

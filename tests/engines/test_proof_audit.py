@@ -1,4 +1,6 @@
-"""The audit of a proof: it stops the wrong `holds` of each known bug, and agrees with right ones."""
+"""The audit of a proof: it stops the wrong `holds` of each known bug, and agrees with right
+ones.
+"""
 
 from __future__ import annotations
 
@@ -130,26 +132,42 @@ any_initial_value = replacing(induction, "has_initial_value", lambda *_: TRUE)
 UNBOUNDED = {"unbounded": True}
 BUGS = {
     "identity parameter, bmc": Bug(no_fixed_identities, GUEST, "Quiet is false", {"method": "bmc"}),
-    "identity parameter, k-induction": Bug(no_fixed_identities, GUEST, "Quiet is false", {"method": "k-induction"}),
+    "identity parameter, k-induction": Bug(
+        no_fixed_identities, GUEST, "Quiet is false", {"method": "k-induction"}
+    ),
     "initial value": Bug(no_initial_faults, WINDOW, "`last` has no initial value"),
-    "initial value, bmc": Bug(no_initial_faults, WINDOW, "`last` has no initial value", {"method": "bmc"}),
-    "initial value, any size": Bug(any_initial_value, WINDOW, "`last` has no initial value", UNBOUNDED),
+    "initial value, bmc": Bug(
+        no_initial_faults, WINDOW, "`last` has no initial value", {"method": "bmc"}
+    ),
+    "initial value, any size": Bug(
+        any_initial_value, WINDOW, "`last` has no initial value", UNBOUNDED
+    ),
     "initial value at another size": Bug(
         any_initial_value,
         "param size: int\nvar x: 0..size = 1\ninvariant Some: size > 0\ninstance wide: size = 4\n",
         "`x` has no initial value.*size = 0",
         UNBOUNDED,
     ),
-    "faults of found lemmas": Bug(drop_faults_of_lemmas, TANK, "Tight is false", {"find_lemmas": True, "faults": "crash(Tank)"}),
+    "faults of found lemmas": Bug(
+        drop_faults_of_lemmas,
+        TANK,
+        "Tight is false",
+        {"find_lemmas": True, "faults": "crash(Tank)"},
+    ),
     "reset": Bug(
         replacing(steps, "has_initial_value", lambda *_: TRUE),
         RESET,
         "crash Disk has a spec fault",
         {"unbounded": True, "faults": "crash(Disk)"},
     ),
-    "receiver": Bug(replacing(Writer, "_sendable", check_only_fields), LIFT, "Down has a spec fault", UNBOUNDED),
+    "receiver": Bug(
+        replacing(Writer, "_sendable", check_only_fields), LIFT, "Down has a spec fault", UNBOUNDED
+    ),
     "bound with primes": Bug(
-        replacing(induction.Unbounded, "_step_bound_faults", lambda *_: []), SHRINKS, "spec fault", UNBOUNDED
+        replacing(induction.Unbounded, "_step_bound_faults", lambda *_: []),
+        SHRINKS,
+        "spec fault",
+        UNBOUNDED,
     ),
 }
 
@@ -162,7 +180,9 @@ def verdict_of(path: Path, **options: Any) -> str:
 
 
 @pytest.mark.parametrize("name", BUGS)
-def test_the_audit_stops_a_wrong_holds(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_audit_stops_a_wrong_holds(
+    name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     bug = BUGS[name]
     path = write(tmp_path, bug.text)
     assert verdict_of(path, **bug.options) in ("violated", "spec_fault", "error")
@@ -173,19 +193,39 @@ def test_the_audit_stops_a_wrong_holds(name: str, tmp_path: Path, monkeypatch: p
     assert raised.value.exit == 71
 
 
-def test_the_reproducer_repeats_the_request(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_reproducer_repeats_the_request(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     BUGS["reset"].bring_back(monkeypatch)
     path = write(tmp_path, RESET)
     with pytest.raises(AuditError) as raised:
         verdict_of(path, sizes={"Disk": 5}, unbounded=True, faults="crash(Disk) <= 2", audit="full")
-    request = ["-i", "default", "-D", "Disk=5", "--faults", "crash(Disk) <= 2", "--unbounded", "--no-deadlock"]
-    assert shlex.split(raised.value.reproducer or "") == ["spectrace", "prove", str(path), *request, "--audit", "full"]
+    request = [
+        "-i",
+        "default",
+        "-D",
+        "Disk=5",
+        "--faults",
+        "crash(Disk) <= 2",
+        "--unbounded",
+        "--no-deadlock",
+    ]
+    assert shlex.split(raised.value.reproducer or "") == [
+        "spectrace",
+        "prove",
+        str(path),
+        *request,
+        "--audit",
+        "full",
+    ]
 
 
 COUNTS = "var x: 0..9 = 0\naction Up\n    require x < 9\n    x += 1\ninvariant Low: x < 4\n"
 
 
-def test_a_bounded_claim_is_audited_to_its_depth(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_bounded_claim_is_audited_to_its_depth(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     path = write(tmp_path, COUNTS)
     result = spectrace.prove(path, method="bmc", depth=3)
     assert "audited: the reference interpreter agrees on all 4 states within 3 steps" in str(result)
@@ -194,7 +234,9 @@ def test_a_bounded_claim_is_audited_to_its_depth(tmp_path: Path, monkeypatch: py
         spectrace.prove(path, method="bmc", depth=4)
 
 
-def test_deadlocks_are_audited_if_they_are_claimed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_deadlocks_are_audited_if_they_are_claimed(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     path = write(tmp_path, COUNTS.replace("x < 4", "x < 10"))
     assert spectrace.prove(path, deadlock=False).audit.complete
     assert spectrace.prove(path, unbounded=True).audit.complete
@@ -221,11 +263,15 @@ instance large: Node = 9, f = 4, rounds = 50
     assert audit.sizes[0] == {"Node": 3, "f": 1, "rounds": 20}
     assert {"Node": 9, "f": 4, "rounds": 50} in audit.sizes
     assert all(sizes["Node"] > 2 * sizes["f"] and sizes["rounds"] >= 20 for sizes in audit.sizes)
-    assert audit.complete and audit.states == 2 * len(audit.sizes)  # without the switch there would be one
+    # without the switch there would be one
+    assert audit.complete and audit.states == 2 * len(audit.sizes)
 
 
 NOT_CLAIMED = {
-    "a full network": "network bag capacity 1\nmessage M\nprocess Node\n    action Go\n        send M\n    on M\n        pass\n",
+    "a full network": (
+        "network bag capacity 1\nmessage M\nprocess Node\n    action Go\n        send M\n"
+        "    on M\n        pass\n"
+    ),
     "an error at other sizes in what cannot be encoded": "var o: bool? = none\nterminal: len(Node) < 2 and the(o)\n",
     "a refinement": "var x: bool = false\naction Flip\n    x := true\nrefines still\n",
 }

@@ -21,7 +21,9 @@ EACH_METHOD = ["induction", pytest.param("k-induction", marks=pytest.mark.slow),
 
 
 def write(folder: Path, text: str) -> Path:
-    (folder / "abstract.spec").write_text("protocol abstract\nvar lit: bool = false\nvar level: 0..1 = 0\n")
+    (folder / "abstract.spec").write_text(
+        "protocol abstract\nvar lit: bool = false\nvar level: 0..1 = 0\n"
+    )
     path = folder / "sample.spec"
     path.write_text("protocol sample\n" + text)
     return path
@@ -78,7 +80,9 @@ instance two: Node = 2
 
 @pytest.mark.parametrize("method", EACH_METHOD)
 @pytest.mark.parametrize("case", BAD_STARTS)
-def test_an_error_in_an_initial_value_is_that_of_check(case: str, method: str, tmp_path: Path) -> None:
+def test_an_error_in_an_initial_value_is_that_of_check(
+    case: str, method: str, tmp_path: Path
+) -> None:
     path = write(tmp_path, BAD_STARTS[case])
     with pytest.raises(BindError, match="has no initial value") as expected:
         spectrace.check(path, engine="python")
@@ -88,12 +92,20 @@ def test_an_error_in_an_initial_value_is_that_of_check(case: str, method: str, t
 
 
 @pytest.mark.parametrize("method", EACH_METHOD)
-def test_a_condition_on_an_earlier_choice_protects_an_initial_value(method: str, tmp_path: Path) -> None:
-    text = "var low: 0..3 in 0..3 where low < 3\nvar high: 0..3 = low + 1\ninvariant Above: low < high\n"
+def test_a_condition_on_an_earlier_choice_protects_an_initial_value(
+    method: str, tmp_path: Path
+) -> None:
+    text = (
+        "var low: 0..3 in 0..3 where low < 3\nvar high: 0..3 = low + 1\n"
+        "invariant Above: low < high\n"
+    )
     assert prove(write(tmp_path, text), **METHODS[method]).verdict == "holds"
 
 
-SEATS = "param seats: int\nvar taken: 0..seats = 2\ninvariant Two: seats >= 2\ninstance hall: seats = 5\n"
+SEATS = (
+    "param seats: int\nvar taken: 0..seats = 2\ninvariant Two: seats >= 2\n"
+    "instance hall: seats = 5\n"
+)
 
 
 @pytest.mark.parametrize("find_lemmas", [False, True])
@@ -105,7 +117,10 @@ def test_an_initial_value_must_fit_at_every_size(find_lemmas: bool, tmp_path: Pa
 
 
 def test_an_initial_value_that_fails_only_at_large_sizes_is_not_proved(tmp_path: Path) -> None:
-    text = "param n: int\nassume n >= 0\nvar x: 0..1000 = n\ninvariant Small: n <= 1000\ninstance one: n = 1\n"
+    text = (
+        "param n: int\nassume n >= 0\nvar x: 0..1000 = n\ninvariant Small: n <= 1000\n"
+        "instance one: n = 1\n"
+    )
     assert prove(write(tmp_path, text), unbounded=True).verdict == "unknown"
 
 
@@ -119,7 +134,10 @@ FAULTS = {
     "liveness": FORGETS + "liveness Kept: always eventually the(note)\n",
     "leads_to": FORGETS + "liveness Kept: note == true leads_to the(note)\n",
     "mapping": FORGETS + "refines abstract\n    lit = false\n    level = 0 if the(note) else 1\n",
-    "range of a mapping": "var n: 0..2 = 0\naction Jump\n    n := 2\nrefines abstract\n    lit = false\n    level = n\n",
+    "range of a mapping": (
+        "var n: 0..2 = 0\naction Jump\n    n := 2\nrefines abstract\n    lit = false\n"
+        "    level = n\n"
+    ),
     "terminal that counts": """
 sort Node
 var seen: set[Node] = {}
@@ -228,8 +246,12 @@ action Raise
     ("claim", "verdict"),
     [("len(cells) > 0 and cells[0] == 0", "holds"), ("2 not in cells", "violated")],
 )
-def test_a_loop_assigns_to_positions_at_any_length(claim: str, verdict: str, tmp_path: Path) -> None:
-    path = write(tmp_path, f"{LOOP}invariant Claim: {claim}\ninstance short: bound len(cells) <= 3\n")
+def test_a_loop_assigns_to_positions_at_any_length(
+    claim: str, verdict: str, tmp_path: Path
+) -> None:
+    path = write(
+        tmp_path, f"{LOOP}invariant Claim: {claim}\ninstance short: bound len(cells) <= 3\n"
+    )
     assert prove(path, unbounded=True).verdict == verdict
 
 

@@ -85,7 +85,9 @@ instance one: Node = 1
     assert result.data()["trace_sizes"] == {"Node": 2, "careless": True}
 
 
-def test_k_induction_is_unknown_if_there_was_no_time_for_its_base(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_k_induction_is_unknown_if_there_was_no_time_for_its_base(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     text = "var x: 0..2 = 0\naction Up\n    require x == 0\n    x := 1\ninvariant Never: x != 1\n"
     path = write(tmp_path, text)
     assert prove(path, method="k-induction").verdict == "violated"
@@ -97,7 +99,9 @@ def test_k_induction_is_unknown_if_there_was_no_time_for_its_base(tmp_path: Path
     assert prove(path, method="k-induction", time_limit=600).verdict == "unknown"
 
 
-def test_a_proof_whose_encoding_was_cut_short_asks_its_queries_later(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_proof_whose_encoding_was_cut_short_asks_its_queries_later(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     text = "var x: bool = false\naction Set\n    x := true\ninvariant Never: not x\n"
     attempt = AttemptAny(spectrace.bind(write(tmp_path, text)), induction.Settings())
     encode = attempt.encode
@@ -146,8 +150,12 @@ step RepairsFirst: not dirty and dirty' implies boot' == Repair
     assert prove(write(tmp_path, text), unbounded=True, faults="crash(Disk)").verdict == "holds"
 
 
-@pytest.mark.parametrize(("claim", "verdict"), [("not low[0]", "holds"), ("not high[2]", "violated")])
-def test_processes_over_different_ranges_share_addresses_at_any_size(claim: str, verdict: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("claim", "verdict"), [("not low[0]", "holds"), ("not high[2]", "violated")]
+)
+def test_processes_over_different_ranges_share_addresses_at_any_size(
+    claim: str, verdict: str, tmp_path: Path
+) -> None:
     text = f"""
 type Low = 0..1
 type High = 1..2

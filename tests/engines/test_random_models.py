@@ -1,7 +1,8 @@
-"""Random whole specs: the native engine finds exactly what the oracle finds, with and without symmetry and threads.
+"""Random whole specs: the native engine finds exactly what the oracle finds, with and without
+symmetry and threads.
 
-The default and the slow tests (`-m slow`) draw the same specs every time.  Set SPECTRACE_SEED to another number for other slow
-ones.  A failing spec is printed.
+The default and the slow tests (`-m slow`) draw the same specs every time.  Set SPECTRACE_SEED to
+another number for other slow ones.  A failing spec is printed.
 """
 
 from __future__ import annotations
@@ -52,8 +53,16 @@ def compare(text: str) -> None:
         raise AssertionError(f"{type(failure).__name__}: {failure}\n\n{text}") from failure
     event(f"verdict {seen.result.verdict}")
     event("exhausted" if seen.result.exhaustive else f"stopped by {seen.result.stopped_by}")
-    event("1 state" if seen.states == 1 else "2 to 10 states" if seen.states <= 10 else "more than 10 states")
-    event("fewer orbits than states" if seen.orbits and seen.orbits < seen.states else "no symmetry")
+    event(
+        "1 state"
+        if seen.states == 1
+        else "2 to 10 states"
+        if seen.states <= 10
+        else "more than 10 states"
+    )
+    event(
+        "fewer orbits than states" if seen.orbits and seen.orbits < seen.states else "no symmetry"
+    )
 
 
 @settings(COMMON, max_examples=6, derandomize=True, phases=[Phase.generate])

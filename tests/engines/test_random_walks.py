@@ -19,8 +19,13 @@ from spectrace.engines.python.explore import ReferenceSearch, state_key
 from spectrace.engines.results import Limits, Verdict
 from spectrace.report.named_values import strip_names
 
-COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck), phases=[Phase.generate])
-SEED, SPECS = (int(os.environ.get(f"SPECTRACE_{name}", default)) for name, default in (("SEED", 0), ("SPECS", 50)))
+COMMON = settings(
+    deadline=None, database=None, suppress_health_check=list(HealthCheck), phases=[Phase.generate]
+)
+SEED, SPECS = (
+    int(os.environ.get(f"SPECTRACE_{name}", default))
+    for name, default in (("SEED", 0), ("SPECS", 50))
+)
 STATES = 300
 
 
@@ -32,20 +37,32 @@ def compare(text: str) -> None:
     explorer = ReferenceSearch(instance, Limits(max_states=STATES), True)
     whole = explorer.run()
     found = spectrace.simulate(instance, traces=30, depth=8, seed=len(text))
-    if whole.verdict is Verdict.HOLDS or (whole.verdict is Verdict.VIOLATED and whole.trace is None):
+    if whole.verdict is Verdict.HOLDS or (
+        whole.verdict is Verdict.VIOLATED and whole.trace is None
+    ):
         assert found.verdict == "nothing_found", text
         assert all(whole.fired[name] for name, n in found.result.fired.items() if n), text
-        assert all(found.result.witnesses[name] >= n for name, n in whole.witnesses.items() if name in found.result.witnesses), (
-            text
-        )
+        assert all(
+            found.result.witnesses[name] >= n
+            for name, n in whole.witnesses.items()
+            if name in found.result.witnesses
+        ), text
         for trace in map(strip_names, found.traces[:3]):
             assert all(state_key(state) in explorer.states for state in trace.states), text
             assert all(state_key(a) != state_key(b) for a, b in pairwise(trace.states)), text
-            if len(trace) < 8 and instance.bound is None:  # a walk ends early only where no step changes the state
+            # a walk ends early only where no step changes the state
+            if len(trace) < 8 and instance.bound is None:
                 last = trace.states[-1]
-                assert all(o.state == last for a in instance.actions for o in successors(instance, a, last)), text
-    elif found.verdict != "nothing_found" and whole.trace is not None and found.result.trace is not None:
-        assert len(found.result.trace) >= len(whole.trace), text  # the full search finds a shortest counterexample
+                assert all(
+                    o.state == last for a in instance.actions for o in successors(instance, a, last)
+                ), text
+    elif (
+        found.verdict != "nothing_found"
+        and whole.trace is not None
+        and found.result.trace is not None
+    ):
+        # the full search finds a shortest counterexample
+        assert len(found.result.trace) >= len(whole.trace), text
 
 
 def test_random_specs() -> None:
@@ -83,9 +100,13 @@ def test_actions_are_chosen_evenly(engine: str) -> None:
 @pytest.mark.parametrize("engine", ["native", "python"])
 def test_weights(engine: str) -> None:
     instance = instance_of(UNEVEN_ACTIONS)
-    fired = spectrace.simulate(instance, traces=3, depth=100, seed=3, engine=engine, weights={"Few": 0.25}).result.fired
+    fired = spectrace.simulate(
+        instance, traces=3, depth=100, seed=3, engine=engine, weights={"Few": 0.25}
+    ).result.fired
     assert 35 < fired["Few"] < 90
-    alone = spectrace.simulate(instance, traces=1, depth=100, seed=3, engine=engine, weights={"Few": 0}).result.fired
+    alone = spectrace.simulate(
+        instance, traces=1, depth=100, seed=3, engine=engine, weights={"Few": 0}
+    ).result.fired
     assert alone == {"Many": 100, "Few": 0, "Never": 0}
 
 
@@ -107,8 +128,10 @@ instance main:
 
 @pytest.mark.parametrize(("engine", "last"), [("native", 0), ("native", 199), ("python", 0)])
 def test_steps_that_change_nothing_are_left_out(engine: str, last: int) -> None:
-    """Such steps do not make their action rarer, do not end a walk and are no deadlock.  `Idle`, which has no other
-    steps, counts as fired once."""
+    """Such steps do not make their action rarer, do not end a walk and are no deadlock.  `Idle`,
+    which has no other
+    steps, counts as fired once.
+    """
     instance = instance_of(IDLE.replace("LAST", str(last)))
     fired = spectrace.simulate(instance, traces=1, depth=100, seed=3, engine=engine).result.fired
     assert fired["Rare"] + fired["Plain"] == 100 and 30 < fired["Rare"] < 70 and fired["Idle"] == 1
@@ -131,23 +154,33 @@ def test_a_state_that_only_stutters_is_no_shorter_counterexample() -> None:
     assert found.verdict == "violated" and len(found.result.trace) == 5
 
 
-def test_the_code_is_optimised_if_many_walks_are_left(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def test_the_code_is_optimised_if_many_walks_are_left(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
     """Optimised code fires each action as often as the draft does."""
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
-    instance, improved = instance_of(UNEVEN_ACTIONS.replace("1000", "999")), []
+    instance = instance_of(UNEVEN_ACTIONS.replace("1000", "999"))
+    improved = []
     improve = compiled.MachineCode.optimise
-    monkeypatch.setattr(compiled.MachineCode, "optimise", lambda self: improved.append(improve(self)))
+    monkeypatch.setattr(
+        compiled.MachineCode, "optimise", lambda self: improved.append(improve(self))
+    )
     monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 1e3)
     unoptimised = spectrace.simulate(instance, traces=100, depth=100, seed=3)
     assert not improved
     monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)
-    assert spectrace.simulate(instance, traces=100, depth=100, seed=3).result.fired == unoptimised.result.fired
+    assert (
+        spectrace.simulate(instance, traces=100, depth=100, seed=3).result.fired
+        == unoptimised.result.fired
+    )
     assert len(improved) == 1
 
 
 def test_an_action_with_a_tiny_weight_is_still_chosen() -> None:
     """A positive weight is never rounded to 0, however large the others are."""
-    fired = spectrace.simulate(instance_of(UNEVEN_ACTIONS), traces=40_000, depth=100, seed=3, weights={"Many": 1e12}).result.fired
+    fired = spectrace.simulate(
+        instance_of(UNEVEN_ACTIONS), traces=40_000, depth=100, seed=3, weights={"Many": 1e12}
+    ).result.fired
     assert 0 < fired["Few"] < 100 < fired["Many"]
 
 
@@ -178,13 +211,27 @@ def test_the_counterexample_of_a_long_walk_is_shortened() -> None:
         instance main:
         """
     found = spectrace.simulate(
-        instance_of(text.replace("        ", "", 1).replace("\n        ", "\n")), traces=50, depth=3000, seed=1
+        instance_of(text.replace("        ", "", 1).replace("\n        ", "\n")),
+        traces=50,
+        depth=3000,
+        seed=1,
     )
-    assert found.result.property == "Near" and len(found.result.trace) < len(found.traces[-1]) < 3000
+    assert (
+        found.result.property == "Near" and len(found.result.trace) < len(found.traces[-1]) < 3000
+    )
 
 
-@pytest.mark.parametrize("rest", ["instance i:\n    bound 6 // (2 - x) > 0\n", "terminal: 6 // (2 - x) > 0\ninstance i:\n"])
+@pytest.mark.parametrize(
+    "rest",
+    ["instance i:\n    bound 6 // (2 - x) > 0\n", "terminal: 6 // (2 - x) > 0\ninstance i:\n"],
+)
 def test_a_fault_outside_actions_and_invariants(rest: str) -> None:
     instance = instance_of("var x: 0..2 = 0\naction Up\n    require x < 2\n    x += 1\n" + rest)
-    native, python = (spectrace.simulate(instance, engine=engine).result for engine in ("native", "python"))
-    assert (python.verdict, python.message, python.place) == ("spec_fault", native.message, native.place)
+    native, python = (
+        spectrace.simulate(instance, engine=engine).result for engine in ("native", "python")
+    )
+    assert (python.verdict, python.message, python.place) == (
+        "spec_fault",
+        native.message,
+        native.place,
+    )

@@ -1,4 +1,6 @@
-"""Workers of a real cluster on 127.0.0.1 give the same results as one process, also if one of them is killed."""
+"""Workers of a real cluster on 127.0.0.1 give the same results as one process, also if one of them
+is killed.
+"""
 
 from __future__ import annotations
 
@@ -24,12 +26,17 @@ def test_one_process_and_several_find_the_same(monkeypatch: pytest.MonkeyPatch) 
     ray: Any = pytest.importorskip("ray")
     monkeypatch.setattr(exploration, "LOCAL_STATES", 300)
     monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 6)
-    steps, step = list[str](), Workers.all
+    steps = list[str]()
+    step = Workers.all
 
     def all_of(workers: Workers, name: str, *args: Any, **settings: Any) -> list[Any]:
         steps.append(name)
         if name == "expand" and steps.count(name) == KILL_LEVEL:
-            pids = [actor["Pid"] for actor in ray._private.state.actors().values() if actor["State"] == "ALIVE"]
+            pids = [
+                actor["Pid"]
+                for actor in ray._private.state.actors().values()
+                if actor["State"] == "ALIVE"
+            ]
             os.kill(pids[0], signal.SIGKILL)
         return step(workers, name, *args, **settings)
 
@@ -43,10 +50,24 @@ def test_one_process_and_several_find_the_same(monkeypatch: pytest.MonkeyPatch) 
             found = search.run(Limits())
             assert isinstance(search.search, DistributedSearch) and search.search.lost == lost
             search.close()
-            for name in ("verdict", "property", "distinct_states", "transitions", "levels", "fired", "witnesses", "warnings"):
+            for name in (
+                "verdict",
+                "property",
+                "distinct_states",
+                "transitions",
+                "levels",
+                "fired",
+                "witnesses",
+                "warnings",
+            ):
                 assert getattr(found, name) == getattr(expected, name)
             assert found.trace == expected.trace
-        rows = spectrace.sweep({"run": {"spec": "two_phase_commit", "sizes": {"RM": range(1, 4)}}}, ray="local")
+        rows = spectrace.sweep(
+            {"run": {"spec": "two_phase_commit", "sizes": {"RM": range(1, 4)}}}, ray="local"
+        )
         assert [row["orbits"] for row in rows] == [12, 34, 80]
         tests = spectrace.test("die_hard", ray="local")
-        assert tests.verdict == "as_expected" and [case.instance for case in tests.cases][:2] == ["film", "unsolvable"]
+        assert tests.verdict == "as_expected" and [case.instance for case in tests.cases][:2] == [
+            "film",
+            "unsolvable",
+        ]

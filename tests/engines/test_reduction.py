@@ -44,32 +44,47 @@ class ProcessWriter(Writer):
             super()._processes()
 
     def everywhere(self) -> list[Place]:
-        """Makes the variables of processes read-only for global actions; otherwise nothing could be merged."""
+        """Makes the variables of processes read-only for global actions; otherwise nothing could be
+        merged.
+        """
         return [replace(x, var=None) for x in super().everywhere()]
 
 
 def spec(seed: int) -> Instance | None:
     """A random spec; None if the generator fails for this seed."""
     try:
-        return without_capacities(instance_of(ProcessWriter(Dice(random.Random(seed).randint)).text()))
+        return without_capacities(
+            instance_of(ProcessWriter(Dice(random.Random(seed).randint)).text())
+        )
     except (Impossible, BindError, SpecErrors):
         return None
 
 
 def without_capacities(instance: Instance) -> Instance:
-    """Removes the capacity of set networks, since messages that the reduction drops would not count towards it."""
-    sets = {n: v for n, v in instance.vars.items() if v.hidden == "network" and isinstance(v.type, Set)}
-    return replace(instance, vars={**instance.vars, **{n: replace(v, type=Set(v.type.elem)) for n, v in sets.items()}})
+    """Removes the capacity of set networks, since messages that the reduction drops would not count
+    towards it.
+    """
+    sets = {
+        n: v for n, v in instance.vars.items() if v.hidden == "network" and isinstance(v.type, Set)
+    }
+    return replace(
+        instance,
+        vars={**instance.vars, **{n: replace(v, type=Set(v.type.elem)) for n, v in sets.items()}},
+    )
 
 
 def check_reductions(seeds: Iterable[int]) -> int:
-    """Checks the reduction of random specs; returns the number of reductions (up to two per spec) that merged states."""
+    """Checks the reduction of random specs; returns the number of reductions (up to two per spec)
+    that merged states.
+    """
     merged = 0
     for seed in seeds:
         if (instance := spec(seed)) is not None:
             for exact in (False, True):
                 found, _ = build_reduction(instance, exact)
-                if not found.kinds and all(s == t for p in found.processes for s, (t, _) in p.states.items()):
+                if not found.kinds and all(
+                    s == t for p in found.processes for s, (t, _) in p.states.items()
+                ):
                     continue  # each state is its own representative
                 try:
                     states, representatives = check(instance, found)
@@ -99,7 +114,9 @@ def test_thousands_of_small_protocols(chunk: int) -> None:
     for seed in range(SEED + 100 * chunk, SEED + 100 * (chunk + 1)):
         instance = bind(load_model(Source("small", protocol(seed))))
         try:
-            states, representatives = check(instance, build_reduction(instance, seed % 3 == 0)[0], 20)
+            states, representatives = check(
+                instance, build_reduction(instance, seed % 3 == 0)[0], 20
+            )
         except AssertionError as why:
             raise AssertionError(f"seed {seed}: {why}\n\n{protocol(seed)}") from None
         merged += representatives < states
@@ -126,31 +143,47 @@ def test_reduced_state_counts(name: str, instance: str, most: int) -> None:
     assert result.distinct_states <= most
 
 
-@pytest.mark.parametrize("name", ["paxos", "viewstamped_replication"])  # messages stored as a bit mask, and as a list
+# messages stored as a bit mask, and as a list
+@pytest.mark.parametrize("name", ["paxos", "viewstamped_replication"])
 def test_the_native_engine_forgets_what_the_definition_does(name: str) -> None:
     instance = bind(load(name), "small")
     found, _ = build_reduction(instance)
-    unreduced, reducing = Exploration(instance, symmetry=False), Exploration(instance, symmetry=False, forgetting=found)
+    unreduced = Exploration(instance, symmetry=False)
+    reducing = Exploration(instance, symmetry=False, forgetting=found)
     unreduced.run(), reducing.run()
-    representatives = {reducing.search.canonical(row).tobytes() for block in unreduced.search.states() for row in block}
-    assert representatives == {bytes(row.tobytes()) for block in reducing.search.states() for row in block}
+    representatives = {
+        reducing.search.canonical(row).tobytes()
+        for block in unreduced.search.states()
+        for row in block
+    }
+    assert representatives == {
+        bytes(row.tobytes()) for block in reducing.search.states() for row in block
+    }
     layout = reducing.compiled.layout
     for row in next(unreduced.search.states())[::97]:
         state = layout.unpack([int(w) for w in row])
-        assert reducing.row(state) == b"".join(w.to_bytes(8, "little") for w in layout.pack(found.light(state)))
+        assert reducing.row(state) == b"".join(
+            w.to_bytes(8, "little") for w in layout.pack(found.light(state))
+        )
     unreduced.close(), reducing.close()
 
 
 def assert_same_verdict(name: str, decl: str) -> None:
-    """Asserts that the reduction changes neither verdict, property, length of the counterexample, nor depths of witnesses."""
-    instance, limits = bind(load(name), decl), Limits(max_states=100_000)
+    """Asserts that the reduction changes neither verdict, property, length of the counterexample,
+    nor depths of witnesses.
+    """
+    instance = bind(load(name), decl)
+    limits = Limits(max_states=100_000)
     unreduced = Exploration(instance)
     full = unreduced.run(limits)
     unreduced.close()
     reducing, reduced = explore_reduced(instance, limits, True, True, 1, None)
     reducing.close()
     if full.stopped_by in (None, "event"):
-        assert [summary(reduced), reduced.distinct_states <= full.distinct_states] == [summary(full), True]
+        assert [summary(reduced), reduced.distinct_states <= full.distinct_states] == [
+            summary(full),
+            True,
+        ]
 
 
 def summary(r: spectrace.Result) -> tuple:
@@ -158,7 +191,8 @@ def summary(r: spectrace.Result) -> tuple:
 
 
 @pytest.mark.parametrize(
-    ("name", "instance"), [("paxos", "amnesia"), ("primary_backup", "hasty"), ("two_phase_commit", "blocking")]
+    ("name", "instance"),
+    [("paxos", "amnesia"), ("primary_backup", "hasty"), ("two_phase_commit", "blocking")],
 )
 def test_wrong_variants_stay_wrong(name: str, instance: str) -> None:
     assert_same_verdict(name, instance)
@@ -167,7 +201,10 @@ def test_wrong_variants_stay_wrong(name: str, instance: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", sorted(NAMES))
 def test_shipped_specs(name: str) -> None:
-    """Three instances: the first, which holds, and then preferably failing ones.  A larger SPECTRACE_SPECS adds more."""
+    """Three instances: the first, which holds, and then preferably failing ones.
+
+    A larger SPECTRACE_SPECS adds more.
+    """
     quick = [d for d in load(name).instances.values() if not d.slow]
     failing = [d for d in quick if d.expect and d.expect.verdict != "holds"]
     for decl in [*quick[:1], *failing, *quick[1:]][: max(3, SPECS - 6)]:
@@ -197,18 +234,26 @@ def test_stuttering_steps_can_violate_step_properties(tmp_path: Path) -> None:
     """Receiving the message changes nothing, but that step violates the property."""
     file = tmp_path / "idle.spec"
     file.write_text(IDLE)
-    assert summary(spectrace.check(file, reduce=True)) == summary(spectrace.check(file)) == ("violated", "Moves", 2, {})
+    assert (
+        summary(spectrace.check(file, reduce=True))
+        == summary(spectrace.check(file))
+        == ("violated", "Moves", 2, {})
+    )
 
 
 def test_identities_are_renamed_in_maps_with_vast_ranges_of_keys() -> None:
-    a, b = Id("Node", 0), Id("Node", 1)
+    a = Id("Node", 0)
+    b = Id("Node", 1)
     assert exchange(a, b)(Sparse(None, {7: a})) == Sparse(None, {7: b})
     assert exchange(a, b)(Sparse(a, {7: b})).rest == b
 
 
 def broken(found: Reduction) -> Reduction:
     """The analysis with an injected bug: every message counts as useless."""
-    processes = tuple(replace(p, states={s: (t, frozenset()) for s, (t, _) in p.states.items()}) for p in found.processes)
+    processes = tuple(
+        replace(p, states={s: (t, frozenset()) for s, (t, _) in p.states.items()})
+        for p in found.processes
+    )
     return replace(found, processes=processes)
 
 
@@ -222,7 +267,10 @@ def test_a_mistake_of_the_analysis_is_noticed() -> None:
 
 def test_obstacles_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     result = spectrace.check(load("lease_clock"), "margin", reduce=True)
-    assert result.obstacles == ["ServiceTick changes variables of Service", "ClientTick changes variables of Client"]
+    assert result.obstacles == [
+        "ServiceTick changes variables of Service",
+        "ClientTick changes variables of Client",
+    ]
     assert "  not reduced further: ServiceTick changes variables of Service" in result.lines()
     monkeypatch.setattr("spectrace.engines.reduction.graph.MAX_STEPS", 100)
     result = spectrace.check(load("paxos"), "small", reduce=True)
@@ -246,26 +294,40 @@ terminal: true
 """
 
 
-def test_a_list_that_only_others_keep_short_is_given_up_early(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_list_that_only_others_keep_short_is_given_up_early(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr("spectrace.engines.reduction.graph.MAX_STEPS", 3000)
-    monkeypatch.setattr("spectrace.engines.reduction.graph.MAX_LOCAL", 1000)  # reached first if all steps counted alike
+    # reached first if all steps counted alike
+    monkeypatch.setattr("spectrace.engines.reduction.graph.MAX_LOCAL", 1000)
     _, obstacles = build_reduction(instance_of(GROWING))
-    assert obstacles == ["too much can get into `jobs` if Worker receives messages in any order and again"]
+    assert obstacles == [
+        "too much can get into `jobs` if Worker receives messages in any order and again"
+    ]
 
 
 def test_liveness_disables_the_reduction() -> None:
     result = spectrace.check(load("two_phase_commit"), "decided", reduce=True)
-    assert (result.verdict, result.reduced, result.obstacles) == ("holds", False, ["Decided is asked of all states"])
+    assert (result.verdict, result.reduced, result.obstacles) == (
+        "holds",
+        False,
+        ["Decided is asked of all states"],
+    )
 
 
 def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.checking.search.ADVICE_AFTER_SECONDS", 0.0)
     monkeypatch.setattr("spectrace.engines.reduction.explore.ADVICE_SECONDS", 300.0)
-    assert "--reduce would look at 4 times fewer states" in spectrace.check(load("paxos"), "four_acceptors").advice
+    assert (
+        "--reduce would look at 4 times fewer states"
+        in spectrace.check(load("paxos"), "four_acceptors").advice
+    )
     assert spectrace.check(load("two_phase_commit"), "three").advice == ""
 
 
-def test_large_instances_are_merged_if_no_counts_are_expected(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_large_instances_are_merged_if_no_counts_are_expected(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr("spectrace.checking.testing.MIN_STATES_TO_REDUCE", 100)
     model = load("paxos")
     found = {d: run_case(model, replace(model.instances[d], expect=None)) for d in ("small",)}

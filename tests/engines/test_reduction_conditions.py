@@ -1,4 +1,6 @@
-"""Each condition of the analysis behind `--reduce` is needed: without it, states with different futures are merged."""
+"""Each condition of the analysis behind `--reduce` is needed: without it, states with different
+futures are merged.
+"""
 
 from __future__ import annotations
 
@@ -142,26 +144,60 @@ def without(name: str) -> Callable[..., Any]:
     return lambda *args: replace(whole(*args), **{name: frozenset()})
 
 
-def without_sends(self: BisimulationClasses, n: int, old: int, whole: Any = BisimulationClasses._non_stuttering) -> Any:
+def without_sends(
+    self: BisimulationClasses, n: int, old: int, whole: Any = BisimulationClasses._non_stuttering
+) -> Any:
     """A replacement for `_non_stuttering` that ignores what steps send."""
-    return ((name, received, 0, to) for name, received, _, to in whole(self, n, old) if to != self.of[n])
+    return (
+        (name, received, 0, to) for name, received, _, to in whole(self, n, old) if to != self.of[n]
+    )
 
 
 @pytest.mark.parametrize(
     ("text", "place", "name", "other"),
     [
-        pytest.param(GHOST, local._Body, "_note", lambda *_: ir.Require(TRUE), id="what ghosts are given"),
-        pytest.param(GHOST_WITHOUT_VALUE, local._Body, "_check_guard", lambda *_: None, id="faults before a `require`"),
-        pytest.param(ASKED, build, "surroundings", without("asked"), id="messages that somebody asks for"),
-        pytest.param(READ_BY_OTHERS, build, "surroundings", without("visible"), id="variables that others read"),
-        pytest.param(IN_PROPERTY, build, "surroundings", without("conditions"), id="variables in properties"),
-        pytest.param(SENT_BY_OTHERS, build, "_foreign_kinds", lambda *_: set(), id="messages of others"),
+        pytest.param(
+            GHOST, local._Body, "_note", lambda *_: ir.Require(TRUE), id="what ghosts are given"
+        ),
+        pytest.param(
+            GHOST_WITHOUT_VALUE,
+            local._Body,
+            "_check_guard",
+            lambda *_: None,
+            id="faults before a `require`",
+        ),
+        pytest.param(
+            ASKED, build, "surroundings", without("asked"), id="messages that somebody asks for"
+        ),
+        pytest.param(
+            READ_BY_OTHERS,
+            build,
+            "surroundings",
+            without("visible"),
+            id="variables that others read",
+        ),
+        pytest.param(
+            IN_PROPERTY, build, "surroundings", without("conditions"), id="variables in properties"
+        ),
+        pytest.param(
+            SENT_BY_OTHERS, build, "_foreign_kinds", lambda *_: set(), id="messages of others"
+        ),
         pytest.param(RESTART, local, "OWN_KINDS", ("action", "handler"), id="crashes"),
-        pytest.param(DISCARDED, build, "_discarded", lambda _, graphs, __: [[None] * len(g.of) for g in graphs], id="discard"),
-        pytest.param(SENT, BisimulationClasses, "_non_stuttering", without_sends, id="what a step sends"),
+        pytest.param(
+            DISCARDED,
+            build,
+            "_discarded",
+            lambda _, graphs, __: [[None] * len(g.of) for g in graphs],
+            id="discard",
+        ),
+        pytest.param(
+            SENT, BisimulationClasses, "_non_stuttering", without_sends, id="what a step sends"
+        ),
     ],
 )
-def test_each_condition_matters(text: str, place: Any, name: str, other: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_each_condition_matters(
+    text: str, place: Any, name: str, other: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
     fault = " fault crash(P) <= 1" if text == RESTART else ""
     instance = instance_of(HEAD + text + END + fault)
     check(instance, build_reduction(instance)[0])

@@ -1,6 +1,7 @@
 """`--reduce` keeps apart local states whose steps have different effects.
 
-In each spec, `Flip` changes a variable that no property reads, and only afterwards can the property be violated.
+In each spec, `Flip` changes a variable that no property reads, and only afterwards can the property
+be violated.
 """
 
 import pytest

@@ -1,4 +1,6 @@
-"""Refinements: the native engine agrees with the definition, and the step that it reports really violates the refinement."""
+"""Refinements: the native engine agrees with the definition, and the step that it reports really
+violates the refinement.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +44,12 @@ EFFECTS = [
 MAPPINGS = {
     "x": ["y", "2 - x", "len(inside)", "0"],
     "y": ["x", "0"],
-    "inside": ["{p for p in P if rank[p] == 1}", "{p for p in P if owner == p}", "P - inside", "{}"],
+    "inside": [
+        "{p for p in P if rank[p] == 1}",
+        "{p for p in P if owner == p}",
+        "P - inside",
+        "{}",
+    ],
     "owner": ["none", "owner if x == 0 else none"],
     "rank": ["{p: 1 if p in inside else 0 for p in P}", "{p: 1 - rank[p] for p in P}"],
 }
@@ -50,17 +57,26 @@ FAIR = ["", "fair ", "fair ", "strongly fair ", "jointly fair ", "jointly strong
 Action = tuple[list[str], list[str]]
 
 
-def spec(name: str, variables: list[str], actions: list[Action], rest: list[str], fair: list[str]) -> str:
+def spec(
+    name: str, variables: list[str], actions: list[Action], rest: list[str], fair: list[str]
+) -> str:
     text = [f"protocol {name}", "sort P", *(f"var {v}: {VARIABLES[v]}" for v in variables)]
     for n, (guards, effects) in enumerate(actions):
         how = fair[n % len(fair)]
-        text += ["", f"{how}action A{n}(p: P)", *(f"    require {g}" for g in guards), *(f"    {e}" for e in effects)]
+        text += [
+            "",
+            f"{how}action A{n}(p: P)",
+            *(f"    require {g}" for g in guards),
+            *(f"    {e}" for e in effects),
+        ]
     return "\n".join([*text, "", *rest, "terminal: true", "instance main: P = 2", ""])
 
 
 def pair(number: int, fair: bool = False) -> tuple[str, str]:
-    """A random spec, and an abstract one derived from it: some guards are dropped or added, some variables are hidden, and
-    some are mapped differently.  With `fair`, the steps nearly always refine, and both specs have fairness."""
+    """A random spec, and an abstract one derived from it: some guards are dropped or added, some
+    variables are hidden, and some are mapped differently.  With `fair`, the steps nearly always
+    refine, and both specs have fairness.
+    """
     rng = random.Random(number)
     change_rate = 0.2 * (not fair)
     names = rng.sample(list(VARIABLES), rng.randint(2, 5))
@@ -68,15 +84,23 @@ def pair(number: int, fair: bool = False) -> tuple[str, str]:
     def drawn(lines: list[str], visible: list[str], most: int, least: int = 0) -> list[str]:
         known = [x for x in lines if mentions(x) <= set(visible)]
         chosen = rng.sample(known, min(len(known), rng.randint(least, most)))
-        return list({re.split(r"\W", x)[0] if lines is EFFECTS else x: x for x in chosen}.values())  # one effect per variable
+        # one effect per variable
+        return list({re.split(r"\W", x)[0] if lines is EFFECTS else x: x for x in chosen}.values())
 
-    actions = [(drawn(GUARDS, names, 1), drawn(EFFECTS, names, 3, 1) or ["pass"]) for _ in range(rng.randint(3, 5))]
+    actions = [
+        (drawn(GUARDS, names, 1), drawn(EFFECTS, names, 3, 1) or ["pass"])
+        for _ in range(rng.randint(3, 5))
+    ]
     visible = rng.sample(names, rng.randint(1, len(names)))
     abstract = []
     for guards, effects in actions:
-        kept = [g for g in guards if mentions(g) <= set(visible) and rng.random() < (1 if fair else 0.9)]
+        kept = [
+            g for g in guards if mentions(g) <= set(visible) and rng.random() < (1 if fair else 0.9)
+        ]
         new = drawn(GUARDS, visible, 1) if rng.random() < change_rate else []
-        abstract.append((kept + new, [e for e in effects if mentions(e) <= set(visible)] or ["pass"]))
+        abstract.append(
+            (kept + new, [e for e in effects if mentions(e) <= set(visible)] or ["pass"])
+        )
     lines = [f"    {v} = {rng.choice(MAPPINGS[v])}" for v in visible if rng.random() < change_rate]
     lines = [line for line in lines if mentions(line.split("=", 1)[1]) <= set(names)]
     fairness = [[rng.choice(FAIR if fair else [""]) for _ in actions] for _ in range(2)]
@@ -105,7 +129,11 @@ def agree(instance: Instance, **options: bool) -> bool:
     if unfair:
         assert found.property == r.name and found.trace is not None and found.trace.loop is not None
         cycle = found.trace.states[found.trace.loop :]
-        assert cycle[0] == cycle[-1] and is_fair(instance, found.trace, cycle) and find_broken_fairness(instance, r, cycle)
+        assert (
+            cycle[0] == cycle[-1]
+            and is_fair(instance, found.trace, cycle)
+            and find_broken_fairness(instance, r, cycle)
+        )
     if expected is not None:
         assert found.property == r.name and found.trace is not None
         images = [map_state(instance, r, s) for s in found.trace.states]
@@ -149,12 +177,19 @@ instance asked:
 COUNTER = "protocol counter\nvar n: 0..4 = 0\naction Up\n    require n < 4\n    n += 1\n"
 
 
-@pytest.mark.parametrize(("by", "n", "asked"), [(1, "x", "Low"), (2, "x", "counter"), (1, "0 if x < 3 else 2", "counter")])
-def test_a_refinement_that_is_asked_for_is_reported_first(tmp_path: Path, by: int, n: str, asked: str) -> None:
+@pytest.mark.parametrize(
+    ("by", "n", "asked"),
+    [(1, "x", "Low"), (2, "x", "counter"), (1, "0 if x < 3 else 2", "counter")],
+)
+def test_a_refinement_that_is_asked_for_is_reported_first(
+    tmp_path: Path, by: int, n: str, asked: str
+) -> None:
     """But only if no other property has a shorter counterexample."""
     (tmp_path / "counter.spec").write_text(COUNTER, encoding="utf-8")
     for name, expected in (("plain", "Low"), ("asked", asked)):
-        text = STEPS.format(by=by, n=n).replace("    asks counter\n" if name == "plain" else "\0", "")
+        text = STEPS.format(by=by, n=n).replace(
+            "    asks counter\n" if name == "plain" else "\0", ""
+        )
         instance = bind(load_model(Source(str(tmp_path / "steps.spec"), text)), name)
         for engine in ("native", "python"):
             assert explore(instance, engine=engine).property == expected  # type: ignore[arg-type]
@@ -165,7 +200,9 @@ def test_a_mapping_that_never_changes_is_a_warning(tmp_path: Path) -> None:
     text = STEPS.format(by=1, n="0").replace("x < 3", "x < 5")
     found = explore(bind(load_model(Source(str(tmp_path / "steps.spec"), text)), "asked"))
     assert found.verdict is Verdict.HOLDS
-    assert found.warnings == ["refinement counter holds vacuously: no step changes the abstract state"]
+    assert found.warnings == [
+        "refinement counter holds vacuously: no step changes the abstract state"
+    ]
 
 
 def test_a_mapping_without_a_value_is_a_spec_fault(tmp_path: Path) -> None:
@@ -174,20 +211,36 @@ def test_a_mapping_without_a_value_is_a_spec_fault(tmp_path: Path) -> None:
     instance = bind(load_model(Source(str(tmp_path / "steps.spec"), text)), "asked")
     for engine in ("native", "python"):
         found = explore(instance, engine=engine)  # type: ignore[arg-type]
-        assert found.verdict is Verdict.SPEC_FAULT and found.trace is not None and len(found.trace) == 2
+        assert (
+            found.verdict is Verdict.SPEC_FAULT
+            and found.trace is not None
+            and len(found.trace) == 2
+        )
         assert found.message.startswith("counter: ") and str(found.place).endswith("steps.spec:10")
 
 
 def test_every_wrong_mapping_of_two_phase_commit_is_found() -> None:
     """Each variable of atomic commit is mapped to the managers in a certain state."""
-    source, states = shipped("two_phase_commit").source, ["working", "prepared", "committed", "aborted"]
+    source = shipped("two_phase_commit").source
+    states = ["working", "prepared", "committed", "aborted"]
     text = re.sub(r"^refines .*\n(    .*\n)*", "", source.text, flags=re.M)
     right = {name: name for name in states[1:]}
     wrong = [right | {name: other} for name in right for other in states if other != name]
     for mapping in (right, *wrong):
-        lines = [f"    {name} = {{r for r in RM if rm_state[r] == {state}}}" for name, state in mapping.items()]
+        lines = [
+            f"    {name} = {{r for r in RM if rm_state[r] == {state}}}"
+            for name, state in mapping.items()
+        ]
         refines = "\n".join(
-            ["refines atomic_commit", *lines, "    stopped = {}", "instance here: RM = 2, asks atomic_commit", ""]
+            [
+                "refines atomic_commit",
+                *lines,
+                "    stopped = {}",
+                "instance here: RM = 2, asks atomic_commit",
+                "",
+            ]
         )
         instance = bind(load_model(Source(source.name, text + refines)), "here")
-        assert (find_violation(instance, instance.refinements[0]) is None) == (mapping is right), mapping
+        assert (find_violation(instance, instance.refinements[0]) is None) == (mapping is right), (
+            mapping
+        )

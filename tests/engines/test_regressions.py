@@ -1,4 +1,6 @@
-"""Small specs on which the engines were once wrong, each with its expected verdict and number of states."""
+"""Small specs on which the engines were once wrong, each with its expected verdict and number of
+states.
+"""
 
 from __future__ import annotations
 
@@ -143,7 +145,11 @@ instance main: slow
         "spec_fault",
         5,
     ),
-    "terminal where there is no action": ("# deadlock: on\nsort Node\nterminal: true\ninstance main: Node = 2\n", "holds", 1),
+    "terminal where there is no action": (
+        "# deadlock: on\nsort Node\nterminal: true\ninstance main: Node = 2\n",
+        "holds",
+        1,
+    ),
     "no action at all": ("# deadlock: off\nsort Node\ninstance main: Node = 2\n", "holds", 1),
     "what is asked of messages has no value, and there are none": (
         """network bag capacity 2

@@ -45,7 +45,9 @@ instance i:
         (["...", "Roll, choosing pips = 3", "expect total == 4"], "possible"),
     ],
 )
-def test_a_step_must_make_the_choices_of_its_line(tmp_path: Path, steps: list[str], verdict: str) -> None:
+def test_a_step_must_make_the_choices_of_its_line(
+    tmp_path: Path, steps: list[str], verdict: str
+) -> None:
     assert spectrace.scenario(write(tmp_path, DICE), steps).verdict == verdict
 
 
@@ -70,13 +72,24 @@ single process B
         pass
 instance i:
 """
-    assert spectrace.scenario(write(tmp_path, text), ["A: Start", "_ receives Go, choosing b = true"]).verdict == "impossible"
+    assert (
+        spectrace.scenario(
+            write(tmp_path, text), ["A: Start", "_ receives Go, choosing b = true"]
+        ).verdict
+        == "impossible"
+    )
 
 
 @pytest.mark.parametrize(
-    ("declaration", "value"), [("record Box(n: int)", "Box(size).n"), ("type Many = int\ndef same(n: Many) = n", "same(size)")]
+    ("declaration", "value"),
+    [
+        ("record Box(n: int)", "Box(size).n"),
+        ("type Many = int\ndef same(n: Many) = n", "same(size)"),
+    ],
 )
-def test_a_guessed_capacity_makes_no_step_impossible(tmp_path: Path, declaration: str, value: str) -> None:
+def test_a_guessed_capacity_makes_no_step_impossible(
+    tmp_path: Path, declaration: str, value: str
+) -> None:
     text = f"""
 {declaration}
 var size: 0..500 = 400
@@ -85,7 +98,10 @@ action Shrink
 terminal: true
 instance i:
 """
-    assert spectrace.scenario(write(tmp_path, text), ["Shrink", f"expect {value} == 200"]).verdict == "possible"
+    assert (
+        spectrace.scenario(write(tmp_path, text), ["Shrink", f"expect {value} == 200"]).verdict
+        == "possible"
+    )
 
 
 TANK = """
@@ -100,7 +116,14 @@ terminal: true
 
 
 def test_properties_that_fail_on_the_way_are_named(tmp_path: Path) -> None:
-    path = write(tmp_path, TANK + "invariant Odd: level != 2\nstep Slow: level' < 3\ninvariant Fine: level < 4\ninstance i:\n")
+    path = write(
+        tmp_path,
+        TANK
+        + (
+            "invariant Odd: level != 2\nstep Slow: level' < 3\ninvariant Fine: level < 4\n"
+            "instance i:\n"
+        ),
+    )
     result = spectrace.scenario(path, ["Fill"] * 3)
     violations = result.data()["scenarios"][0]["violations"]
     assert [(v["property"], v["step"]) for v in violations] == [("Odd", 2), ("Slow", 3)]
@@ -109,19 +132,27 @@ def test_properties_that_fail_on_the_way_are_named(tmp_path: Path) -> None:
 
 
 def test_check_reports_a_violation_that_only_a_scenario_reaches(tmp_path: Path) -> None:
-    text = "invariant Low: level < 2\nscenario full\n    Fill\n    Fill\n    Fill\ninstance i:\n    view level > 0\n"
+    text = (
+        "invariant Low: level < 2\nscenario full\n    Fill\n    Fill\n    Fill\ninstance i:\n"
+        "    view level > 0\n"
+    )
     result = spectrace.check(write(tmp_path, TANK + text))
     assert (result.verdict, result.property, len(result.trace)) == ("violated", "Low", 2)
 
 
 def test_a_scenario_that_reads_a_hidden_ghost(tmp_path: Path) -> None:
-    text = "def counted = fills\nscenario twice\n    Fill\n    expect counted == 2\ninstance i: hide fills\n"
+    text = (
+        "def counted = fills\nscenario twice\n    Fill\n    expect counted == 2\n"
+        "instance i: hide fills\n"
+    )
     path = write(tmp_path, TANK + text)
     assert spectrace.check(path).verdict == "holds"
     assert spectrace.scenario(path).verdict == "impossible"
 
 
-def test_a_line_names_an_identity_of_one_of_two_sorts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_line_names_an_identity_of_one_of_two_sorts(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(scenarios, "COMPILED_FROM", 1)
     text = """
 sort Key, Door
@@ -131,4 +162,7 @@ action Take(k: Key)
     key := k
 instance i: Key = 2, Door = 3
 """
-    assert spectrace.scenario(write(tmp_path, text), ["Take(Key2)", "expect key == Key2"]).verdict == "possible"
+    assert (
+        spectrace.scenario(write(tmp_path, text), ["Take(Key2)", "expect key == Key2"]).verdict
+        == "possible"
+    )

@@ -1,4 +1,6 @@
-"""Scenarios: both engines agree with a search over the printed steps, and printed behaviours are possible."""
+"""Scenarios: both engines agree with a search over the printed steps, and printed behaviours are
+possible.
+"""
 
 from __future__ import annotations
 
@@ -63,8 +65,12 @@ def model(kind: str) -> spectrace.Model:
 
 @cache
 def steps(kind: str, state: frozenset[tuple[str, object]]) -> list[tuple[str, State]]:
-    """(printed text, successor) for each step from a state.  kind: a key of KINDS, or the name of a shipped spec."""
-    i, before = instance(kind), dict(state)
+    """(printed text, successor) for each step from a state.
+
+    kind: a key of KINDS, or the name of a shipped spec.
+    """
+    i = instance(kind)
+    before = dict(state)
     found = [as_step(a, o) for a, o in outcomes(i, before) if o.state is not None]
     return [(Display(i).label(s, before), s.state) for s in found]
 
@@ -76,7 +82,8 @@ def instance(kind: str) -> Instance:
 
 def walk(kind: str, rnd: random.Random, length: int) -> list[str]:
     """The printed steps of a random behaviour."""
-    state, labels = rnd.choice(list(initial_states(instance(kind)))), list[str]()
+    state = rnd.choice(list(initial_states(instance(kind))))
+    labels = list[str]()
     while len(labels) < length and (found := steps(kind, state_key(state))):
         text, state = rnd.choice(found)
         labels.append(text)
@@ -84,7 +91,9 @@ def walk(kind: str, rnd: random.Random, length: int) -> list[str]:
 
 
 def possible(kind: str, lines: list[str]) -> bool:
-    """The definition: is there a behaviour whose printed steps are these, with any steps where `...` stands?"""
+    """The definition: is there a behaviour whose printed steps are these, with any steps where
+    `...` stands?
+    """
     todo = [(state_key(s), 0) for s in initial_states(instance(kind))]
     seen = set(todo)
     for state, at in todo:
@@ -92,7 +101,11 @@ def possible(kind: str, lines: list[str]) -> bool:
             return True
         loose = lines[at] == "..."
         following = [(state, at + 1)] if loose else []
-        following += [(state_key(s), at if loose else at + 1) for text, s in steps(kind, state) if loose or text == lines[at]]
+        following += [
+            (state_key(s), at if loose else at + 1)
+            for text, s in steps(kind, state)
+            if loose or text == lines[at]
+        ]
         for x in following:
             if x not in seen:
                 seen.add(x)
@@ -102,29 +115,41 @@ def possible(kind: str, lines: list[str]) -> bool:
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_printed_steps_are_possible(kind: str) -> None:
-    """The printed steps of a random walk are a possible scenario, and the behaviour that is found prints the same steps."""
-    rnd, display, seen = random.Random(1), Display(instance(kind)), set[str]()
+    """The printed steps of a random walk are a possible scenario, and the behaviour that is found
+    prints the same steps.
+    """
+    rnd = random.Random(1)
+    display = Display(instance(kind))
+    seen = set[str]()
     for _ in range(4):
         labels = walk(kind, rnd, 7)
         found = spectrace.scenario(model(kind), labels)
         assert found.verdict == "possible", f"{found}\n\n{labels}"
         trace = found.found[0].trace
         assert trace
-        assert [display.label(s, before) for s, before in zip(trace.steps, trace.states, strict=False)] == labels
+        assert [
+            display.label(s, before) for s, before in zip(trace.steps, trace.states, strict=False)
+        ] == labels
         seen |= {s.kind for s in trace.steps}
     assert len(seen) > 2
 
 
 def test_other_orders() -> None:
-    """Steps in another order, or with others between them: possible exactly if the definition says so."""
-    kind, rnd, verdicts = "two_phase_commit", random.Random(2), list[bool]()
+    """Steps in another order, or with others between them: possible exactly if the definition says
+    so.
+    """
+    kind = "two_phase_commit"
+    rnd = random.Random(2)
+    verdicts = list[bool]()
     for n in range(12):
         labels = walk(kind, rnd, 4)
         rnd.shuffle(labels)
         labels.insert(rnd.randrange(4), "...")
         expected = possible(kind, labels[:4])
         found = spectrace.scenario(model(kind), labels[:4])
-        assert found.verdict == ("possible" if expected else "impossible"), f"{n}: {found}\n\n{labels}"
+        assert found.verdict == ("possible" if expected else "impossible"), (
+            f"{n}: {found}\n\n{labels}"
+        )
         assert expected or found.found[0].why
         verdicts.append(expected)
     assert len(set(verdicts)) == 2
@@ -140,7 +165,12 @@ def test_the_native_engine_agrees(monkeypatch: pytest.MonkeyPatch) -> None:
         one = spectrace.scenario(spec, lines).found[0]
         monkeypatch.setattr(scenarios, "COMPILED_FROM", 0)
         other = spectrace.scenario(spec, lines).found[0]
-        assert (one.status, one.at, one.why, len(one.trace or ())) == (other.status, other.at, other.why, len(other.trace or ()))
+        assert (one.status, one.at, one.why, len(one.trace or ())) == (
+            other.status,
+            other.at,
+            other.why,
+            len(other.trace or ()),
+        )
 
 
 LOCK = """
@@ -171,12 +201,18 @@ def test_a_scenario_is_a_property() -> None:
     assert holds.verdict == "holds" and "handed_over possible; stolen impossible" in str(holds)
     wrong = LOCK.replace("impossible scenario", "scenario")
     found = spectrace.check(load_model(Source("lock.spec", wrong)))
-    assert (found.verdict, found.property) == ("violated", "stolen") and found.trace and len(found.trace) == 1
+    assert (
+        (found.verdict, found.property) == ("violated", "stolen")
+        and found.trace
+        and len(found.trace) == 1
+    )
     assert "line 6: `holder == none` is false, as holder = ann" in str(found)
     both = wrong.replace("expect holder == bob", "expect holder == ann\n    Take(bob)")
     every = spectrace.check(load_model(Source("lock.spec", both)), every=True)
     assert [every.property, *(r.property for r in every.others)] == ["handed_over", "stolen"]
-    expected = load_model(Source("lock.spec", wrong.replace("bob}", "bob}, expect violates stolen")))
+    expected = load_model(
+        Source("lock.spec", wrong.replace("bob}", "bob}, expect violates stolen"))
+    )
     assert "as the spec expects" in str(spectrace.check(expected))
     sizes = spectrace.check(load_model(Source("lock.spec", wrong)), sizes={"Client": 3})
     assert sizes.verdict == "holds"  # the scenario names ann and bob, who exist only in `two`
@@ -185,18 +221,27 @@ def test_a_scenario_is_a_property() -> None:
 def test_a_fault_in_another_action_is_ignored(monkeypatch: pytest.MonkeyPatch) -> None:
     """A spec fault in another action does not end the search for the scenario."""
     text = LOCK.replace(
-        "terminal", "action Break\n    require holder != none\n    holder := (none if 1 // 0 == 1 else none)\nterminal"
+        "terminal",
+        "action Break\n    require holder != none\n"
+        "    holder := (none if 1 // 0 == 1 else none)\nterminal",
     )
     model = load_model(Source("lock.spec", text))
     for compiled_from in (300, 0):
         monkeypatch.setattr(scenarios, "COMPILED_FROM", compiled_from)
-        assert spectrace.scenario(model, ["Take(ann)", "...", "expect holder == bob"]).verdict == "possible"
+        assert (
+            spectrace.scenario(model, ["Take(ann)", "...", "expect holder == bob"]).verdict
+            == "possible"
+        )
         assert spectrace.scenario(model, ["Take(ann)", "Break"]).verdict == "impossible"
 
 
 def test_all_scenarios_of_a_spec() -> None:
     found = spectrace.scenario(load_model(Source("lock.spec", LOCK)))
-    assert found.verdict == "as_expected" and found.exit == 0 and [f.status for f in found.found] == ["possible", "impossible"]
+    assert (
+        found.verdict == "as_expected"
+        and found.exit == 0
+        and [f.status for f in found.found] == ["possible", "impossible"]
+    )
     one = spectrace.scenario(load_model(Source("lock.spec", LOCK)), "stolen")
     assert one.verdict == "impossible" and one.exit == 0
 
@@ -217,8 +262,10 @@ def test_mistakes() -> None:
     with pytest.raises(spectrace.Mistake, match="has no scenario"):
         spectrace.scenario("paxos")
     no_fault = spectrace.scenario("two_phase_commit", ["RM1 crashes"])
-    assert no_fault.exit == 12 and "`RM1 crashes` is not possible then: the instance three has no `fault crash(RM) <= …`" in str(
-        no_fault
+    assert (
+        no_fault.exit == 12
+        and "`RM1 crashes` is not possible then: the instance three has no `fault crash(RM) <= …`"
+        in str(no_fault)
     )
 
 
@@ -230,4 +277,6 @@ def test_scenarios_notice_changes_of_a_spec() -> None:
 def test_the_picture() -> None:
     """The page shows the behaviour as far as it is possible, and then why the next line is not."""
     page = spectrace.scenario(load_model(Source("lock.spec", LOCK)), "stolen").html()
-    assert "Take(ann)" in page and '<div class="why">`Take(bob)` is not possible then: line 6' in page
+    assert (
+        "Take(ann)" in page and '<div class="why">`Take(bob)` is not possible then: line 6' in page
+    )

@@ -1,7 +1,7 @@
 """The native search on systems with known state spaces: counts, events, limits, threads, paths.
 
-The systems are in tests/support/systems.py: two-phase commit packed in one word, and a configurable lattice of three words.
-The counts must not depend on threads, buffers or memory.
+The systems are in tests/support/systems.py: two-phase commit packed in one word, and a configurable
+lattice of three words.  The counts must not depend on threads, buffers or memory.
 """
 
 import _thread
@@ -25,7 +25,7 @@ from spectrace.engines.native.searching import search as native
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
 
-# -- two-phase commit ----------------------------------------------------------------------------------------------------------
+# two-phase commit
 
 
 @cache
@@ -38,13 +38,21 @@ def two_phase(n: int) -> System:
 
 def two_phase_kernel(n: int, symmetry: str = "", **changes: Any) -> Kernel:
     names = ("expand", "initial", "check", "refine", "permute", "key")
-    expand, initial, check, refine, permute, key = (two_phase(n).address(f"two_phase_{name}") for name in names)
-    fields = {"stop": 0, "watch": 0, "sorts": (n,) if symmetry else (), "refine": refine, "permute": permute}
+    expand, initial, check, refine, permute, key = (
+        two_phase(n).address(f"two_phase_{name}") for name in names
+    )
+    fields = {
+        "stop": 0,
+        "watch": 0,
+        "sorts": (n,) if symmetry else (),
+        "refine": refine,
+        "permute": permute,
+    }
     fields["key"] = key if symmetry == "key" else 0
     return Kernel(1, 7, expand, initial, check, **{**fields, **changes})
 
 
-# -- the lattice: three counters of a word each; a step increments one of them, up to SIDE ----------------------------------
+# the lattice: three counters of a word each; a step increments one of them, up to SIDE
 
 OFF = -1
 LATTICE = System()
@@ -52,12 +60,28 @@ LATTICE = System()
 
 @contextmanager
 def lattice(**settings: int) -> Iterator[Callable[..., Kernel]]:
-    """A lattice of side 5, with some parameters changed.  Yields a function that makes its `Kernel`."""
-    defaults = {"SIDE": 5, "FAULT_SUM": OFF, "STEP_SUM": OFF, "BOUND": OFF, "COPIES": 1, "FIRST": 1, "MAY_END": OFF}
+    """A lattice of side 5, with some parameters changed.
+
+    Yields a function that makes its `Kernel`.
+    """
+    defaults = {
+        "SIDE": 5,
+        "FAULT_SUM": OFF,
+        "STEP_SUM": OFF,
+        "BOUND": OFF,
+        "COPIES": 1,
+        "FIRST": 1,
+        "MAY_END": OFF,
+    }
     for name, value in {**dict.fromkeys(LATTICE_SETTINGS, 0), **defaults, **settings}.items():
         LATTICE.memory[LATTICE_SETTINGS.index(name)] = value
     functions = [LATTICE.address(f"lattice_{name}") for name in ("expand", "initial", "check")]
-    yield lambda **changes: Kernel(3, 3, *functions, **{"stop": 0, "watch": 0, "check_deadlock": False, "faults": 64, **changes})
+    yield lambda **changes: Kernel(
+        3,
+        3,
+        *functions,
+        **{"stop": 0, "watch": 0, "check_deadlock": False, "faults": 64, **changes},
+    )
 
 
 def explore(kernel: Kernel, threads: int = 1, **limits: Any) -> SearchOutcome:
@@ -68,7 +92,9 @@ def explore(kernel: Kernel, threads: int = 1, **limits: Any) -> SearchOutcome:
 
 
 def summary(outcome: SearchOutcome) -> tuple[Any, ...]:
-    """The parts of an outcome that must not depend on threads: everything except ids, times and memory."""
+    """The parts of an outcome that must not depend on threads: everything except ids, times and
+    memory.
+    """
     events = [(e.kind, e.which, e.depth) for e in outcome.events]
     witnesses = {bit: depth for bit, (_, depth) in outcome.witnesses.items()}
     counts = outcome.distinct, outcome.transitions, outcome.cut, outcome.depth, tuple(outcome.stats)
@@ -83,13 +109,21 @@ def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> 
     return int(request.param)
 
 
-# -- counts ----------------------------------------------------------------------------------------------------------------
+# counts
 
 
-@pytest.mark.parametrize(("n", "states", "transitions"), [(3, 288, 1145), (5, 8832, 58145), (6, 50816, 402305)])
-def test_two_phase_commit_has_the_known_number_of_states(threads: int, n: int, states: int, transitions: int) -> None:
+@pytest.mark.parametrize(
+    ("n", "states", "transitions"), [(3, 288, 1145), (5, 8832, 58145), (6, 50816, 402305)]
+)
+def test_two_phase_commit_has_the_known_number_of_states(
+    threads: int, n: int, states: int, transitions: int
+) -> None:
     outcome = explore(two_phase_kernel(n), threads)
-    assert (outcome.distinct, outcome.transitions, outcome.depth) == (states, transitions, 3 * n + 1)
+    assert (outcome.distinct, outcome.transitions, outcome.depth) == (
+        states,
+        transitions,
+        3 * n + 1,
+    )
     assert outcome.exhausted
     assert outcome.stopped_by is None
     assert int(outcome.stats.sum()) == transitions
@@ -97,7 +131,9 @@ def test_two_phase_commit_has_the_known_number_of_states(threads: int, n: int, s
 
 @pytest.mark.parametrize("symmetry", ["key", "refine"])
 @pytest.mark.parametrize(("n", "orbits"), [(3, 80), (5, 314), (6, 553)])
-def test_two_phase_commit_has_the_known_number_of_orbits(threads: int, symmetry: str, n: int, orbits: int) -> None:
+def test_two_phase_commit_has_the_known_number_of_orbits(
+    threads: int, symmetry: str, n: int, orbits: int
+) -> None:
     outcome = explore(two_phase_kernel(n, symmetry), threads)
     assert outcome.distinct == orbits
     assert outcome.exhausted
@@ -132,7 +168,12 @@ def test_more_initial_states_than_the_buffer_holds(threads: int) -> None:
 def test_without_initial_states_the_search_is_exhaustive() -> None:
     with lattice(FIRST=0) as kernel:
         outcome = explore(kernel())
-    assert (outcome.distinct, outcome.depth, outcome.exhausted, outcome.stopped_by) == (0, 0, True, None)
+    assert (outcome.distinct, outcome.depth, outcome.exhausted, outcome.stopped_by) == (
+        0,
+        0,
+        True,
+        None,
+    )
 
 
 def test_what_a_bound_cuts_is_counted_and_is_no_deadlock(threads: int) -> None:
@@ -150,14 +191,18 @@ def test_tables_grow_from_almost_nothing(monkeypatch: pytest.MonkeyPatch, thread
     assert explore(two_phase_kernel(5), threads).distinct == 8832
 
 
-def test_without_reserved_memory_arrays_are_copied(monkeypatch: pytest.MonkeyPatch, threads: int) -> None:
-    monkeypatch.setattr("spectrace.engines.native.searching.memory._reserve", lambda size, huge_pages: None)
+def test_without_reserved_memory_arrays_are_copied(
+    monkeypatch: pytest.MonkeyPatch, threads: int
+) -> None:
+    monkeypatch.setattr(
+        "spectrace.engines.native.searching.memory._reserve", lambda size, huge_pages: None
+    )
     search = MemorySearch(two_phase_kernel(6), Limits(), threads)
     assert search.run().distinct == 50816
     assert search.find(np.zeros(1, np.uint64)) is not None
 
 
-# -- events ----------------------------------------------------------------------------------------------------------------
+# events
 
 
 def test_a_stopping_predicate_ends_the_search_after_its_level(threads: int) -> None:
@@ -168,7 +213,8 @@ def test_a_stopping_predicate_ends_the_search_after_its_level(threads: int) -> N
     assert not outcome.exhausted
     assert [(e.kind, e.which, e.depth) for e in outcome.events] == [("predicate", 0, 4)]
     assert (outcome.distinct, outcome.transitions, outcome.depth) == (35, 60, 4)
-    assert search.path(outcome.events[0].state_id)[-1].tolist() == [0, 0, 4]  # the least row of its level
+    # the least row of its level
+    assert search.path(outcome.events[0].state_id)[-1].tolist() == [0, 0, 4]
     assert search.path(outcome.witnesses[1][0]).tolist() == [[0, 0, 0], [0, 0, 1], [0, 0, 2]]
 
 
@@ -216,7 +262,9 @@ def test_every_fault_site_has_its_least_state(threads: int) -> None:
     with lattice(FAULT_SUM=3) as kernel:
         search = MemorySearch(kernel(check_deadlock=True), Limits(), threads)
         outcome = search.run()
-    found = {(e.kind, e.which, e.depth): search.path(e.state_id)[-1].tolist() for e in outcome.events}
+    found = {
+        (e.kind, e.which, e.depth): search.path(e.state_id)[-1].tolist() for e in outcome.events
+    }
     assert found == {("fault", a, 3): [a, 0, 3 - a] for a in range(4)}
     assert (outcome.stopped_by, outcome.distinct) == ("event", 20)
 
@@ -232,12 +280,18 @@ def test_a_violated_step_property_names_the_source(threads: int) -> None:
     with lattice(STEP_SUM=6) as kernel:
         search = MemorySearch(kernel(), Limits(), threads)
         outcome = search.run()
-    found = {(e.kind, e.which, e.depth): search.path(e.state_id)[-1].tolist() for e in outcome.events}
-    assert found == {("step", 0, 6): [0, 1, 5], ("step", 1, 6): [0, 1, 5], ("step", 2, 6): [0, 2, 4]}
+    found = {
+        (e.kind, e.which, e.depth): search.path(e.state_id)[-1].tolist() for e in outcome.events
+    }
+    assert found == {
+        ("step", 0, 6): [0, 1, 5],
+        ("step", 1, 6): [0, 1, 5],
+        ("step", 2, 6): [0, 2, 4],
+    }
     assert outcome.depth == 7
 
 
-# -- limits ----------------------------------------------------------------------------------------------------------------
+# limits
 
 
 @pytest.mark.parametrize("most", [1, 2, 100, 8831])
@@ -261,7 +315,12 @@ def test_max_depth_leaves_its_level_unexpanded(threads: int, most: int, states: 
 def test_a_depth_that_is_never_reached_is_no_limit(threads: int) -> None:
     with lattice() as kernel:
         outcome = explore(kernel(), threads, max_depth=16)
-    assert (outcome.distinct, outcome.depth, outcome.stopped_by, outcome.exhausted) == (216, 15, None, True)
+    assert (outcome.distinct, outcome.depth, outcome.stopped_by, outcome.exhausted) == (
+        216,
+        15,
+        None,
+        True,
+    )
 
 
 def test_memory_ends_the_search_within_its_limit(threads: int) -> None:
@@ -285,7 +344,9 @@ def test_a_state_whose_successors_do_not_fit_the_memory_ends_the_search() -> Non
     assert (outcome.distinct, outcome.transitions, outcome.stopped_by) == (1, 0, "memory")
 
 
-def test_running_out_of_ids_is_a_memory_limit(monkeypatch: pytest.MonkeyPatch, threads: int) -> None:
+def test_running_out_of_ids_is_a_memory_limit(
+    monkeypatch: pytest.MonkeyPatch, threads: int
+) -> None:
     monkeypatch.setattr(partition, "MAX_IDS", 20_000)
     outcome = explore(two_phase_kernel(6), threads)
     assert outcome.stopped_by == "memory"
@@ -299,8 +360,10 @@ def test_time_ends_the_search(threads: int) -> None:
 
 
 def test_ctrl_c_ends_the_search_and_the_counts_stay_true(threads: int) -> None:
-    before = signal.signal(signal.SIGINT, signal.default_int_handler)  # background jobs of a shell ignore SIGINT
-    explore(two_phase_kernel(9), threads, max_depth=3)  # so that nothing is left to compile in the search below
+    # background jobs of a shell ignore SIGINT
+    before = signal.signal(signal.SIGINT, signal.default_int_handler)
+    # so that nothing is left to compile in the search below
+    explore(two_phase_kernel(9), threads, max_depth=3)
     search = MemorySearch(two_phase_kernel(9), Limits(), threads)
 
     def press() -> None:
@@ -325,14 +388,20 @@ def test_an_interrupted_level_still_shows_what_it_found() -> None:
     assert [e.depth for e in explore(kernel, max_states=14).events] == [1]
 
 
-# -- queries after a search ------------------------------------------------------------------------------------------------
+# queries after a search
 
 
 def successors(kernel: Kernel, row: Any) -> set[int]:
-    """The successors of a row in two-phase commit with five resource managers, whatever `kernel` is."""
-    source, out = np.array(row, np.uint64), np.zeros(200, np.uint64)
-    stats, event = np.zeros(8, np.int64), np.zeros(4, np.int64)
-    n = two_phase(5).two_phase_expand(*map(address_of, (source, out)), 199, *map(address_of, (stats, event)))
+    """The successors of a row in two-phase commit with five resource managers, whatever `kernel`
+    is.
+    """
+    source = np.array(row, np.uint64)
+    out = np.zeros(200, np.uint64)
+    stats = np.zeros(8, np.int64)
+    event = np.zeros(4, np.int64)
+    n = two_phase(5).two_phase_expand(
+        *map(address_of, (source, out)), 199, *map(address_of, (stats, event))
+    )
     return {int(word) for word in out[:n]}
 
 
@@ -386,7 +455,9 @@ def test_sweep_checks_all_states(threads: int) -> None:
     assert search.sweep(check, 0b010) == 0b010
 
 
-def test_progress_is_reported_from_the_calling_thread(monkeypatch: pytest.MonkeyPatch, threads: int) -> None:
+def test_progress_is_reported_from_the_calling_thread(
+    monkeypatch: pytest.MonkeyPatch, threads: int
+) -> None:
     monkeypatch.setattr(native, "PROGRESS_SECONDS", 0.0)
     seen: list[native.Progress] = []
     callers = set()
@@ -403,7 +474,8 @@ def test_progress_is_reported_from_the_calling_thread(monkeypatch: pytest.Monkey
 
 
 def test_optimised_functions_are_installed_once(threads: int) -> None:
-    kernel, calls = two_phase_kernel(5, watch=6), list[Kernel]()
+    kernel = two_phase_kernel(5, watch=6)
+    calls = list[Kernel]()
 
     def better() -> Kernel:
         calls.append(kernel)
@@ -420,10 +492,15 @@ def test_optimised_functions_are_installed_once(threads: int) -> None:
 
 @pytest.mark.parametrize("run", range(2))
 def test_a_search_is_the_same_every_time(run: int, threads: int) -> None:
-    """With the same number of threads even the ids are equal, because rounds do not depend on time."""
-    first, second = (MemorySearch(two_phase_kernel(5, watch=6), Limits(), threads) for _ in range(2))
+    """With the same number of threads even the ids are equal, because rounds do not depend on
+    time.
+    """
+    first, second = (
+        MemorySearch(two_phase_kernel(5, watch=6), Limits(), threads) for _ in range(2)
+    )
     second._slice = 300
-    a, b = first.run(), second.run()
+    a = first.run()
+    b = second.run()
     assert summary(a) == summary(b)
     assert a.witnesses == b.witnesses
     for rows, others in zip(first.states(), second.states(), strict=True):

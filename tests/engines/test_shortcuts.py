@@ -59,7 +59,9 @@ def explored(instance: Instance, shortcuts: Shortcuts) -> tuple[object, list[byt
         result = exploration.run(LIMITS)
         assert result.stopped_by != "time"
         assert exploration.search
-        return numbers(result), sorted(row.tobytes() for block in exploration.search.states() for row in block)
+        return numbers(result), sorted(
+            row.tobytes() for block in exploration.search.states() for row in block
+        )
     finally:
         exploration.close()
 
@@ -73,7 +75,10 @@ def compare(text: str, each_alone: bool) -> None:
 
 def test_every_shortcut_changes_the_code() -> None:
     instance = instance_of(SPEC)
-    code = {s: tuple(ProgramCompiler(lower(instance, s.certain), True, s).build()) for s in (ALL, *WITHOUT.values())}
+    code = {
+        s: tuple(ProgramCompiler(lower(instance, s.certain), True, s).build())
+        for s in (ALL, *WITHOUT.values())
+    }
     del code[WITHOUT["touched"]]  # this one changes the search, not the code
     assert len(set(code.values())) == len(code)
 

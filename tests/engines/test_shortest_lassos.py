@@ -15,11 +15,20 @@ from spectrace.core.instantiate.bind import bind
 from spectrace.core.semantics.liveness import build_graph
 from spectrace.language.load import load_model
 
-CLAIMS = ["eventually {p}", "always eventually {p}", "eventually always {p}", "{p} leads_to {q}", "{p} leads_to always {q}"]
+CLAIMS = [
+    "eventually {p}",
+    "always eventually {p}",
+    "eventually always {p}",
+    "{p} leads_to {q}",
+    "{p} leads_to always {q}",
+]
 
 
 def graph_spec(seed: int) -> str:
-    """A random graph of seven states.  Each pair of states has at most one edge, which belongs to one of four actions."""
+    """A random graph of seven states.
+
+    Each pair of states has at most one edge, which belongs to one of four actions.
+    """
     rng = random.Random(seed)
     edges = rng.sample([(a, b) for a in range(7) for b in range(7) if a != b], 16)
     lines = ["protocol maze", "var x: 0..6 = 0", "terminal: true"]
@@ -28,7 +37,9 @@ def graph_spec(seed: int) -> str:
         fairness = rng.choice(["fair ", "fair ", "strongly fair ", "strongly fair ", ""])
         lines += [f"{fairness}action A{n}", f"    choose y in 0..6 where {allowed}", "    x := y"]
     p, q = (f"x == {n}" for n in rng.sample(range(1, 7), 2))
-    return "\n".join([*lines, f"liveness L: {CLAIMS[seed % 5].format(p=p, q=q)}", "instance i:", ""])
+    return "\n".join(
+        [*lines, f"liveness L: {CLAIMS[seed % 5].format(p=p, q=q)}", "instance i:", ""]
+    )
 
 
 def has_counterexample(instance, length: int) -> bool:
@@ -42,10 +53,14 @@ def has_counterexample(instance, length: int) -> bool:
         for loop in (i for i, n in enumerate(path) if n == path[-1]):
             cycle = path[loop:]
             enabled = [g.possible(n) for n in cycle]
-            due = frozenset.intersection(*enabled) | {p for some in enabled for p in some if p.strong}
+            due = frozenset.intersection(*enabled) | {
+                p for some in enabled for p in some if p.strong
+            }
             states = [g.states[n] for n in path]
             is_fair = due <= {p for step in pairwise(cycle) for p in met[step]}
-            if is_fair and is_false(instance, instance.temporal[0], {}, states[: loop + 1], states[loop:]):
+            if is_fair and is_false(
+                instance, instance.temporal[0], {}, states[: loop + 1], states[loop:]
+            ):
                 return True
     return False
 
@@ -81,5 +96,10 @@ def test_lassos_are_as_short_with_symmetry(make):
     for seed in range(20):
         instance = bind(load_model(Source("random", make(seed))))
         if small(instance):
-            native, python = (spectrace.explore(instance, engine=e, deadlock=False) for e in ("native", "python"))
-            assert (native.property, len(native.trace or ())) == (python.property, len(python.trace or ())), seed
+            native, python = (
+                spectrace.explore(instance, engine=e, deadlock=False) for e in ("native", "python")
+            )
+            assert (native.property, len(native.trace or ())) == (
+                python.property,
+                len(python.trace or ()),
+            ), seed

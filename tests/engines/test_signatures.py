@@ -1,4 +1,6 @@
-"""Canonical forms of random values of each shape with identities: one for each orbit, in drafts and optimised code."""
+"""Canonical forms of random values of each shape with identities: one for each orbit, in drafts and
+optimised code.
+"""
 
 import random
 
@@ -26,15 +28,28 @@ action Idle
 instance i: A = 3, B = 2, One = 1
 """
 VARIABLES = {
-    "processes": ["map A -> A? = {a: none for a in A}", "map A -> set[A] = {a: {} for a in A}", "set[Tell] = {}"],
+    "processes": [
+        "map A -> A? = {a: none for a in A}",
+        "map A -> set[A] = {a: {} for a in A}",
+        "set[Tell] = {}",
+    ],
     "records": ["map A -> Own? = {a: none for a in A}", "set[Ask, 8] = {}", "B? = none"],
-    "collections": ["map A -> map A -> seq[Ask or Tell, 2] = {a: {b: [] for b in A} for a in A}", "bag[Vote, 3] = {}"],
-    "wide": ["(A, seq[Ask, 9])? = none", "map Bit -> B? = {i: none for i in Bit}", "set[set[A]] = {}"],
+    "collections": [
+        "map A -> map A -> seq[Ask or Tell, 2] = {a: {b: [] for b in A} for a in A}",
+        "bag[Vote, 3] = {}",
+    ],
+    "wide": [
+        "(A, seq[Ask, 9])? = none",
+        "map Bit -> B? = {i: none for i in Bit}",
+        "set[set[A]] = {}",
+    ],
 }
 
 
 def random_value(t, rng):
-    """A random value, mostly with few different parts, so that identities are hard to tell apart."""
+    """A random value, mostly with few different parts, so that identities are hard to tell
+    apart.
+    """
     match t:
         case types.Option(e):
             return random_value(e, rng) if rng.random() < 0.5 else None
@@ -46,9 +61,14 @@ def random_value(t, rng):
             return random_value(rng.choice(variants), rng)
         case types.MapOf(key, value):
             usual = random_value(value, rng)
-            return Map((k, usual if rng.random() < 0.6 else random_value(value, rng)) for k in types.values(key))
+            return Map(
+                (k, usual if rng.random() < 0.6 else random_value(value, rng))
+                for k in types.values(key)
+            )
         case types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap):
-            found = [random_value(e, rng) for _ in range(rng.choice((0, 1, rng.randint(0, cap or 4))))]
+            found = [
+                random_value(e, rng) for _ in range(rng.choice((0, 1, rng.randint(0, cap or 4))))
+            ]
             if isinstance(t, types.BagOf):
                 return Bag({x: found.count(x) for x in found})
             return frozenset(found) if isinstance(t, types.Set) else tuple(found)
@@ -58,19 +78,32 @@ def random_value(t, rng):
 @pytest.mark.parametrize("shapes", VARIABLES)
 @pytest.mark.parametrize("optimised", [False, pytest.param(True, marks=pytest.mark.slow)])
 def test_an_orbit_has_one_form(shapes, optimised):
-    instance = instance_of(SPEC.format(variables="\n".join(f"var x{i}: {v}" for i, v in enumerate(VARIABLES[shapes]))))
-    program, rng, plans = lower(instance), random.Random(0), []
+    instance = instance_of(
+        SPEC.format(variables="\n".join(f"var x{i}: {v}" for i, v in enumerate(VARIABLES[shapes])))
+    )
+    program = lower(instance)
+    rng = random.Random(0)
+    plans = []
     code = compile_program(program, True)
     for improved in range(1 + optimised):
         if improved:
             code.optimise()
         plans.append(
-            CanonicalPlan(code.layout.words, code.sorts, *(code.addresses[name] for name in ("refine", "permute", "key")))
+            CanonicalPlan(
+                code.layout.words,
+                code.sorts,
+                *(code.addresses[name] for name in ("refine", "permute", "key")),
+            )
         )
     for _ in range(300 if optimised else 40):
         state = {name: random_value(t, rng) for name, t in program.vars.items()}
-        orbit = {tuple(code.layout.pack({n: renamed(v, how) for n, v in state.items()})) for how in renamings(instance.sorts)}
-        (form,) = {tuple(map(int, plan(np.array(row, np.uint64)))) for row in orbit for plan in plans}
+        orbit = {
+            tuple(code.layout.pack({n: renamed(v, how) for n, v in state.items()}))
+            for how in renamings(instance.sorts)
+        }
+        (form,) = {
+            tuple(map(int, plan(np.array(row, np.uint64)))) for row in orbit for plan in plans
+        }
         assert form in orbit
 
 

@@ -1,6 +1,8 @@
-"""Sets and bags in slots that fill several words, or share one: insertion, loops and filters against the definition.
+"""Sets and bags in slots that fill several words, or share one: insertion, loops and filters
+against the definition.
 
-Each spec has one behaviour, which inserts elements at scattered positions until the collection is full, and filters on the way.
+Each spec has one behaviour, which inserts elements at scattered positions until the collection is
+full, and filters on the way.
 """
 
 import pytest
@@ -48,7 +50,13 @@ SHAPES = [  # bits of `n`, capacity
 
 
 def sets(bits, capacity, condition):
-    return SETS.format(most=2**bits - 1, capacity=capacity, steps=6 * capacity, period=3 * capacity, condition=condition)
+    return SETS.format(
+        most=2**bits - 1,
+        capacity=capacity,
+        steps=6 * capacity,
+        period=3 * capacity,
+        condition=condition,
+    )
 
 
 @pytest.mark.parametrize(("bits", "capacity"), SHAPES)
@@ -58,7 +66,10 @@ def test_sets(bits, capacity):
 
 @pytest.mark.parametrize(("bits", "capacity"), [(2, 9), (3, 40), (16, 9), (32, 5)])
 def test_bags(bits, capacity):
-    assert agree(BAGS.format(most=2**bits - 1, capacity=capacity)).result.distinct_states == capacity + 1
+    assert (
+        agree(BAGS.format(most=2**bits - 1, capacity=capacity)).result.distinct_states
+        == capacity + 1
+    )
 
 
 @pytest.mark.parametrize("condition", CONDITIONS)
@@ -68,6 +79,7 @@ def test_optimised_sets(eager, condition):  # noqa: F811
 
 @pytest.mark.slow
 @pytest.mark.parametrize("condition", CONDITIONS)
-@pytest.mark.parametrize(("bits", "capacity"), [*SHAPES, (2, 8), (3, 20), (5, 60)])  # the last ones are masks
+# the last ones are masks
+@pytest.mark.parametrize(("bits", "capacity"), [*SHAPES, (2, 8), (3, 20), (5, 60)])
 def test_optimised_sets_of_all_shapes(eager, bits, capacity, condition, extracts):  # noqa: F811
     agree(sets(bits, capacity, condition))

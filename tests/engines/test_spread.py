@@ -1,4 +1,7 @@
-"""A distributed search gives the same results as a single one, also if shares are lost.  All shares run in this process."""
+"""A distributed search gives the same results as a single one, also if shares are lost.
+
+All shares run in this process.
+"""
 
 from __future__ import annotations
 
@@ -34,18 +37,36 @@ def few_narrow_levels(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 class LocalShares:
-    """Shares in this process.  For each n in `losses`, share 0 is lost in the nth call of `all` since the last (re)start."""
+    """Shares in this process.
 
-    def __init__(self, kernel: Kernel, path: Path, count: int, known: Any, losses: Iterator[int]) -> None:
-        self.kernel, self.count, self.known, self.losses = kernel, count, known, losses
+    For each n in `losses`, share 0 is lost in the nth call of `all` since the last (re)start.
+    """
+
+    def __init__(
+        self, kernel: Kernel, path: Path, count: int, known: Any, losses: Iterator[int]
+    ) -> None:
+        self.kernel = kernel
+        self.count = count
+        self.known = known
+        self.losses = losses
         self.folders = [SearchFolder(path / str(me), False, {}, {}, "") for me in range(count)]
-        self.shares = [self._new_share(me, DiskLevels(folder, kernel.words, "")) for me, folder in enumerate(self.folders)]
+        self.shares = [
+            self._new_share(me, DiskLevels(folder, kernel.words, ""))
+            for me, folder in enumerate(self.folders)
+        ]
         self.calls_until_loss = next(losses, -1)
         self.pool = ThreadPoolExecutor(count)
 
     def _new_share(self, me: int, levels: DiskLevels) -> Share:
         return Share(
-            self.kernel, 1 + me % 2, MEMORY, levels, me, self.count, self.known, lambda to, p: self.shares[to].receive(p)
+            self.kernel,
+            1 + me % 2,
+            MEMORY,
+            levels,
+            me,
+            self.count,
+            self.known,
+            lambda to, p: self.shares[to].receive(p),
         )
 
     def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
@@ -62,7 +83,9 @@ class LocalShares:
         for me, share in enumerate(self.shares):
             if me:
                 share.close()
-            self.shares[me] = self._new_share(me, reopen_levels(self.folders[me], self.kernel.words, "", levels))
+            self.shares[me] = self._new_share(
+                me, reopen_levels(self.folders[me], self.kernel.words, "", levels)
+            )
         self.calls_until_loss = next(self.losses, -1)
 
     def close(self) -> None:
@@ -82,11 +105,17 @@ def narrow(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def spread(
-    kernel: Kernel, path: Path, count: int = 3, losses: tuple[int, ...] = (), record: Any = None, **limits: Any
+    kernel: Kernel,
+    path: Path,
+    count: int = 3,
+    losses: tuple[int, ...] = (),
+    record: Any = None,
+    **limits: Any,
 ) -> tuple[DistributedSearch, SearchOutcome]:
     first = MemorySearch(kernel, Limits(max_depth=0))
     first.run()
-    known, now = first.known(), SearchClock(time.perf_counter(), time.process_time(), None)
+    known = first.known()
+    now = SearchClock(time.perf_counter(), time.process_time(), None)
     shares = LocalShares(kernel, path, count, next(first.states())[0].copy(), iter(losses))
     search = DistributedSearch(kernel, Limits(**limits), shares, known, now, record=record)
     return search, search.run(first.hand_over())
@@ -95,8 +124,17 @@ def spread(
 def summary(search: Any, outcome: SearchOutcome) -> tuple[Any, ...]:
     """The parts of a result that must be equal."""
     ends = [(e.kind, e.which, e.depth, search.path(e.state_id).tolist()) for e in outcome.events]
-    ends += [(which, depth, search.path(state).tolist()) for which, (state, depth) in sorted(outcome.witnesses.items())]
-    counts = outcome.distinct, outcome.transitions, outcome.cut, outcome.depth, outcome.stats.tolist()
+    ends += [
+        (which, depth, search.path(state).tolist())
+        for which, (state, depth) in sorted(outcome.witnesses.items())
+    ]
+    counts = (
+        outcome.distinct,
+        outcome.transitions,
+        outcome.cut,
+        outcome.depth,
+        outcome.stats.tolist(),
+    )
     return counts, outcome.exhausted, outcome.stopped_by, ends, search.level_sizes
 
 
@@ -109,7 +147,9 @@ def single_search(kernel: Kernel, **limits: Any) -> tuple[Any, ...]:
 
 @pytest.mark.parametrize(("symmetry", "count", "losses"), [("", 3, (20, 9, 2)), ("refine", 2, ())])
 @pytest.mark.usefixtures("narrow")
-def test_two_phase_commit(tmp_path: Path, symmetry: str, count: int, losses: tuple[int, ...]) -> None:
+def test_two_phase_commit(
+    tmp_path: Path, symmetry: str, count: int, losses: tuple[int, ...]
+) -> None:
     kernel = two_phase_kernel(5, symmetry, watch=6)
     search, outcome = spread(kernel, tmp_path, count, losses)
     assert summary(search, outcome) == single_search(kernel)
@@ -120,7 +160,9 @@ def test_two_phase_commit(tmp_path: Path, symmetry: str, count: int, losses: tup
         found = search.find(row)
         assert found is not None
         path = search.path(found)
-        assert symmetry or all(int(b[0]) in successors(kernel, a) for a, b in itertools.pairwise(path))
+        assert symmetry or all(
+            int(b[0]) in successors(kernel, a) for a, b in itertools.pairwise(path)
+        )
     assert symmetry or search.find(np.array([1 << 60], np.uint64)) is None
     search.close()
 
@@ -146,19 +188,30 @@ def test_rows_are_split_evenly() -> None:
         rows[:, -1] = np.arange(10_000)
         parts = split_by_owner(rows, 7)
         assert sorted(np.concatenate(parts)[:, -1].tolist()) == list(range(10_000))
-        assert all(np.all(np.diff(part[:, -1].astype(int)) > 0) and 1200 < len(part) < 1700 for part in parts)
+        assert all(
+            np.all(np.diff(part[:, -1].astype(int)) > 0) and 1200 < len(part) < 1700
+            for part in parts
+        )
 
 
-def test_repeated_losses_in_the_same_level_end_the_search(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_repeated_losses_in_the_same_level_end_the_search(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(distributed, "CHECKPOINT_SHARE", 1e9)  # after each level
     with pytest.raises(ShareLost, match="again and again in level 3"):
         spread(two_phase_kernel(3), tmp_path, losses=(11, 2, 2, 2))
 
 
 @pytest.mark.usefixtures("narrow")
-def test_an_event_of_a_level_that_a_limit_has_ended(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_event_of_a_level_that_a_limit_has_ended(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     with lattice() as kernel:
-        monkeypatch.setattr(Share, "exchange", lambda s, left: "time" if len(s.levels.sizes) == 4 else exchange(s, left))
+        monkeypatch.setattr(
+            Share,
+            "exchange",
+            lambda s, left: "time" if len(s.levels.sizes) == 4 else exchange(s, left),
+        )
         search, outcome = spread(kernel(stop=1), tmp_path)
         assert (outcome.stopped_by, outcome.depth) == ("time", 3)
         assert [(e.kind, e.which, e.depth) for e in outcome.events] == [("predicate", 0, 4)]
@@ -168,21 +221,30 @@ def test_an_event_of_a_level_that_a_limit_has_ended(tmp_path: Path, monkeypatch:
 
 @pytest.mark.usefixtures("narrow")
 def test_a_later_search_resumes_from_copies(tmp_path: Path) -> None:
-    """It uses only the copies, not the original folders, with the same number of shares and with a different one."""
-    kernel, kept = two_phase_kernel(5, watch=6), tmp_path / "kept"
+    """It uses only the copies, not the original folders, with the same number of shares and with a
+    different one.
+    """
+    kernel = two_phase_kernel(5, watch=6)
+    kept = tmp_path / "kept"
     records: list[tuple[list[int], SearchCounters]] = []
-    search, _ = spread(kernel, tmp_path / "first", 2, max_depth=9, record=lambda *what: records.append(what))
+    search, _ = spread(
+        kernel, tmp_path / "first", 2, max_depth=9, record=lambda *what: records.append(what)
+    )
     for me, share in enumerate(search.shares.shares):  # type: ignore[attr-defined]
         ShareCopy(kept, me, 2).update(share.levels.folder.path)
     search.close()
     sizes, known = records[-1]
     for count in (2, 3):
-        shares = LocalShares(kernel, tmp_path / str(count), count, np.zeros((1, 1), np.uint64), iter(()))
+        shares = LocalShares(
+            kernel, tmp_path / str(count), count, np.zeros((1, 1), np.uint64), iter(())
+        )
         for me, share in enumerate(shares.shares):
             if count == 2:
                 share.close()
                 ShareCopy(kept, me, 2).fetch(shares.folders[me].path)
-                shares.shares[me] = shares._new_share(me, reopen_levels(shares.folders[me], 1, "", len(sizes)))
+                shares.shares[me] = shares._new_share(
+                    me, reopen_levels(shares.folders[me], 1, "", len(sizes))
+                )
             else:
                 assert share.take(repartition(kept, 2, 1, "", len(sizes), me, count)) is None
         now = SearchClock(time.perf_counter(), time.process_time(), None)

@@ -1,4 +1,5 @@
-"""With symmetry a state stands for its orbit, and the same name can mean another identity after each step.
+"""With symmetry a state stands for its orbit, and the same name can mean another identity after
+each step.
 
 A search for fair cycles among orbits that does not track the renamings gets these verdicts wrong.
 """
@@ -16,7 +17,8 @@ from spectrace.engines.native.liveness.properties import LivenessChecker
 from spectrace.engines.native.run import Exploration
 from spectrace.language.load import load_model
 
-# The holder of the token can stop, but may pass it on instead: no process has Stop enabled all the time.
+# The holder of the token can stop, but may pass it on instead: no process has Stop enabled all the
+# time.
 PASSED_ON = """protocol passed_on
 sort P
 var holder: P in P
@@ -76,15 +78,21 @@ def holds_without_renamings(instance: Instance) -> bool:
     exploration = Exploration(instance, deadlock=False)
     try:
         exploration.run()
-        judge, (t,) = LivenessChecker(exploration), instance.temporal
+        judge = LivenessChecker(exploration)
+        (t,) = instance.temporal
         with exploration.search.halting():
             judge.edges.permutations[:] = np.arange(len(judge.edges.elements))
-            return not any(judge.lassos.find(judge.marks(t, envs).reshape(-1), moves) for envs, moves in judge.cases(t))
+            return not any(
+                judge.lassos.find(judge.marks(t, envs).reshape(-1), moves)
+                for envs, moves in judge.cases(t)
+            )
     finally:
         exploration.close()
 
 
-@pytest.mark.parametrize(("text", "holds"), [(PASSED_ON, False), (TURNS, True), (RING, True), (LOCK, True)])
+@pytest.mark.parametrize(
+    ("text", "holds"), [(PASSED_ON, False), (TURNS, True), (RING, True), (LOCK, True)]
+)
 def test_renamings_are_tracked(text: str, holds: bool) -> None:
     instance = bind(load_model(Source("spec", text)))
     for symmetry in (False, True):
@@ -95,7 +103,15 @@ def test_renamings_are_tracked(text: str, holds: bool) -> None:
 
 def test_too_many_identities_to_track() -> None:
     """The states are then searched again, without symmetry."""
-    text = "sort N\nvar x: N? = none\nfair action Take(n: N)\n    require x == none\n    x := n\nterminal: true\n"
-    for asked, verdict in (("forall n: N. x == none leads_to x == n", "violated"), ("eventually x != none", "holds")):
-        instance = bind(load_model(Source("spec", f"{text}liveness L: {asked}\ninstance main: N = 300\n")))
+    text = (
+        "sort N\nvar x: N? = none\nfair action Take(n: N)\n    require x == none\n    x := n\n"
+        "terminal: true\n"
+    )
+    for asked, verdict in (
+        ("forall n: N. x == none leads_to x == n", "violated"),
+        ("eventually x != none", "holds"),
+    ):
+        instance = bind(
+            load_model(Source("spec", f"{text}liveness L: {asked}\ninstance main: N = 300\n"))
+        )
         assert explore(instance).verdict == verdict

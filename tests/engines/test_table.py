@@ -1,4 +1,7 @@
-"""Rows are hashed and compared in blocks of words that may overlap.  No word is left out, whatever the width."""
+"""Rows are hashed and compared in blocks of words that may overlap.
+
+No word is left out, whatever the width.
+"""
 
 import numpy as np
 import pytest
@@ -22,7 +25,9 @@ def partition_with(rows):
 
 @pytest.mark.parametrize("words", [*range(1, 15), 23, 24, 25, 37])
 def test_every_word_counts(words):
-    rows = np.concatenate([np.eye(words, dtype=np.uint64) << np.uint64(bit) for bit in (0, 31, 32, 63)])
+    rows = np.concatenate(
+        [np.eye(words, dtype=np.uint64) << np.uint64(bit) for bit in (0, 31, 32, 63)]
+    )
     partition = partition_with(rows)
     entries = partition.table.view(np.uint64, fields.GROUP << partition.bits)
     assert len(set(entries[entries != 0] >> np.uint64(32))) == partition.count == len(rows)
@@ -38,6 +43,8 @@ def test_every_word_counts(words):
 def test_counters_in_wide_rows_spread_over_the_table(words, shift):
     rows = np.zeros((1 << 15, words), np.uint64)
     for digit, word in enumerate((0, words // 2, words - 1)):
-        rows[:, word] = (np.arange(len(rows)) >> 5 * digit & 31).astype(np.uint64) << np.uint64(shift)
+        rows[:, word] = (np.arange(len(rows)) >> 5 * digit & 31).astype(np.uint64) << np.uint64(
+            shift
+        )
     partition = partition_with(rows)
     assert partition.count == len(rows) and partition.max_probe <= 8

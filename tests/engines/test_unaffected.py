@@ -49,10 +49,17 @@ PROPERTIES = {  # for each property, the actions after which `is_unaffected` let
 def test_what_an_action_cannot_make_false(text: str) -> None:
     program = lower(instance_of(f"{SPEC}step P: {text}\n"))
     (step,) = program.steps
-    found = {a.name: assigned_variables(a.body) for a in program.actions if is_unaffected(step, assigned_variables(a.body))}
+    found = {
+        a.name: assigned_variables(a.body)
+        for a in program.actions
+        if is_unaffected(step, assigned_variables(a.body))
+    }
     assert set(found) == PROPERTIES[text]
     names = list(program.vars)
-    states = [dict(zip(names, x, strict=True)) for x in product(*(values(t) for t in program.vars.values()))]
+    states = [
+        dict(zip(names, x, strict=True))
+        for x in product(*(values(t) for t in program.vars.values()))
+    ]
     for written in found.values():
         for state in states[::3]:
             for after in states[::5]:

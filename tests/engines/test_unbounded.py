@@ -1,4 +1,6 @@
-"""Proofs for any size: shipped specs, broken variants, and agreement with the proofs of small instances."""
+"""Proofs for any size: shipped specs, broken variants, and agreement with the proofs of small
+instances.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +39,9 @@ PROVED = ["two_phase_commit", "lock_server", "ring_election", "raft_election", "
 SLOW = ["lease_lock", "lamport_paxos", "flexible_paxos", "paxos_log"]
 
 
-@pytest.mark.parametrize("spec", [*PROVED, *(pytest.param(s, marks=pytest.mark.slow) for s in SLOW)])
+@pytest.mark.parametrize(
+    "spec", [*PROVED, *(pytest.param(s, marks=pytest.mark.slow) for s in SLOW)]
+)
 def test_shipped_specs_are_proved_for_any_size(spec: str) -> None:
     found = prove_any(spectrace.bind(spec), Settings(timeout=60))
     assert (found.verdict, found.impossible) == (Verdict.HOLDS, [])
@@ -55,18 +59,27 @@ BROKEN = [
 
 
 @pytest.mark.parametrize(("spec", "name", "broken", "size"), BROKEN)
-def test_a_broken_variant_is_shown_at_a_small_size(spec: str, name: str, broken: str, size: int) -> None:
+def test_a_broken_variant_is_shown_at_a_small_size(
+    spec: str, name: str, broken: str, size: int
+) -> None:
     found = prove_any(spectrace.bind(spec, name), Settings(timeout=60))
-    assert found.verdict is Verdict.VIOLATED and found.label is not None and found.label.reachable is not False
+    assert (
+        found.verdict is Verdict.VIOLATED
+        and found.label is not None
+        and found.label.reachable is not False
+    )
     assert found.found is not None and found.found.result.property == broken
     assert found.shown is not None and min(found.shown.sorts.values(), default=0) == size
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("spec", "name", "broken"), [("raft_election", "forgetful", "OneLeader"), ("flexible_paxos", "mixed_up", "Agreement")]
+    ("spec", "name", "broken"),
+    [("raft_election", "forgetful", "OneLeader"), ("flexible_paxos", "mixed_up", "Agreement")],
 )
-def test_a_broken_variant_is_shown_by_a_behaviour_of_its_instance(spec: str, name: str, broken: str) -> None:
+def test_a_broken_variant_is_shown_by_a_behaviour_of_its_instance(
+    spec: str, name: str, broken: str
+) -> None:
     """If small sizes give only a counterexample to induction, the instance itself is explored."""
     found = prove_any(spectrace.bind(spec, name), Settings())
     assert found.verdict is Verdict.VIOLATED and found.found is not None
@@ -76,7 +89,9 @@ def test_a_broken_variant_is_shown_by_a_behaviour_of_its_instance(spec: str, nam
 def without(instance: Instance, lemma: str | None) -> Instance:
     """The same instance without one lemma (None: without any)."""
     model = instance.model
-    kept = tuple(x for x in model.properties if x.name != lemma and (lemma is not None or x.kind != "lemma"))
+    kept = tuple(
+        x for x in model.properties if x.name != lemma and (lemma is not None or x.kind != "lemma")
+    )
     return bind(replace(model, properties=kept), instance.name, dict(instance.sizes))
 
 
@@ -89,50 +104,73 @@ AGREE = [
 
 
 @pytest.mark.parametrize(("spec", "name", "sizes"), AGREE)
-def test_what_is_proved_for_any_size_is_proved_for_a_small_one(spec: str, name: str, sizes: dict[str, int]) -> None:
+def test_what_is_proved_for_any_size_is_proved_for_a_small_one(
+    spec: str, name: str, sizes: dict[str, int]
+) -> None:
     """With all lemmas and with none: no proved query has a counterexample at the small size."""
     whole = spectrace.bind(spec, name)
     small = bind(whole.model, name, {**whole.sizes, **sizes})
     for instance in (small, without(small, None)):
-        unbounded, finite = encoded(instance), Induction(instance, deadlock=False)
+        unbounded = encoded(instance)
+        finite = Induction(instance, deadlock=False)
         for q in unbounded.plan.rest(frozenset()):
             if q.kind != p.POSSIBLE and finite.ask(q).status == "refuted":
                 assert unbounded.ask(q, 3).status != "proved", q
 
 
 def test_a_missing_lemma_gives_a_counterexample_that_is_unreachable() -> None:
-    found = prove_any(without(spectrace.bind("two_phase_commit", "three"), "CommittedIsTold"), Settings(timeout=60))
-    assert found.verdict is Verdict.NOT_INDUCTIVE and found.label is not None and found.label.reachable is False
+    found = prove_any(
+        without(spectrace.bind("two_phase_commit", "three"), "CommittedIsTold"),
+        Settings(timeout=60),
+    )
+    assert (
+        found.verdict is Verdict.NOT_INDUCTIVE
+        and found.label is not None
+        and found.label.reachable is False
+    )
     assert found.shown is not None
 
 
 def bind_text(text: str) -> Instance:
     instance = "" if "\ninstance" in text else "\ninstance one: Node = 2\n"
-    return bind(load_model(Source("refused.spec", "protocol refused\nsort Node\n" + text + instance)))
+    return bind(
+        load_model(Source("refused.spec", "protocol refused\nsort Node\n" + text + instance))
+    )
 
 
 REFUSED = {
-    "the size of a sort": ("var n: 0..3 = 0\ninvariant Few: n < len(Node)", r"len\(Node\): sizes are not known", 4),
+    "the size of a sort": (
+        "var n: 0..3 = 0\ninvariant Few: n < len(Node)",
+        r"len\(Node\): sizes are not known",
+        4,
+    ),
     "len": ("var s: set[Node] = {}\ninvariant Few: len(s) < 3", "sizes are not known", 4),
     "bag": ("var b: bag[Node, 3] = {}", "multiplicities", 3),
     "in flight": (
-        "network bag capacity 3\nmessage Ping\nprocess Node\n    on Ping\n        pass\ninvariant Few: in_flight < 2",
+        "network bag capacity 3\nmessage Ping\nprocess Node\n    on Ping\n        pass\n"
+        "invariant Few: in_flight < 2",
         "how many messages",
         8,
     ),
     "capacity": ("var s: set[Node, 2] = {}", "a set with a capacity", 3),
     "a set in a message": (
-        "network set\nmessage M(s: set[Node])\nvar s: set[Node] = {}\naction Go\n    require not sent M(s)\n    send M(s)",
+        "network set\nmessage M(s: set[Node])\nvar s: set[Node] = {}\naction Go\n"
+        "    require not sent M(s)\n    send M(s)",
         r"set\[Node\] cannot be looked up here",
         7,
     ),
     "byzantine": (
-        "network set\nmessage Ping\nprocess Node\n    action Go\n        send Ping\n    on Ping\n        pass\n"
+        "network set\nmessage Ping\nprocess Node\n    action Go\n        send Ping\n    on Ping\n"
+        "        pass\n"
         "instance one: Node = 2, fault byzantine(Node) <= 1\n",
         "the fault byzantine",
         10,
     ),
-    "sum": ("var n: map Node -> 0..2 = {a: 0 for a in Node}\ninvariant I: sum(n[a] for a in Node) < 9", "a sum over a set", 4),
+    "sum": (
+        "var n: map Node -> 0..2 = {a: 0 for a in Node}\ninvariant I: sum(n[a] for a in Node) < 9",
+        "a sum over a set",
+        4,
+    ),
     "product": ("var n: 0..2 = 0\ninvariant I: n * n < 9", r"`\*` of numbers", 4),
 }
 
@@ -148,7 +186,10 @@ def test_what_cannot_be_encoded_is_refused_with_its_place(case: str) -> None:
 @pytest.mark.parametrize("word", ["and", "or", "implies"])
 def test_a_chain_of_connectives_has_linear_size(word: str) -> None:
     chain = f" {word} ".join(f"{x} in s" for x in "abcdefghijkl")
-    text = f"var s: set[Node] = {{}}\ninvariant I: forall a, b, c, d, e, f, g, h, i, j, k, l: Node. {chain}"
+    text = (
+        f"var s: set[Node] = {{}}\n"
+        f"invariant I: forall a, b, c, d, e, f, g, h, i, j, k, l: Node. {chain}"
+    )
 
     def size(f: Any) -> int:
         return 1 + size(f.body()) if z3.is_quantifier(f) else 1 + sum(size(c) for c in f.children())
@@ -159,12 +200,16 @@ def test_a_chain_of_connectives_has_linear_size(word: str) -> None:
 WRONG = {
     "a value is taken": "var m: map Node -> Node? = {a: none for a in Node}\naction Set(a: Node, b: Node)\n"
     "    require m[a] == none\n"
-    "    m[a] := b\ninvariant Wrong: forall a, b: Node. m[a] != none and m[b] == m[a] implies a == b",
+    "    m[a] := b\n"
+    "invariant Wrong: forall a, b: Node. m[a] != none and m[b] == m[a] implies a == b",
     "the least": "var t: map Node -> 0..9 = {a: 0 for a in Node}\naction Up(a: Node, n: 0..9)\n"
     "    require n > t[a]\n    t[a] := n\n"
     "invariant Wrong: forall a, b: Node. t[a] == t[b]",
     "out of range": "var t: 0..2 = 0\naction Up\n    t += 1\ninvariant Fine: t >= 0",
-    "out of a set": "var s: set[0..2] = {0}\naction Up(n: 0..2)\n    require n in s\n    s += {n + 1}\ninvariant Fine: 0 in s",
+    "out of a set": (
+        "var s: set[0..2] = {0}\naction Up(n: 0..2)\n    require n in s\n    s += {n + 1}\n"
+        "invariant Fine: 0 in s"
+    ),
     "a literal out of a set": "var s: set[0..2] = {}\naction Up\n    s += {3}\ninvariant Fine: true",
     "out of a map": "var m: map Node -> 0..2 = {a: 0 for a in Node}\naction Up\n    m := {a: m[a] + 1 for a in Node}\n"
     "invariant Fine: true",
@@ -174,19 +219,26 @@ WRONG = {
     "in a loop": "network set\nmessage M(n: 0..2)\nvar m: map Node -> 0..2 = {a: 0 for a in Node}\naction Up\n"
     "    for a in Node\n        m[a] := m[a] + 1\n        send M(m[a])\ninvariant Fine: true",
     "in a loop, below the element": "type R = 0..2\nvar m: map Node -> map R -> bool = {a: {k: false for k in R} for a in Node}\n"
-    "var t: R = 0\naction Up\n    for a in Node\n        m[a][t + 1] := true\naction More\n    require t < 2\n    t += 1\n"
+    "var t: R = 0\naction Up\n    for a in Node\n        m[a][t + 1] := true\naction More\n"
+    "    require t < 2\n    t += 1\n"
     "invariant Fine: true",
     "keys outside the type": "param top: int\ntype R = 0..top\nvar m: map R -> R = {k: k for k in R}\nvar bad: bool = false\n"
-    "action Bad\n    require m == {k: k for k in R}\n    bad := true\naction Up(a: R)\n    require a + 1 <= top\n"
+    "action Bad\n    require m == {k: k for k in R}\n    bad := true\naction Up(a: R)\n"
+    "    require a + 1 <= top\n"
     "    m[a] := a + 1\ninvariant Fine: not bad\ninstance one: Node = 2, top = 1\n",
     "a family that is empty": "quorum Large(q) of Node where len(q) >= 3\n"
     "invariant Wrong: exists q: Large. forall a in q. a in q\ninstance one: Node = 3\n",
-    "a quorum without members": "quorum Any(q) of Node where len(q) >= 0\ninvariant Wrong: forall q: Any. exists a in q. a == a",
+    "a quorum without members": (
+        "quorum Any(q) of Node where len(q) >= 0\n"
+        "invariant Wrong: forall q: Any. exists a in q. a == a"
+    ),
     "quorums that need not meet": "quorum Some(q) of Node where len(q) >= 1\nvar s: map Node -> bool = {a: false for a in Node}\n"
     "action Set(a: Node)\n    s[a] := true\n"
-    "invariant Wrong: (exists q: Some. forall a in q. s[a]) implies forall q: Some. exists a in q. s[a]",
+    "invariant Wrong: (exists q: Some. forall a in q. s[a]) implies forall q: Some. "
+    "exists a in q. s[a]",
     "messages for anybody": "network set\nmessage M(a: Node, b: Node)\naction Go(a: Node, b: Node)\n    require a != b\n"
-    "    send M(a, b)\nprocess Node\n    var bad: bool = false\n    on M(_, _)\n        bad := true\n"
+    "    send M(a, b)\nprocess Node\n    var bad: bool = false\n    on M(_, _)\n"
+    "        bad := true\n"
     "invariant Wrong: forall a: Node. not bad[a]",
     "a crash": "process Node\n    var x: bool = false\n    durable d: bool = false\n    action Go\n        x := true\n"
     "    on restart\n        d := true\nstep Same: forall a: Node. d[a] == d'[a]\n"
@@ -201,7 +253,10 @@ WRONG = {
     "instance one: Node = 2\n    bound x < 9",
     "the end of a range": "param top: int\nvar x: 0..top = 0\naction Up(y: 0..top)\n    require x < y\n    x := y\n"
     "invariant Wrong: x < top or top == 0\ninstance one: Node = 2, top = 1\n",
-    "none": "var m: Node? = none\nvar o: Node? = none\naction Copy\n    o := the(m)\ninvariant Fine: true",
+    "none": (
+        "var m: Node? = none\nvar o: Node? = none\naction Copy\n    o := the(m)\n"
+        "invariant Fine: true"
+    ),
 }
 
 
@@ -212,9 +267,14 @@ def test_small_mistakes_are_found(case: str) -> None:
 
 
 def test_assumptions_about_sizes_are_reported() -> None:
-    """Two sets of two need not intersect among four nodes; two sets of more than two thirds always do."""
+    """Two sets of two need not intersect among four nodes; two sets of more than two thirds always
+    do.
+    """
     text = "quorum Pair(q) of Node where len(q) >= 2 meets Pair\n"
-    text += "quorum Most(q) of Node where 3 * len(q) > 2 * len(Node) meets Most\nvar s: set[Node] = {}\ninvariant I: s == {}"
+    text += (
+        "quorum Most(q) of Node where 3 * len(q) > 2 * len(Node) meets Most\n"
+        "var s: set[Node] = {}\ninvariant I: s == {}"
+    )
     said = encoded(bind_text(text)).scope()
     assert "where every two Pair meet, as is claimed (not at Node = 4)" in said
     assert "every two Most meet, whatever the sizes" in said
@@ -230,7 +290,9 @@ REMAINDERS = {
 
 @pytest.mark.parametrize("case", REMAINDERS)
 def test_a_remainder_may_wrap_any_number_of_times(case: str) -> None:
-    """With an open divisor, the remainder is unconstrained after the first wrap-around, so the action stays possible."""
+    """With an open divisor, the remainder is unconstrained after the first wrap-around, so the
+    action stays possible.
+    """
     said, holds = REMAINDERS[case]
     text = "param m: int\nassume m > 0\nvar n: 5..9 = 5\naction Go\n    n := 7\n"
     text += f"invariant I: {said}\ninstance one: Node = 1, m = 2\n"
@@ -239,30 +301,47 @@ def test_a_remainder_may_wrap_any_number_of_times(case: str) -> None:
 
 
 def test_full_networks_are_not_claimed() -> None:
-    text = "network set capacity 1\nmessage M(a: Node) capacity 1\naction Go(a: Node)\n    send M(a)\ninvariant I: true"
-    found = Inductive(ProveArguments("x", unbounded=True), prove_any(bind_text(text), Settings(timeout=60)))
+    text = (
+        "network set capacity 1\nmessage M(a: Node) capacity 1\naction Go(a: Node)\n"
+        "    send M(a)\ninvariant I: true"
+    )
+    found = Inductive(
+        ProveArguments("x", unbounded=True), prove_any(bind_text(text), Settings(timeout=60))
+    )
     assert "no spec fault but for full networks" in str(found.lines()[1])
 
 
 def test_a_full_network_does_not_count_as_a_counterexample() -> None:
     """The counterexample needs two nodes, for which the capacity declared for one is too small."""
-    text = "network bag capacity 3\nmessage M(k: Node)\nvar c: map Node -> bool = {a: false for a in Node}\naction S(k: Node)\n"
+    text = (
+        "network bag capacity 3\nmessage M(k: Node)\n"
+        "var c: map Node -> bool = {a: false for a in Node}\naction S(k: Node)\n"
+    )
     text += (
-        "    require not c[k]\n    c[k] := true\n    send M(k)\nprocess Node\n    var g: bool = false\n    var h: bool = false\n"
+        "    require not c[k]\n    c[k] := true\n    send M(k)\nprocess Node\n"
+        "    var g: bool = false\n    var h: bool = false\n"
     )
     text += "    on M(k)\n        h := g\n        g := true\n"
     text += "invariant I: forall a, b: Node. h[a] and h[b] implies a == b\ninstance one: Node = 1\n"
     found = prove_any(bind_text(text), Settings(timeout=60))
-    assert found.verdict is Verdict.NOT_INDUCTIVE and found.shown is not None and found.shown.sorts == {"Node": 2}
+    assert (
+        found.verdict is Verdict.NOT_INDUCTIVE
+        and found.shown is not None
+        and found.shown.sorts == {"Node": 2}
+    )
     assert found.label is not None and found.label.reachable is None
 
 
 IN_RANGE = {
-    "a set": "var s: set[0..2] = {0}\naction Up(n: 0..2)\n    require n in s and n < 2\n    s += {n + 1}\ninvariant Fine: true",
+    "a set": (
+        "var s: set[0..2] = {0}\naction Up(n: 0..2)\n    require n in s and n < 2\n"
+        "    s += {n + 1}\ninvariant Fine: true"
+    ),
     "a map": "var m: map Node -> 0..2 = {a: 0 for a in Node}\naction Up\n    require forall a: Node. m[a] < 2\n"
     "    m := {a: m[a] + 1 for a in Node}\ninvariant Fine: forall a: Node. 0 <= m[a] and m[a] <= 2",
     "an assumption about a size": "param n: int\nassume n <= len(Node) and n >= 1\nvar x: 0..n = 0\n"
-    "action Up\n    require x + 1 <= n\n    x += 1\ninvariant Fine: x >= 0\ninstance one: Node = 2, n = 2\n",
+    "action Up\n    require x + 1 <= n\n    x += 1\ninvariant Fine: x >= 0\n"
+    "instance one: Node = 2, n = 2\n",
 }
 
 
@@ -272,10 +351,13 @@ def test_what_stays_in_range_is_proved(case: str) -> None:
 
 
 def compare(text: str) -> None:
-    """Asserts that no query is proved for any size that has a counterexample at the spec's own size."""
+    """Asserts that no query is proved for any size that has a counterexample at the spec's own
+    size.
+    """
     try:
         instance = instance_of(text)
-        unbounded, finite = encoded(instance), Induction(instance, deadlock=False)
+        unbounded = encoded(instance)
+        finite = Induction(instance, deadlock=False)
     except (BindError, NotEncodable, TooLarge) as why:
         event(type(why).__name__)
         return

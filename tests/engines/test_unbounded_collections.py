@@ -1,6 +1,7 @@
 """Sequences, `discard`, bags and channels in proofs for any size.
 
-False properties are refuted, true ones are proved, and no proved query has a counterexample at a small size.
+False properties are refuted, true ones are proved, and no proved query has a counterexample at a
+small size.
 """
 
 from __future__ import annotations
@@ -24,7 +25,11 @@ from spectrace.proving.induction import Proof, Settings
 
 def model_of(text: str) -> Instance:
     text = "protocol t\nsort Node\n" + text.strip() + "\n"
-    return bind(load_model(Source("t.spec", text if "\ninstance" in text else text + "instance one: Node = 2\n")))
+    return bind(
+        load_model(
+            Source("t.spec", text if "\ninstance" in text else text + "instance one: Node = 2\n")
+        )
+    )
 
 
 def encoded(instance: Instance) -> Unbounded:
@@ -34,15 +39,24 @@ def encoded(instance: Instance) -> Unbounded:
 
 def disagreements(instance: Instance) -> list[p.Query]:
     """The queries that are proved for any size, but refuted at the size of the instance."""
-    unbounded, finite = encoded(instance), Induction(instance, deadlock=False)
+    unbounded = encoded(instance)
+    finite = Induction(instance, deadlock=False)
     names = [a.name for a in finite.instance.actions]
-    asked = [*(unbounded.plan.implied(n, frozenset()) for n in unbounded.plan.invariants), *unbounded.plan.rest(frozenset())]
+    asked = [
+        *(unbounded.plan.implied(n, frozenset()) for n in unbounded.plan.invariants),
+        *unbounded.plan.rest(frozenset()),
+    ]
     wrong = []
     for q in asked:
         known = q.action is None or q.action < len(instance.model.actions)
         here = q if known else replace(q, action=names.index(unbounded.steps[q.action or 0].name))
         full = q.kind == p.FAULT and instance.model.limited  # full networks are not checked
-        if q.kind != p.POSSIBLE and not full and finite.ask(here).status == "refuted" and unbounded.ask(q, 1).status == "proved":
+        if (
+            q.kind != p.POSSIBLE
+            and not full
+            and finite.ask(here).status == "refuted"
+            and unbounded.ask(q, 1).status == "proved"
+        ):
             wrong.append(q)
     return wrong
 
@@ -833,7 +847,10 @@ def test_what_is_true_is_proved(case: str) -> None:
     assert (found.verdict, found.impossible) == (Verdict.HOLDS, [])
 
 
-@pytest.mark.parametrize("case", [*FALSE, *(pytest.param(c, marks=pytest.mark.slow) for c in WRONG | RIGHT if c not in FALSE)])
+@pytest.mark.parametrize(
+    "case",
+    [*FALSE, *(pytest.param(c, marks=pytest.mark.slow) for c in WRONG | RIGHT if c not in FALSE)],
+)
 def test_nothing_is_proved_that_has_a_counterexample(case: str) -> None:
     assert disagreements(model_of((WRONG | RIGHT)[case])) == []
 

@@ -1,4 +1,6 @@
-"""Comprehensions, `sorted`, recursion and `enabled` for any size: each claim is proved, and its false twin is refuted."""
+"""Comprehensions, `sorted`, recursion and `enabled` for any size: each claim is proved, and its
+false twin is refuted.
+"""
 
 import pytest
 
@@ -51,15 +53,30 @@ process Node
 CLAIMS = [
     (QUEUE, "invariant I: forall i in indices(q). q[i] {} away", "not in", "in"),
     (QUEUE, "step I: away' != away implies len(q') {} len(q)", "<=", "<"),
-    (QUEUE, "step I: forall n: Node. n in q and away' != away and {} implies n in q'", "n not in away'", "true"),
+    (
+        QUEUE,
+        "step I: forall n: Node. n in q and away' != away and {} implies n in q'",
+        "n not in away'",
+        "true",
+    ),
     (NUMBERS, "invariant I: forall i, j in indices(q). i < j implies q[i] {} q[j]", "<=", "<"),
     (SUMS, "invariant I: {}", "twice(most) == twice(most)", "stuck(n)"),
     (LOCK, "invariant I: enabled Take == {}", "free", "false"),
-    (LOCK, "invariant I: forall n: Node. enabled Grant(n) implies {}", "sent Grant to n and not has[n]", "free"),
+    (
+        LOCK,
+        "invariant I: forall n: Node. enabled Grant(n) implies {}",
+        "sent Grant to n and not has[n]",
+        "free",
+    ),
     (LOCK, "step I: free and not free' implies (sent Grant and not enabled Take){}", "'", ""),
 ]
 SLOW = [
-    (QUEUE, "invariant I: [x for i, x in enumerate(q)] == [a for a, b in zip({}, q)]", "q", "reversed(q)"),
+    (
+        QUEUE,
+        "invariant I: [x for i, x in enumerate(q)] == [a for a, b in zip({}, q)]",
+        "q",
+        "reversed(q)",
+    ),
     (SUMS, "invariant I: total == twice({})", "n", "0"),
 ]
 CASES = [pytest.param(*c, id=c[1], marks=[pytest.mark.slow] * (c in SLOW)) for c in CLAIMS + SLOW]
@@ -69,7 +86,10 @@ CASES = [pytest.param(*c, id=c[1], marks=[pytest.mark.slow] * (c in SLOW)) for c
 def test_a_claim_and_its_false_twin(text, claim, true, false, tmp_path):
     def verdict(part):
         path = tmp_path / "t.spec"
-        path.write_text(f"sort Node\nparam most: int\n{text}{claim.format(part)}\ninstance i: Node = 2, most = 2\n")
+        path.write_text(
+            f"sort Node\nparam most: int\n{text}{claim.format(part)}\n"
+            "instance i: Node = 2, most = 2\n"
+        )
         return spectrace.prove(path, unbounded=True, jobs=1).verdict
 
     assert verdict(true) == "holds"

@@ -1,4 +1,6 @@
-"""Unions of records in proofs for any size: no random claim is proved that is refuted at a small size."""
+"""Unions of records in proofs for any size: no random claim is proved that is refuted at a small
+size.
+"""
 
 import os
 import random
@@ -32,7 +34,8 @@ def item(r, depth=1):
 
 
 def condition(r):
-    a, shape = item(r), r.choice(["Req", "Nak", "Ack"])
+    a = item(r)
+    shape = r.choice(["Req", "Nak", "Ack"])
     return r.choice(["", "not "]) + r.choice(
         [
             f"{a} == {item(r)}",
@@ -49,13 +52,18 @@ def condition(r):
 
 
 def statement(r):
-    return r.choice(["x := {}", "maybe := {}", "s += {{{}}}", "few += {{{}}}", "m[n] := {}", "send M({})"]).format(item(r))
+    return r.choice(
+        ["x := {}", "maybe := {}", "s += {{{}}}", "few += {{{}}}", "m[n] := {}", "send M({})"]
+    ).format(item(r))
 
 
 def instance(seed):
     r = random.Random(seed)
     while True:
-        text = f"action A(n: Node, i: Item)\n    require {condition(r)}\n    {statement(r)}\n    b := not b\n"
+        text = (
+            f"action A(n: Node, i: Item)\n    require {condition(r)}\n    {statement(r)}\n"
+            "    b := not b\n"
+        )
         text += f"invariant I: forall n: Node, i: Item. {condition(r)} or {condition(r)}\n"
         try:
             return model_of(RECORDS + VARIABLES + text)
@@ -70,8 +78,13 @@ def test_nothing_false_is_proved():
 
 
 def test_records_with_the_same_fields_differ():
-    text = "var b: bool = true\naction Flip\n    b := false\ninvariant I: forall n: Node. (Req(n) if b else Nak(n)) == Req(n)\n"
-    assert spectrace.prove(model_of(RECORDS + text).model, unbounded=True, jobs=1).verdict != "holds"
+    text = (
+        "var b: bool = true\naction Flip\n    b := false\n"
+        "invariant I: forall n: Node. (Req(n) if b else Nak(n)) == Req(n)\n"
+    )
+    assert (
+        spectrace.prove(model_of(RECORDS + text).model, unbounded=True, jobs=1).verdict != "holds"
+    )
 
 
 SERVER = """message M(i: Item)
@@ -94,7 +107,11 @@ invariant Latest: latest not in Nak
 """
 
 
-@pytest.mark.parametrize("old, new", [("", ""), ("Ack(i.n, 1)", "Ack(i.n, 0)"), ("if i in Req", "if i not in Nak")])
+@pytest.mark.parametrize(
+    "old, new", [("", ""), ("Ack(i.n, 1)", "Ack(i.n, 0)"), ("if i in Req", "if i not in Nak")]
+)
 def test_a_server(old, new):
-    found = spectrace.prove(model_of(RECORDS + SERVER.replace(old, new)).model, unbounded=True, jobs=1)
+    found = spectrace.prove(
+        model_of(RECORDS + SERVER.replace(old, new)).model, unbounded=True, jobs=1
+    )
     assert (found.verdict == "holds") == (not old)

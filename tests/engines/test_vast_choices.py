@@ -1,4 +1,6 @@
-"""Choices from sets with few elements but very many possible ones: compiled code visits only the elements."""
+"""Choices from sets with few elements but very many possible ones: compiled code visits only the
+elements.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +14,9 @@ from spectrace.language.load import load_model
 
 
 def instance(text: str, **sizes: int) -> spectrace.Instance:
-    return bind(load_model(Source("vast.spec", f"protocol vast\n{text}terminal: true\n")), overrides=sizes)
+    return bind(
+        load_model(Source("vast.spec", f"protocol vast\n{text}terminal: true\n")), overrides=sizes
+    )
 
 
 GRAPHS = """sort Node
@@ -22,7 +26,9 @@ var edges: set[Edge] in subsets(Edge) where forall a, b: Node. (a, b) in edges i
 
 
 def test_graphs() -> None:
-    """Of the 2^25 sets of pairs of five nodes, 1,024 are undirected graphs; 34 up to isomorphism."""
+    """Of the 2^25 sets of pairs of five nodes, 1,024 are undirected graphs; 34 up to
+    isomorphism.
+    """
     graphs = instance(GRAPHS, Node=5)
     assert spectrace.explore(graphs, symmetry=False).distinct_states == 1024
     assert spectrace.explore(graphs).distinct_states == 34
@@ -47,12 +53,20 @@ def test_loops_over_subsets() -> None:
     found = instance(LOOPS)
     native, slow = (spectrace.explore(found, engine=engine) for engine in ("native", "python"))
     assert slow.distinct_states > 40
-    assert (native.distinct_states, native.transitions, native.fired) == (slow.distinct_states, slow.transitions, slow.fired)
+    assert (native.distinct_states, native.transitions, native.fired) == (
+        slow.distinct_states,
+        slow.transitions,
+        slow.fired,
+    )
 
 
 @pytest.mark.parametrize("engine", ["native", "python"])
 @pytest.mark.parametrize(
-    "text", ["var a: 0..9 in range(0, 10)\nvar b: 0..9 = 9 // a\n", "var b: 0..99999 in range(0, 99999) where 9 // b < 2\n"]
+    "text",
+    [
+        "var a: 0..9 in range(0, 10)\nvar b: 0..9 = 9 // a\n",
+        "var b: 0..99999 in range(0, 99999) where 9 // b < 2\n",
+    ],
 )
 def test_no_initial_value(text: str, engine: str) -> None:
     with pytest.raises(BindError, match="`b` has no initial value here: division by zero") as why:
@@ -63,7 +77,15 @@ def test_no_initial_value(text: str, engine: str) -> None:
 @pytest.mark.parametrize("elem", ["0..99", "0..999", "0..99999", "int"])
 def test_subsets_of_a_set_of_many_possible_elements(elem: str) -> None:
     """The subsets can be iterated, although the set of all of them is too large for a value."""
-    text = LOOPS.replace("len({s for s in subsets(x) if 2 * total(s) > total(x)})", "max(total(s) % 8 for s in subsets(x))")
+    text = LOOPS.replace(
+        "len({s for s in subsets(x) if 2 * total(s) > total(x)})",
+        "max(total(s) % 8 for s in subsets(x))",
+    )
     found = instance(text.replace("set[0..7]", f"set[{elem}]"))
-    native, slow = spectrace.explore(found), spectrace.explore(instance(text), engine="python")
-    assert (native.distinct_states, native.transitions, native.fired) == (slow.distinct_states, slow.transitions, slow.fired)
+    native = spectrace.explore(found)
+    slow = spectrace.explore(instance(text), engine="python")
+    assert (native.distinct_states, native.transitions, native.fired) == (
+        slow.distinct_states,
+        slow.transitions,
+        slow.fired,
+    )

@@ -1,4 +1,6 @@
-"""`view` in an instance: of the states with the same view only the first is explored, and the verdict says so."""
+"""`view` in an instance: of the states with the same view only the first is explored, and the
+verdict says so.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +22,9 @@ from spectrace.engines.replay import outcomes
 from spectrace.engines.results import Limits, Result
 from spectrace.language.load import load_model
 
-CLOCKS = (Path(__file__).parents[1] / "exports" / "features" / "view.spec").read_text(encoding="utf-8")
+CLOCKS = (Path(__file__).parents[1] / "exports" / "features" / "view.spec").read_text(
+    encoding="utf-8"
+)
 ENGINES = "native", "python"
 
 
@@ -29,18 +33,32 @@ def check(text: str, **settings) -> Result:
 
 
 def test_unbounded_clocks_have_few_views() -> None:
-    found = [check(CLOCKS, symmetry=False), check(CLOCKS, engine="python"), check(CLOCKS, threads=2)]
-    assert [(r.verdict, r.distinct_states, r.exhaustive) for r in found] == [("holds", n, False) for n in (152, 152, 36)]
-    assert found[2].data()["view"].startswith("view, {n: clock[n] - ") and "one thread" in found[2].warnings[0]
+    found = [
+        check(CLOCKS, symmetry=False),
+        check(CLOCKS, engine="python"),
+        check(CLOCKS, threads=2),
+    ]
+    assert [(r.verdict, r.distinct_states, r.exhaustive) for r in found] == [
+        ("holds", n, False) for n in (152, 152, 36)
+    ]
+    assert (
+        found[2].data()["view"].startswith("view, {n: clock[n] - ")
+        and "one thread" in found[2].warnings[0]
+    )
     assert "up to the view" in str(found[0]) and "(without tries)" in str(found[0])
 
 
-def test_the_same_with_optimised_code_and_levels_that_are_carried_over(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_same_with_optimised_code_and_levels_that_are_carried_over(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)
     monkeypatch.setattr(viewed, "IMPROVED_AFTER", 0.0)
     monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
     monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_MAGNITUDE", 2)
-    text = "sort N\nvar c: map N -> int = {n: 0 for n in N}\nvar all: int = 0\naction Up(n: N)\n    all += 1\n    c[n] += 1\n"
+    text = (
+        "sort N\nvar c: map N -> int = {n: 0 for n in N}\nvar all: int = 0\naction Up(n: N)\n"
+        "    all += 1\n    c[n] += 1\n"
+    )
     found = check(text + "instance i: N = 2\n    view {n: c[n] % 4 for n in N}\n")
     assert (found.distinct_states, found.depth) == (10, 6)
 
@@ -60,36 +78,55 @@ action Skip
 
 @pytest.mark.parametrize("engine", ENGINES)
 def test_a_counterexample_is_a_behaviour(engine: str) -> None:
-    found = check(COUNTED + "invariant I: x < 2 or laps % 2 == 0\ninstance i: view x, laps % 2, q\n", engine=engine)
+    found = check(
+        COUNTED + "invariant I: x < 2 or laps % 2 == 0\ninstance i: view x, laps % 2, q\n",
+        engine=engine,
+    )
     assert [s.action for s in found.trace] == ["Skip", "Go", "Go"] and "shortest" not in str(found)
-    instance, states = found.reporter.instance, found.trace.states
-    assert all(after in [o.state for _, o in outcomes(instance, s)] for s, after in pairwise(states))
+    instance = found.reporter.instance
+    states = found.trace.states
+    assert all(
+        after in [o.state for _, o in outcomes(instance, s)] for s, after in pairwise(states)
+    )
 
 
 @pytest.mark.parametrize("engine", ENGINES)
 def test_what_a_view_loses_is_not_claimed(engine: str) -> None:
-    text = COUNTED + "invariant I: laps < 5 and q == []\nliveness L: eventually laps == 9\ninstance i: view x\n"
+    text = COUNTED + (
+        "invariant I: laps < 5 and q == []\nliveness L: eventually laps == 9\ninstance i: view x\n"
+    )
     found = check(text, engine=engine)
     assert (found.verdict, found.exhaustive, found.distinct_states) == ("holds", False, 3)
     assert "behaviours may be missing" in str(found) and "not looked at: L" in str(found)
     found = check(text + "reachable Far: laps == 5\n", engine=engine)
-    assert (found.verdict, found.stopped_by) == ("unknown", "view") and "not reached so far: Far" in str(found)
+    assert (found.verdict, found.stopped_by) == (
+        "unknown",
+        "view",
+    ) and "not reached so far: Far" in str(found)
 
 
 @pytest.mark.parametrize("engine", ENGINES)
 def test_a_view_without_a_value_is_a_fault(engine: str) -> None:
     found = check(COUNTED + "instance i: view laps % 2, 4 // (2 - x), q\n", engine=engine)
-    assert (found.verdict, len(found.trace)) == ("spec_fault", 2) and found.message.startswith("the view: ")
+    assert (found.verdict, len(found.trace)) == ("spec_fault", 2) and found.message.startswith(
+        "the view: "
+    )
     assert "view.spec:11" in str(found)
 
 
 def test_many_initial_states_with_few_views() -> None:
-    text = "var x: 0..4999 in 0..4999\nterminal: true\ninvariant I: x < 4000\ninstance i: view x // 1000\n"
+    text = (
+        "var x: 0..4999 in 0..4999\nterminal: true\ninvariant I: x < 4000\n"
+        "instance i: view x // 1000\n"
+    )
     assert check(text, max_states=10).verdict == "violated"
 
 
 def test_an_identity_of_a_parameter_stays_apart() -> None:
-    text = "sort N\nparam root: N\nvar s: set[N] = {}\naction Add(n: N)\n    s += {n}\ninstance i: N = 3, view s\n"
+    text = (
+        "sort N\nparam root: N\nvar s: set[N] = {}\naction Add(n: N)\n    s += {n}\n"
+        "instance i: N = 3, view s\n"
+    )
     assert check(text).distinct_states == 6
 
 
@@ -100,16 +137,27 @@ def test_incompatible_flags_are_refused(flag: str, tmp_path: Path) -> None:
 
 
 def test_simulate_and_prove_ignore_the_view() -> None:
-    model = load_model(Source("view.spec", COUNTED + "invariant I: laps < 3\ninstance i: view x, q[0]\n"))
-    assert spectrace.simulate(model, seed=0).verdict == spectrace.prove(model, method="bmc", depth=4).verdict == "violated"
+    model = load_model(
+        Source("view.spec", COUNTED + "invariant I: laps < 3\ninstance i: view x, q[0]\n")
+    )
+    assert (
+        spectrace.simulate(model, seed=0).verdict
+        == spectrace.prove(model, method="bmc", depth=4).verdict
+        == "violated"
+    )
 
 
 def test_view_can_be_an_identifier() -> None:
-    text = "param view: int\nvar x: 0..view = 0\naction A\n    x := view - x\ninstance i: view = 2, view x + view\n"
+    text = (
+        "param view: int\nvar x: 0..view = 0\naction A\n    x := view - x\n"
+        "instance i: view = 2, view x + view\n"
+    )
     assert check(text).distinct_states == 2
 
 
-@pytest.mark.parametrize("seeds", [range(2), pytest.param(range(2, 40), marks=pytest.mark.slow)], ids=["few", "many"])
+@pytest.mark.parametrize(
+    "seeds", [range(2), pytest.param(range(2, 40), marks=pytest.mark.slow)], ids=["few", "many"]
+)
 def test_a_view_of_everything_changes_nothing(seeds: range) -> None:
     """With symmetry, this compares the orbits of views with those of states."""
     for seed in seeds:
@@ -120,15 +168,23 @@ def test_a_view_of_everything_changes_nothing(seeds: range) -> None:
             instances = bind(model), bind(replace(model, instances={decl.name: seen}))
         except (SpecErrors, BindError):
             continue
-        found = [spectrace.explore(i, Limits(max_depth=4), symmetry=seed % 4 > 0, deadlock=False) for i in instances]
-        plain, same = ((r.verdict, r.distinct_states, r.transitions, r.cut, len(r.trace or ())) for r in found)
+        found = [
+            spectrace.explore(i, Limits(max_depth=4), symmetry=seed % 4 > 0, deadlock=False)
+            for i in instances
+        ]
+        plain, same = (
+            (r.verdict, r.distinct_states, r.transitions, r.cut, len(r.trace or ())) for r in found
+        )
         assert plain == same and found[1].viewed, seed
 
 
 def test_calls_are_exported_as_deep_as_the_view_needs() -> None:
     from spectrace.tools.export import _deep_enough
 
-    text = COUNTED + "def f(n: int): int = 0 if n == 0 else 1 + f(n - 1)\ninstance i: view f(4 * x + laps % 1), q\n"
+    text = COUNTED + (
+        "def f(n: int): int = 0 if n == 0 else 1 + f(n - 1)\n"
+        "instance i: view f(4 * x + laps % 1), q\n"
+    )
     instance, enough = _deep_enough(bind(load_model(Source("view.spec", text))))
     assert enough and instance.depths["depth of f"] > 8
 

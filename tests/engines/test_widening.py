@@ -1,4 +1,6 @@
-"""Sizes that a spec leaves out: the result is the same as with large enough sizes, and reports the sizes needed."""
+"""Sizes that a spec leaves out: the result is the same as with large enough sizes, and reports the
+sizes needed.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +48,12 @@ instance one: Node = 2, fault duplication <= 1
 instance cut: Node = 2
     bound in_flight <= 2
 """
-GIVEN = {"int": "I", "seq[I]": "seq[I, 9]", "bag[I]": "bag[I, 4]", "network bag": "network bag capacity 12"}
+GIVEN = {
+    "int": "I",
+    "seq[I]": "seq[I, 9]",
+    "bag[I]": "bag[I, 4]",
+    "network bag": "network bag capacity 12",
+}
 
 
 def instance_of(text: str, name: str | None = None) -> Instance:
@@ -68,12 +75,24 @@ def narrow(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def counts(r: Result) -> tuple[object, ...]:
-    return r.verdict, r.property, r.distinct_states, r.transitions, r.depth, r.cut, r.exhaustive, r.witnesses, r.fired
+    return (
+        r.verdict,
+        r.property,
+        r.distinct_states,
+        r.transitions,
+        r.depth,
+        r.cut,
+        r.exhaustive,
+        r.witnesses,
+        r.fired,
+    )
 
 
 @pytest.mark.parametrize("name", ["one", "cut"])
 def test_same_states_as_with_large_sizes(narrow: None, name: str) -> None:
-    wanted, found = (counts(spectrace.explore(instance_of(text, name))) for text in (with_sizes(OPEN), OPEN))
+    wanted, found = (
+        counts(spectrace.explore(instance_of(text, name))) for text in (with_sizes(OPEN), OPEN)
+    )
     assert found == wanted and found[0] == "holds"
 
 
@@ -83,13 +102,21 @@ def test_a_long_search_begins_again_with_what_is_needed(monkeypatch: pytest.Monk
     found = spectrace.explore(instance_of(OPEN))
     assert found.verdict == "holds" and found.exhaustive
     tight = widening.capacities_of(found.reporter.instance)  # type: ignore[union-attr]
-    assert all(tight[name] <= wide[name] for name in wide if ".spec" not in name) and tight["network"] < wide["network"]
+    assert (
+        all(tight[name] <= wide[name] for name in wide if ".spec" not in name)
+        and tight["network"] < wide["network"]
+    )
 
 
 def test_says_what_was_needed() -> None:
     found = spectrace.explore(instance_of(OPEN, "cut"))
     data = found.data()["needed"]
-    assert data["low"] == [-140, 0] and data["start"] == 6 and data["Deep.heap"] == 3 and data["Hello.words"] == 2
+    assert (
+        data["low"] == [-140, 0]
+        and data["start"] == 6
+        and data["Deep.heap"] == 3
+        and data["Hello.words"] == 2
+    )
     assert "sizes that were needed: start 6, low -140..0, " in str(found)
 
 
@@ -109,7 +136,10 @@ def test_names_what_grows_without_end() -> None:
     found = spectrace.explore(instance_of(ENDLESS), Limits(max_states=20_000))
     assert found.verdict == "unknown" and found.stopped_by == "states"
     hint = found.data()["hint"]
-    assert hint.startswith("clock grows from level to level") and "`bound forall p: Node. clock[p] <= " in hint
+    assert (
+        hint.startswith("clock grows from level to level")
+        and "`bound forall p: Node. clock[p] <= " in hint
+    )
     doubled = ENDLESS.replace("clock += 1", "clock := 2 * clock + 1")
     found = spectrace.explore(instance_of(doubled))
     assert (found.verdict, found.stopped_by, found.exhaustive) == ("unknown", "size", False)
@@ -120,10 +150,15 @@ def test_a_value_outside_of_a_given_range_is_still_a_fault() -> None:
     text = OPEN.replace("words: seq[int]", "words: seq[-100..100]")
     for spec in (text, with_sizes(text)):
         found = spectrace.explore(instance_of(spec))
-        assert (found.verdict, len(found.trace or ())) == ("spec_fault", 1) and "[-70, 70]" not in found.message
+        assert (found.verdict, len(found.trace or ())) == (
+            "spec_fault",
+            1,
+        ) and "[-70, 70]" not in found.message
 
 
-def test_the_second_run_begins_with_what_was_needed(tmp_path: object, monkeypatch: pytest.MonkeyPatch, narrow: None) -> None:
+def test_the_second_run_begins_with_what_was_needed(
+    tmp_path: object, monkeypatch: pytest.MonkeyPatch, narrow: None
+) -> None:
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     file = f"{tmp_path}/everything.spec"
     with open(file, "w") as out:
@@ -133,19 +168,28 @@ def test_the_second_run_begins_with_what_was_needed(tmp_path: object, monkeypatc
     assert spectrace.check(file).distinct_states == first.distinct_states
 
 
-@pytest.mark.parametrize("listed", ["forall x: Log. x == x", "Log == Log", "forall s: seq[Node]. s == s"])
+@pytest.mark.parametrize(
+    "listed", ["forall x: Log. x == x", "Log == Log", "forall s: seq[Node]. s == s"]
+)
 def test_a_type_without_a_size_cannot_be_enumerated(listed: str) -> None:
     with pytest.raises((SpecErrors, BindError)):
         instance_of(
-            f"protocol t\nsort Node\ntype Log = seq[Node]\nvar x: Log = []\ninvariant I: {listed}\ninstance one: Node = 2\n"
+            "protocol t\nsort Node\ntype Log = seq[Node]\nvar x: Log = []\n"
+            f"invariant I: {listed}\ninstance one: Node = 2\n"
         )
 
 
 def test_a_saved_search_keeps_its_room(tmp_path: Path, narrow: None) -> None:
     limits = Limits(max_states=5)
-    assert spectrace.explore(instance_of(OPEN, "cut"), limits, save=tmp_path / "saved").verdict == "unknown"
+    assert (
+        spectrace.explore(instance_of(OPEN, "cut"), limits, save=tmp_path / "saved").verdict
+        == "unknown"
+    )
     found = spectrace.explore(instance_of(OPEN, "cut"), resume=tmp_path / "saved")
-    assert found.verdict == "holds" and found.distinct_states == spectrace.explore(instance_of(OPEN, "cut")).distinct_states
+    assert (
+        found.verdict == "holds"
+        and found.distinct_states == spectrace.explore(instance_of(OPEN, "cut")).distinct_states
+    )
 
 
 QUEUE = """
@@ -187,7 +231,8 @@ def test_an_abstract_spec_needs_no_sizes_either(tmp_path: Path, narrow: None) ->
 
 
 def test_numbers_are_large_without_limits(narrow: None) -> None:
-    text = "var n: int = 0\naction Tick\n    n := 2000000000000000000 - n\ninstance one:\n"  # nanoseconds since 1970 and later
+    # nanoseconds since 1970 and later
+    text = "var n: int = 0\naction Tick\n    n := 2000000000000000000 - n\ninstance one:\n"
     found = [spectrace.explore(instance_of(text), engine=engine) for engine in ("native", "python")]  # type: ignore[arg-type]
     assert [(r.verdict, r.distinct_states) for r in found] == [("holds", 2)] * 2
 
@@ -205,15 +250,25 @@ def test_growing_sizes_are_named_if_a_limit_follows_a_restart() -> None:
 
 @pytest.mark.parametrize("claim, verdict", [("n <= 300", "holds"), ("n != 150", "not_inductive")])
 def test_a_proof_takes_no_more_room_than_is_needed(claim: str, verdict: str) -> None:
-    text = f"var n: int = 0\naction Up\n    require n <= 200\n    n += 100\ninvariant I: {claim}\nterminal: true\n"
+    text = (
+        f"var n: int = 0\naction Up\n    require n <= 200\n    n += 100\ninvariant I: {claim}\n"
+        "terminal: true\n"
+    )
     assert spectrace.prove(load_model(Source("open.spec", text))).verdict == verdict
 
 
-@pytest.mark.parametrize("guard, claim, verdict", [("true", 18, "unknown"), ("len(q) < 9", 10, "holds")])
-def test_a_proof_does_not_rest_on_the_room(guard: str, claim: int, verdict: str, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize(
+    "guard, claim, verdict", [("true", 18, "unknown"), ("len(q) < 9", 10, "holds")]
+)
+def test_a_proof_does_not_rest_on_the_room(
+    guard: str, claim: int, verdict: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """The first claim is false, although it holds for every sequence that fits the room."""
     monkeypatch.setattr(trial, "SIZING_LIMITS", Limits(max_states=3))
-    text = f"var q: seq[bool] = []\naction Put\n    require {guard}\n    q += [true]\ninvariant I: len(q) < {claim}\n"
+    text = (
+        f"var q: seq[bool] = []\naction Put\n    require {guard}\n    q += [true]\n"
+        f"invariant I: len(q) < {claim}\n"
+    )
     assert spectrace.prove(load_model(Source("open.spec", text)), deadlock=False).verdict == verdict
 
 
@@ -235,14 +290,24 @@ def test_walks_make_room() -> None:
 
 
 def test_weaken_does_not_count_lack_of_room_as_noticed() -> None:
-    found = spectrace.weaken(load_model(Source("open.spec", GROWS)), kinds=["require", "assignment"])
-    assert [(t.verdict, t.by) for t in found.trials] == [("undecided", []), *[("noticed", ["Even"])] * 2]
+    found = spectrace.weaken(
+        load_model(Source("open.spec", GROWS)), kinds=["require", "assignment"]
+    )
+    assert [(t.verdict, t.by) for t in found.trials] == [
+        ("undecided", []),
+        *[("noticed", ["Even"])] * 2,
+    ]
 
 
 def test_sizes_near_their_room_grow_together() -> None:
-    text = "var a: seq[0..1] = [1]\nvar b: seq[bool] = []\naction A\n    require len(b) < 9\n    a += [1]\n    b += [true]\n"
+    text = (
+        "var a: seq[0..1] = [1]\nvar b: seq[bool] = []\naction A\n    require len(b) < 9\n"
+        "    a += [1]\n    b += [true]\n"
+    )
     model = load_model(Source("two.spec", text + "terminal: true\ninstance i:\n"))
-    instance = bind(replace(model, capacities=dict.fromkeys(widening.capacities_of(bind(model)), 8)))
+    instance = bind(
+        replace(model, capacities=dict.fromkeys(widening.capacities_of(bind(model)), 8))
+    )
     searched = []
 
     def explore(instance, limits, _):
@@ -251,7 +316,10 @@ def test_sizes_near_their_room_grow_together() -> None:
             return result.with_(needed=widening.measure_usage(exploration, result)[0])
 
     assert len(widening.capacities_of(instance)) == 2
-    assert widening.explore_with_widening(instance, Limits(), explore)[1].distinct_states == 10 and len(searched) == 2
+    assert (
+        widening.explore_with_widening(instance, Limits(), explore)[1].distinct_states == 10
+        and len(searched) == 2
+    )
 
 
 CHOSEN_STARTS = """var seed: int in 0..200 where seed > 198
@@ -272,8 +340,15 @@ def test_initial_values_that_are_chosen_or_depend_on_others_make_room(settings) 
 
 
 def test_initial_values_make_room_in_simulate_and_weaken() -> None:
-    assert spectrace.simulate(instance_of(CHOSEN_STARTS), traces=1, seed=0).verdict == "nothing_found"
-    assert [t.by for t in spectrace.weaken(load_model(Source("open.spec", CHOSEN_STARTS)), kinds=["require"]).trials] == [["I"]]
+    assert (
+        spectrace.simulate(instance_of(CHOSEN_STARTS), traces=1, seed=0).verdict == "nothing_found"
+    )
+    assert [
+        t.by
+        for t in spectrace.weaken(
+            load_model(Source("open.spec", CHOSEN_STARTS)), kinds=["require"]
+        ).trials
+    ] == [["I"]]
 
 
 @pytest.mark.parametrize("engine", ["native", "python"])
@@ -295,12 +370,20 @@ terminal: true
 
 
 def test_a_given_capacity_around_sizes_that_are_left_out_is_a_fault() -> None:
-    found = spectrace.explore(instance_of("var q: seq[int, 2] = []\nvar n: int = 0\naction Put\n    q += [n]\n"))
-    assert (found.verdict, len(found.trace or ())) == ("spec_fault", 2) and "does not fit" in found.message
+    found = spectrace.explore(
+        instance_of("var q: seq[int, 2] = []\nvar n: int = 0\naction Put\n    q += [n]\n")
+    )
+    assert (found.verdict, len(found.trace or ())) == (
+        "spec_fault",
+        2,
+    ) and "does not fit" in found.message
 
 
 def test_lack_of_room_cuts_no_step(narrow: None) -> None:
     """The bound is false in the middle of the step, where the room overflows."""
-    text = "var a: int = 0\nvar b: 0..9 = 0\naction Both\n    require b < 9\n    a += 1\n    b += 1\nterminal: true\n"
+    text = (
+        "var a: int = 0\nvar b: 0..9 = 0\naction Both\n    require b < 9\n    a += 1\n"
+        "    b += 1\nterminal: true\n"
+    )
     found = spectrace.explore(instance_of(text + "instance i: bound a <= b\n"))
     assert (found.distinct_states, found.exhaustive) == (10, True)

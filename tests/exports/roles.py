@@ -1,4 +1,6 @@
-"""Generates specs that use given names in every role: as a sort, a variable, an action, and so on."""
+"""Generates specs that use given names in every role: as a sort, a variable, an action, and so
+on.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +14,10 @@ ROLES = WORDS.split()
 
 
 def rotated(names: Sequence[str], by: int) -> dict[str, list[str]]:
-    """The names of each role, dealt out in turn from role number `by` on.  As `by` varies, a name gets every role."""
+    """The names of each role, dealt out in turn from role number `by` on.
+
+    As `by` varies, a name gets every role.
+    """
     roles: dict[str, list[str]] = {r: [] for r in ROLES}
     for n, name in enumerate(names):
         roles[ROLES[(n + by) % len(ROLES)]].append(name)
@@ -20,15 +25,24 @@ def rotated(names: Sequence[str], by: int) -> dict[str, list[str]]:
 
 
 def spec(protocol: str, roles: dict[str, list[str]]) -> str:
-    """A spec that declares each name in its role.  Its actions run one after the other and use the names."""
+    """A spec that declares each name in its role.
+
+    Its actions run one after the other and use the names.
+    """
     r = {k: v or [f"Plain_{k}"] for k, v in roles.items()}
-    first, enum, record = r["sort"][0], r["enum"][0], r["record"][0]
-    member, identity = r["member"][0], r["identity"][0]
+    first = r["sort"][0]
+    enum = r["enum"][0]
+    record = r["record"][0]
+    member = r["member"][0]
+    identity = r["identity"][0]
     ends = len(r["action"]) + len(r["process"])
     out = [f"protocol {protocol}", ""]
     out += [f"sort {s}" for s in r["sort"]]
     out += [f"param {p}: 0..2 = 1" for p in r["parameter"]]
-    out += [f"enum {enum} = {', '.join(r['member'])}", *(f"enum {e} = {e}_one" for e in r["enum"][1:])]
+    out += [
+        f"enum {enum} = {', '.join(r['member'])}",
+        *(f"enum {e} = {e}_one" for e in r["enum"][1:]),
+    ]
     out += [f"type {t} = 0..3" for t in r["type"]]
     out += [f"quorum {q}(some) of {first} where 2 * len(some) > len({first})" for q in r["quorum"]]
     fields = ", ".join(f"{f}: bool" for f in r["field"])
@@ -37,11 +51,18 @@ def spec(protocol: str, roles: dict[str, list[str]]) -> str:
     out += [f"message {m}({', '.join(f'{f}: {enum}' for f in fs)})" for m, fs in sent]
     out += [f"def {d}(n: 0..99): bool = n < {ends}" for d in r["definition"]]
     out += ["", f"var at: 0..{ends} = 0"]
-    out += [f"var {v}: {r['type'][k % len(r['type'])]}? = none" for k, v in enumerate(r["variable"])]
-    out += [f"ghost {g}: {record} = {record}({', '.join('false' for _ in r['field'])})" for g in r["ghost"]]
+    out += [
+        f"var {v}: {r['type'][k % len(r['type'])]}? = none" for k, v in enumerate(r["variable"])
+    ]
+    out += [
+        f"ghost {g}: {record} = {record}({', '.join('false' for _ in r['field'])})"
+        for g in r["ghost"]
+    ]
     for k, a in enumerate(r["action"]):
         v, g, p = (r[x][k % len(r[x])] for x in ("variable", "ghost", "parameter"))
-        arg, local, d, q, f = (r[x][k % len(r[x])] for x in ("argument", "local", "definition", "quorum", "field"))
+        arg, local, d, q, f = (
+            r[x][k % len(r[x])] for x in ("argument", "local", "definition", "quorum", "field")
+        )
         out += [
             f"action {a}({arg}: {first})",
             f"    require at == {k} and {d}(at)",
@@ -51,13 +72,25 @@ def spec(protocol: str, roles: dict[str, list[str]]) -> str:
             "    at := at + 1",
             "",
         ]
-    sends = [f"send {m}({', '.join(r['member'][k % len(r['member'])] for _ in fs)})" for k, (m, fs) in enumerate(sent)]
+    sends = [
+        f"send {m}({', '.join(r['member'][k % len(r['member'])] for _ in fs)})"
+        for k, (m, fs) in enumerate(sent)
+    ]
     for k, p in enumerate(r["process"]):  # each waits for what the one before sends
         own = r["process_variable"][k % len(r["process_variable"])]
         message, fields = sent[k - 1] if 0 < k <= len(sent) else (None, [])
         begins = f"on {message}({', '.join(fields)})" if message else "action Start"
-        out += [f"single process {p}", f"    var {own}: {enum}? = none", f"    {begins}", f"        require {own} == none"]
-        out += [f"        {own} := {fields[0] if fields else member}", *(f"        {x}" for x in sends[k : k + 1]), ""]
+        out += [
+            f"single process {p}",
+            f"    var {own}: {enum}? = none",
+            f"    {begins}",
+            f"        require {own} == none",
+        ]
+        out += [
+            f"        {own} := {fields[0] if fields else member}",
+            *(f"        {x}" for x in sends[k : k + 1]),
+            "",
+        ]
     out += [f"invariant {i}: at <= {ends}" for i in r["invariant"]]
     out += [f"step {s}: at' >= at" for s in r["step"]]
     out += ["terminal: true", ""]

@@ -1,5 +1,6 @@
-"""Names that TLA+, TLC's configuration, its modules or the export reserve, in every role of a spec: the export replaces them
-by unique free names, and TLC runs the module."""
+"""Names that TLA+, TLC's configuration, its modules or the export reserve, in every role of a spec:
+the export replaces them by unique free names, and TLC runs the module.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +23,9 @@ from spectrace.report.tla.words import BUILT_IN, CONFIGURATION, MODULES, OPERATO
 
 SIMILAR = """WF SF WF_ SF_ WF_x SF_vars xWF_x W S a_1 b_ x_1 _1 _1x __ _a STATE_ State TLC Bags Sequences message"""
 SPEC_KEYWORDS = {"none", "fault"}  # reserved in specs, in some of the roles
-TESTED_NAMES = sorted((SANY | BUILT_IN | CONFIGURATION | OPERATORS | OWN | NAMES | {*SIMILAR.split()}) - SPEC_KEYWORDS)
+TESTED_NAMES = sorted(
+    (SANY | BUILT_IN | CONFIGURATION | OPERATORS | OWN | NAMES | {*SIMILAR.split()}) - SPEC_KEYWORDS
+)
 
 
 def instance_with_roles(by: int) -> Instance:
@@ -32,16 +35,23 @@ def instance_with_roles(by: int) -> Instance:
 def top_level_names(text: str) -> list[str]:
     """The top-level names of a module."""
     lists = re.findall(r"^(?:CONSTANTS|VARIABLES) (.*)$", text, re.M)
-    return [*(n for x in lists for n in x.split(", ")), *re.findall(r"^(\w+)(?:\(.*\))? ==", text, re.M)]
+    return [
+        *(n for x in lists for n in x.split(", ")),
+        *re.findall(r"^(\w+)(?:\(.*\))? ==", text, re.M),
+    ]
 
 
 def bound_names(text: str) -> set[str]:
     """The names of parameters and bound variables."""
     given = re.findall(r"^\w+\((.*)\) ==", text, re.M)
-    return {n for x in given for n in x.split(", ")} | set(re.findall(r"(?:\\[EA]|\[|\{|CHOOSE) ?(\w+) \\in", text))
+    return {n for x in given for n in x.split(", ")} | set(
+        re.findall(r"(?:\\[EA]|\[|\{|CHOOSE) ?(\w+) \\in", text)
+    )
 
 
-@pytest.mark.parametrize("by", [pytest.param(i, marks=[pytest.mark.slow] if i % 5 else []) for i in range(len(ROLES))])
+@pytest.mark.parametrize(
+    "by", [pytest.param(i, marks=[pytest.mark.slow] if i % 5 else []) for i in range(len(ROLES))]
+)
 def test_every_name_is_free(by: int) -> None:
     text, config = export(instance_with_roles(by))
     names = top_level_names(text)
@@ -72,7 +82,9 @@ def test_names_stay_apart() -> None:
 def test_module_names_do_not_shadow_standard_modules() -> None:
     """Some file systems do not tell tlc.tla from TLC.tla."""
     taken = {m.lower() for m in MODULES}
-    assert not [m for m in MODULES for n in (m, m.lower(), m.upper()) if module_name(n).lower() in taken]
+    assert not [
+        m for m in MODULES for n in (m, m.lower(), m.upper()) if module_name(n).lower() in taken
+    ]
     assert module_name("raft") == "raft"
 
 
@@ -89,7 +101,10 @@ def test_tlc_runs_it(by: int, tmp_path: Path) -> None:
 @pytest.mark.parametrize("name", ["TLC", "sequences", "STATE", "WF_x", "_", "named", "Next"])
 def test_tlc_runs_a_protocol_of_any_name(name: str, tmp_path: Path) -> None:
     jar()
-    text = f"protocol {name}\nvar named: 0..2 = 0\naction Up\n    named := min(named + 1, 2)\nterminal: true\ninstance {name}:\n"
+    text = (
+        f"protocol {name}\nvar named: 0..2 = 0\naction Up\n    named := min(named + 1, 2)\n"
+        f"terminal: true\ninstance {name}:\n"
+    )
     instance = bind(load_model(Source("protocol.spec", text)))
     result = native_result(instance, False)
     agree(result, run_tlc(instance, False, tmp_path))

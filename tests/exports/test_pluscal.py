@@ -1,4 +1,6 @@
-"""`steps` against PlusCal: the same algorithm in both languages has the same number of states in TLC."""
+"""`steps` against PlusCal: the same algorithm in both languages has the same number of states in
+TLC.
+"""
 
 from __future__ import annotations
 
@@ -107,11 +109,22 @@ instance main:
 @pytest.mark.parametrize(("pluscal", "spec"), [PETERSON, RETRYING], ids=["peterson", "retrying"])
 def test_as_many_states_as_in_pluscal(pluscal: str, spec: str, tmp_path: Path) -> None:
     java = [*JAVA, *SHORT, "-cp", jar()]
-    text = f"---- MODULE Algorithm ----\nEXTENDS Naturals\n(* --algorithm Algorithm{pluscal}end algorithm; *)\n====\n"
+    text = (
+        "---- MODULE Algorithm ----\nEXTENDS Naturals\n"
+        f"(* --algorithm Algorithm{pluscal}end algorithm; *)\n====\n"
+    )
     (tmp_path / "Algorithm.tla").write_text(text, encoding="utf-8")
-    subprocess.run([*java, "pcal.trans", "Algorithm.tla"], cwd=tmp_path, check=True, capture_output=True, timeout=100)
+    subprocess.run(
+        [*java, "pcal.trans", "Algorithm.tla"],
+        cwd=tmp_path,
+        check=True,
+        capture_output=True,
+        timeout=100,
+    )
     out = printed(tmp_path / "Algorithm.tla", "-deadlock")
     found = re.search(r"([\d,]+) distinct states found", out)
     assert found and "No error has been found" in out
-    result = spectrace.explore(bind(load_model(Source("spec", spec))), symmetry=False, deadlock=False)
+    result = spectrace.explore(
+        bind(load_model(Source("spec", spec))), symmetry=False, deadlock=False
+    )
     assert result.distinct_states == int(found[1].replace(",", ""))

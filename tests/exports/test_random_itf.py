@@ -1,5 +1,7 @@
-"""Behaviours of random specs as ITF: they round-trip, and every value has the type that `varTypes` gives in
-Apalache's notation."""
+"""Behaviours of random specs as ITF: they round-trip, and every value has the type that `varTypes`
+gives in
+Apalache's notation.
+"""
 
 from __future__ import annotations
 
@@ -96,9 +98,15 @@ def fits(j: Any, t: Any) -> bool:
         case ("UNIT",):
             return bool(j == "U_OF_UNIT")
         case ("map", key, value):
-            return j.keys() == {"#map"} and all(fits(k, key) and fits(v, value) for k, v in j["#map"])
+            return j.keys() == {"#map"} and all(
+                fits(k, key) and fits(v, value) for k, v in j["#map"]
+            )
         case ("#tup", parts):
-            return j.keys() == {"#tup"} and len(j["#tup"]) == len(parts) and all(map(fits, j["#tup"], parts))
+            return (
+                j.keys() == {"#tup"}
+                and len(j["#tup"]) == len(parts)
+                and all(map(fits, j["#tup"], parts))
+            )
         case ("Set", elem):
             return j.keys() == {"#set"} and all(fits(x, elem) for x in j["#set"])
         case ("Seq", elem):
@@ -111,7 +119,9 @@ def fits(j: Any, t: Any) -> bool:
 
 
 def check_round_trip(seed: int) -> None:
-    """Writes one behaviour of a random spec as ITF, and checks the states read back and the types of their values."""
+    """Writes one behaviour of a random spec as ITF, and checks the states read back and the types
+    of their values.
+    """
     try:
         text = attempted(random.Random(seed).randint)
         instance = bind(load_model(Source("random", text)))
@@ -119,7 +129,10 @@ def check_round_trip(seed: int) -> None:
         return
     for trace in spectrace.simulate(instance, traces=1, depth=8, seed=seed, deadlock=False).traces:
         data = json.loads(json.dumps(to_itf(instance, trace)))
-        assert states_from_itf(instance, data) == [trace.initial, *(s.state for s in trace.steps)], text
+        assert states_from_itf(instance, data) == [
+            trace.initial,
+            *(s.state for s in trace.steps),
+        ], text
         types = {n: TypeParser(t).read() for n, t in data["#meta"]["varTypes"].items()}
         assert types.keys() == set(data["vars"])
         for state in data["states"]:

@@ -1,4 +1,5 @@
-"""Random whole specs, exported and given to TLC: the same states, depth and verdict, and counterexamples of the same length.
+"""Random whole specs, exported and given to TLC: the same states, depth and verdict, and
+counterexamples of the same length.
 
 This covers constructs that no shipped spec uses.  SPECTRACE_SEED (a number) selects other specs.
 """
@@ -33,7 +34,9 @@ SEED = int(os.environ.get("SPECTRACE_SEED", "0"))
 
 
 def explored(instance: Instance, symmetry: bool, deadlock: bool) -> Result | None:
-    """Our result, or None if there is nothing to compare: too many states, fewer than two, or no symmetry to use."""
+    """Our result, or None if there is nothing to compare: too many states, fewer than two, or no
+    symmetry to use.
+    """
     exploration = Exploration(instance, symmetry, deadlock=deadlock)
     try:
         result = exploration.run(Limits(max_states=MAX_STATES))
@@ -44,10 +47,15 @@ def explored(instance: Instance, symmetry: bool, deadlock: bool) -> Result | Non
 
 
 def same_level(result: Result, tlc: Tlc) -> bool:
-    """Did TLC report another violation of the same level?  In TLC a fault is an extra step, and a violating step may be found
-    before a deadlock in the same level."""
+    """Did TLC report another violation of the same level?  In TLC a fault is an extra step, and a
+    violating step may be found before a deadlock in the same level.
+    """
     ours = 0 if result.trace is None else len(result.trace)
-    if result.verdict == Verdict.DEADLOCK and "Deadlock reached" not in tlc.text and tlc.steps == ours + 1:
+    if (
+        result.verdict == Verdict.DEADLOCK
+        and "Deadlock reached" not in tlc.text
+        and tlc.steps == ours + 1
+    ):
         return not tlc.holds
     fault = result.verdict == Verdict.SPEC_FAULT or "NoFault" in tlc.text
     return not tlc.holds and (ours == tlc.steps or (fault and ours == tlc.steps - 1))
@@ -64,7 +72,8 @@ def compare(text: str, symmetry: bool, folder: Path) -> None:
     except (BindError, ExportError):  # no initial value, or a loop that is too long for TLC
         reject()
     except AssertionError as error:
-        if "Overflow when computing" in str(error):  # TLC's numbers have 32 bits: the export must have warned
+        # TLC's numbers have 32 bits: the export must have warned
+        if "Overflow when computing" in str(error):
             exporter = Exporter(instance, symmetry, deadlock)
             exporter.text()
             assert exporter.numbers.warnings, text
@@ -83,7 +92,13 @@ def test_tlc_agrees_on_random_specs(chunk: int, tmp_path: Path) -> None:
     jar()
 
     @seed(SEED * 1000 + chunk)
-    @settings(max_examples=20, deadline=None, database=None, suppress_health_check=list(HealthCheck), phases=[Phase.generate])
+    @settings(
+        max_examples=20,
+        deadline=None,
+        database=None,
+        suppress_health_check=list(HealthCheck),
+        phases=[Phase.generate],
+    )
     @given(st.integers(0, 2**64 - 1), st.booleans())
     def run(number: int, symmetry: bool) -> None:
         compare(attempted(random.Random(number).randint), symmetry, tmp_path)

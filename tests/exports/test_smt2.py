@@ -1,4 +1,6 @@
-"""Proofs written as SMT-LIB: the files have the answers of their queries, and a second solver confirms the shipped proofs."""
+"""Proofs written as SMT-LIB: the files have the answers of their queries, and a second solver
+confirms the shipped proofs.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +32,9 @@ def status(text: str) -> str:
 
 def test_the_proof_of_an_instance() -> None:
     files = export_smt2("two_phase_commit", "three", {"RM": 2})
-    assert {status(t) for t in files.values()} == {z3_answer(t) for t in files.values()} == {"unsat"}
+    assert (
+        {status(t) for t in files.values()} == {z3_answer(t) for t in files.values()} == {"unsat"}
+    )
     assert sum("preserved" in n for n in files) == 5 * 7  # lemmas, actions
 
 
@@ -45,11 +49,16 @@ def test_the_proof_for_any_size() -> None:
     assert {status(t) for t in files.values()} == {"unsat"}
     assert {z3_answer(t) for n, t in files.items() if "DecisionIsSent" in n} == {"unsat"}
     text = next(t for n, t in files.items() if "implied_Consistent" in n)
-    assert text.startswith("; two_phase_commit, any sizes\n; can Consistent be false where the others and the lemmas hold?")
+    assert text.startswith(
+        "; two_phase_commit, any sizes\n"
+        "; can Consistent be false where the others and the lemmas hold?"
+    )
 
 
 @pytest.mark.parametrize("unbounded", [False, True])
-def test_unanswered_queries_are_written_as_unknown(unbounded: bool, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unanswered_queries_are_written_as_unknown(
+    unbounded: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
     def late(*_: object, **__: object) -> None:
         raise TimeLimitExceeded
 
@@ -62,7 +71,9 @@ def test_unanswered_queries_are_written_as_unknown(unbounded: bool, monkeypatch:
 
 @pytest.mark.parametrize("unbounded", [False, True])
 def test_no_time_to_write_the_questions(unbounded: bool) -> None:
-    with pytest.raises(UnsupportedError, match="the time was over before the questions were written"):
+    with pytest.raises(
+        UnsupportedError, match="the time was over before the questions were written"
+    ):
         export_smt2("lock_server", unbounded=unbounded, seconds=1e-9)
 
 

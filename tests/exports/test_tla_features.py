@@ -1,5 +1,5 @@
-"""Every feature of the language, exported and run by TLC: tests check that the specs in `features/` and the engines' corner
-cases together use every node of the syntax and every operator.
+"""Every feature of the language, exported and run by TLC: tests check that the specs in `features/`
+and the engines' corner cases together use every node of the syntax and every operator.
 """
 
 from __future__ import annotations
@@ -27,12 +27,18 @@ from spectrace.report.tla import export
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from test_constructs import SPECS
 
-TEXTS = {p.stem: p.read_text(encoding="utf-8") for p in sorted((Path(__file__).parent / "features").glob("*.spec"))} | SPECS
-INSTANCES = [(name, i) for name, text in TEXTS.items() for i in load_model(Source(name, text)).instances]
+TEXTS = {
+    p.stem: p.read_text(encoding="utf-8")
+    for p in sorted((Path(__file__).parent / "features").glob("*.spec"))
+} | SPECS
+INSTANCES = [
+    (name, i) for name, text in TEXTS.items() for i in load_model(Source(name, text)).instances
+]
 BASES = {s.Node, s.Decl, s.Item, s.TypeExpr, s.Stmt, s.Expr}
 # Scenarios have no counterpart in TLA+.
 NOT_EXPORTED = {s.ScenarioDecl, s.Event, s.Who, s.Listing}
-GENERATED = {"endless", "in_set", "fits", "inject", "is", "project"}  # operators that only the lowering generates
+# operators that only the lowering generates
+GENERATED = {"endless", "in_set", "fits", "inject", "is", "project"}
 
 
 def parts(x: Any) -> Iterator[Any]:
@@ -54,11 +60,19 @@ def test_every_node_of_the_syntax_is_there() -> None:
 def test_omitted_scenarios_are_mentioned() -> None:
     text = TEXTS["constant"] + "scenario nothing_happens\n    expect true\n"
     model = load_model(Source("constant", text))
-    assert "left out: the scenario nothing_happens" in export(bind(model, next(iter(model.instances))))[0]
+    assert (
+        "left out: the scenario nothing_happens"
+        in export(bind(model, next(iter(model.instances))))[0]
+    )
 
 
 def test_every_operator_is_there() -> None:
-    used = {x.op for text in TEXTS.values() for x in parts(load_model(Source("features", text))) if isinstance(x, ir.Apply)}
+    used = {
+        x.op
+        for text in TEXTS.values()
+        for x in parts(load_model(Source("features", text)))
+        if isinstance(x, ir.Apply)
+    }
     assert set(TABLE) - used == GENERATED
 
 
@@ -66,7 +80,9 @@ def test_every_fault_and_network_is_there() -> None:
     trees = [x for text in TEXTS.values() for x in parts(parse(Source("features", text)))]
     faults = {(x.kind.name, x.target is not None) for x in trees if isinstance(x, s.FaultItem)}
     on_all = {("loss", False), ("duplication", False)}
-    assert faults >= on_all | {(f, True) for f in ("crash", "stop", "byzantine", "loss", "duplication")}
+    assert faults >= on_all | {
+        (f, True) for f in ("crash", "stop", "byzantine", "loss", "duplication")
+    }
     assert {x.kind.name for x in trees if isinstance(x, s.NetworkDecl)} == {"set", "bag", "fifo"}
 
 
@@ -79,8 +95,13 @@ def test_every_feature_is_exported() -> None:
 @pytest.mark.parametrize("name", ["together", "waiting"])
 def test_features_go_together(name: str) -> None:
     model = load_model(Source(name, TEXTS[name]))
-    native, slow = (spectrace.check(model, engine=engine, symmetry=False) for engine in ("native", "python"))
-    assert native.verdict == slow.verdict == "holds" and native.distinct_states == slow.distinct_states > 30
+    native, slow = (
+        spectrace.check(model, engine=engine, symmetry=False) for engine in ("native", "python")
+    )
+    assert (
+        native.verdict == slow.verdict == "holds"
+        and native.distinct_states == slow.distinct_states > 30
+    )
 
 
 @pytest.mark.slow
@@ -88,7 +109,8 @@ def test_features_go_together(name: str) -> None:
 def test_tlc_agrees(name: str, instance: str, tmp_path: Path) -> None:
     jar()
     bound = bind(load_model(Source(name, TEXTS[name])), instance)
-    if name == "together":  # its numbers outgrow the first room, on which the module must not depend
+    # its numbers outgrow the first room, on which the module must not depend
+    if name == "together":
         agree(spectrace.explore(bound), run_tlc(bound, False, tmp_path))
     elif bound.view:
         agree(spectrace.explore(bound, symmetry=False), run_tlc(bound, False, tmp_path))

@@ -1,4 +1,5 @@
-"""Random specs with fairness, exported: TLC, the definition and the native engine, with symmetry and without, agree on them.
+"""Random specs with fairness, exported: TLC, the definition and the native engine, with symmetry
+and without, agree on them.
 
 SPECTRACE_SEED (a number) selects other specs, and SPECTRACE_SPECS sets how many.
 """
@@ -23,7 +24,10 @@ from spectrace.language.load import load_model
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from test_liveness import agree, circling_text, passing_text
 
-SEED, SPECS = (int(os.environ.get(f"SPECTRACE_{name}", default)) for name, default in (("SEED", 0), ("SPECS", 60)))
+SEED, SPECS = (
+    int(os.environ.get(f"SPECTRACE_{name}", default))
+    for name, default in (("SEED", 0), ("SPECS", 60))
+)
 CHUNKS = 4
 
 
@@ -37,12 +41,18 @@ def test_tlc_agrees_on_fairness(chunk: int, tmp_path: Path) -> None:
         if verdicts is None:
             continue
         instance = bind(load_model(Source("random", text)))
-        asked = [t for t in instance.temporal if t.kind != "recoverable"]  # TLA+ cannot express `recoverable`
+        # TLA+ cannot express `recoverable`
+        asked = [t for t in instance.temporal if t.kind != "recoverable"]
         hold, others = ([t for t in asked if verdicts[t.name] == holds] for holds in (True, False))
         if not hold or (others and number % 2):  # TLC is slow, so it runs only once for each spec
-            hold, others = [], [others[number // 2 % len(others)]]
-        tlc = run_tlc(replace(instance, temporal=tuple(hold or others)), False, tmp_path, deadlock=False)
-        assert tlc.holds == bool(hold), f"{number}: {[t.name for t in hold or others]}\n{tlc.text[-1500:]}\n\n{text}"
+            hold = []
+            others = [others[number // 2 % len(others)]]
+        tlc = run_tlc(
+            replace(instance, temporal=tuple(hold or others)), False, tmp_path, deadlock=False
+        )
+        assert tlc.holds == bool(hold), (
+            f"{number}: {[t.name for t in hold or others]}\n{tlc.text[-1500:]}\n\n{text}"
+        )
 
 
 @pytest.mark.slow
@@ -64,5 +74,8 @@ def test_conditions_without_variables(tmp_path: Path) -> None:
     instance = bind(load_model(Source("constant", re.sub("^        ", "", text, flags=re.M))))
     assert run_tlc(instance, False, tmp_path, deadlock=False).holds
     (tmp_path / "false").mkdir()
-    false = replace(instance, temporal=(replace(instance.temporal[0], first=apply("not", instance.temporal[0].first)),))
+    false = replace(
+        instance,
+        temporal=(replace(instance.temporal[0], first=apply("not", instance.temporal[0].first)),),
+    )
     assert not run_tlc(false, False, tmp_path / "false", deadlock=False).holds

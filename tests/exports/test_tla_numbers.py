@@ -1,4 +1,6 @@
-"""TLC's numbers have 32 bits: the export refuses larger constants, and warns of arithmetic that may overflow."""
+"""TLC's numbers have 32 bits: the export refuses larger constants, and warns of arithmetic that may
+overflow.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +29,9 @@ def exporter(instance: str = "one", **replacements: str) -> Exporter:
     text = SPEC
     for word, said in (SMALL | replacements).items():
         text = text.replace(word, said)
-    return Exporter(bind(load_model(Source("a/sizes.spec", text)), instance), symmetry=False, deadlock=True)
+    return Exporter(
+        bind(load_model(Source("a/sizes.spec", text)), instance), symmetry=False, deadlock=True
+    )
 
 
 def test_wide_ranges_of_small_values_are_no_trouble() -> None:
@@ -46,9 +50,12 @@ def test_wide_ranges_of_small_values_are_no_trouble() -> None:
         ("6:18", "4,000,000,000", {"instance": "much"}),
     ],
 )
-def test_large_constants_are_refused_with_their_place(place: str, number: str, other: dict[str, str]) -> None:
+def test_large_constants_are_refused_with_their_place(
+    place: str, number: str, other: dict[str, str]
+) -> None:
     with pytest.raises(
-        ExportError, match=f"^a/sizes.spec:{place}: TLC has no numbers beyond 2,147,483,647, and here is {number}$"
+        ExportError,
+        match=f"^a/sizes.spec:{place}: TLC has no numbers beyond 2,147,483,647, and here is {number}$",
     ):
         export(exporter(**other).instance)
 

@@ -18,7 +18,10 @@ from spectrace.core.semantics.refinement import find_fairness_violation, find_vi
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from test_refinement import load, pair
 
-SEED, SPECS = (int(os.environ.get(f"SPECTRACE_{name}", default)) for name, default in (("SEED", 0), ("SPECS", 24)))
+SEED, SPECS = (
+    int(os.environ.get(f"SPECTRACE_{name}", default))
+    for name, default in (("SEED", 0), ("SPECS", 24))
+)
 CHUNKS = 4
 
 
@@ -32,5 +35,7 @@ def test_tlc_agrees_on_refinements(chunk: int, fair: bool, tmp_path: Path) -> No
         (r,) = instance.refinements
         expected = find_violation(instance, r)
         tlc = run_tlc(instance, False, tmp_path, deadlock=False)
-        assert tlc.holds == (expected is None and find_fairness_violation(instance, r) is None), f"{number}: {tlc.text[-1500:]}"
+        assert tlc.holds == (expected is None and find_fairness_violation(instance, r) is None), (
+            f"{number}: {tlc.text[-1500:]}"
+        )
         assert expected is None or tlc.steps == len(expected) - 1, f"{number}: {tlc.text[-1500:]}"

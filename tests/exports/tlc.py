@@ -1,4 +1,6 @@
-"""Runs TLC. One JVM serves many runs (Runs.java), because starting one takes twice as long as a small run."""
+"""Runs TLC. One JVM serves many runs (Runs.java), because starting one takes twice as long as a
+small run.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +18,11 @@ RUNS_PER_JVM = 100  # each run leaks a thread, and with it TLC's classes
 TIMEOUT_SECONDS = 400
 JAVA = ["java", "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseSerialGC", "-XX:-UsePerfData"]
 # Short runs: classes are not verified each time, and only the quick compiler compiles them.
-SHORT = ["-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-XX:TieredStopAtLevel=1"]
+SHORT = [
+    "-XX:+UnlockDiagnosticVMOptions",
+    "-XX:-BytecodeVerificationRemote",
+    "-XX:TieredStopAtLevel=1",
+]
 SHORT += ["-XX:ReservedCodeCacheSize=256m", "-Xms256m", "-Xmn64m"]
 
 
@@ -34,21 +40,31 @@ class Jvm:
     """A process for runs of TLC, started when it is needed."""
 
     def __init__(self, flags: list[str]) -> None:
-        self.flags, self.runs = flags, 0
+        self.flags = flags
+        self.runs = 0
         self.process: subprocess.Popen[str] | None = None
         atexit.register(self.close)
 
     def start(self) -> subprocess.Popen[str]:
         self.temporary = TemporaryDirectory(prefix="tlc")  # TLC unpacks its standard modules there
-        command = [*JAVA, *self.flags, f"-Djava.io.tmpdir={self.temporary.name}", str(Path(__file__).parent / "Runs.java"), jar()]
-        return subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8")
+        command = [
+            *JAVA,
+            *self.flags,
+            f"-Djava.io.tmpdir={self.temporary.name}",
+            str(Path(__file__).parent / "Runs.java"),
+            jar(),
+        ]
+        return subprocess.Popen(
+            command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8"
+        )
 
     def close(self) -> None:
         if self.process is not None:
             with self.process:
                 self.process.kill()
             self.temporary.cleanup()
-        self.process, self.runs = None, 0
+        self.process = None
+        self.runs = 0
 
     def run(self, folder: Path, arguments: list[str], seconds: float) -> str:
         """Runs TLC with these arguments, and returns its output.  Raises TimeoutError."""
@@ -72,7 +88,15 @@ JVMS = {True: Jvm(SHORT), False: Jvm([])}
 
 
 def printed(module: Path, *flags: str, short: bool = True, seconds: float = TIMEOUT_SECONDS) -> str:
-    """Runs TLC on a module with one worker, and returns its output.  short: tune the JVM and TLC for few states."""
-    own = mkdtemp(dir=module.parent)  # TLC names its folders by the current second, so runs could collide
+    """Runs TLC on a module with one worker, and returns its output.
+
+    short: tune the JVM and TLC for few states.
+    """
+    # TLC names its folders by the current second, so runs could collide
+    own = mkdtemp(dir=module.parent)
     memory = ["-fpmem", "0.01"] if short else []
-    return JVMS[short].run(module.parent, ["-metadir", own, "-workers", "1", "-nowarning", *memory, *flags, str(module)], seconds)
+    return JVMS[short].run(
+        module.parent,
+        ["-metadir", own, "-workers", "1", "-nowarning", *memory, *flags, str(module)],
+        seconds,
+    )

@@ -40,7 +40,9 @@ def add_refinement(properties: Properties, atoms: list[Atom]) -> None:
 
 
 def _fairness(properties: Properties) -> str:
-    return properties.rng.choice(["fair ", "fair ", "strongly fair ", ""]) * properties.protocol.fair
+    return (
+        properties.rng.choice(["fair ", "fair ", "strongly fair ", ""]) * properties.protocol.fair
+    )
 
 
 def _membership(properties: Properties, atom: Atom) -> tuple[list[Line], str]:

@@ -106,7 +106,9 @@ def _sent(protocol: Protocol, message: Message) -> Atom:
 def _enabled(protocol: Protocol) -> Iterator[Atom]:
     for action in protocol.rng.sample(protocol.actions, min(2, len(protocol.actions))):
         arguments = ", ".join(_argument(protocol, t) for t in action.arguments)
-        yield Atom(f"(enabled {action.name}({arguments}))" if arguments else f"(enabled {action.name})")
+        yield Atom(
+            f"(enabled {action.name}({arguments}))" if arguments else f"(enabled {action.name})"
+        )
     if protocol.messages and protocol.chance(30):
         message = protocol.rng.choice(protocol.messages)
         if not message.second_receiver:

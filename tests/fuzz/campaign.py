@@ -68,7 +68,13 @@ def _run_case(case: Case) -> list[Report]:
 
 def warm_up() -> None:
     """Loads the modules and kernels that every child would otherwise load again."""
-    for options in ({}, {"reduce": True}, {"engine": "python"}, {"instance": "atomic"}, {"instance": "undecided"}):
+    for options in (
+        {},
+        {"reduce": True},
+        {"engine": "python"},
+        {"instance": "atomic"},
+        {"instance": "undecided"},
+    ):
         str(spectrace.check("two_phase_commit", sizes={"RM": 2}, **options))
     for options in ({}, {"method": "bmc", "depth": 1}, {"unbounded": True}):
         str(spectrace.prove("two_phase_commit", sizes={"RM": 1}, jobs=1, **options))
@@ -125,7 +131,8 @@ class Campaign:
 
     def summary(self) -> str:
         return (
-            f"{self.specs:,} specs, {self.trials.total():,} trials, {self.findings.total():,} findings,"
+            f"{self.specs:,} specs, {self.trials.total():,} trials, "
+            f"{self.findings.total():,} findings,"
             f" {len(self.covered & pairs.possible_pairs()):,} pairs, {cpu_seconds():,.0f} s of CPU"
         )
 

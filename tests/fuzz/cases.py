@@ -58,7 +58,12 @@ class Case:
             base = run.base_text()
             text = run.text()
             flips = {x for x in trial.flips if self.spec.render(run.switches ^ {x}) != text}
-            report.features = {trial.command, *run.modes, *flips, *pairs.language_features(base, text)}
+            report.features = {
+                trial.command,
+                *run.modes,
+                *flips,
+                *pairs.language_features(base, text),
+            }
         return report
 
 

@@ -86,9 +86,15 @@ class CheckTrial:
         rng = self.run.rng("scenario")
         conditions = []
         if self.run.spec.conditions and rng.random() < 0.5:
-            conditions = [self.run.spec.phrase(rng.choice(self.run.spec.conditions), self.run.switches)]
+            conditions = [
+                self.run.spec.phrase(rng.choice(self.run.spec.conditions), self.run.switches)
+            ]
         # Scenarios are looked at last.  With other sizes they are not checked.
-        if expected.verdict != "holds" or self.text.sizes or "abstract types reordered" in self.run.switches:
+        if (
+            expected.verdict != "holds"
+            or self.text.sizes
+            or "abstract types reordered" in self.run.switches
+        ):
             self.modes.remove("scenario")
             return
         survey, truth = probe(self.run, unchanged, conditions)
@@ -107,7 +113,9 @@ class CheckTrial:
     def _add_view(self, unchanged: Rendered) -> None:
         """A view of all variables but the ghosts that nothing reads, so it loses no behaviour."""
         variables = self.workspace.survey(unchanged).instance.vars.values()
-        readers = "".join(re.findall(rf"(?m)^(?:{PROPERTY}|terminal:|    bound).*\n", self.text.text))
+        readers = "".join(
+            re.findall(rf"(?m)^(?:{PROPERTY}|terminal:|    bound).*\n", self.text.text)
+        )
         names = []
         for variable in variables:
             unread = variable.ghost and not re.search(rf"\b{variable.name}\b", readers)
@@ -123,7 +131,9 @@ class CheckTrial:
         self.modes -= {"witness"} if not expected.witnesses else set()
         self.modes -= {"watch"} if not self.run.spec.conditions or self.hidden else set()
         self.modes -= {"audit"} if not has_audit(spectrace.check) else set()
-        watched = self.run.spec.phrase(rng.choice(self.run.spec.conditions or [""]), self.run.switches)
+        watched = self.run.spec.phrase(
+            rng.choice(self.run.spec.conditions or [""]), self.run.switches
+        )
         by_mode = {
             "reduce": {"reduce": True},
             "threads": {"threads": rng.choice([2, 3])},
@@ -161,7 +171,10 @@ class CheckTrial:
         if not others:
             self.modes.remove("edited files")
             return None
-        files = {name: text.replace("require ", "require not true and ") for name, text in self.text.files.items()}
+        files = {
+            name: text.replace("require ", "require not true and ")
+            for name, text in self.text.files.items()
+        }
         files[MAIN] = self.text.text
         if self.run.rng("files").random() < 0.5:
             files.pop("queue.spec", None)  # the shipped module takes its place
@@ -219,7 +232,8 @@ class CheckTrial:
 
     def _compare_counts(self, expected: Outcome, actual: Outcome) -> None:
         counts = dict(expected.counts)
-        if expected.property == "abstract":  # a refinement may be checked during or after the search
+        # a refinement may be checked during or after the search
+        if expected.property == "abstract":
             return
         if actual.result.symmetry:
             counts = {"depth": counts["depth"]}
@@ -229,7 +243,9 @@ class CheckTrial:
             counts = {"depth": counts["depth"]}
         for name, count in counts.items():
             if actual.counts[name] != count:
-                raise Finding(f"count of {name}", f"{actual.counts[name]}, not {count}\n{actual.message}")
+                raise Finding(
+                    f"count of {name}", f"{actual.counts[name]}, not {count}\n{actual.message}"
+                )
 
 
 def _violations(outcome: Outcome) -> list[str]:

@@ -56,7 +56,9 @@ enumerate zip starts_with seq concat slice count bag_add bag_remove
 """
 DRAWN_OPERATORS = set(OPERATORS.split())
 NOT_WRITTEN = "binding or lowering makes it; no spec can write it"
-UNDRAWN_OPERATORS = dict.fromkeys(["in_set", "endless", "fits", "inject", "is", "project"], NOT_WRITTEN)
+UNDRAWN_OPERATORS = dict.fromkeys(
+    ["in_set", "endless", "fits", "inject", "is", "project"], NOT_WRITTEN
+)
 
 OUTPUT = "it changes the form of the report, and every trial makes its text and its data"
 OTHER_FLAGS = {  # those of `check` and `prove` that no mode stands for
@@ -79,7 +81,13 @@ OTHER_FLAGS = {  # those of `check` and `prove` that no mode stands for
 @cache
 def _parser() -> Lark:
     text = "\n".join(path.read_text(encoding="utf-8") for path in sorted(GRAMMAR.glob("*.lark")))
-    return Lark(text, parser="lalr", keep_all_tokens=True, maybe_placeholders=False, postlex=IndentationLayout())
+    return Lark(
+        text,
+        parser="lalr",
+        keep_all_tokens=True,
+        maybe_placeholders=False,
+        postlex=IndentationLayout(),
+    )
 
 
 @cache

@@ -80,7 +80,9 @@ class Flow:
             case "if":
                 otherwise = rng.choice([[], [], ["pass"], None])
                 then: list[Stage] = [self._step()]
-                return If(self._condition(), then, [self._step()] if otherwise is None else otherwise)
+                return If(
+                    self._condition(), then, [self._step()] if otherwise is None else otherwise
+                )
             case "while":
                 body: list[Stage] = [self._step()]
                 if self.expressions.chance(50):
@@ -160,7 +162,9 @@ def _enter(stages: list[Stage], after: Target, jumps: dict[str, Target]) -> str:
     return jumps.get(stage, rest)()
 
 
-def _successors(stages: list[Stage], after: Target, jumps: dict[str, Target]) -> Iterator[tuple[Step, Target]]:
+def _successors(
+    stages: list[Stage], after: Target, jumps: dict[str, Target]
+) -> Iterator[tuple[Step, Target]]:
     """Each step, with the label that follows it."""
     for i, stage in enumerate(stages):
         rest = partial(_enter, stages[i + 1 :], after, jumps)

@@ -35,7 +35,9 @@ class Type:
 
 BOOL = Type("bool", text="bool", literals=("false", "true"))
 NUMBER = Type("number", text="0..2", literals=("0", "1", "2"))
-WIDE_NUMBER = Type("number", text=either("capacity left out", "0..9", "int"), literals=NUMBER.literals, wide=True)
+WIDE_NUMBER = Type(
+    "number", text=either("capacity left out", "0..9", "int"), literals=NUMBER.literals, wide=True
+)
 
 
 def named(kind: str, name: str, literals: tuple[str, ...] = ()) -> Type:
@@ -43,7 +45,9 @@ def named(kind: str, name: str, literals: tuple[str, ...] = ()) -> Type:
 
 
 def rank(name: str, size: int, first: int, shifted_first: int) -> Type:
-    literals = (either("ranges shifted", f"{first + i}", f"{shifted_first + i}") for i in range(size))
+    literals = (
+        either("ranges shifted", f"{first + i}", f"{shifted_first + i}") for i in range(size)
+    )
     return named("rank", name, tuple(literals))
 
 

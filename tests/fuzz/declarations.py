@@ -112,7 +112,9 @@ class Declarations:
 
     def rank(self, size: int) -> Type:
         name = self.spec.declare("Rank")
-        t = dt.rank(name, size, self.rng.choice([0, 0, 0, 1, 2]), self.rng.choice([-2, 0, 3, 7, 200]))
+        t = dt.rank(
+            name, size, self.rng.choice([0, 0, 0, 1, 2]), self.rng.choice([-2, 0, 3, 7, 200])
+        )
         self.spec.add(Line(f"type {name} = {t.literals[0]}..{t.literals[-1]}"))
         return t
 
@@ -202,7 +204,9 @@ class Declarations:
         settings = [Line(f"Item = {item.text}", keep=True), Line("room = 1", keep=True)]
         imported = Line(f"import {path} as {alias}", settings, keep=True)
         contents = self._module_contents(item.text)
-        head = [Line(text, keep=True) for text in ("protocol queue", "sort Item", "param room: int")]
+        head = [
+            Line(text, keep=True) for text in ("protocol queue", "sort Item", "param room: int")
+        ]
         self.spec.other_files["queue.spec"] = only(INLINED, False, *head, *contents)
 
         prefix = either(INLINED, f"{alias}.", "")

@@ -311,7 +311,9 @@ def _of_set(v: str, t: Type) -> Iterator[Rule]:
     if t.item.kind in KEY_KINDS:
         yield Rule(BOOL, f"exists $x in subsets({v}). $0", Under(t, BOOL))
     if t.item.kind in ("number", "rank"):
-        yield from (Rule(t.item, f"{f}({v}) if {v} != {{}} else $0", t.item) for f in ("min", "max"))
+        yield from (
+            Rule(t.item, f"{f}({v}) if {v} != {{}} else $0", t.item) for f in ("min", "max")
+        )
 
 
 def _of_seq(v: str, t: Type) -> Iterator[Rule]:

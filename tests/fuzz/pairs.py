@@ -141,7 +141,8 @@ def report(covered: set[Pair], with_reasons: bool = False) -> list[str]:
     possible = possible_pairs()
     impossible = pairs_of(FEATURES) - possible
     lines = [
-        f"{len(covered & possible):,} of {len(possible):,} possible pairs of {len(FEATURES)} features"
+        f"{len(covered & possible):,} of {len(possible):,} possible pairs of {len(FEATURES)} "
+        "features"
         f" covered; {len(impossible):,} more are incompatible"
     ]
     lines += _grouped(dict.fromkeys(possible - covered, "not covered"))

@@ -43,7 +43,10 @@ class Outcome:
 
 
 class Workspace:
-    """A folder for the files of one case.  Each text gets a path of its own, and so a cold cache."""
+    """A folder for the files of one case.
+
+    Each text gets a path of its own, and so a cold cache.
+    """
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -95,7 +98,9 @@ class Workspace:
         arguments = "".join(f", {name}={value!r}" for name, value in shown.items())
         self.calls.append(f'spectrace.{command}("{name}/{MAIN}"{arguments})')
 
-    def run(self, command: Callable, rendered: Rendered, path: Path | None = None, **options: object) -> Outcome:
+    def run(
+        self, command: Callable, rendered: Rendered, path: Path | None = None, **options: object
+    ) -> Outcome:
         """Calls a function of the library.  Raises Finding if it crashes, or if its audit fails."""
         self.record(command.__name__, rendered, options)
         if has_audit(command):

@@ -97,7 +97,10 @@ class Properties:
         return changes
 
     def _guarded_change(self, changing: Atom, guard: Atom) -> list[tuple[str, int | None]]:
-        if changing.states in (0, self.survey.everything) or "enabled" in changing.text + guard.text:
+        if (
+            changing.states in (0, self.survey.everything)
+            or "enabled" in changing.text + guard.text
+        ):
             return []
         arcs = enumerate(self.survey.arcs)
         rises = ((i, s) for i, (s, t) in arcs if ~changing.states >> s & changing.states >> t & 1)
@@ -157,7 +160,9 @@ class Properties:
         """Mostly a condition that fair behaviours may come to, so that fairness decides."""
         final = self.survey.final
         literals = [self._literal() for _ in range(CANDIDATES)]
-        goals = [a for a in literals if a.states & final == final and ~a.states & self.survey.initial]
+        goals = [
+            a for a in literals if a.states & final == final and ~a.states & self.survey.initial
+        ]
         return self.rng.choice(goals if goals and self.chance(80) else literals)
 
     def liveness(self) -> None:
@@ -166,7 +171,9 @@ class Properties:
         open_atoms = [atom for atom in self.atoms if atom.subject]
         if open_atoms and self.chance(55):
             final = self.survey.final
-            atom = self.rng.choice([a for a in open_atoms if a.states & final == final] or open_atoms)
+            atom = self.rng.choice(
+                [a for a in open_atoms if a.states & final == final] or open_atoms
+            )
             prefix = f"forall who0: {atom.subject.text}. "
             goal = atom.open_text.replace(EACH, "who0")
         trigger = self._literal().text

@@ -56,7 +56,9 @@ class Protocol:
         self.network = rng.choice(NETWORKS)
         self.overridden_network = rng.choice([kind for kind in NETWORKS if kind != self.network])
         self.owners = (
-            self._processes() if self.risk in ("restart", "address") or self.chance(66) else [Owner(line=self.spec.declarations)]
+            self._processes()
+            if self.risk in ("restart", "address") or self.chance(66)
+            else [Owner(line=self.spec.declarations)]
         )
         self.ghosts: list[Value] = []
         self.actions: list[Action] = []
@@ -84,7 +86,9 @@ class Protocol:
 
     def _processes(self) -> list[Owner]:
         sorts = list(self.declarations.sorts)
-        kinds = self.rng.choice([["sort", "single"]] * 4 + [["rank"], ["rank"], ["rank", "enum", "sort"]])
+        kinds = self.rng.choice(
+            [["sort", "single"]] * 4 + [["rank"], ["rank"], ["rank", "enum", "sort"]]
+        )
         if self.risk == "address":
             kinds = ["rank"]
         size = self.rng.randint(1, 2)
@@ -109,8 +113,12 @@ class Protocol:
         for _ in range(self.rng.choice([1, 1, 2, 2, 3])):
             sender = self.rng.choice(self.owners)
             receiver = self.rng.choice([*self.owners, *(o for o in self.owners if o is not sender)])
-            fields = [self.declarations.element_type() for _ in range(self.rng.choice([0, 1, 1, 2]))]
-            addressed = receiver.identity is not None and (self.risk == "address" or self.chance(50))
+            fields = [
+                self.declarations.element_type() for _ in range(self.rng.choice([0, 1, 1, 2]))
+            ]
+            addressed = receiver.identity is not None and (
+                self.risk == "address" or self.chance(50)
+            )
             message = Message(self.spec.declare("M"), fields, sender, receiver, addressed)
             self._second_receiver(message)
             text = message.applied([f"{self.spec.declare('f')}: {t.text}" for t in fields])
@@ -203,7 +211,11 @@ class Protocol:
 
     def _behaviour(self, owner: Owner) -> None:
         steps = [self._sender(owner, m) for m in self.messages if m.sender is owner]
-        steps += [self._handler(owner, m) for m in self.messages if owner in (m.receiver, m.second_receiver)]
+        steps += [
+            self._handler(owner, m)
+            for m in self.messages
+            if owner in (m.receiver, m.second_receiver)
+        ]
         if self.often("steps", 20):
             self._steps(owner)
         least = 0 if steps else 2
@@ -350,10 +362,14 @@ class Protocol:
                 effective = f"{override} ".lstrip()
                 declared = prefix if override or prefix else "fair "
                 translated = promise.steps == target
-                prefix = effective if translated else either("fairness in instance", effective, declared)
+                prefix = (
+                    effective if translated else either("fairness in instance", effective, declared)
+                )
             promise.line.text = prefix + promise.line.text
         if target:
-            item = only("fairness in instance", True, Line(f"{override or 'unfair'} {target}", keep=True))
+            item = only(
+                "fairness in instance", True, Line(f"{override or 'unfair'} {target}", keep=True)
+            )
             is_steps = any(promise.steps == target for promise in self.promises)
             self.spec.instance.body.append(only(COUNTER, False, item) if is_steps else item)
 

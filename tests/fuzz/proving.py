@@ -71,7 +71,9 @@ def _verify_other_sizes(run: Run, base: Rendered, actual: Outcome) -> None:
         other = replace(base, sizes=sizes)
         with suppress(TooLarge, spectrace.Error):
             run.workspace.survey(other)
-            _verify_holds("proof for any size", run.workspace.reference(other, deadlock=False), actual)
+            _verify_holds(
+                "proof for any size", run.workspace.reference(other, deadlock=False), actual
+            )
 
 
 def _verify_shortest(expected: Outcome, actual: Outcome) -> None:

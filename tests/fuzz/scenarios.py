@@ -18,7 +18,9 @@ def draw_lines(rng: random.Random, survey: Survey, condition: str | None) -> lis
     state = rng.randrange(survey.initial.bit_length())
     lines = []
     for _ in range(rng.randint(1, 4)):
-        leaving = [i for i, e in enumerate(survey.edges) if e.source == state and e.target is not None]
+        leaving = [
+            i for i, e in enumerate(survey.edges) if e.source == state and e.target is not None
+        ]
         if not leaving:
             break
         faults = [i for i in leaving if survey.edges[i].action.kind not in ("action", "handler")]

@@ -47,7 +47,10 @@ class Owner:
 
 @dataclass
 class Context:
-    """What a block may use.  A variable is assigned once on a path, or the spec would be refused."""
+    """What a block may use.
+
+    A variable is assigned once on a path, or the spec would be refused.
+    """
 
     scope: Scope
     variables: list[Value]
@@ -200,14 +203,20 @@ class Statements:
     def loop(self, context: Context) -> list[Line]:
         if context.messages and self.chance(30):
             return self._sending_loop(context)
-        candidates = [v for v in (*context.variables, *context.ghosts) if v.type.wide or v.type.kind in ("map", "set", "seq")]
+        candidates = [
+            v
+            for v in (*context.variables, *context.ghosts)
+            if v.type.wide or v.type.kind in ("map", "set", "seq")
+        ]
         target = self._target(context, candidates)
         name, t = target
         scope = context.scope.without(target).safe()
         element = self.spec.fresh("e")
         if t.kind == "seq":
             value = self.expressions.draw(t.item, scope, 1)
-            return [Line(f"for {element} in indices({name})", [Line(f"{name}[{element}] := {value}")])]
+            return [
+                Line(f"for {element} in indices({name})", [Line(f"{name}[{element}] := {value}")])
+            ]
         if t.kind == "map":
             key = t.parts[0]
             value = self.expressions.stored(t.item, scope.plus(Value(element, key)))

@@ -11,7 +11,12 @@ from engines.agreement import renamed, renamings
 
 import spectrace
 from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, evaluate, successors
+from spectrace.core.semantics.interpreter import (
+    EvaluationError,
+    EvaluationScope,
+    evaluate,
+    successors,
+)
 from spectrace.engines.python.explore import as_step, state_key
 from spectrace.loading.instances import with_faults
 from spectrace.report.display import Display
@@ -128,7 +133,9 @@ class Survey:
     def labels(self) -> list[str]:
         """Each edge as a counterexample prints it."""
         display = Display(self.instance)
-        return [display.label(as_step(e.action, e.outcome), self.states[e.source]) for e in self.edges]
+        return [
+            display.label(as_step(e.action, e.outcome), self.states[e.source]) for e in self.edges
+        ]
 
     def count_orbits(self) -> int:
         """The number of states up to a renaming of identities, by brute force."""

@@ -9,7 +9,9 @@ from spectrace.core.typed.operators import TABLE
 
 
 def test_every_construct_of_the_grammar_is_drawn_or_excused():
-    assert constructs.syntax_of_grammar() == constructs.DRAWN_SYNTAX | set(constructs.UNDRAWN_SYNTAX)
+    assert constructs.syntax_of_grammar() == constructs.DRAWN_SYNTAX | set(
+        constructs.UNDRAWN_SYNTAX
+    )
 
 
 def test_every_operator_is_drawn_or_excused():
@@ -24,7 +26,9 @@ def test_every_flag_of_check_and_prove_is_drawn_or_excused():
 
 def test_every_lowered_threshold_exists():
     groups = [*thresholds.GROUPS, thresholds.DISK, thresholds.GROWING, thresholds.OPTIMISED]
-    assert [name for group in groups for name in group if not hasattr(*thresholds.locate(name))] == []
+    assert [
+        name for group in groups for name in group if not hasattr(*thresholds.locate(name))
+    ] == []
 
 
 def test_features_have_different_names():

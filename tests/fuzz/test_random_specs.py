@@ -22,8 +22,27 @@ SLOW_SEEDS = range(100, 140)
 MAX_DRAFTS = 3000
 ITEMS_OF_MODES = {"view", '"view"', '"hide"'}  # the modes of these names add them to the instance
 SCENARIO_WORDS = {
-    *("scenario", "acts", "anything", "choosing", "condition", "crashes", "forges", "network_fault"),
-    *("receives", "source", "stops", "target", "who", "GAP", '"scenario"', '"impossible"', '"expect"'),
+    *(
+        "scenario",
+        "acts",
+        "anything",
+        "choosing",
+        "condition",
+        "crashes",
+        "forges",
+        "network_fault",
+    ),
+    *(
+        "receives",
+        "source",
+        "stops",
+        "target",
+        "who",
+        "GAP",
+        '"scenario"',
+        '"impossible"',
+        '"expect"',
+    ),
     *('"Byzantine"', '"choosing"', '"crashes"', '"duplicates"', '"good"', '"loses"', '"receives"'),
     *('"restarts"', '"sends"', '"stops"', '"the"'),
 }
@@ -61,7 +80,9 @@ def test_a_lost_state_is_found_and_shrunk(tmp_path, monkeypatch):
     monkeypatch.setattr(Exploration, "run", lose_a_state)
     monkeypatch.setattr("fuzz.shrinking.MAX_ATTEMPTS", 12)
     case = Case(1, tmp_path)
-    failure = case.run(Trial("check", frozenset(["no deadlock"]), frozenset(), frozenset(["renamed"]), 0))
+    failure = case.run(
+        Trial("check", frozenset(["no deadlock"]), frozenset(), frozenset(["renamed"]), 0)
+    )
     assert failure.kind == "count of states"
     shrunk = shrink(case, failure, case.run)
     assert (shrunk.kind, shrunk.trial.flips) == (failure.kind, frozenset())
@@ -81,7 +102,10 @@ def test_random_specs_cover_most_pairs(tmp_path):
 
 @pytest.mark.slow
 def test_all_listed_constructs_are_really_drawn(tmp_path):
-    """Most come from whole cases.  The rare ones come from drafts of protocols, which are cheaper."""
+    """Most come from whole cases.
+
+    The rare ones come from drafts of protocols, which are cheaper.
+    """
     syntax = constructs.DRAWN_SYNTAX - ITEMS_OF_MODES
     operators = set(constructs.DRAWN_OPERATORS)
     workspace = Workspace(tmp_path / "drafts")
@@ -99,11 +123,15 @@ def test_all_listed_constructs_are_really_drawn(tmp_path):
             if syntax & SCENARIO_WORDS and spec.faults:
                 lines = scenarios.draw_lines(rng, workspace.survey(text), "true")
                 body = [f"    {line}" for line in lines or ["..."]]
-                syntax -= constructs.syntax_in(text.with_declarations("impossible scenario s", *body).text)
+                syntax -= constructs.syntax_in(
+                    text.with_declarations("impossible scenario s", *body).text
+                )
     assert (syntax, operators) == (set(), set())
 
 
 def draw_small_spec(rng):
     protocol = Protocol(rng, fair=True)
-    protocol.spec.properties = [Line(f"reachable R{i}: {x.text}") for i, x in enumerate(draw_atoms(protocol))]
+    protocol.spec.properties = [
+        Line(f"reachable R{i}: {x.text}") for i, x in enumerate(draw_atoms(protocol))
+    ]
     return protocol.spec

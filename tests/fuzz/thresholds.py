@@ -63,7 +63,11 @@ GROUPS: list[Values] = [
     {f"{CODE}.domains.MAX_BUILT_SET": 1},
     {f"{CODE}.filters.STRAIGHT_LINES": 0, f"{CODE}.filters.MAX_SCALAR_SLOTS": 0},
     {f"{CODE}.filter_tables.MIN_LINES": 0, f"{CODE}.receivers.UNDIVIDED_BITS": 0},
-    {f"{CODE}.memos.MIN_COST": 0, f"{CODE}.memos.SCREEN_LINES": 0, f"{CODE}.memos.MAX_KEY_SHARE": 1},
+    {
+        f"{CODE}.memos.MIN_COST": 0,
+        f"{CODE}.memos.SCREEN_LINES": 0,
+        f"{CODE}.memos.MAX_KEY_SHARE": 1,
+    },
     {f"{CODE}.predicates.{name}": 0 for name in ("ALWAYS_LINES", "STRAIGHT_LINES", "SPLIT_COST")},
     {f"{CODE}.rounds.INTERRUPTIBLE": 1},
     {"reduction.representatives.MAX_RENAMED": 0},

@@ -23,7 +23,9 @@ def verify_weakening(run: Run) -> None:
         raise Skipped
     kinds = ["require", "assignment", "send"]
     with run.lowered():
-        actual = run.workspace.run(spectrace.weaken, text, kinds=kinds, deadlock=deadlock, max_states=MAX_STATES)
+        actual = run.workspace.run(
+            spectrace.weaken, text, kinds=kinds, deadlock=deadlock, max_states=MAX_STATES
+        )
     if actual.verdict != "done":
         raise mismatch("weaken", expected, actual)
     changes = [c for c in actual.result.data()["all_changes"] if c["verdict"] != "undecided"]
@@ -55,6 +57,8 @@ def _verify_change(run: Run, changed: Rendered, change: dict, deadlock: bool) ->
     except (TooLarge, spectrace.Error):
         return
     outcome = run.workspace.reference(changed, deadlock=deadlock)
-    if outcome.verdict != "unknown" and (outcome.verdict == "holds") == (change["verdict"] == "noticed"):
+    if outcome.verdict != "unknown" and (outcome.verdict == "holds") == (
+        change["verdict"] == "noticed"
+    ):
         kind = f"weaken: {change['verdict']} where the changed text gives {outcome.verdict}"
         raise Finding(kind, f"{change}\n{outcome.message}")

@@ -14,7 +14,8 @@ from spectrace_impl.runtime.simulation.faults import parse_faults
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import Simulator
 
-# A background job of a shell ignores SIGINT, and its child processes inherit that.  The nodes of these tests need SIGINT.
+# A background job of a shell ignores SIGINT, and its child processes inherit that.  The nodes of
+# these tests need SIGINT.
 if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
     signal.signal(signal.SIGINT, signal.default_int_handler)
 
@@ -23,7 +24,9 @@ ALL_FAULTS = "crash=1,partition=2,loss,duplicate,drift,delay"
 
 @pytest.fixture(scope="session")
 def simulate() -> Any:
-    """simulate(spec, instance, seed, faults, seconds, nodes, sizes, clients) → (outcome, recorded bytes, the simulation)."""
+    """simulate(spec, instance, seed, faults, seconds, nodes, sizes, clients) → (outcome, recorded
+    bytes, the simulation).
+    """
 
     def run(
         spec: str,
@@ -37,7 +40,9 @@ def simulate() -> Any:
     ) -> Any:
         plan = make_plan(load(spec), instance, nodes, sizes)
         lines: list[bytes] = []
-        simulation = Simulator(plan, seed, parse_faults(faults), Recorder(plan, lines.append), Shadow(plan), clients)
+        simulation = Simulator(
+            plan, seed, parse_faults(faults), Recorder(plan, lines.append), Shadow(plan), clients
+        )
         return simulation.run(seconds), b"".join(lines), simulation
 
     return run

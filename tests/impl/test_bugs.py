@@ -1,7 +1,9 @@
-"""Each bug that can be put into the runtime is found by the listed checks, and nothing is found without a bug.
+"""Each bug that can be put into the runtime is found by the listed checks, and nothing is found
+without a bug.
 
-A check is "spec" (each step is compared with the spec during the run), "record" (the record of an unchecked run is validated),
-or the name of a property: an invariant of the spec, `Linearizable`, or a guarantee of the lock.
+A check is "spec" (each step is compared with the spec during the run), "record" (the record of an
+unchecked run is validated), or the name of a property: an invariant of the spec, `Linearizable`, or
+a guarantee of the lock.
 """
 
 from __future__ import annotations
@@ -36,7 +38,8 @@ class Scenario:
     clients: int = 4
 
 
-RAFT, ZAB = Scenario(), Scenario("zab")
+RAFT = Scenario()
+ZAB = Scenario("zab")
 LOCK = Scenario(workload="lock", faults="loss,drift,delay", seconds=5, clients=3)
 LOSSY = Scenario(faults="loss=0.3,delay")
 
@@ -83,7 +86,13 @@ def failed_checks(bug: str | None, scenario: Scenario, seed: int) -> set[str]:
     """The checks that fail during a run."""
     plan = plan_of(scenario.spec)
     run = simulator_class(bug)(
-        plan, seed, parse_faults(scenario.faults), None, Shadow(plan), scenario.clients, WORKLOADS[scenario.workload]
+        plan,
+        seed,
+        parse_faults(scenario.faults),
+        None,
+        Shadow(plan),
+        scenario.clients,
+        WORKLOADS[scenario.workload],
     )
     outcome = run.run(scenario.seconds)
     assert outcome.fault is None
@@ -97,14 +106,23 @@ def validated_record(bug: str | None, scenario: Scenario, seed: int, file: Path)
     plan = plan_of(scenario.spec)
     with file.open("wb") as out:
         args: Any = (None, scenario.clients, WORKLOADS[scenario.workload])
-        simulator_class(bug)(plan, seed, parse_faults(scenario.faults), Recorder(plan, out.write), *args).run(
-            scenario.seconds / 2
-        )
-    return {"record"} if validate_record(plan.nodes.instance.model, [Log(str(file))]).verdict == "reject" else set()
+        simulator_class(bug)(
+            plan, seed, parse_faults(scenario.faults), Recorder(plan, out.write), *args
+        ).run(scenario.seconds / 2)
+    return (
+        {"record"}
+        if validate_record(plan.nodes.instance.model, [Log(str(file))]).verdict == "reject"
+        else set()
+    )
 
 
-def checks_that_find(bug: str | None, scenario: Scenario, wanted: set[str], seeds: range, folder: Path) -> set[str]:
-    """The checks that find a bug with some seed.  Stops as soon as all `wanted` checks have found it."""
+def checks_that_find(
+    bug: str | None, scenario: Scenario, wanted: set[str], seeds: range, folder: Path
+) -> set[str]:
+    """The checks that find a bug with some seed.
+
+    Stops as soon as all `wanted` checks have found it.
+    """
     out: set[str] = set()
     for seed in seeds:
         if wanted - {"record"} - out:
@@ -131,8 +149,15 @@ def test_without_a_bug_nothing_is_found(scenario: Scenario, tmp_path: Path) -> N
 @pytest.mark.rotating(seconds=30)
 @pytest.mark.parametrize("first_seed", range(100, 400, 30))
 @pytest.mark.parametrize("scenario", [RAFT, ZAB, LOCK, LOSSY], ids=["raft", "zab", "lock", "lossy"])
-def test_without_a_bug_nothing_is_ever_found(scenario: Scenario, first_seed: int, tmp_path: Path) -> None:
-    assert checks_that_find(None, scenario, {"record", "anything"}, range(first_seed, first_seed + 30), tmp_path) == set()
+def test_without_a_bug_nothing_is_ever_found(
+    scenario: Scenario, first_seed: int, tmp_path: Path
+) -> None:
+    assert (
+        checks_that_find(
+            None, scenario, {"record", "anything"}, range(first_seed, first_seed + 30), tmp_path
+        )
+        == set()
+    )
 
 
 def test_an_unknown_bug_is_refused() -> None:

@@ -24,7 +24,18 @@ def test_a_run_without_a_violation_proves_nothing(capsys: Any) -> None:
 
 def test_a_violation_exits_12(capsys: Any, tmp_path: Path) -> None:
     file = tmp_path / "out.ndjson"
-    argv = ["run", "two_phase_commit", "-i", "forgetful", "--simulate", "--faults", "crash=0.2", "--json", "--record", str(file)]
+    argv = [
+        "run",
+        "two_phase_commit",
+        "-i",
+        "forgetful",
+        "--simulate",
+        "--faults",
+        "crash=0.2",
+        "--json",
+        "--record",
+        str(file),
+    ]
     code, out, _ = spectrace(capsys, *argv)
     data = json.loads(out)
     assert code == 12 and data["verdict"] == "violated" and data["property"]
@@ -46,8 +57,16 @@ def test_a_spec_fault_exits_75_with_its_place(capsys: Any) -> None:
         (["paxos", "--faults", "loss"], 1, "--faults needs --simulate"),
         (["raft", "--timers", "Timeout=1s"], 1, "--timers needs --simulate"),
         (["raft", "--simulate", "--timers", "Timout=1s"], 1, "did you mean `Timeout`"),
-        (["raft", "--simulate", "--timers", "Timeout"], 1, "it takes ACTION=TIME or ACTION=LEAST..MOST"),
-        (["raft", "--simulate", "--timers", "Timeout=1s,Timeout=2s"], 1, "`Timeout` is given twice"),
+        (
+            ["raft", "--simulate", "--timers", "Timeout"],
+            1,
+            "it takes ACTION=TIME or ACTION=LEAST..MOST",
+        ),
+        (
+            ["raft", "--simulate", "--timers", "Timeout=1s,Timeout=2s"],
+            1,
+            "`Timeout` is given twice",
+        ),
         (["raft", "--simulate", "--timers", "Timeout=5x"], 1, "`5x` is not a time"),
         (["raft", "--simulate", "--timers", "Timeout=2s..1s"], 1, "the shortest first"),
         (["raft", "--simulate", "--timers", "ClientRequest=1s"], 1, "there are Timeout, Heartbeat"),
@@ -61,10 +80,18 @@ def test_mistakes(capsys: Any, argv: list[str], code: int, said: str) -> None:
 
 
 @pytest.mark.parametrize("argv", ["two_phase_commit", "paxos -D rounds=1"])
-def test_the_states_of_a_run_are_a_behaviour_of_the_spec(capsys: Any, tmp_path: Path, argv: str) -> None:
+def test_the_states_of_a_run_are_a_behaviour_of_the_spec(
+    capsys: Any, tmp_path: Path, argv: str
+) -> None:
     """The checker accepts the ITF trace, and rejects it if states are missing."""
-    file, spec = tmp_path / "run.itf.json", argv.split()[0]
-    assert spectrace(capsys, "run", *argv.split(), "--simulate", "--duration", "1s", "--record", str(file))[0] == 0
+    file = tmp_path / "run.itf.json"
+    spec = argv.split()[0]
+    assert (
+        spectrace(
+            capsys, "run", *argv.split(), "--simulate", "--duration", "1s", "--record", str(file)
+        )[0]
+        == 0
+    )
     code, out, _ = spectrace(capsys, "validate", spec, str(file))
     assert code == 0 and "ACCEPT" in out, out
     data = json.loads(file.read_text())
@@ -82,9 +109,17 @@ def test_recorded_states_need_the_checks_of_the_spec(capsys: Any, tmp_path: Path
     assert code == 1 and "--no-check" in err
 
 
-def test_an_invalid_request_in_a_record_is_rejected_at_its_line(capsys: Any, tmp_path: Path) -> None:
+def test_an_invalid_request_in_a_record_is_rejected_at_its_line(
+    capsys: Any, tmp_path: Path
+) -> None:
     file = tmp_path / "run.ndjson"
-    assert spectrace(capsys, *f"run raft --simulate --seed 8 --duration 2s --clients 1 --record {file}".split())[0] == 0
+    assert (
+        spectrace(
+            capsys,
+            *f"run raft --simulate --seed 8 --duration 2s --clients 1 --record {file}".split(),
+        )[0]
+        == 0
+    )
     rows = [json.loads(line) for line in file.read_text().splitlines()]
     at = next(i for i, r in enumerate(rows) if r["event"] == "invoke")
     rows[at]["args"].append([])

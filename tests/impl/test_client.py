@@ -1,4 +1,7 @@
-"""In which order a client asks the nodes, and how it reacts to their replies.  The nodes here are fakes with fixed replies."""
+"""In which order a client asks the nodes, and how it reacts to their replies.
+
+The nodes here are fakes with fixed replies.
+"""
 
 from __future__ import annotations
 
@@ -18,25 +21,42 @@ from spectrace_impl.runtime.store.client import Session
 from spectrace_impl.runtime.store.kv import EXPIRED
 from spectrace_impl.runtime.wire import CLIENT, DECODER, encode_frame
 
-ELSEWHERE, ACCEPTED, DONE = (False, None), (False, True), (True, "ok")  # replies of a node
+# replies of a node
+ELSEWHERE = (False, None)
+ACCEPTED = (False, True)
+DONE = (True, "ok")
 
 
 class Nodes:
-    """A `cluster.json` and its nodes.  Each replies `replies[name]` and adds its name to `asked`."""
+    """A `cluster.json` and its nodes.
+
+    Each replies `replies[name]` and adds its name to `asked`.
+    """
 
     def __init__(self, folder: Path, replies: dict[str, Any]) -> None:
-        self.replies, self.asked = replies, list[str]()
+        self.replies = replies
+        self.asked = list[str]()
         self.executed = 0
-        self.servers = [socketserver.ThreadingTCPServer(("127.0.0.1", 0), self._handler(name)) for name in replies]
+        self.servers = [
+            socketserver.ThreadingTCPServer(("127.0.0.1", 0), self._handler(name))
+            for name in replies
+        ]
         for server in self.servers:
-            server.daemon_threads, server.block_on_close = True, False
+            server.daemon_threads = True
+            server.block_on_close = False
             Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        endpoints = dict(zip(replies, (server.server_address for server in self.servers), strict=True))
-        (folder / "cluster.json").write_bytes(msgspec.json.encode(ClusterConfig("s", None, [], None, endpoints)))
+        endpoints = dict(
+            zip(replies, (server.server_address for server in self.servers), strict=True)
+        )
+        (folder / "cluster.json").write_bytes(
+            msgspec.json.encode(ClusterConfig("s", None, [], None, endpoints))
+        )
 
     def answer(self, name: str, session: str, number: int) -> Any:
-        """The reply of a node.  Request 0 asks how many commands have been executed, which only "replica" answers.  That node
-        refuses a session as expired if it began before `self.executed` commands had run."""
+        """The reply of a node.  Request 0 asks how many commands have been executed, which only
+        "replica" answers.  That node refuses a session as expired if it began before
+        `self.executed` commands had run.
+        """
         if not number:
             return (True, self.executed) if name == "replica" else ELSEWHERE
         self.asked.append(name)
@@ -52,7 +72,9 @@ class Nodes:
 
             def read(self) -> Any:
                 size = self.rfile.read(4)
-                return DECODER.decode(self.rfile.read(int.from_bytes(size, "big"))) if size else None
+                return (
+                    DECODER.decode(self.rfile.read(int.from_bytes(size, "big"))) if size else None
+                )
 
         return Handler
 
@@ -90,18 +112,24 @@ def test_a_former_leader_is_not_asked_again(nodes: Nodes, tmp_path: Path) -> Non
 FULL = (False, "leader takes no more requests")
 
 
-def test_a_refusal_is_final_if_no_node_has_accepted_the_request(nodes: Nodes, tmp_path: Path) -> None:
+def test_a_refusal_is_final_if_no_node_has_accepted_the_request(
+    nodes: Nodes, tmp_path: Path
+) -> None:
     nodes.replies["leader"] = FULL
     with pytest.raises(UsageError, match="leader takes no more requests"):
         Session(tmp_path).ask("put", "k", "v")
     assert nodes.asked == ["follower", "leader"]
 
 
-def test_a_refusal_is_not_final_if_a_node_has_accepted_the_request(nodes: Nodes, tmp_path: Path) -> None:
+def test_a_refusal_is_not_final_if_a_node_has_accepted_the_request(
+    nodes: Nodes, tmp_path: Path
+) -> None:
     """The request may be in the last entry that fits into the log."""
     nodes.replies.update(follower=ACCEPTED, replica=ELSEWHERE)
     nodes.replies["leader"] = FULL
-    with pytest.raises(NoReplyError, match="takes no more requests; the request may have been executed"):
+    with pytest.raises(
+        NoReplyError, match="takes no more requests; the request may have been executed"
+    ):
         Session(tmp_path, 0.5).ask("put", "k", "v")
 
 
@@ -120,15 +148,21 @@ def test_an_expired_session_is_replaced(nodes: Nodes, tmp_path: Path) -> None:
     assert nodes.asked_for_a_request(session) == "leader replica leader replica"
 
 
-def test_a_repeated_request_of_an_expired_session_may_have_been_executed(nodes: Nodes, tmp_path: Path) -> None:
+def test_a_repeated_request_of_an_expired_session_may_have_been_executed(
+    nodes: Nodes, tmp_path: Path
+) -> None:
     session = Session(tmp_path)
     nodes.asked_for_a_request(session)
-    nodes.executed, nodes.replies["leader"] = 9, None  # closes the connection without a reply
+    # closes the connection without a reply
+    nodes.executed = 9
+    nodes.replies["leader"] = None
     with pytest.raises(NoReplyError, match="expired"):
         session.ask("put", "k", "v")
 
 
-@pytest.mark.parametrize("said", [b"HTTP/1.1 400 Bad Request\r\n\r\n", b"\0\0\0\3abc", b"\0\0\0\1\1", b"\0\0\0\2\x92\1"])
+@pytest.mark.parametrize(
+    "said", [b"HTTP/1.1 400 Bad Request\r\n\r\n", b"\0\0\0\3abc", b"\0\0\0\1\1", b"\0\0\0\2\x92\1"]
+)
 def test_replies_of_other_programs_are_ignored(said: bytes, tmp_path: Path) -> None:
     class Other(socketserver.StreamRequestHandler):
         def handle(self) -> None:

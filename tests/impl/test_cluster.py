@@ -23,7 +23,11 @@ from spectrace_impl.runtime.protocol import protocol_of
 from spectrace_impl.runtime.store.client import Session
 from spectrace_impl.runtime.store.locks import acquire, fencing_condition, release
 
-ORDERED = [name for name in ("raft", "zab", "multi_paxos") if name in shipped_specs() and protocol_of(name).service]
+ORDERED = [
+    name
+    for name in ("raft", "zab", "multi_paxos")
+    if name in shipped_specs() and protocol_of(name).service
+]
 
 
 class Running:
@@ -37,7 +41,10 @@ class Running:
         self.pids: dict[str, int] = {}
 
     def until(self, pattern: str) -> re.Match[str]:
-        """Reads the output up to a line that matches.  If none comes, the test runs into its timeout."""
+        """Reads the output up to a line that matches.
+
+        If none comes, the test runs into its timeout.
+        """
         assert self.process.stdout
         for line in self.process.stdout:
             self.note(line)
@@ -77,10 +84,16 @@ def assert_survives_leader_kill(name: str, folder: Path) -> None:
         cluster.until(rf"{leader} was killed by signal 9")
         cluster.until(rf"{leader} is up, process \d+, again")
         assert Session(folder, 60).ask("get", "k") == "w"
-        assert one.ask("txn", [["k", "w"], fencing_condition("l", first.token)], [["put", "k", "x"], ["get", "k"]]) == [True, "x"]
+        assert one.ask(
+            "txn",
+            [["k", "w"], fencing_condition("l", first.token)],
+            [["put", "k", "x"], ["get", "k"]],
+        ) == [True, "x"]
         assert one.do(release("l", first.token))
         cluster.stop()
-    found = validate_record(load(name), [Log(str(folder / f"{node}.ndjson")) for node in cluster.pids])
+    found = validate_record(
+        load(name), [Log(str(folder / f"{node}.ndjson")) for node in cluster.pids]
+    )
     assert found.verdict == "accept", (found.place, found.rejected)
 
 
@@ -122,8 +135,13 @@ def test_requests_on_the_command_line(tmp_path: Path, capsys: Any) -> None:
             ("unlock l 1", 1, "another token"),
             ("get size", 0, "9"),
         ]:
-            assert spectrace(capsys, "client", "--data", str(tmp_path), *argv.split()) == (code, said + "\n"), argv
-        code, said = spectrace(capsys, "run", "raft", "--nodes", "3", "--data", str(tmp_path), "--duration", "1s")
+            assert spectrace(capsys, "client", "--data", str(tmp_path), *argv.split()) == (
+                code,
+                said + "\n",
+            ), argv
+        code, said = spectrace(
+            capsys, "run", "raft", "--nodes", "3", "--data", str(tmp_path), "--duration", "1s"
+        )
         assert code == 1 and "is running already" in said
         cluster.stop()
 

@@ -41,16 +41,22 @@ instance three: Node = 3
 
 
 def figures(spec: str, condition: str, seed: int = 1) -> dict[str, Any]:
-    found = measure_run(load(spec), SweepRun("compare", spec, settings={"condition": condition, "seed": seed, "nodes": 3}))
+    found = measure_run(
+        load(spec),
+        SweepRun("compare", spec, settings={"condition": condition, "seed": seed, "nodes": 3}),
+    )
     assert found["verdict"] == "nothing_found", found
     return found
 
 
-@pytest.mark.parametrize(("spec", "messages", "syncs"), [("raft", 8, 3), ("zab", 6, 3), ("multi_paxos", 10, 6)])
+@pytest.mark.parametrize(
+    ("spec", "messages", "syncs"), [("raft", 8, 3), ("zab", 6, 3), ("multi_paxos", 10, 6)]
+)
 def test_costs_of_a_request(spec: str, messages: int, syncs: int) -> None:
-    """A request takes 4 delays: to the leader, to the followers, back, and to the client.  Zab needs a proposal, an
-    acknowledgement and a commit for each of 2 followers.  Raft also acknowledges the commit.  Acceptors of Multi-Paxos answer all
-    proposers."""
+    """A request takes 4 delays: to the leader, to the followers, back, and to the client.  Zab
+    needs a proposal, an acknowledgement and a commit for each of 2 followers.  Raft also
+    acknowledges the commit.  Acceptors of Multi-Paxos answer all proposers.
+    """
     found = figures(spec, "one_client")
     assert (found["rounds"], found["messages"], found["syncs"]) == (4, messages, syncs)
     assert 0 < found["busiest"] <= messages and found["bytes"] > 100
@@ -60,7 +66,11 @@ def test_time_without_service() -> None:
     """Clients notice only if the leader stops: then nobody answers until another one is elected."""
     assert figures("raft", "node_stops")["silence"] < 15
     found = figures("raft", "leader_stops")
-    assert 25 < found["silence"] < 300 and found["latency"] < 10 < found["latency_99"] and found["unanswered"] == 0
+    assert (
+        25 < found["silence"] < 300
+        and found["latency"] < 10 < found["latency_99"]
+        and found["unanswered"] == 0
+    )
     assert found == figures("raft", "leader_stops") | {n: found[n] for n in ("seconds", "started")}
 
 
@@ -69,8 +79,12 @@ def test_how_many_machines_may_stop() -> None:
 
 
 def test_a_difference_needs_support() -> None:
-    same, higher = [5.0, 5.3, 4.9, 5.1, 5.2, 4.8], [7.0, 7.3, 6.9, 7.1, 7.2, 6.8]
-    rows = {"x": {"a": higher, "b": same, "c": [v + 0.01 for v in same]}, "y": {"a": same[:2], "b": higher[:2], "c": []}}
+    same = [5.0, 5.3, 4.9, 5.1, 5.2, 4.8]
+    higher = [7.0, 7.3, 6.9, 7.1, 7.2, 6.8]
+    rows = {
+        "x": {"a": higher, "b": same, "c": [v + 0.01 for v in same]},
+        "y": {"a": same[:2], "b": higher[:2], "c": []},
+    }
     assert find_significant(rows) == {("x", "b", "a"), ("x", "c", "a")}
     assert not find_significant({"x": {"a": [4.0] * 9, "b": [4.0] * 9}})
 
@@ -85,10 +99,20 @@ def test_what_a_spec_tolerates() -> None:
     """Two-phase commit stays consistent, but blocks if any process stops."""
     model = load("two_phase_commit")
     found = measure(model)
-    assert (found["proof"], found["orbits"]) == ("yes", 80) and count_spec_lines(model) == found["lines"] < 60
-    tolerated = {(name, t.fault): t for t in decode_tolerances(found["tolerates"]) for name in t.properties}
-    assert tolerated["Consistent", "stop"].most == {"TM": 1, "RM": 3} and not tolerated["Consistent", "stop"].breaks
-    assert tolerated["Consistent", "crash"].most == {"TM": 2, "RM": 2} and not tolerated["Consistent", "crash"].breaks
+    assert (found["proof"], found["orbits"]) == ("yes", 80) and count_spec_lines(model) == found[
+        "lines"
+    ] < 60
+    tolerated = {
+        (name, t.fault): t for t in decode_tolerances(found["tolerates"]) for name in t.properties
+    }
+    assert (
+        tolerated["Consistent", "stop"].most == {"TM": 1, "RM": 3}
+        and not tolerated["Consistent", "stop"].breaks
+    )
+    assert (
+        tolerated["Consistent", "crash"].most == {"TM": 2, "RM": 2}
+        and not tolerated["Consistent", "crash"].breaks
+    )
     assert tolerated["Decided", "stop"].breaks == {"TM": 1, "RM": 1}
 
 
@@ -96,7 +120,9 @@ def test_what_a_spec_tolerates() -> None:
 def here(monkeypatch: pytest.MonkeyPatch) -> None:
     """Executes runs in this process instead of in workers."""
 
-    def run(self: pool.WorkerPool, tasks: Iterable[pool.Task]) -> Generator[tuple[str, SweepRun, dict[str, Any]]]:
+    def run(
+        self: pool.WorkerPool, tasks: Iterable[pool.Task]
+    ) -> Generator[tuple[str, SweepRun, dict[str, Any]]]:
         yield from ((key, run, measure_run(self.models[run.source], run)) for key, run in tasks)
 
     monkeypatch.setattr(pool.WorkerPool, "run", run)
@@ -111,8 +137,14 @@ def test_table() -> None:
     assert ["messages for a request", "8", "6", "zab < raft"] in rows
     assert ["network delays until the answer", "4", "4", ""] in rows
     data = next(x for x in found.data()["compared"] if x["figure"] == "messages")
-    assert data["supported"] == [{"lower": "zab", "higher": "raft"}] and data["protocols"]["zab"]["runs"] == 5
-    assert found.rows[0]["repeated_by"] == "spectrace compare raft -i small --nodes 3 --seed 1 --condition one_client"
+    assert (
+        data["supported"] == [{"lower": "zab", "higher": "raft"}]
+        and data["protocols"]["zab"]["runs"] == 5
+    )
+    assert (
+        found.rows[0]["repeated_by"]
+        == "spectrace compare raft -i small --nodes 3 --seed 1 --condition one_client"
+    )
 
 
 @pytest.mark.usefixtures("here")
@@ -144,10 +176,16 @@ def test_mistakes(given: dict[str, Any], said: str) -> None:
 @pytest.fixture(scope="module")
 def guide_spec(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The path of the example spec of docs/guides/compare.md, with its .run.toml beside it."""
-    blocks = re.findall(r"(?:^(?:    .*)?\n)+", (REPO / "docs/guides/compare.md").read_text(encoding="utf-8"), flags=re.M)
+    blocks = re.findall(
+        r"(?:^(?:    .*)?\n)+",
+        (REPO / "docs/guides/compare.md").read_text(encoding="utf-8"),
+        flags=re.M,
+    )
     texts = [textwrap.dedent(b).strip("\n") + "\n" for b in blocks]
     folder = tmp_path_factory.mktemp("own")
-    (folder / "fixed_leader.run.toml").write_text(next(t for t in texts if t.startswith("[timers]")))
+    (folder / "fixed_leader.run.toml").write_text(
+        next(t for t in texts if t.startswith("[timers]"))
+    )
     spec = folder / "fixed_leader.spec"
     spec.write_text(next(t for t in texts if t.startswith("protocol")))
     return spec
@@ -157,7 +195,10 @@ def test_the_protocol_of_the_guide(guide_spec: Path) -> None:
     """The figures are those in docs/guides/compare.md."""
     assert not spectrace.load(guide_spec).warnings
     model = spectrace.load(guide_spec)
-    found = {c: measure_run(model, SweepRun("compare", "", settings={"condition": c})) for c in ("one_client", "leader_stops")}
+    found = {
+        c: measure_run(model, SweepRun("compare", "", settings={"condition": c}))
+        for c in ("one_client", "leader_stops")
+    }
     assert (found["one_client"]["rounds"], found["one_client"]["messages"]) == (4, 4)
     assert found["leader_stops"]["unanswered"] == 1 and found["leader_stops"]["latency"] > 500
     assert spectrace.run(guide_spec, clients=2, duration=3).outcome.counts["return"] > 50
@@ -174,7 +215,9 @@ def test_the_protocol_of_the_guide(guide_spec: Path) -> None:
         ("[timers", "fixed_leader.run.toml: not TOML"),
     ],
 )
-def test_mistakes_in_the_file_beside_a_spec(guide_spec: Path, tmp_path: Path, text: str, said: str) -> None:
+def test_mistakes_in_the_file_beside_a_spec(
+    guide_spec: Path, tmp_path: Path, text: str, said: str
+) -> None:
     spec = tmp_path / guide_spec.name
     spec.write_text(guide_spec.read_text())
     (tmp_path / "fixed_leader.run.toml").write_text(text)
@@ -191,9 +234,13 @@ def test_mistakes_in_the_file_beside_a_spec(guide_spec: Path, tmp_path: Path, te
         ("log[0:committed + 5]", "slice 0:5 of a sequence of length 0"),
     ],
 )
-def test_mistakes_in_what_is_decided(guide_spec: Path, tmp_path: Path, decided: str, said: str) -> None:
+def test_mistakes_in_what_is_decided(
+    guide_spec: Path, tmp_path: Path, decided: str, said: str
+) -> None:
     spec = tmp_path / "b.spec"
-    spec.write_text(guide_spec.read_text().replace("decided() = log[0:committed]", f"decided() = {decided}"))
+    spec.write_text(
+        guide_spec.read_text().replace("decided() = log[0:committed]", f"decided() = {decided}")
+    )
     found = measure_run(spectrace.load(spec), SweepRun("compare", "", settings={"nodes": 3}))
     assert found["verdict"] in ("error", "spec_fault") and said in found["message"]
 
@@ -202,7 +249,9 @@ def test_a_decision_that_is_no_log(tmp_path: Path) -> None:
     """A node that decides once: the votes of all take one delay."""
     spec = tmp_path / "votes.spec"
     spec.write_text(VOTES)
-    found = measure_run(spectrace.load(spec), SweepRun("compare", "", settings={"condition": "one_client"}))
+    found = measure_run(
+        spectrace.load(spec), SweepRun("compare", "", settings={"condition": "one_client"})
+    )
     assert (found["family"], found["rounds"], found["messages"]) == ("decisions", 1, 6)
 
 

@@ -24,8 +24,12 @@ def core_of(spec: str, name: str, **sizes: Any) -> Core:
     return core
 
 
-def envelope(number: int, source: str, target: str, message: str, *fields: Any, sender: Any = None) -> Envelope:
-    return Envelope(f"{source}.1.{number}", source, target, message, fields, sender, {source: number})
+def envelope(
+    number: int, source: str, target: str, message: str, *fields: Any, sender: Any = None
+) -> Envelope:
+    return Envelope(
+        f"{source}.1.{number}", source, target, message, fields, sender, {source: number}
+    )
 
 
 def test_an_acceptor_persists_what_it_promises_before_it_answers() -> None:
@@ -49,7 +53,9 @@ def test_a_restarted_node_keeps_what_is_durable_and_nothing_else() -> None:
     ready = again.boot({**dict.fromkeys(core.state), **begun.persist}, 2)
     assert ready.state == {"ballot": 0, "phase": "idle", "promises": frozenset(), "best": None}
     later = again.attempt("Begin")
-    assert later is not None and later.send[0].fields == (2,) and later.send[0].id == "Proposer-0.2.1"
+    assert (
+        later is not None and later.send[0].fields == (2,) and later.send[0].id == "Proposer-0.2.1"
+    )
 
 
 def test_an_action_that_is_not_enabled_is_none() -> None:
@@ -76,7 +82,9 @@ def test_new_messages_are_never_dropped() -> None:
     """However many arrive at once."""
     core = core_of("multi_paxos", "Acceptor1")
     for n in range(4 * ALWAYS_KEPT):
-        core.deliver(envelope(n, "Proposer-0", "Acceptor1", "Accept", 0, n, Rec("Entry", (None,)), sender=0))
+        core.deliver(
+            envelope(n, "Proposer-0", "Acceptor1", "Accept", 0, n, Rec("Entry", (None,)), sender=0)
+        )
     while core.poll():
         pass
     assert all(core.state["votes"][n] is not None for n in range(4 * ALWAYS_KEPT))

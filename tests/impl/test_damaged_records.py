@@ -19,7 +19,9 @@ SERVICE = {"process": "TM", "param": "v", "log": "ready", "until": None, "part":
 
 @pytest.fixture(scope="module")
 def lines(simulate: Any) -> Lines:
-    return [json.loads(x) for x in simulate("two_phase_commit", faults="", seconds=0.2)[1].splitlines()]
+    return [
+        json.loads(x) for x in simulate("two_phase_commit", faults="", seconds=0.2)[1].splitlines()
+    ]
 
 
 def validated_lines(file: Path, lines: Lines) -> RecordResult:
@@ -38,7 +40,9 @@ def validated_lines(file: Path, lines: Lines) -> RecordResult:
     ],
     ids=str,
 )
-def test_a_damaged_first_line_is_an_error(lines: Lines, tmp_path: Path, damage: dict[str, Any]) -> None:
+def test_a_damaged_first_line_is_an_error(
+    lines: Lines, tmp_path: Path, damage: dict[str, Any]
+) -> None:
     with pytest.raises(Error, match=r"record:1\b"):
         validated_lines(tmp_path / "record", [lines[0] | damage, *lines[1:]])
 
@@ -54,8 +58,12 @@ def test_a_damaged_first_line_is_an_error(lines: Lines, tmp_path: Path, damage: 
     ids=lambda damage: next(iter(damage)),
 )
 def test_a_damaged_step_is_rejected(lines: Lines, tmp_path: Path, damage: dict[str, Any]) -> None:
-    at = next(i for i, x in enumerate(lines) if (x.get("node"), x.get("action")) == ("RM1", "Prepare"))
-    found = validated_lines(tmp_path / "record", [lines[0] | {"part": True}, *lines[1:at], lines[at] | damage])
+    at = next(
+        i for i, x in enumerate(lines) if (x.get("node"), x.get("action")) == ("RM1", "Prepare")
+    )
+    found = validated_lines(
+        tmp_path / "record", [lines[0] | {"part": True}, *lines[1:at], lines[at] | damage]
+    )
     assert found.verdict == "reject" and found.place.endswith(f"record:{at + 1}")
 
 
@@ -65,10 +73,20 @@ def test_a_damaged_step_is_rejected(lines: Lines, tmp_path: Path, damage: dict[s
         {"event": "partition", "sides": None},
         {"event": "invoke", "node": "c", "client": [1], "number": 1, "op": "get", "args": ["a"]},
         {"event": "resume", "state": {}, "clock": {}, "sent": [1, 0]},
-        {"event": "resume", "node": "RM1", "state": {"rm_state": "working"}, "clock": {"RM1": None}, "sent": [1, 0]},
+        {
+            "event": "resume",
+            "node": "RM1",
+            "state": {"rm_state": "working"},
+            "clock": {"RM1": None},
+            "sent": [1, 0],
+        },
     ],
     ids=lambda event: event["event"],
 )
-def test_another_damaged_event_is_rejected(lines: Lines, tmp_path: Path, event: dict[str, Any]) -> None:
-    found = validated_lines(tmp_path / "record", [lines[0] | {"part": True}, {"n": 2, "at": 0, **event}])
+def test_another_damaged_event_is_rejected(
+    lines: Lines, tmp_path: Path, event: dict[str, Any]
+) -> None:
+    found = validated_lines(
+        tmp_path / "record", [lines[0] | {"part": True}, {"n": 2, "at": 0, **event}]
+    )
     assert found.verdict == "reject" and found.place.endswith("record:2")

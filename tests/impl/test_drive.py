@@ -21,11 +21,16 @@ from spectrace_impl.runtime.protocol import Protocol
 def driven(
     model: Any, instance: str | None = None, max_states: int = 100_000, **sizes: Any
 ) -> tuple[Cover, set[tuple[str | None, str]]]:
-    """Runs behaviours that cover a spec.  Returns the cover, and (process, name) of the actions that it never takes."""
+    """Runs behaviours that cover a spec.
+
+    Returns the cover, and (process, name) of the actions that it never takes.
+    """
     whole, plan = make_instance_and_plan(model, instance, sizes)
     cover = find_cover(whole, max_states)
     assert sum(Driver(whole, plan).run(b) for b in cover.behaviours) >= len(cover.classes)
-    return cover, {(a.process, a.name) for a in whole.actions} - {(p, a) for p, a, _ in cover.classes}
+    return cover, {(a.process, a.name) for a in whole.actions} - {
+        (p, a) for p, a, _ in cover.classes
+    }
 
 
 MULTI_PAXOS = {"Again", "Miss", "on Ask", "Report", "on Executed", "Resign"}
@@ -33,8 +38,20 @@ SMALL: list[tuple[str, str | None, dict[str, Any], int, set[str] | None]] = [
     ("paxos", None, {"Acceptor": 2, "Value": 1}, 11, set()),
     ("paxos", "proposer_crash", {"Acceptor": 2, "Value": 1}, 19, set()),
     ("two_phase_commit", None, {"RM": 2}, 10, set()),
-    ("multi_paxos", None, {"Acceptor": 2, "Command": 1, "slots": 1, "repeats": True, "reported": 1}, 24, set()),
-    ("multi_paxos", "proposer_crash", {"Acceptor": 2, "Command": 1, "slots": 1, "ballots": 2}, 22, MULTI_PAXOS),
+    (
+        "multi_paxos",
+        None,
+        {"Acceptor": 2, "Command": 1, "slots": 1, "repeats": True, "reported": 1},
+        24,
+        set(),
+    ),
+    (
+        "multi_paxos",
+        "proposer_crash",
+        {"Acceptor": 2, "Command": 1, "slots": 1, "ballots": 2},
+        22,
+        MULTI_PAXOS,
+    ),
     ("zab", "crash", {"Server": 2}, 66, {"Log"}),
     ("raft", "crash", {"Server": 2}, 40, None),
     ("raft", "reads", {"Server": 2, "max_log": 1}, 20, None),
@@ -43,10 +60,15 @@ SMALL: list[tuple[str, str | None, dict[str, Any], int, set[str] | None]] = [
 ]
 
 
-@pytest.mark.parametrize(("name", "instance", "sizes", "classes", "never"), [x for x in SMALL if x[0] in shipped_specs()])
-def test_nodes_do_what_the_spec_does(name: str, instance: str | None, sizes: Any, classes: int, never: set[str] | None) -> None:
-    """classes: the least number of step classes (an action and the branches that it takes) to be covered.  never: the actions
-    that these sizes switch off; None if that is not checked."""
+@pytest.mark.parametrize(
+    ("name", "instance", "sizes", "classes", "never"), [x for x in SMALL if x[0] in shipped_specs()]
+)
+def test_nodes_do_what_the_spec_does(
+    name: str, instance: str | None, sizes: Any, classes: int, never: set[str] | None
+) -> None:
+    """classes: the least number of step classes (an action and the branches that it takes) to be
+    covered.  never: the actions that these sizes switch off; None if that is not checked.
+    """
     cover, missing = driven(load(name), instance, **sizes)
     assert cover.whole and len(cover.classes) >= classes
     assert never is None or {a for _, a in missing} == never
@@ -65,7 +87,9 @@ LARGE = [
 
 @pytest.mark.slow
 @pytest.mark.rotating(seconds=45)
-@pytest.mark.parametrize(("name", "instance", "sizes"), [x for x in LARGE if x[0] in shipped_specs()])
+@pytest.mark.parametrize(
+    ("name", "instance", "sizes"), [x for x in LARGE if x[0] in shipped_specs()]
+)
 def test_nodes_do_what_large_instances_do(name: str, instance: str | None, sizes: Any) -> None:
     cover, _ = driven(load(name), instance, 60_000, **sizes)
     assert len(cover.classes) > 5
@@ -98,7 +122,9 @@ def test_faults_choices_and_several_initial_states(network: str) -> None:
     text = EVERYTHING.format(network=network, capacity="")
     cover, missing = driven(load_model(Source("everything", text)))
     assert cover.whole and not missing
-    assert {"crash", "loss", "duplication"} <= {m.action.kind for b in cover.behaviours for m in b.moves}
+    assert {"crash", "loss", "duplication"} <= {
+        m.action.kind for b in cover.behaviours for m in b.moves
+    }
 
 
 def test_nodes_of_a_different_spec_are_detected() -> None:
@@ -112,7 +138,9 @@ def test_nodes_of_a_different_spec_are_detected() -> None:
 
 
 def test_a_node_that_persists_nothing_is_detected(monkeypatch: Any) -> None:
-    whole, plan = make_instance_and_plan(load("paxos"), "acceptor_crash", {"Value": 1, "Acceptor": 2})
+    whole, plan = make_instance_and_plan(
+        load("paxos"), "acceptor_crash", {"Value": 1, "Acceptor": 2}
+    )
     taken = Core._ready
     monkeypatch.setattr(Core, "_ready", lambda *args: replace(taken(*args), persist={}))
     with pytest.raises(DeviationError, match="does not start"):

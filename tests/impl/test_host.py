@@ -1,4 +1,7 @@
-"""Real nodes: TCP, SQLite, kill -9.  The tests wait for events; `TIMEOUT` ends only a broken run."""
+"""Real nodes: TCP, SQLite, kill -9.
+
+The tests wait for events; `TIMEOUT` ends only a broken run.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +29,20 @@ from spectrace.base.source import Source
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.records.clients import began
 from spectrace.conformance.records.record import validate_record
-from spectrace.core.typed.types import BagOf, Enum, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, values
+from spectrace.core.typed.types import (
+    BagOf,
+    Enum,
+    Int,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Sort,
+    Tuple,
+    Type,
+    values,
+)
 from spectrace.core.typed.values import Map
 from spectrace.language.load import load_model
 from spectrace_impl.runtime.cluster import spawn_node, stop_node
@@ -47,7 +63,9 @@ def hosts(plan: ClusterPlan, folder: Path, lines: list[bytes]) -> dict[str, Host
     endpoints = {a: ("127.0.0.1", p) for a, p in zip(plan.addresses, ports, strict=True)}
     recorder = Recorder(plan, lines.append)
     return {
-        a.name: Host(plan, a, endpoints, Disk(folder / f"{a.name}.db", plan.process(a).vars), recorder)
+        a.name: Host(
+            plan, a, endpoints, Disk(folder / f"{a.name}.db", plan.process(a).vars), recorder
+        )
         for a in plan.addresses.values()
     }
 
@@ -80,7 +98,9 @@ def test_paxos_chooses_a_value_over_tcp(tmp_path: Path) -> None:
         again = Disk(tmp_path / f"{h.address.name}.db", h.core.process.vars)
         kept = again.state()
         assert kept is not None
-        assert {v: kept[v] for v in h.core.process.durable} == {v: h.core.state[v] for v in h.core.process.durable}
+        assert {v: kept[v] for v in h.core.process.durable} == {
+            v: h.core.state[v] for v in h.core.process.durable
+        }
         again.close()
 
 
@@ -106,11 +126,16 @@ def test_a_fifo_network_survives_restarts(tmp_path: Path) -> None:
     plan = make_plan(load_model(Source("queue", QUEUE)), None, None)
     for _ in range(3):
         found = hosts(plan, tmp_path, [])
-        run_until({"Sender": found["Sender"]}, lambda found=found: found["Sender"].counts["Go"] >= 2)  # type: ignore[misc]
+        run_until(
+            {"Sender": found["Sender"]}, lambda found=found: found["Sender"].counts["Go"] >= 2
+        )  # type: ignore[misc]
         found["Receiver"].disk.close()
         found = hosts(plan, tmp_path, [])
         before = found["Receiver"].disk.counter("from Sender")
-        run_until(found, lambda found=found, before=before: found["Receiver"].counts["on Ping"] > before % 2)  # type: ignore[misc]
+        run_until(
+            found,
+            lambda found=found, before=before: found["Receiver"].counts["on Ping"] > before % 2,
+        )  # type: ignore[misc]
     found = hosts(plan, tmp_path, [])
     sent = Disk(tmp_path / "Sender.db", plan.process(plan.addresses["Sender"]).vars).state()
     assert sent is not None
@@ -124,7 +149,11 @@ def test_a_killed_node_continues_from_its_disk(tmp_path: Path) -> None:
     record = tmp_path / "Proposer-0.ndjson"
 
     def begun() -> list[int]:
-        lines = [json.loads(x) for x in record.read_bytes().splitlines() if x.endswith(b"}")] if record.exists() else []
+        lines = (
+            [json.loads(x) for x in record.read_bytes().splitlines() if x.endswith(b"}")]
+            if record.exists()
+            else []
+        )
         return [x["state"]["ballot"] for x in lines if x.get("action") == "Begin"]
 
     def wait(n: int) -> None:
@@ -148,15 +177,22 @@ def test_a_killed_node_continues_from_its_disk(tmp_path: Path) -> None:
 def test_a_folder_belongs_to_one_cluster(tmp_path: Path) -> None:
     plan = make_plan(load("paxos"), None, None)
     first = prepare_folder(plan, tmp_path, ClusterConfig("paxos", None, [], None, {}))
-    assert prepare_folder(plan, tmp_path, ClusterConfig("paxos", None, [], None, {})).endpoints == first.endpoints
+    assert (
+        prepare_folder(plan, tmp_path, ClusterConfig("paxos", None, [], None, {})).endpoints
+        == first.endpoints
+    )
     with pytest.raises(UsageError, match="another cluster"):
         prepare_folder(plan, tmp_path, ClusterConfig("paxos", "amnesia", [], None, {}))
 
 
 @pytest.mark.parametrize("content", [b"", b"no database at all" * 100])
 def test_a_file_of_another_node_is_refused(content: bytes, tmp_path: Path) -> None:
-    """A file that is no database is refused, too.  The same variables with other ranges or capacities are accepted."""
-    path, types = tmp_path / "A.db", {"log": Seq(Int(0, 3), 4), "who": Option(Sort("P", 3))}
+    """A file that is no database is refused, too.
+
+    The same variables with other ranges or capacities are accepted.
+    """
+    path = tmp_path / "A.db"
+    types = {"log": Seq(Int(0, 3), 4), "who": Option(Sort("P", 3))}
     path.write_bytes(content)
     if content:
         with pytest.raises(DiskError, match="not a database"):
@@ -164,13 +200,18 @@ def test_a_file_of_another_node_is_refused(content: bytes, tmp_path: Path) -> No
         return
     Disk(path, types).close()
     Disk(path, {"log": Seq(Int(0, 99), 400), "who": Option(Sort("P", 5))}).close()
-    for other in ({"log": Seq(Int(0, 3), 4)}, {**types, "who": Sort("P", 3)}, {**types, "more": Int(0, 1)}):
+    for other in (
+        {"log": Seq(Int(0, 3), 4)},
+        {**types, "who": Sort("P", 3)},
+        {**types, "more": Int(0, 1)},
+    ):
         with pytest.raises(DiskError, match="other variables"):
             Disk(path, other)
 
 
 def test_a_node_with_a_full_disk_stops_and_records_nothing(tmp_path: Path) -> None:
-    plan, lines = make_plan(load("paxos"), None, None), list[bytes]()
+    plan = make_plan(load("paxos"), None, None)
+    lines = list[bytes]()
     found = hosts(plan, tmp_path, lines)
     one = found["Acceptor1"]
 
@@ -187,8 +228,16 @@ def test_a_node_ends_with_its_parent(tmp_path: Path) -> None:
     """Its standard input and output are closed.  It writes no error."""
     plan = make_plan(load("paxos"), None, None)
     prepare_folder(plan, tmp_path, ClusterConfig("paxos", None, [], None, {}))
-    command = [sys.executable, "-m", "spectrace_impl.runtime.node.process", str(tmp_path), "Acceptor1"]
-    node = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+    command = [
+        sys.executable,
+        "-m",
+        "spectrace_impl.runtime.node.process",
+        str(tmp_path),
+        "Acceptor1",
+    ]
+    node = subprocess.Popen(
+        command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE
+    )
     assert node.stdin and node.stdout and node.stderr
     node.stdout.close()
     node.stdin.close()
@@ -199,18 +248,25 @@ def test_merged_records_are_in_causal_order(tmp_path: Path) -> None:
     """A message arrives after it was sent, even if the clock of the receiver is behind."""
     lines: dict[str, list[dict[str, Any]]] = {
         "a": [{"at": 5.0, "node": "a", "sent": [{"id": "a.1"}]}],
-        "b": [{"at": 1.0, "node": "b", "sent": []}, {"at": 2.0, "node": "b", "received": {"id": "a.1"}, "sent": []}],
+        "b": [
+            {"at": 1.0, "node": "b", "sent": []},
+            {"at": 2.0, "node": "b", "received": {"id": "a.1"}, "sent": []},
+        ],
     }
     files = [tmp_path / name for name in lines]
     for file in files:
-        file.write_text("".join(json.dumps(x) + "\n" for x in lines[file.name]) + '{"at": 9, "cut off')
+        file.write_text(
+            "".join(json.dumps(x) + "\n" for x in lines[file.name]) + '{"at": 9, "cut off'
+        )
     found = [json.loads(x) for x in merge_records(files)]
     assert [(x["n"], x["at"]) for x in found] == [(1, 1.0), (2, 5.0), (3, 2.0)]
 
 
 @given(st.lists(st.lists(st.integers(0, 2), max_size=6), max_size=5))
 @settings(deadline=None, max_examples=40)
-def test_a_sequence_on_disk_is_what_was_written_last(tmp_path_factory: Any, written: list[list[int]]) -> None:
+def test_a_sequence_on_disk_is_what_was_written_last(
+    tmp_path_factory: Any, written: list[list[int]]
+) -> None:
     """Only new items are written.  Sequences also get shorter."""
     file = tmp_path_factory.mktemp("store") / "db"
     store = Disk(file, {"log": Seq(Int(0, 2), 6)})
@@ -235,16 +291,32 @@ TYPES: list[Type] = [
 
 
 @settings(deadline=None, max_examples=10)
-@given(st.lists(st.tuples(st.integers(0, 299), st.integers(0, 2), st.sampled_from(["set", "whole", "again"])), max_size=12))
-def test_a_map_on_disk_is_what_was_written_last(tmp_path_factory: Any, steps: list[tuple[int, int, str]]) -> None:
-    """Only changed pairs are written: after two changes in a row, for a map built from scratch, and after a restart."""
+@given(
+    st.lists(
+        st.tuples(
+            st.integers(0, 299), st.integers(0, 2), st.sampled_from(["set", "whole", "again"])
+        ),
+        max_size=12,
+    )
+)
+def test_a_map_on_disk_is_what_was_written_last(
+    tmp_path_factory: Any, steps: list[tuple[int, int, str]]
+) -> None:
+    """Only changed pairs are written: after two changes in a row, for a map built from scratch, and
+    after a restart.
+    """
     file = tmp_path_factory.mktemp("store") / "x.db"
     types: dict[str, Type] = {"votes": MapOf(Int(0, 299), Option(Tuple((Int(0, 299), Int(0, 2)))))}
-    store, kept = Disk(file, types), Map((k, None) for k in range(300))
+    store = Disk(file, types)
+    kept = Map((k, None) for k in range(300))
     store.started()
     store.commit(WriteBatch(persist={"votes": kept}))
     for key, value, how in steps:
-        kept = Map({**kept, key: None, value: (key, value)}) if how == "whole" else kept.set(key, (key, value))
+        kept = (
+            Map({**kept, key: None, value: (key, value)})
+            if how == "whole"
+            else kept.set(key, (key, value))
+        )
         kept = kept.set(value, None) if how == "again" else kept
         written = store.db.total_changes
         store.commit(WriteBatch(persist={"votes": kept}))
@@ -262,7 +334,9 @@ def test_a_map_on_disk_is_what_was_written_last(tmp_path_factory: Any, steps: li
 @given(st.data())
 def test_unpacked_values_are_the_packed_ones(data: Any) -> None:
     t = data.draw(st.sampled_from(TYPES))
-    v = data.draw(st.integers(-(1 << 80), 1 << 80) if t == TYPES[0] else st.sampled_from(list(values(t))))
+    v = data.draw(
+        st.integers(-(1 << 80), 1 << 80) if t == TYPES[0] else st.sampled_from(list(values(t)))
+    )
     there = ENCODER.encode(pack(v, t))
     assert unpack(DECODER.decode(there), t) == v
 
@@ -277,19 +351,31 @@ def test_a_variable_at_the_limit_of_a_size_is_reported() -> None:
 
 
 def test_a_forgotten_session_is_replaced(tmp_path: Path) -> None:
-    """Two clients take turns at a replica that remembers only one session.  The record of the run is accepted."""
-    plan, lines = make_plan(load("multi_paxos"), None, 1, {"slots": 16}), list[bytes]()
+    """Two clients take turns at a replica that remembers only one session.
+
+    The record of the run is accepted.
+    """
+    plan = make_plan(load("multi_paxos"), None, 1, {"slots": 16})
+    lines = list[bytes]()
     found = hosts(plan, tmp_path, lines)
     replica = found["Replica1"]
     assert replica.clients.replica
     replica.clients.replica.machine.max_sessions = 1
     endpoints = {name: host.server.endpoint for name, host in found.items()}
-    (tmp_path / "cluster.json").write_bytes(msgspec.json.encode(ClusterConfig("multi_paxos", None, [], 1, endpoints)))
+    (tmp_path / "cluster.json").write_bytes(
+        msgspec.json.encode(ClusterConfig("multi_paxos", None, [], 1, endpoints))
+    )
     said: list[Any] = []
 
     def use() -> None:
-        one, other = Session(tmp_path, TIMEOUT), Session(tmp_path, TIMEOUT)
-        said.append([s.ask("cas", "k", *values) for s, *values in ((one, None, 1), (other, 1, 2), (one, 2, 3), (other, 3, 4))])
+        one = Session(tmp_path, TIMEOUT)
+        other = Session(tmp_path, TIMEOUT)
+        said.append(
+            [
+                s.ask("cas", "k", *values)
+                for s, *values in ((one, None, 1), (other, 1, 2), (one, 2, 3), (other, 3, 4))
+            ]
+        )
         said.append([one.session, other.session])
 
     thread = Thread(target=use, daemon=True)
@@ -297,9 +383,11 @@ def test_a_forgotten_session_is_replaced(tmp_path: Path) -> None:
     run_until(found, lambda: not thread.is_alive())
     assert said[0] == [True] * 4
     one, other = map(began, said[1])
-    assert one >= 2 and other >= 4  # both sessions were replaced; `began` counts the commands before a session
+    # both sessions were replaced; `began` counts the commands before a session
+    assert one >= 2 and other >= 4
     record = tmp_path / "record.ndjson"
     record.write_bytes(b"".join(lines).replace(b'"sessions":10000', b'"sessions":1'))
     assert validate_record(load("multi_paxos"), [Log(str(record))]).verdict == "accept"
-    record.write_bytes(b"".join(lines))  # a store that remembers more sessions would have executed the refused commands
+    # a store that remembers more sessions would have executed the refused commands
+    record.write_bytes(b"".join(lines))
     assert validate_record(load("multi_paxos"), [Log(str(record))]).verdict == "reject"

@@ -18,15 +18,22 @@ def line(n: int, **more: Any) -> bytes:
 
 @settings(deadline=None, max_examples=60)
 @given(st.data())
-def test_the_record_has_all_committed_lines_after_any_crash(tmp_path_factory: Any, data: Any) -> None:
+def test_the_record_has_all_committed_lines_after_any_crash(
+    tmp_path_factory: Any, data: Any
+) -> None:
     """A crash cuts off any part of the lines since the last transaction."""
     path = tmp_path_factory.mktemp("journal") / "A.ndjson"
-    journal, last, kept, n = Journal(path), None, b"", 0
+    journal = Journal(path)
+    last = None
+    kept = b""
+    n = 0
     for _ in range(data.draw(st.integers(1, 3))):
         assert journal.open(last) is (last is not None)
         last = journal.lines(b"")
         for _ in range(data.draw(st.integers(1, 4))):
-            text = b"".join(line(n := n + 1, piece=journal.piece) for _ in range(data.draw(st.integers(2, 4))))
+            text = b"".join(
+                line(n := n + 1, piece=journal.piece) for _ in range(data.draw(st.integers(2, 4)))
+            )
             committed = last.offset == 0 or data.draw(st.booleans())
             last = journal.lines(text) if committed else last
             journal.write(text)
@@ -41,7 +48,9 @@ def test_the_record_has_all_committed_lines_after_any_crash(tmp_path_factory: An
 
 
 def test_a_record_with_missing_lines_is_not_continued(tmp_path: Path) -> None:
-    """Lines are missing after a power cut, if the file was deleted, and if recording was off for a while."""
+    """Lines are missing after a power cut, if the file was deleted, and if recording was off for a
+    while.
+    """
     path = tmp_path / "A.ndjson"
     journal = Journal(path)
     assert not journal.open(None) and list_segments(path) == [path]

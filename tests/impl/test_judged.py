@@ -64,18 +64,29 @@ CASES = {
     "bag": {"network": "bag capacity 6", "left": 1, "most": 3},
     "fifo": {"network": "fifo capacity 6", "left": 1, "most": 3},
     "set": {"network": "set", "left": 0, "most": 6},
-    "useless": {"network": "set", "left": 1, "most": 3, "tell": "discard k <= told", "ask": "discard k <= m"},
+    "useless": {
+        "network": "set",
+        "left": 1,
+        "most": 3,
+        "tell": "discard k <= told",
+        "ask": "discard k <= m",
+    },
 }
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_in_flight_means_the_same_in_a_run_and_in_an_instance(case: str, simulate: Any, tmp_path: Path) -> None:
+def test_in_flight_means_the_same_in_a_run_and_in_an_instance(
+    case: str, simulate: Any, tmp_path: Path
+) -> None:
     text = TEXT.format(**{"ask": "require true", "tell": "require true", **CASES[case]})
-    spec, record = tmp_path / "counted.spec", tmp_path / "record.ndjson"
+    spec = tmp_path / "counted.spec"
+    record = tmp_path / "record.ndjson"
     spec.write_text(text)
     assert spectrace.check(spec).verdict == "holds"
     for seed in range(3):
-        outcome, lines, _ = simulate(str(spec), seed=seed, faults="loss,duplicate,delay,partition=1")
+        outcome, lines, _ = simulate(
+            str(spec), seed=seed, faults="loss,duplicate,delay,partition=1"
+        )
         assert outcome.finding is None and outcome.counts["on Tell"] > 0
         record.write_bytes(lines)
         found = validate_record(load_model(Source("counted", text)), [Log(str(record))])
@@ -87,11 +98,26 @@ def test_in_flight_means_the_same_in_a_run_and_in_an_instance(case: str, simulat
 
 def test_a_run_shows_the_behaviour_that_broke_a_property(capsys: Any) -> None:
     """The last step shown is the one that violates the property."""
-    argv = ["run", "two_phase_commit", "-i", "forgetful", "--simulate", "--seed", "5", "--faults", "crash=2"]
+    argv = [
+        "run",
+        "two_phase_commit",
+        "-i",
+        "forgetful",
+        "--simulate",
+        "--seed",
+        "5",
+        "--faults",
+        "crash=2",
+    ]
     assert run(argv) == 12
     lines = capsys.readouterr().out.splitlines()
     assert "initially" in lines and "PreparedWaits is violated" in lines[1]
-    assert "crashes and restarts" in lines[-2] and re.fullmatch(r" +rm_state\[RM\d\]: \w+ → working", lines[-1])
+    assert "crashes and restarts" in lines[-2] and re.fullmatch(
+        r" +rm_state\[RM\d\]: \w+ → working", lines[-1]
+    )
     assert run([*argv, "--json"]) == 12
     trace = json.loads(capsys.readouterr().out)["trace"]
-    assert trace[0]["state"].keys() == {"tm", "ready", "rm_state"} and trace[-1]["label"] == lines[-2].split("  ", 1)[1]
+    assert (
+        trace[0]["state"].keys() == {"tm", "ready", "rm_state"}
+        and trace[-1]["label"] == lines[-2].split("  ", 1)[1]
+    )

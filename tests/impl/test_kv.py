@@ -18,15 +18,30 @@ from spectrace.base.spec_files import shipped_specs
 from spectrace.conformance.records.clients import Clients, began
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.protocol import protocol_of
-from spectrace_impl.runtime.simulation.clients import ClientOperation, SimulatedClient, store_workload
+from spectrace_impl.runtime.simulation.clients import (
+    ClientOperation,
+    SimulatedClient,
+    store_workload,
+)
 from spectrace_impl.runtime.simulation.faults import parse_faults
 from spectrace_impl.runtime.simulation.linearizable import find_nonlinearizable
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import Simulator
-from spectrace_impl.runtime.store.kv import EXPIRED, Command, StateMachine, decode_command, encode_command, session_name
+from spectrace_impl.runtime.store.kv import (
+    EXPIRED,
+    Command,
+    StateMachine,
+    decode_command,
+    encode_command,
+    session_name,
+)
 from spectrace_impl.runtime.store.locks import Script
 
-ORDERED = [name for name in ("raft", "zab", "multi_paxos") if name in shipped_specs() and protocol_of(name).service]
+ORDERED = [
+    name
+    for name in ("raft", "zab", "multi_paxos")
+    if name in shipped_specs() and protocol_of(name).service
+]
 
 
 def test_a_command_becomes_a_value_and_back() -> None:
@@ -40,7 +55,8 @@ def test_a_request_is_executed_once() -> None:
     m = StateMachine()
     assert m.apply(Command("s", 1, "put", ("k", "a"))) is True
     assert m.apply(Command("s", 2, "cas", ("k", "a", "b"))) is True
-    assert m.apply(Command("s", 2, "cas", ("k", "a", "b"))) is True  # repeated: the same answer, and no change
+    # repeated: the same answer, and no change
+    assert m.apply(Command("s", 2, "cas", ("k", "a", "b"))) is True
     assert m.apply(Command("t", 1, "get", ("k",))) == "b"
     assert m.apply(Command("t", 2, "cas", ("k", "a", "c"))) is False
 
@@ -60,10 +76,22 @@ class Counting(StateMachine):
 @settings(max_examples=200, deadline=None)
 @given(st.data())
 def test_a_forgotten_session_is_refused_and_nothing_is_executed_twice(data: Any) -> None:
-    """Commands are repeated in the log at any later time, and sessions begin at replicas that may be behind.  The store of the
-    validation gives the same answers."""
-    m, sent, served = Counting(), list[Command](), list[str]()
-    other = Clients({"process": "P", "param": "v", "log": "log", "until": None, "part": 0, "sessions": m.max_sessions})
+    """Commands are repeated in the log at any later time, and sessions begin at replicas that may
+    be behind.  The store of the validation gives the same answers.
+    """
+    m = Counting()
+    sent = list[Command]()
+    served = list[str]()
+    other = Clients(
+        {
+            "process": "P",
+            "param": "v",
+            "log": "log",
+            "until": None,
+            "part": 0,
+            "sessions": m.max_sessions,
+        }
+    )
     kinds = st.sampled_from(["begin", "next", "again"])
     for i in range(data.draw(st.integers(1, 40))):
         match data.draw(kinds):
@@ -73,10 +101,13 @@ def test_a_forgotten_session_is_refused_and_nothing_is_executed_twice(data: Any)
             case "again" if sent:
                 c = sent[data.draw(st.integers(0, len(sent) - 1))]
             case _:
-                c = Command(session_name(f"s{i}", data.draw(st.integers(0, m.applied))), 1, "put", ("k", i))
+                c = Command(
+                    session_name(f"s{i}", data.draw(st.integers(0, m.applied))), 1, "put", ("k", i)
+                )
         sent.append(c)
         remembered = c.session in served[-2:] or began(c.session) == m.applied
-        before, answer = m.done.total(), m.apply(c)
+        before = m.done.total()
+        answer = m.apply(c)
         assert max(m.done.values()) == 1
         other._execute(c.session, c.number, c.op, list(c.args))
         assert {(s, n) for s, known in other.answers.items() for n in known} == m.done.keys()
@@ -93,18 +124,21 @@ def test_a_session_may_have_any_name(name: str) -> None:
 
 def test_a_transaction_is_done_whole_or_not_at_all() -> None:
     m = StateMachine()
-    assert m.apply(Command("s", 1, "txn", ([["a", None]], [["put", "a", 1], ["put", "b", 2], ["get", "a"]]))) == [True, True, 1]
+    assert m.apply(
+        Command("s", 1, "txn", ([["a", None]], [["put", "a", 1], ["put", "b", 2], ["get", "a"]]))
+    ) == [True, True, 1]
     assert m.apply(Command("s", 2, "txn", ([["a", 1], ["b", 3]], [["put", "a", 5]]))) is False
     assert m.apply(Command("s", 3, "txn", ([["b", 2]], [["put", "a", None]]))) == [True]
     assert m.pairs == {"b": 2}
 
 
-# ── linearizability (Herlihy and Wing 1990), by trying every order ───────────────────────────────────────────────────
+# linearizability (Herlihy and Wing 1990), by trying every order
 
 
 def linearizable(history: list[ClientOperation]) -> bool:
-    """Is there an order of the operations that respects real time and explains every answer?  An operation without an answer
-    may take effect at any later time, or never."""
+    """Is there an order of the operations that respects real time and explains every answer?  An
+    operation without an answer may take effect at any later time, or never.
+    """
     ops = sorted(history, key=lambda o: o.invoked)
     ends = [float("inf") if o.returned is None else o.returned for o in ops]
 
@@ -162,26 +196,35 @@ def test_both_checkers_reject_a_history() -> None:
 
 def test_two_checkers_of_histories_agree() -> None:
     """On histories of runs, and on the same histories with a wrong answer."""
-    plan, rng = make_plan(load("raft"), None, 3), random.Random(1)
+    plan = make_plan(load("raft"), None, 3)
+    rng = random.Random(1)
     refused = 0
     for seed in range(12):
         simulation = Simulator(plan, seed, parse_faults("loss,delay,partition=1"), None, None, 3)
         simulation.run(1.5)
         history = [o for c in simulation.clients for o in c.history]
-        a, b = rng.choice([o for o in history if o.returned]), rng.choice([o for o in history if o.returned])
-        for some in (history, [replace(o, result=b.result) if o is a and o.op == b.op else o for o in history]):
+        a = rng.choice([o for o in history if o.returned])
+        b = rng.choice([o for o in history if o.returned])
+        for some in (
+            history,
+            [replace(o, result=b.result) if o is a and o.op == b.op else o for o in history],
+        ):
             refused += not linearizable(some)
             assert linearizable(some) == (find_nonlinearizable(some) is None)
     assert refused
 
 
-# ── simulated clients ────────────────────────────────────────────────────────────────────────────────────────────────
+# simulated clients
 
 FAULTS = "crash=2,partition=3,loss,duplicate,drift,delay"
 
 
 def checked_run(
-    name: str, seed: int, seconds: float, workload: Callable[[SimulatedClient], Script] = store_workload, follow_spec: bool = True
+    name: str,
+    seed: int,
+    seconds: float,
+    workload: Callable[[SimulatedClient], Script] = store_workload,
+    follow_spec: bool = True,
 ) -> Simulator:
     """Simulates a cluster with clients and all faults, and asserts that nothing is violated."""
     plan = make_plan(load(name), None, 3)
@@ -194,7 +237,9 @@ def checked_run(
 
 def answered(name: str, seed: int, seconds: float) -> int:
     """Asserts that the history of a run is linearizable, and returns its number of answers."""
-    history = [o for c in checked_run(name, seed, seconds, follow_spec=seed < 2).clients for o in c.history]
+    history = [
+        o for c in checked_run(name, seed, seconds, follow_spec=seed < 2).clients for o in c.history
+    ]
     assert linearizable(history), seed
     return sum(o.returned is not None for o in history)
 
@@ -207,10 +252,16 @@ def test_clients_see_one_store_whatever_fails(name: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ORDERED)
 def test_clients_always_see_one_store(name: str) -> None:
-    assert sum(checked_run(name, seed, 5, follow_spec=seed < 110).monitor.clients[0].number for seed in range(100, 140)) > 60
+    assert (
+        sum(
+            checked_run(name, seed, 5, follow_spec=seed < 110).monitor.clients[0].number
+            for seed in range(100, 140)
+        )
+        > 60
+    )
 
 
-# ── transactions ─────────────────────────────────────────────────────────────────────────────────────────────────────
+# transactions
 
 ACCOUNTS = ("x", "y", "z")
 
@@ -224,20 +275,33 @@ def bank(client: SimulatedClient) -> Script:
         have = dict(zip(ACCOUNTS, found, strict=True))
         a, b = client.rng.sample(ACCOUNTS, 2)
         n = client.rng.randint(0, have[a])
-        yield "txn", ([[a, have[a]], [b, have[b]]], [["put", a, have[a] - n], ["put", b, have[b] + n]])
+        yield (
+            "txn",
+            ([[a, have[a]], [b, have[b]]], [["put", a, have[a] - n], ["put", b, have[b] + n]]),
+        )
         yield client.rng.expovariate(20)
 
 
 def transfers(simulation: Simulator) -> int:
-    return sum(o.op == "txn" and o.result == [True, True] for c in simulation.clients for o in c.history)
+    return sum(
+        o.op == "txn" and o.result == [True, True] for c in simulation.clients for o in c.history
+    )
 
 
 @pytest.mark.parametrize("name", ORDERED)
 def test_money_is_neither_made_nor_lost(name: str) -> None:
-    assert sum(transfers(checked_run(name, seed, 4, bank, follow_spec=False)) for seed in range(6)) > 5
+    assert (
+        sum(transfers(checked_run(name, seed, 4, bank, follow_spec=False)) for seed in range(6)) > 5
+    )
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ORDERED)
 def test_money_is_never_made_nor_lost(name: str) -> None:
-    assert sum(transfers(checked_run(name, seed, 5, bank, follow_spec=False)) for seed in range(100, 140)) > 24
+    assert (
+        sum(
+            transfers(checked_run(name, seed, 5, bank, follow_spec=False))
+            for seed in range(100, 140)
+        )
+        > 24
+    )

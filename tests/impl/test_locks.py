@@ -16,16 +16,31 @@ from spectrace_impl.runtime.simulation.faults import parse_faults
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import Simulator
 from spectrace_impl.runtime.store.kv import Command, StateMachine
-from spectrace_impl.runtime.store.locks import MARGIN, Lease, Script, acquire, fencing_condition, read_request, release, renew
+from spectrace_impl.runtime.store.locks import (
+    MARGIN,
+    Lease,
+    Script,
+    acquire,
+    fencing_condition,
+    read_request,
+    release,
+    renew,
+)
 
-ORDERED = [name for name in ("raft", "zab", "multi_paxos") if name in shipped_specs() and protocol_of(name).service]
+ORDERED = [
+    name
+    for name in ("raft", "zab", "multi_paxos")
+    if name in shipped_specs() and protocol_of(name).service
+]
 
 
 class World:
     """A store, and a clock that advances when a client waits."""
 
     def __init__(self) -> None:
-        self.now, self.number, self.machine = 0.0, 0, StateMachine()
+        self.now = 0.0
+        self.number = 0
+        self.machine = StateMachine()
 
     def clock(self) -> float:
         return self.now
@@ -54,7 +69,13 @@ def world() -> Iterator[World]:
 
 def test_a_held_lock_is_not_granted(world: World) -> None:
     first = world.acquire("a")
-    assert first and first.token == 1 and first.until == 10.0 and first.valid(9.9) and not first.valid(10.0)
+    assert (
+        first
+        and first.token == 1
+        and first.until == 10.0
+        and first.valid(9.9)
+        and not first.valid(10.0)
+    )
     assert world.acquire("b", 5.0) is None
     assert world.do(release("l", 1)) is True
     second = world.acquire("b")
@@ -88,7 +109,9 @@ def test_a_renewed_lease_has_its_full_time_again(world: World) -> None:
         step = waiting.send(answer)
         assert step == read_request("l")
         world.number += 1
-        assert isinstance(waiting.send(world.machine.apply(Command("s", world.number, *step))), float)
+        assert isinstance(
+            waiting.send(world.machine.apply(Command("s", world.number, *step))), float
+        )
         answer = None
     assert world.do(release("l", 1)) and world.do(renew(first, world.clock)) is None
 
@@ -105,10 +128,14 @@ def test_an_old_token_is_refused(world: World) -> None:
 
 
 def grants(name: str, seed: int, seconds: float, follow_spec: bool = True) -> int:
-    """Asserts that a run with all faults violates nothing, and returns the number of granted locks."""
+    """Asserts that a run with all faults violates nothing, and returns the number of granted
+    locks.
+    """
     plan = make_plan(load(name), None, 3)
     faults = parse_faults("crash=2,partition=3,loss,duplicate,drift,delay")
-    simulation = Simulator(plan, seed, faults, None, Shadow(plan) if follow_spec else None, 3, lock_workload)
+    simulation = Simulator(
+        plan, seed, faults, None, Shadow(plan) if follow_spec else None, 3, lock_workload
+    )
     outcome = simulation.run(seconds)
     assert outcome.finding is None and outcome.fault is None, (seed, outcome.finding)
     return len(simulation.monitor.tokens)

@@ -27,7 +27,9 @@ from spectrace_impl.runtime.simulation.faults import parse_faults
 from spectrace_impl.runtime.simulation.simulator import Simulator
 
 ALL_FAULTS = "crash=1,partition=2,loss,duplicate,drift,delay"
-PROTOCOLS = [n for n in ("paxos", "multi_paxos", "zab", "raft", "two_phase_commit") if n in shipped_specs()]
+PROTOCOLS = [
+    n for n in ("paxos", "multi_paxos", "zab", "raft", "two_phase_commit") if n in shipped_specs()
+]
 TOLERATED_FAULTS = {"two_phase_commit": "loss,duplicate,partition=2,delay"}  # without crashes
 
 
@@ -37,8 +39,11 @@ def simulate(simulate: Any) -> Any:
     return cache(simulate)
 
 
-def recorded(simulate: Any, file: Path, name: str, seed: int, seconds: float = 2) -> list[dict[str, Any]]:
-    faults, clients = TOLERATED_FAULTS.get(name, ALL_FAULTS), 2 if protocol_of(name).service else 0
+def recorded(
+    simulate: Any, file: Path, name: str, seed: int, seconds: float = 2
+) -> list[dict[str, Any]]:
+    faults = TOLERATED_FAULTS.get(name, ALL_FAULTS)
+    clients = 2 if protocol_of(name).service else 0
     outcome, raw, _ = simulate(name, faults=faults, seed=seed, seconds=seconds, clients=clients)
     assert outcome.finding is None and outcome.fault is None
     file.write_bytes(raw)
@@ -66,7 +71,9 @@ def test_records_are_accepted(simulate: Any, tmp_path: Path, name: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_records_are_always_accepted(simulate: Any, tmp_path: Path, name: str) -> None:
-    assert_records_are_accepted(simulate, tmp_path, name, range(100, 140 if name != "multi_paxos" else 120))
+    assert_records_are_accepted(
+        simulate, tmp_path, name, range(100, 140 if name != "multi_paxos" else 120)
+    )
 
 
 def test_a_single_raft_server_serves_clients(simulate: Any, tmp_path: Path) -> None:
@@ -98,11 +105,13 @@ def test_messages_with_the_same_fields_keep_their_names(tmp_path: Path) -> None:
     lines: list[bytes] = []
     Simulator(plan, 0, parse_faults(""), Recorder(plan, lines.append)).run(1)
     steps = [x for x in map(json.loads, b"".join(lines).splitlines()) if x["event"] == "step"]
-    assert {tuple(m["message"] for m in x["sent"]) for x in steps if x["action"] == "Ask"} == {("Yes", "Yes", "No", "No")}
+    assert {tuple(m["message"] for m in x["sent"]) for x in steps if x["action"] == "Ask"} == {
+        ("Yes", "Yes", "No", "No")
+    }
     assert all(x["action"] == f"on {x['received']['message']}" for x in steps if "received" in x)
 
 
-# ── altered records ──────────────────────────────────────────────────────────────────────────────────────────────────
+# altered records
 
 
 def leaves(x: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[Any, ...]]:
@@ -115,7 +124,15 @@ def leaves(x: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[Any, ...]]:
 
 
 def different_value(x: Any) -> Any:
-    return not x if isinstance(x, bool) else x + 1 if isinstance(x, int) else "x" + x if isinstance(x, str) else 0
+    return (
+        not x
+        if isinstance(x, bool)
+        else x + 1
+        if isinstance(x, int)
+        else "x" + x
+        if isinstance(x, str)
+        else 0
+    )
 
 
 def altered(line: dict[str, Any], path: tuple[Any, ...]) -> dict[str, Any]:
@@ -128,18 +145,30 @@ def altered(line: dict[str, Any], path: tuple[Any, ...]) -> dict[str, Any]:
 
 
 def write(file: Path, lines: list[dict[str, Any]], renumber: bool = True) -> Path:
-    file.write_text("".join(json.dumps({**x, "n": i} if renumber else x) + "\n" for i, x in enumerate(lines, 1)))
+    file.write_text(
+        "".join(json.dumps({**x, "n": i} if renumber else x) + "\n" for i, x in enumerate(lines, 1))
+    )
     return file
 
 
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_an_altered_value_is_found(simulate: Any, tmp_path: Path, name: str) -> None:
-    """Alters one value in a step, start or restart.  Never altered: `at`, `n`, ids of messages, the clock of a (re)start."""
+    """Alters one value in a step, start or restart.
+
+    Never altered: `at`, `n`, ids of messages, the clock of a (re)start.
+    """
     lines = recorded(simulate, tmp_path / "good", name, 1, 2)
     rng = random.Random(name)
-    unchecked = {"step": ("at", "n"), "start": ("at", "n", "clock"), "restart": ("at", "n", "clock")}
+    unchecked = {
+        "step": ("at", "n"),
+        "start": ("at", "n", "clock"),
+        "restart": ("at", "n", "clock"),
+    }
     places = [
-        (i, p) for i, x in enumerate(lines) for p in leaves(x) if p[0] not in unchecked.get(x["event"], p) and p[-1] != "id"
+        (i, p)
+        for i, x in enumerate(lines)
+        for p in leaves(x)
+        if p[0] not in unchecked.get(x["event"], p) and p[-1] != "id"
     ]
     for i, path in rng.sample(places, 8):
         bad = [*lines[:i], altered(lines[i], path), *lines[i + 1 :]]
@@ -162,7 +191,11 @@ def without_a_write(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
 
 def forgetting(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """An acceptor restarts without its promise."""
-    at = next(i for i, x in enumerate(lines) if x["event"] == "restart" and x["state"].get("promised") is not None)
+    at = next(
+        i
+        for i, x in enumerate(lines)
+        if x["event"] == "restart" and x["state"].get("promised") is not None
+    )
     return [*lines[:at], {**lines[at], "state": {"promised": None, "vote": None}}, *lines[at + 1 :]]
 
 
@@ -175,7 +208,13 @@ def another_vote(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
 
 def handled_twice(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
     at = first_index(lines, action="on Prepare")
-    again = {**lines[at], "clock": {**lines[at]["clock"], lines[at]["node"]: lines[at]["clock"][lines[at]["node"]] + 1}}
+    again = {
+        **lines[at],
+        "clock": {
+            **lines[at]["clock"],
+            lines[at]["node"]: lines[at]["clock"][lines[at]["node"]] + 1,
+        },
+    }
     return [*lines[: at + 1], again, *lines[at + 1 :]]
 
 
@@ -194,7 +233,9 @@ def without_a_restart(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
         (without_a_restart, "behaviour", "does not run"),
     ],
 )
-def test_reasons_for_a_rejection(simulate: Any, tmp_path: Path, change: Change, about: str, said: str) -> None:
+def test_reasons_for_a_rejection(
+    simulate: Any, tmp_path: Path, change: Change, about: str, said: str
+) -> None:
     lines = recorded(simulate, tmp_path / "good", "paxos", 1, 8)
     file = write(tmp_path / "bad", change(lines))
     answer = validate("paxos", [str(file)], None, None)
@@ -206,7 +247,9 @@ def test_reasons_for_a_rejection(simulate: Any, tmp_path: Path, change: Change, 
 def test_a_missing_line_is_found(simulate: Any, tmp_path: Path) -> None:
     lines = recorded(simulate, tmp_path / "good", "paxos", 1, 2)
     at = first_index(lines, event="lost")
-    found = validation("paxos", write(tmp_path / "bad", lines[:at] + lines[at + 1 :], renumber=False))
+    found = validation(
+        "paxos", write(tmp_path / "bad", lines[:at] + lines[at + 1 :], renumber=False)
+    )
     assert found.rejected and "a line is missing" in found.rejected.reasons[0]
 
 
@@ -214,7 +257,10 @@ def test_a_node_can_crash_during_a_restart(simulate: Any, tmp_path: Path) -> Non
     """The restart was not committed, so it has no line."""
     lines = recorded(simulate, tmp_path / "good", "paxos", 1, 8)
     at = first_index(lines, event="crash")
-    assert validation("paxos", write(tmp_path / "twice", [*lines[: at + 1], *lines[at:]])).verdict == "accept"
+    assert (
+        validation("paxos", write(tmp_path / "twice", [*lines[: at + 1], *lines[at:]])).verdict
+        == "accept"
+    )
 
 
 def test_a_broken_property_is_found_in_the_record(simulate: Any, tmp_path: Path) -> None:
@@ -232,19 +278,35 @@ def test_a_broken_property_is_found_in_the_record(simulate: Any, tmp_path: Path)
 def with_cause(lines: list[dict[str, Any]], at: int, cause: Any) -> list[dict[str, Any]]:
     return [
         *lines[:at],
-        {**{k: v for k, v in lines[at].items() if k != "cause"}, **({"cause": cause} if cause else {})},
+        {
+            **{k: v for k, v in lines[at].items() if k != "cause"},
+            **({"cause": cause} if cause else {}),
+        },
         *lines[at + 1 :],
     ]
 
 
 def test_each_spontaneous_step_has_a_cause(simulate: Any, tmp_path: Path) -> None:
     """A timer, or an earlier request of a client."""
-    lines = [json.loads(x) for x in simulate("raft", faults="", seconds=3, clients=2)[1].splitlines()]
-    timer, request, handler = (first_index(lines, action=a) for a in ("Timeout", "ClientRequest", "on RequestVote"))
+    lines = [
+        json.loads(x) for x in simulate("raft", faults="", seconds=3, clients=2)[1].splitlines()
+    ]
+    timer, request, handler = (
+        first_index(lines, action=a) for a in ("Timeout", "ClientRequest", "on RequestVote")
+    )
     client, number = lines[request]["cause"]
     assert lines[timer]["cause"] == "timer" and "cause" not in lines[handler]
-    assert any(x["event"] == "invoke" and (x["node"], x["number"]) == (client, number) for x in lines[:request])
-    wrong = [(timer, None), (timer, [client, number]), (request, "timer"), (request, [client, number + 1]), (handler, "timer")]
+    assert any(
+        x["event"] == "invoke" and (x["node"], x["number"]) == (client, number)
+        for x in lines[:request]
+    )
+    wrong = [
+        (timer, None),
+        (timer, [client, number]),
+        (request, "timer"),
+        (request, [client, number + 1]),
+        (handler, "timer"),
+    ]
     for at, cause in wrong:
         found = validation("raft", write(tmp_path / "bad", with_cause(lines, at, cause)))
         assert found.rejected and "cause" in found.rejected.reasons[0], (at, cause)
@@ -259,7 +321,11 @@ def late_index(lines: list[dict[str, Any]], **wanted: Any) -> int:
 @pytest.mark.parametrize(
     ("wanted", "change", "said"),
     [
-        ({"event": "return", "result": True}, {"result": False}, "has the answer true, and not false"),
+        (
+            {"event": "return", "result": True},
+            {"result": False},
+            "has the answer true, and not false",
+        ),
         ({"event": "return", "result": True}, {"number": 1}, "has not asked number 1 here"),
         ({"event": "return"}, {"node": "client9"}, "has not asked number"),
         ({"event": "return"}, {"node": "Server1"}, "is a node, and no client"),
@@ -271,21 +337,35 @@ def late_index(lines: list[dict[str, Any]], **wanted: Any) -> int:
 def test_requests_and_answers_are_compared_with_the_steps_of_nodes(
     simulate: Any, tmp_path: Path, wanted: dict[str, Any], change: dict[str, Any], said: str
 ) -> None:
-    lines = [json.loads(x) for x in simulate("raft", faults="", seconds=2, clients=2)[1].splitlines()]
+    lines = [
+        json.loads(x) for x in simulate("raft", faults="", seconds=2, clients=2)[1].splitlines()
+    ]
     at = late_index(lines, **wanted)
-    found = validation("raft", write(tmp_path / "bad", [*lines[:at], {**lines[at], **change}, *lines[at + 1 :]]))
-    assert found.rejected and found.rejected.about in ("client", "behaviour") and said in found.rejected.reasons[0], (
-        found.rejected
+    found = validation(
+        "raft", write(tmp_path / "bad", [*lines[:at], {**lines[at], **change}, *lines[at + 1 :]])
     )
+    assert (
+        found.rejected
+        and found.rejected.about in ("client", "behaviour")
+        and said in found.rejected.reasons[0]
+    ), found.rejected
 
 
-def test_an_answer_before_its_command_is_executed_is_rejected(simulate: Any, tmp_path: Path) -> None:
-    lines = [json.loads(x) for x in simulate("raft", faults="", seconds=3, clients=1)[1].splitlines()]
+def test_an_answer_before_its_command_is_executed_is_rejected(
+    simulate: Any, tmp_path: Path
+) -> None:
+    lines = [
+        json.loads(x) for x in simulate("raft", faults="", seconds=3, clients=1)[1].splitlines()
+    ]
     back = late_index(lines, event="return")
     asked = max(i for i in range(back) if lines[i]["event"] == "invoke")
     early = {**lines[back], "at": lines[asked]["at"]}
     found = validation(
-        "raft", write(tmp_path / "bad", [*lines[: asked + 1], early, *lines[asked + 1 : back], *lines[back + 1 :]])
+        "raft",
+        write(
+            tmp_path / "bad",
+            [*lines[: asked + 1], early, *lines[asked + 1 : back], *lines[back + 1 :]],
+        ),
     )
     assert found.rejected and "no node has executed" in found.rejected.reasons[0]
     assert found.place == f"{tmp_path / 'bad'}:{asked + 2}"
@@ -296,7 +376,10 @@ def test_ids_of_messages_are_consecutive(simulate: Any, tmp_path: Path) -> None:
     at = next(i for i, x in enumerate(lines) if len(x.get("sent", ())) > 1)
     for wrong in ("Acceptor1.1.99999", lines[at]["sent"][0]["id"], "x", ""):
         sent = [lines[at]["sent"][0], {**lines[at]["sent"][1], "id": wrong}, *lines[at]["sent"][2:]]
-        found = validation("paxos", write(tmp_path / "bad", [*lines[:at], {**lines[at], "sent": sent}, *lines[at + 1 :]]))
+        found = validation(
+            "paxos",
+            write(tmp_path / "bad", [*lines[:at], {**lines[at], "sent": sent}, *lines[at + 1 :]]),
+        )
         assert found.rejected and "is not the id of" in found.rejected.reasons[0]
 
 
@@ -312,9 +395,16 @@ def test_ids_of_messages_are_consecutive(simulate: Any, tmp_path: Path) -> None:
 def test_the_changed_pairs_of_a_map_are_checked(
     simulate: Any, tmp_path: Path, change_pairs: Callable[[Any], Any], said: str
 ) -> None:
-    lines = [json.loads(x) for x in simulate("raft", faults="", seconds=3, clients=2)[1].splitlines()]
-    at = next(i for i, x in enumerate(lines) if isinstance(x.get("state", {}).get("progress"), list))
-    bad = {**lines[at], "state": {**lines[at]["state"], "progress": change_pairs(lines[at]["state"]["progress"])}}
+    lines = [
+        json.loads(x) for x in simulate("raft", faults="", seconds=3, clients=2)[1].splitlines()
+    ]
+    at = next(
+        i for i, x in enumerate(lines) if isinstance(x.get("state", {}).get("progress"), list)
+    )
+    bad = {
+        **lines[at],
+        "state": {**lines[at]["state"], "progress": change_pairs(lines[at]["state"]["progress"])},
+    }
     found = validation("raft", write(tmp_path / "bad", [*lines[:at], bad, *lines[at + 1 :]]))
     assert found.rejected and said in found.rejected.reasons[0], found.rejected
 
@@ -329,17 +419,21 @@ def test_other_logs_are_no_records() -> None:
     assert not is_record(Log("traces/two_phase_commit/rejected/early_commit.ndjson"))
 
 
-# ── real nodes ───────────────────────────────────────────────────────────────────────────────────────────────────────
+# real nodes
 
 
 def assert_real_run_is_accepted(name: str, folder: Path, seconds: float) -> None:
     """Validates the merged record of a real cluster, and the separate ones of its nodes."""
     plan = make_plan(load(name), None, None)
-    summary = launch(plan, name, None, (), None, seconds, folder / "data", folder / "all.ndjson", False)
+    summary = launch(
+        plan, name, None, (), None, seconds, folder / "data", folder / "all.ndjson", False
+    )
     assert summary["exit"] == 0
     found = validation(name, folder / "all.ndjson")
     assert found.verdict == "accept", (found.place, found.rejected)
-    apart = validate_record(load(name), [Log(str(folder / "data" / f"{a}.ndjson")) for a in plan.addresses])
+    apart = validate_record(
+        load(name), [Log(str(folder / "data" / f"{a}.ndjson")) for a in plan.addresses]
+    )
     assert apart.verdict == "accept", (apart.place, apart.rejected)
     assert apart.steps == found.steps >= len(plan.addresses)
 

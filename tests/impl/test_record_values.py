@@ -1,4 +1,6 @@
-"""Values in records of `run` and in messages between nodes: what is written can be read, whatever the type."""
+"""Values in records of `run` and in messages between nodes: what is written can be read, whatever
+the type.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +36,8 @@ instance main: Node = 2
 
 def test_what_is_written_can_be_read() -> None:
     instance = bind(load_model(Source("t.spec", SPEC)))
-    encoders, reader = Encoders(JsonEncoder(instance)), PlainReader(instance)
+    encoders = Encoders(JsonEncoder(instance))
+    reader = PlainReader(instance)
     for v in instance.vars.values():
         assert card(v.type) < 500
         encode = encoders.value(v.type)

@@ -1,4 +1,6 @@
-"""Clusters in difficult surroundings: invalid connections, full disks, foreign Python modules, files of later versions."""
+"""Clusters in difficult surroundings: invalid connections, full disks, foreign Python modules,
+files of later versions.
+"""
 
 from __future__ import annotations
 
@@ -41,8 +43,10 @@ def spectrace(capsys: Any, *argv: str) -> tuple[int, str]:
 
 def invalid_connections() -> list[bytes]:
     """What other programs or broken nodes may send to a port."""
-    hello, me = encode_frame("Acceptor2"), encode_frame("a client")
-    huge_array = b"\xdd" + (1 << 24).to_bytes(4, "big") + b"\xc0" * (1 << 24)  # takes eight times its size in memory
+    hello = encode_frame("Acceptor2")
+    me = encode_frame("a client")
+    # takes eight times its size in memory
+    huge_array = b"\xdd" + (1 << 24).to_bytes(4, "big") + b"\xc0" * (1 << 24)
     return [
         b"GET / HTTP/1.1\r\nHost: here\r\n\r\n",
         b"\xff" * 8,
@@ -64,7 +68,8 @@ def invalid_connections() -> list[bytes]:
 def test_invalid_frames_are_reported_and_harmless(tmp_path: Path) -> None:
     lines: list[bytes] = []
     found = hosts(make_plan(load("paxos"), None, None), tmp_path, lines)
-    one, told = found["Acceptor1"], list[str]()
+    one = found["Acceptor1"]
+    told = list[str]()
     one.server.tell = lambda news: told.append(news["odd"]) if "odd" in news else None
     done = threading.Event()
 
@@ -87,7 +92,9 @@ def test_invalid_frames_are_reported_and_harmless(tmp_path: Path) -> None:
     before = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
     threading.Thread(target=connect, daemon=True).start()
     run_until(found, done.is_set)
-    assert len(told) == len(invalid_connections()) and all("\n" not in x and len(x) < 300 for x in told), told
+    assert len(told) == len(invalid_connections()) and all(
+        "\n" not in x and len(x) < 300 for x in told
+    ), told
     assert one.failure is None and one.fault is None
     assert resource.getrusage(resource.RUSAGE_SELF).ru_maxrss - before < 300_000  # kilobytes
 
@@ -101,25 +108,36 @@ def test_one_full_disk_stops_one_node(tmp_path: Path) -> None:
         other = next(n for n in sorted(cluster.pids) if n != leader)
         resource.prlimit(cluster.pids[other], resource.RLIMIT_FSIZE, (1000, 1000))
         assert Session(tmp_path, 60).ask("put", "k", "v") is True
-        cluster.until(rf"{other} cannot write to its disk: .*; {other} stays down, and the others go on$")
+        cluster.until(
+            rf"{other} cannot write to its disk: .*; {other} stays down, and the others go on$"
+        )
         assert Session(tmp_path, 60).ask("get", "k") == "v"
         cluster.process.send_signal(signal.SIGINT)
         out, _ = cluster.process.communicate(timeout=60)
         assert cluster.process.returncode == 1 and f"{other} cannot write to its disk" in out
 
 
-def test_a_folder_of_a_later_version_is_refused_and_not_changed(tmp_path: Path, capsys: Any) -> None:
+def test_a_folder_of_a_later_version_is_refused_and_not_changed(
+    tmp_path: Path, capsys: Any
+) -> None:
     later = json.dumps({"format": 99, "spec": ["in", "another", "form"]})
     (tmp_path / "cluster.json").write_text(later)
-    for argv in (["run", "paxos", "--data", str(tmp_path)], ["client", "--data", str(tmp_path), "get", "k"]):
+    for argv in (
+        ["run", "paxos", "--data", str(tmp_path)],
+        ["client", "--data", str(tmp_path), "get", "k"],
+    ):
         code, said = spectrace(capsys, *argv)
         assert code == 1 and "written by a later version of spectrace (format 99" in said
-    assert [p.name for p in tmp_path.iterdir()] == ["cluster.json"] and (tmp_path / "cluster.json").read_text() == later
+    assert [p.name for p in tmp_path.iterdir()] == ["cluster.json"] and (
+        tmp_path / "cluster.json"
+    ).read_text() == later
 
 
 def test_an_unwritable_record_is_refused_at_the_start(tmp_path: Path, capsys: Any) -> None:
     for how in (["--simulate"], ["--data", str(tmp_path / "data")]):
-        code, said = spectrace(capsys, "run", "paxos", *how, "--record", str(tmp_path / "none" / "x.ndjson"))
+        code, said = spectrace(
+            capsys, "run", "paxos", *how, "--record", str(tmp_path / "none" / "x.ndjson")
+        )
         assert code == 1 and "no such file or directory" in said and "is up" not in said
     assert not (tmp_path / "data").exists()
 
@@ -128,25 +146,51 @@ def test_a_record_goes_to_standard_output(capfdbinary: Any, tmp_path: Path) -> N
     assert run(["run", "paxos", "--simulate", "--duration", "1s", "--record", "-"]) == 0
     out, err = capfdbinary.readouterr()
     (tmp_path / "x").write_bytes(out)
-    assert validate_record(load("paxos"), [Log(str(tmp_path / "x"))]).verdict == "accept" and b"nothing wrong seen" in err
+    assert (
+        validate_record(load("paxos"), [Log(str(tmp_path / "x"))]).verdict == "accept"
+        and b"nothing wrong seen" in err
+    )
 
 
 def test_foreign_modules_are_not_imported(tmp_path: Path) -> None:
-    """The working directory, which is also on PYTHONPATH, has a `types.py`, a `checker.py` and an `impl/`."""
+    """The working directory, which is also on PYTHONPATH, has a `types.py`, a `checker.py` and an
+    `impl/`.
+    """
     (tmp_path / "impl").mkdir()
     for name in ("types.py", "checker.py", "msgspec.py", "impl/host.py"):
         (tmp_path / name).write_text("raise SystemExit('not this one')")
-    command = [sys.executable, "-P", "-c", "from spectrace.start import main; main()", "run", "paxos", "--duration", "500ms"]
+    command = [
+        sys.executable,
+        "-P",
+        "-c",
+        "from spectrace.start import main; main()",
+        "run",
+        "paxos",
+        "--duration",
+        "500ms",
+    ]
     command += ["--nodes", "1"]
     path = os.pathsep.join([str(tmp_path), str(ROOT)])
-    done = subprocess.run(command, cwd=tmp_path, env={**os.environ, "PYTHONPATH": path}, capture_output=True, text=True)
+    done = subprocess.run(
+        command,
+        cwd=tmp_path,
+        env={**os.environ, "PYTHONPATH": path},
+        capture_output=True,
+        text=True,
+    )
     assert done.returncode == 0 and "Acceptor1 is up" in done.stdout, done.stderr
 
 
 def kill_nodes(cluster: Running, folder: Path, seconds: float, seed: int) -> int:
     """Kills random nodes while clients send requests.  Returns the number of kills."""
-    rng, end, kills = random.Random(seed), time.monotonic() + seconds, 0
-    served = load(json.loads((folder / "cluster.json").read_bytes())["spec"]).name in ("raft", "zab", "multi_paxos")
+    rng = random.Random(seed)
+    end = time.monotonic() + seconds
+    kills = 0
+    served = load(json.loads((folder / "cluster.json").read_bytes())["spec"]).name in (
+        "raft",
+        "zab",
+        "multi_paxos",
+    )
 
     def ask() -> None:
         n = 0
@@ -175,9 +219,12 @@ def kill_nodes(cluster: Running, folder: Path, seconds: float, seed: int) -> int
 @pytest.mark.parametrize("name", ["raft", "zab", "etcd_raft", "multi_paxos"])
 def test_the_record_is_valid_whichever_node_is_killed(name: str, size: str, tmp_path: Path) -> None:
     """For every kind of network, with and without rotated files."""
-    folder, record = tmp_path / "data", tmp_path / "record.ndjson"
+    folder = tmp_path / "data"
+    record = tmp_path / "record.ndjson"
     with running(name, folder, "--record", str(record), "--record-size", size) as cluster:
-        reading = threading.Thread(target=lambda: [cluster.note(x) for x in cluster.process.stdout or ()], daemon=True)
+        reading = threading.Thread(
+            target=lambda: [cluster.note(x) for x in cluster.process.stdout or ()], daemon=True
+        )
         reading.start()
         while len(cluster.pids) < 2:
             time.sleep(0.1)
@@ -192,4 +239,6 @@ def test_the_record_is_valid_whichever_node_is_killed(name: str, size: str, tmp_
 def test_records_can_be_switched_off(tmp_path: Path) -> None:
     plan = make_plan(load("paxos"), None, 1)
     launch(plan, "paxos", None, (), 1, 0.3, tmp_path, None, False, most=None)
-    assert not list(tmp_path.glob("*.ndjson")) and re.search('"record":false', (tmp_path / "cluster.json").read_text())
+    assert not list(tmp_path.glob("*.ndjson")) and re.search(
+        '"record":false', (tmp_path / "cluster.json").read_text()
+    )

@@ -31,7 +31,9 @@ def test_paxos_agrees_with_all_faults(simulate: Any, seed: int) -> None:
 
 
 def test_acceptors_without_durable_variables_disagree(simulate: Any) -> None:
-    found = [simulate("paxos", "amnesia", seed, "crash=0.3,loss", 20)[0].finding for seed in range(4)]
+    found = [
+        simulate("paxos", "amnesia", seed, "crash=0.3,loss", 20)[0].finding for seed in range(4)
+    ]
     assert "Agreement" in {f.name for f in found if f}
 
 
@@ -42,7 +44,10 @@ def test_paxos_without_bounds(simulate: Any) -> None:
 
 
 def test_leaders_are_replaced(simulate: Any) -> None:
-    """Only leaders crash.  A new one is elected after one election timeout, or after a few if elections fail."""
+    """Only leaders crash.
+
+    A new one is elected after one election timeout, or after a few if elections fail.
+    """
     outcome, _, _ = simulate("raft", faults="leader=1", seconds=20, nodes=3)
     assert outcome.finding is None and outcome.counts["crash"] >= len(outcome.leaderless) > 5
     assert min(outcome.leaderless) > 0.1 and max(outcome.leaderless) < 3
@@ -66,7 +71,9 @@ def test_shipped_specs_run(simulate: Any, name: str) -> None:
 @pytest.mark.parametrize("network", ["ricart_agrawala", "alternating_bit", "chang_roberts"])
 def test_reliable_networks_deliver_everything(simulate: Any, network: str) -> None:
     """A lost message is sent again."""
-    outcome, recorded, simulation = simulate(network, faults="loss=0.5,partition=0.5,delay", seconds=5)
+    outcome, recorded, simulation = simulate(
+        network, faults="loss=0.5,partition=0.5,delay", seconds=5
+    )
     assert outcome.finding is None and not outcome.counts["lost"]
     lines = [json.loads(x) for x in recorded.splitlines()]
     sent = [m["id"] for x in lines for m in x.get("sent") or ()]
@@ -94,7 +101,10 @@ def test_the_same_seed_gives_the_same_record(tmp_path: Path) -> None:
     found = []
     for at in range(2):
         file = tmp_path / f"{at}.ndjson"
-        command = "run paxos --simulate --nodes 3 --seed 7 --faults crash=1,partition=1,loss,duplicate,drift --duration 5"
+        command = (
+            "run paxos --simulate --nodes 3 --seed 7 --faults "
+            "crash=1,partition=1,loss,duplicate,drift --duration 5"
+        )
         subprocess.run(
             [sys.executable, "-m", "spectrace", *command.split(), "--record", str(file)],
             check=True,
@@ -110,11 +120,17 @@ def test_another_seed_gives_another_record(simulate: Any) -> None:
 
 
 def test_acceptors_handle_a_long_log_of_a_new_leader() -> None:
-    """The leader proposes more entries at once than the number of unhandled messages that a node always keeps."""
+    """The leader proposes more entries at once than the number of unhandled messages that a node
+    always keeps.
+    """
     plan = make_plan(load("multi_paxos"), None, 3, {"reported": 0})
-    run, length = Simulator(plan, 1, parse_faults(""), clients=2), 1200
+    run = Simulator(plan, 1, parse_faults(""), clients=2)
+    length = 1200
     entry = Rec("Entry", (None,))
-    full = {"votes": Sparse(None, {s: Rec("Vote", (0, entry)) for s in range(length)}), "log": (entry,) * length}
+    full = {
+        "votes": Sparse(None, {s: Rec("Vote", (0, entry)) for s in range(length)}),
+        "log": (entry,) * length,
+    }
     start = run.start
 
     def begin(node: SimulatedNode) -> None:
@@ -129,7 +145,8 @@ def test_acceptors_handle_a_long_log_of_a_new_leader() -> None:
 
 
 def test_a_lost_decision_is_repeated() -> None:
-    run, lost = Simulator(make_plan(load("multi_paxos"), None, 3), 1, parse_faults(""), clients=2), Counter[int]()
+    run = Simulator(make_plan(load("multi_paxos"), None, 3), 1, parse_faults(""), clients=2)
+    lost = Counter[int]()
     send = run.send
 
     def sending(e: Envelope) -> None:

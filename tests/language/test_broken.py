@@ -1,4 +1,6 @@
-"""For any text, the front end returns a model or diagnostics that point into the text, and never crashes."""
+"""For any text, the front end returns a model or diagnostics that point into the text, and never
+crashes.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +20,9 @@ from spectrace.language.load import load_model
 
 from . import trees
 
-SPECS = [p.read_text(encoding="utf-8") for p in sorted(Path(__file__).parents[2].glob("specs/**/*.spec"))]
+SPECS = [
+    p.read_text(encoding="utf-8") for p in sorted(Path(__file__).parents[2].glob("specs/**/*.spec"))
+]
 WORDS = sorted(set(re.findall(r"\w+|[^\w\s]+|\n +|\n", "\n".join(SPECS))))
 
 
@@ -43,7 +47,9 @@ def mutated(draw: st.DrawFn) -> str:
     parts = re.findall(r"\w+|[^\w\s]+|[ \n]+", draw(st.sampled_from(SPECS)))
     for _ in range(draw(st.integers(1, 4))):
         at = draw(st.integers(0, len(parts) - 1))
-        parts[at : at + 1] = draw(st.sampled_from([[], [parts[at]] * 2, [draw(st.sampled_from(WORDS))]]))
+        parts[at : at + 1] = draw(
+            st.sampled_from([[], [parts[at]] * 2, [draw(st.sampled_from(WORDS))]])
+        )
     return "".join(parts)
 
 
@@ -52,7 +58,13 @@ def test_mutated_specs(text: str) -> None:
     checked_errors(text)
 
 
-@tried(25, 250, st.lists(st.sampled_from([*WORDS, "    ", "\t", "\n", '"', "é", "\r\n"]), max_size=60).map(" ".join))
+@tried(
+    25,
+    250,
+    st.lists(st.sampled_from([*WORDS, "    ", "\t", "\n", '"', "é", "\r\n"]), max_size=60).map(
+        " ".join
+    ),
+)
 def test_words_in_any_order(text: str) -> None:
     checked_errors(text)
 
@@ -78,8 +90,16 @@ def test_too_deep(part: str, function: Callable[[Source], object]) -> None:
 @pytest.mark.parametrize("lost", ["(", ")", "]", "="])
 def test_one_mistake_does_not_hide_another(lost: str) -> None:
     """A syntax error and a misspelt name below it are both reported, and nothing else is."""
-    broken = {"(": "def f a: A) = true", ")": "def f(a: A = true", "]": "var s: set[A = {}", "=": "def f(a: A) true"}[lost]
-    text = f"protocol t\nsort A\n{broken}\nprocess A\n    var x: bool = false\n    action Go\n        x := nott\n"
+    broken = {
+        "(": "def f a: A) = true",
+        ")": "def f(a: A = true",
+        "]": "var s: set[A = {}",
+        "=": "def f(a: A) true",
+    }[lost]
+    text = (
+        f"protocol t\nsort A\n{broken}\nprocess A\n    var x: bool = false\n    action Go\n"
+        "        x := nott\n"
+    )
     errors = checked_errors(text)
     assert errors is not None
     assert [d.span.line for d in errors.diagnostics] == [3, 7]

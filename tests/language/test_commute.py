@@ -1,7 +1,7 @@
 """The iterations of every `for` that the front end accepts commute.
 
-Random loops that are accepted are run by the definition in random states, with many orders of the elements.  All orders must give
-the same state and messages, or all must fault.
+Random loops that are accepted are run by the definition in random states, with many orders of the
+elements.  All orders must give the same state and messages, or all must fault.
 """
 
 from __future__ import annotations
@@ -45,8 +45,24 @@ var last: Node? = none
 ghost g: -2..2 = 0
 def total() = n + len(seen)
 """
-GLOBAL = VARIABLES + "def known(k: Node) = sent M(k, _)\naction Other(x: Node)\n    send M(x, true) to x\n    send K to x\n"
-NUMBERS = ["1", "-1", "{a}n", "d[{v}]", "m[{v}]", "m[{w}]", "n", "own", "len(seen)", "total()", "-d[{v}]", "m[{v}] - 1"]
+GLOBAL = VARIABLES + (
+    "def known(k: Node) = sent M(k, _)\naction Other(x: Node)\n    send M(x, true) to x\n"
+    "    send K to x\n"
+)
+NUMBERS = [
+    "1",
+    "-1",
+    "{a}n",
+    "d[{v}]",
+    "m[{v}]",
+    "m[{w}]",
+    "n",
+    "own",
+    "len(seen)",
+    "total()",
+    "-d[{v}]",
+    "m[{v}] - 1",
+]
 CONDITIONS = [
     "{v} in seen", "{w} != {v}", "d[{v}] > 0", "n > 1", "last == none", "p[{v}][{w}]", "m[{v}] == 0", "len(few) > 0",
 ]  # fmt: skip
@@ -71,17 +87,24 @@ class LoopWriter:
     """Writes random loops."""
 
     def __init__(self, seed: int) -> None:
-        self.rng, self.local = random.Random(seed), False
+        self.rng = random.Random(seed)
+        self.local = False
 
     def fill(self, text: str, names: list[str]) -> str:
-        v, w = self.rng.choice(names[-2:]), self.rng.choice(names)
+        v = self.rng.choice(names[-2:])
+        w = self.rng.choice(names)
         e = self.rng.choice(NUMBERS).format(a="", v=v, w=w)
-        c = self.rng.choice(CONDITIONS if self.local or self.rng.random() < 0.6 else NETWORK_CONDITIONS)
+        c = self.rng.choice(
+            CONDITIONS if self.local or self.rng.random() < 0.6 else NETWORK_CONDITIONS
+        )
         return text.format(v=v, w=w, e=e, c=c.format(v=v, w=w))
 
     def loop(self, names: list[str], depth: int) -> Iterator[str]:
         name = "abc"[depth]
-        yield "    " * depth + f"for {name} in {self.rng.choice(['Node', 'Node', 'seen', 'Node - {x}'])}"
+        yield (
+            "    " * depth
+            + f"for {name} in {self.rng.choice(['Node', 'Node', 'seen', 'Node - {x}'])}"
+        )
         yield from self.block([*names, name], depth + 1)
 
     def block(self, names: list[str], depth: int) -> Iterator[str]:
@@ -99,21 +122,34 @@ class LoopWriter:
                 yield "    " * depth + self.fill(self.rng.choice(STATEMENTS), names)
 
     def spec(self) -> str:
-        network = self.rng.choice(("network set", "network set", "network bag capacity 3", "network fifo capacity 2"))
-        self.local = network.startswith("network fifo")  # only processes send on fifo channels, and they cannot use `sent`
-        head = "action A(x: Node, y: Node)\n" + "".join(f"    {line}\n" for line in self.loop(["x", "y"], 0))
+        network = self.rng.choice(
+            ("network set", "network set", "network bag capacity 3", "network fifo capacity 2")
+        )
+        # only processes send on fifo channels, and they cannot use `sent`
+        self.local = network.startswith("network fifo")
+        head = "action A(x: Node, y: Node)\n" + "".join(
+            f"    {line}\n" for line in self.loop(["x", "y"], 0)
+        )
         own = indent(VARIABLES + head, "    ") if self.local else ""
-        return HEAD.format(network=network, globals="" if self.local else GLOBAL + head, locals=own) + "instance i: Node = 3\n"
+        return (
+            HEAD.format(network=network, globals="" if self.local else GLOBAL + head, locals=own)
+            + "instance i: Node = 3\n"
+        )
 
 
 def random_value(rng: random.Random, t: Type) -> Any:
-    """A random value of a type.  Sequences are empty, and sets without a capacity have at most two elements."""
+    """A random value of a type.
+
+    Sequences are empty, and sets without a capacity have at most two elements.
+    """
     match t:
         case MapOf(k, v):
             return Map((key, random_value(rng, v)) for key in values(k))
         case Set(e, cap):
             every = list(values(e))
-            return frozenset(rng.sample(every, rng.randint(0, min(len(every), 2 if cap is None else int(cap)))))  # type: ignore[call-overload]
+            return frozenset(
+                rng.sample(every, rng.randint(0, min(len(every), 2 if cap is None else int(cap))))
+            )  # type: ignore[call-overload]
         case BagOf(e, cap):
             bag = Bag()
             for x in rng.choices(list(values(e)), k=rng.randint(0, int(cap))):  # type: ignore[call-overload]
@@ -125,7 +161,9 @@ def random_value(rng: random.Random, t: Type) -> Any:
 
 
 def outcomes(instance: Instance, state: dict[str, Any]) -> Counter[Any]:
-    """The outcomes of action A: for each choice of parameters the state and the messages, or None for a fault."""
+    """The outcomes of action A: for each choice of parameters the state and the messages, or None
+    for a fault.
+    """
     (action,) = (a for a in instance.actions if a.name == "A")
     found: Counter[Any] = Counter()
     for o in interpreter.successors(instance, action, state):

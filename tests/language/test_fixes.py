@@ -44,10 +44,14 @@ def test_a_mistake_is_corrected(right: str, wrong: str) -> None:
             load_model(source)
         except SpecErrors as why:
             offered = [
-                (d, fix) for d, fix in zip(why.diagnostics, suggest_fixes(why.diagnostics), strict=True) if fix is not None
+                (d, fix)
+                for d, fix in zip(why.diagnostics, suggest_fixes(why.diagnostics), strict=True)
+                if fix is not None
             ]
             assert offered
-            source = Source(source.name, apply_replacement(source.text, offered[0][0].span, offered[0][1]))
+            source = Source(
+                source.name, apply_replacement(source.text, offered[0][0].span, offered[0][1])
+            )
     load_model(source)
 
 

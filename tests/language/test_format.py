@@ -1,4 +1,6 @@
-"""Formatted text parses to the same tree, comments stay with their lines, and formatting is idempotent."""
+"""Formatted text parses to the same tree, comments stay with their lines, and formatting is
+idempotent.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +42,12 @@ def test_expressions_round_trip_in_every_position(e: s.Expr) -> None:
     name = s.Ident(here, "x")
     decls: list[s.Decl] = [
         s.AssumeDecl(here, e),
-        s.ActionDecl(here, name, None, [s.If(here, [(e, [s.Require(here, e)])], None), s.For(here, name, e, [s.Pass(here)])]),
+        s.ActionDecl(
+            here,
+            name,
+            None,
+            [s.If(here, [(e, [s.Require(here, e)])], None), s.For(here, name, e, [s.Pass(here)])],
+        ),
         s.InstanceDecl(here, name, [s.BoundItem(here, e), s.Setting(here, name, e)]),
     ]
     assert read(format_tree(s.File(here, decls))) == s.File(here, decls)
@@ -48,7 +55,9 @@ def test_expressions_round_trip_in_every_position(e: s.Expr) -> None:
 
 @st.composite
 def commented(draw: st.DrawFn) -> str:
-    """A formatted text with random trailing comments, and comment lines that are indented like the next line."""
+    """A formatted text with random trailing comments, and comment lines that are indented like the
+    next line.
+    """
     out: list[str] = []
     lines = format_tree(draw(trees.files)).splitlines()
     for i, line in enumerate(lines):
@@ -133,7 +142,8 @@ def test_layout() -> None:
 def test_long_lines_are_broken() -> None:
     parts = [f"some_quite_long_name_{i} == {i}" for i in range(6)]
     text = (
-        f"action Go(a: int)\n    require {' and '.join(parts)}\n    if {' or '.join(parts)}\n        x := f({', '.join(parts)})\n"
+        f"action Go(a: int)\n    require {' and '.join(parts)}\n    if {' or '.join(parts)}\n"
+        f"        x := f({', '.join(parts)})\n"
     )
     after = formatted(text)
     assert read(after) == read(text)
@@ -144,7 +154,8 @@ def test_long_lines_are_broken() -> None:
 
 def test_lines_that_were_broken_stay_broken() -> None:
     text = (
-        "invariant I:\n    forall a: Node.\n        x[a] == 1\n        and y[a] == 2  # both\n        # and\n        and z[a]\n"
+        "invariant I:\n    forall a: Node.\n        x[a] == 1\n        and y[a] == 2  # both\n"
+        "        # and\n        and z[a]\n"
     )
     assert formatted(text) == text
 

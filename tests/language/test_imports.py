@@ -1,4 +1,6 @@
-"""`import`: the declarations of another spec, instantiated with sorts and parameters of the importer."""
+"""`import`: the declarations of another spec, instantiated with sorts and parameters of the
+importer.
+"""
 
 from __future__ import annotations
 
@@ -74,16 +76,24 @@ def test_imports_do_not_collide(folder: Path) -> None:
     model = spectrace.load(folder / "user.spec")
     assert {"jobs.items", "workers.items", "seen.items"} <= set(model.vars) and model.warnings == ()
     assert model.instances["other"].volatile == ("seen.items",)
-    assert [a.name for a in model.actions] == ["See", "Both"]  # the module's actions are not imported
+    # the module's actions are not imported
+    assert [a.name for a in model.actions] == ["See", "Both"]
     result = spectrace.check(folder / "user.spec", symmetry=False)
-    assert result.verdict == "holds" and result.distinct_states == 3 * 7  # values of `jobs.items` times those of `seen.items`
+    # values of `jobs.items` times those of `seen.items`
+    assert result.verdict == "holds" and result.distinct_states == 3 * 7
 
 
 def test_modules_of_modules(folder: Path) -> None:
-    (folder / "pair.spec").write_text("protocol pair\nsort Item\nimport stack as left\nimport stack as right\n    most = 1\n")
-    use = "    two.left.push(j)\n    two.right.push(two.left.items[0])\n    require two.right.top().depth == 1\n"
+    (folder / "pair.spec").write_text(
+        "protocol pair\nsort Item\nimport stack as left\nimport stack as right\n    most = 1\n"
+    )
+    use = (
+        "    two.left.push(j)\n    two.right.push(two.left.items[0])\n"
+        "    require two.right.top().depth == 1\n"
+    )
     text = (
-        f"protocol p\nsort Job\nimport pair as two\n    Item = Job\naction A(j: Job)\n{use}terminal: true\ninstance i: Job = 2\n"
+        "protocol p\nsort Job\nimport pair as two\n    Item = Job\naction A(j: Job)\n"
+        f"{use}terminal: true\ninstance i: Job = 2\n"
     )
     (folder / "p.spec").write_text(text)
     assert spectrace.check(folder / "p.spec", symmetry=False).distinct_states == 3
@@ -92,11 +102,16 @@ def test_modules_of_modules(folder: Path) -> None:
 def test_omitted_parameters_get_their_defaults(folder: Path) -> None:
     """Defaults may depend on other parameters and on the module's own names."""
     head = (
-        "protocol m\nsort Item\nparam twice: int = 2 * most\nparam most: int = 1\nenum Way = slow, fast\nparam way: Way = fast\n"
+        "protocol m\nsort Item\nparam twice: int = 2 * most\nparam most: int = 1\n"
+        "enum Way = slow, fast\nparam way: Way = fast\n"
     )
-    (folder / "m.spec").write_text(f"{head}var x: 0..twice = 0\ndef add()\n    require way == fast and x < twice\n    x += 1\n")
+    (folder / "m.spec").write_text(
+        f"{head}var x: 0..twice = 0\ndef add()\n    require way == fast and x < twice\n    x += 1\n"
+    )
     uses = "import stack\n    Item = bool\nimport m\n    Item = stack.Top\n    most = 2\n"
-    (folder / "p.spec").write_text(f"protocol p\n{uses}action A\n    m.add()\nterminal: true\ninstance i:\n")
+    (folder / "p.spec").write_text(
+        f"protocol p\n{uses}action A\n    m.add()\nterminal: true\ninstance i:\n"
+    )
     assert spectrace.check(folder / "p.spec").distinct_states == 5
 
 
@@ -107,7 +122,9 @@ def test_a_changed_module_is_noticed(folder: Path) -> None:
 
 
 def test_stored_specs_have_their_modules(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The nodes of a cluster load the stored text, possibly on another machine that lacks the modules."""
+    """The nodes of a cluster load the stored text, possibly on another machine that lacks the
+    modules.
+    """
     model = spectrace.load(folder / "user.spec")
     (folder / "stack.spec").unlink()
     monkeypatch.chdir(folder.parent)
@@ -122,7 +139,9 @@ def test_mistakes_are_in_their_file(folder: Path) -> None:
     (folder / "stack.spec").write_text(STACK.replace("items + [x]", "items + x"))
     with pytest.raises(SpecErrors) as why:
         spectrace.load(folder / "user.spec")
-    assert {(Path(d.source.name).name, d.span.line) for d in why.value.diagnostics} == {("stack.spec", 10)}
+    assert {(Path(d.source.name).name, d.span.line) for d in why.value.diagnostics} == {
+        ("stack.spec", 10)
+    }
     (folder / "stack.spec").write_text("import user\n" + STACK)
     with pytest.raises(SpecErrors, match="imports itself"):
         spectrace.load(folder / "user.spec")
@@ -136,7 +155,10 @@ def test_navigation_and_renaming_across_an_import(folder: Path) -> None:
     origin = specs.origin(user, at)
     assert origin and origin[0].path == str(folder / "stack.spec") and origin[1] == Span(8, 5, 8, 9)
     edits = rename(specs, user, at, "add")
-    assert {Path(name).name: len(found) for name, found in edits.items()} == {"stack.spec": 2, "user.spec": 3}
+    assert {Path(name).name: len(found) for name, found in edits.items()} == {
+        "stack.spec": 2,
+        "user.spec": 3,
+    }
     specs.change(str(folder / "stack.spec"), STACK.replace("def push", "def put"))
     assert specs.document(str(folder / "user.spec")).problems
 
@@ -146,16 +168,28 @@ def test_completion_offers_imported_names(folder: Path) -> None:
         document = Document(str(folder / "user.spec"), text)
         return {item.label for item in complete(document, document.places.at(len(text)))}
 
-    action = USER[: USER.index("action Both")] + "def twice(j: Job)\n    jobs.push(j)\naction Once(j: Job)\n    "
-    assert {"twice", "jobs.push", "require"} <= offered(action) and {"push", "items", "Top"} <= offered(action + "jobs.")
+    action = (
+        USER[: USER.index("action Both")]
+        + "def twice(j: Job)\n    jobs.push(j)\naction Once(j: Job)\n    "
+    )
+    assert {"twice", "jobs.push", "require"} <= offered(action) and {
+        "push",
+        "items",
+        "Top",
+    } <= offered(action + "jobs.")
     assert {"while", "action", "either"} <= offered(USER + "steps at\n    while true\n        ")
 
 
 def test_a_local_of_the_module_captures_no_name_of_the_importer(folder: Path) -> None:
-    """The importer's `x` is substituted for a parameter, inside a comprehension that binds another `x`."""
+    """The importer's `x` is substituted for a parameter, inside a comprehension that binds another
+    `x`.
+    """
     module = "protocol m\nparam n: int\ndef many(s: set[0..3]) = {x for x in s if x < n}\n"
     (folder / "m.spec").write_text(module)
-    text = "protocol p\nparam x: int = 2\nimport m\n    n = x\nvar a: set[0..3] = m.many({0, 1, 2, 3})\ninstance i:\n"
+    text = (
+        "protocol p\nparam x: int = 2\nimport m\n    n = x\n"
+        "var a: set[0..3] = m.many({0, 1, 2, 3})\ninstance i:\n"
+    )
     (folder / "p.spec").write_text(text)
     bound = spectrace.bind(folder / "p.spec")
     assert next(initial_states(bound)) == {"a": frozenset({0, 1})}
@@ -170,8 +204,13 @@ def test_imported_names_in_standalone_expressions(folder: Path) -> None:
 
 @pytest.mark.parametrize("body", ["x := m.half(x)", "x := 1\ninvariant I: m.small(x)", "m.wait(x)"])
 def test_reports_have_the_lines_of_a_module(tmp_path: Path, body: str) -> None:
-    module = "protocol m\nvar idle: bool = true\ndef half(k: 0..6) = 6 // k\ndef small(k: 0..6) = k < 1 or k > 5\n"
+    module = (
+        "protocol m\nvar idle: bool = true\ndef half(k: 0..6) = 6 // k\n"
+        "def small(k: 0..6) = k < 1 or k > 5\n"
+    )
     (tmp_path / "m.spec").write_text(module + "def wait(k: 0..6)\n    require k > 0\n")
-    (spec := tmp_path / "u.spec").write_text(f"protocol u\nimport m\nvar x: 0..6 = 0\naction A\n    {body}\ninstance one:\n")
+    (spec := tmp_path / "u.spec").write_text(
+        f"protocol u\nimport m\nvar x: 0..6 = 0\naction A\n    {body}\ninstance one:\n"
+    )
     for answer in (spectrace.check(spec), spectrace.unused(spec), spectrace.show(spec)):
         assert not re.search(r"\b1000000\d\b", f"{answer} {answer.data()}")

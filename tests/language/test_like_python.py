@@ -23,7 +23,9 @@ from spectrace.language.load import load_model
     ],
 )
 def test_numbers_of_sequences(text):
-    instance = bind(load_model(Source("t.spec", f"var q: seq[-2..1, 3] = []\ninvariant I: {text} == 0\n")))
+    instance = bind(
+        load_model(Source("t.spec", f"var q: seq[-2..1, 3] = []\ninvariant I: {text} == 0\n"))
+    )
     e = instance.properties[0].expr.args[0]
     for q in (q for n in (1, 2, 3) for q in product(range(-2, 2), repeat=n)):
         assert evaluate(e, {}, EvaluationScope(instance, {"q": q})) == eval(text, {"q": q})
@@ -40,6 +42,9 @@ def test_numbers_of_sequences(text):
     ],
 )
 def test_a_map_over_a_range(keys, written, python):
-    text = f"sort A\nparam n: int\nvar m: map {keys} -> int = {{i: i * i for i in {written}}}\ninstance one: A = 2, n = 3\n"
+    text = (
+        f"sort A\nparam n: int\nvar m: map {keys} -> int = {{i: i * i for i in {written}}}\n"
+        "instance one: A = 2, n = 3\n"
+    )
     instance = bind(load_model(Source("t.spec", text)))
     assert dict(evaluate(instance.vars["m"].init, {}).items()) == {i: i * i for i in python}

@@ -1,4 +1,6 @@
-"""Very long texts: they do not overflow the stack, the number of errors is limited, and no part is parsed many times."""
+"""Very long texts: they do not overflow the stack, the number of errors is limited, and no part is
+parsed many times.
+"""
 
 from __future__ import annotations
 
@@ -23,8 +25,13 @@ def test_a_long_chain_of_boolean_operators(operator: str, last: str) -> None:
     parts = [f"x {'!=' if operator == 'and' else '=='} {i + 4}" for i in range(1200)]
     source = Source("long.spec", f"{HEAD}invariant I: {f' {operator} '.join([*parts, last])}\n")
     found = spectrace.explore(bind(load_model(source)), engine="python")
-    assert found.verdict is (spectrace.Verdict.HOLDS if operator == "and" else spectrace.Verdict.VIOLATED)
-    assert load_model(Source("long.spec", format_text(source))).properties == load_model(source).properties
+    assert found.verdict is (
+        spectrace.Verdict.HOLDS if operator == "and" else spectrace.Verdict.VIOLATED
+    )
+    assert (
+        load_model(Source("long.spec", format_text(source))).properties
+        == load_model(source).properties
+    )
 
 
 def test_a_long_sum() -> None:
@@ -33,8 +40,17 @@ def test_a_long_sum() -> None:
 
 
 def test_thousands_of_statements() -> None:
-    text = "protocol long\nvar x: 0..3 = 0\naction A\n" + "    x := (x + 1) % 4\n" * 1500 + "terminal: true\n"
-    assert spectrace.explore(bind(load_model(Source("long.spec", text))), engine="python").distinct_states == 1
+    text = (
+        "protocol long\nvar x: 0..3 = 0\naction A\n"
+        + "    x := (x + 1) % 4\n" * 1500
+        + "terminal: true\n"
+    )
+    assert (
+        spectrace.explore(
+            bind(load_model(Source("long.spec", text))), engine="python"
+        ).distinct_states
+        == 1
+    )
 
 
 def test_a_long_chain_of_definitions_is_refused() -> None:
@@ -45,7 +61,9 @@ def test_a_long_chain_of_definitions_is_refused() -> None:
 
 
 def test_a_text_that_is_not_a_spec(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A log that is given as a spec: the front end stops after a hundred errors, and calls the parser few times."""
+    """A log that is given as a spec: the front end stops after a hundred errors, and calls the
+    parser few times.
+    """
     read = Counter[str]()
     run = import_module("spectrace.language.parse").run
 
@@ -55,7 +73,9 @@ def test_a_text_that_is_not_a_spec(monkeypatch: pytest.MonkeyPatch) -> None:
 
     monkeypatch.setattr(import_module("spectrace.language.parse"), "run", counted)
     monkeypatch.setattr("spectrace.language.recover.run", counted)
-    lines = [f"2031-04-05 07:{i % 60:02} server {i % 5}: vote granted, term={i}" for i in range(20_000)]
+    lines = [
+        f"2031-04-05 07:{i % 60:02} server {i % 5}: vote granted, term={i}" for i in range(20_000)
+    ]
     with pytest.raises(SpecErrors) as raised:
         load_model(Source("server.log", "\n".join(lines)))
     assert len(raised.value.diagnostics) <= 101 and "not read" in str(raised.value)

@@ -1,6 +1,8 @@
-"""Golden tests of diagnostics: each `mistakes/*.spec` has its expected messages in the .txt file of the same name.
+"""Golden tests of diagnostics: each `mistakes/*.spec` has its expected messages in the .txt file of
+the same name.
 
-After a deliberate change, UPDATE_GOLDEN=1 rewrites the .txt files; then review every line of the diff.
+After a deliberate change, UPDATE_GOLDEN=1 rewrites the .txt files; then review every line of the
+diff.
 """
 
 from __future__ import annotations
@@ -40,7 +42,8 @@ def test_mistake(path: Path) -> None:
 def test_every_code_has_a_mistake() -> None:
     """Every error code occurs in a golden file."""
     said = "\n".join(p.with_suffix(".txt").read_text(encoding="utf-8") for p in MISTAKES)
-    assert [code for code in CODES if f"[{code}]" not in said] == ["E109"]  # its spec would be huge: see test_broken.py
+    # its spec would be huge: see test_broken.py
+    assert [code for code in CODES if f"[{code}]" not in said] == ["E109"]
 
 
 def test_every_mistake_is_found() -> None:
@@ -48,10 +51,17 @@ def test_every_mistake_is_found() -> None:
     for path in MISTAKES:
         text = path.read_text(encoding="utf-8").splitlines()
         marked = {n for n, line in enumerate(text, 1) if "#!" in line}
-        said = {int(line.split(":")[-2]) for line in findings(path).splitlines() if line.strip().startswith("--> ")}
+        said = {
+            int(line.split(":")[-2])
+            for line in findings(path).splitlines()
+            if line.strip().startswith("--> ")
+        }
         assert said == marked, path.name
 
 
 def test_every_code_in_the_source_is_listed() -> None:
-    texts = [path.read_text(encoding="utf-8") for path in (Path(__file__).parents[2] / "checker").rglob("*.py")]
+    texts = [
+        path.read_text(encoding="utf-8")
+        for path in (Path(__file__).parents[2] / "checker").rglob("*.py")
+    ]
     assert {code for text in texts for code in re.findall(r'"([EW]\d{3})"', text)} == set(CODES)

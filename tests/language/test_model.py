@@ -11,12 +11,25 @@ from spectrace.base.source import Source
 from spectrace.core.typed import ir
 from spectrace.core.typed.model import Model, Receive
 from spectrace.core.typed.operators import CALLS
-from spectrace.core.typed.types import BOOL, INT, BagOf, Enum, Int, MapOf, Option, Record, Seq, Set, Sort
+from spectrace.core.typed.types import (
+    BOOL,
+    INT,
+    BagOf,
+    Enum,
+    Int,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Sort,
+)
 from spectrace.core.typed.values import Bag
 from spectrace.language.load import load_model, parse_expr_in
 from spectrace.language.resolve import RESERVED
 
-NODE, SELF = Sort("Node"), ir.Local(Sort("Node"), "self")
+NODE = Sort("Node")
+SELF = ir.Local(Sort("Node"), "self")
 HEAD = """
 protocol t
 sort Node
@@ -35,7 +48,9 @@ def load(text: str) -> Model:
 
 
 def body(text: str, more: str = "") -> tuple[ir.Stmt, ...]:
-    """The body of an action of process Node with variables x, status, best, seen, log, by and in_bag."""
+    """The body of an action of process Node with variables x, status, best, seen, log, by and
+    in_bag.
+    """
     lines = "\n".join("        " + line for line in text.splitlines())
     model = load(
         f"""
@@ -62,7 +77,8 @@ def cell(name: str, t: Any) -> ir.Expr:
 
 SMALL = Int(0, 3, "Small")
 ENTRY = Record("Entry", (("term", SMALL), ("node", NODE)))
-TRUE, FALSE = ir.Const(BOOL, True), ir.Const(BOOL, False)
+TRUE = ir.Const(BOOL, True)
+FALSE = ir.Const(BOOL, False)
 
 
 def test_own_variables_are_cells_of_self() -> None:
@@ -81,8 +97,12 @@ def test_assignment_operators() -> None:
 
 
 def test_fit_converts_values_to_declared_types() -> None:
-    same, number, option, element = body("status := working\nby[other] := x\nbest := Entry(1, self)\nlog[0].term := 2")
-    assert isinstance(same, ir.Assign) and same.value == ir.Const(Enum("Status", ("idle", "working")), "working")
+    same, number, option, element = body(
+        "status := working\nby[other] := x\nbest := Entry(1, self)\nlog[0].term := 2"
+    )
+    assert isinstance(same, ir.Assign) and same.value == ir.Const(
+        Enum("Status", ("idle", "working")), "working"
+    )
     assert isinstance(number, ir.Assign) and isinstance(number.value, ir.Fit)
     assert number.path[0] == SELF and isinstance(number.path[1], ir.Local)
     assert isinstance(option, ir.Assign) and isinstance(option.value, ir.Fit)
@@ -93,7 +113,11 @@ def test_fit_converts_values_to_declared_types() -> None:
 def test_empty_literals_get_the_declared_type() -> None:
     none, empty, bag = body("best := none\nseen := {}\nin_bag := {}")
     values = [s.value.value if isinstance(s.value, ir.Fit) else s.value for s in (none, empty, bag)]  # type: ignore[attr-defined]
-    assert values == [ir.Const(Option(ENTRY), None), ir.Const(Set(NODE), frozenset()), ir.Const(BagOf(NODE, 2), Bag())]
+    assert values == [
+        ir.Const(Option(ENTRY), None),
+        ir.Const(Set(NODE), frozenset()),
+        ir.Const(BagOf(NODE, 2), Bag()),
+    ]
 
 
 def test_boolean_operators_become_ifs() -> None:
@@ -109,18 +133,28 @@ def test_boolean_operators_become_ifs() -> None:
 
 def test_choices_and_blocks() -> None:
     choose_a, choose_b, branch, loop = body(
-        "choose a in Node, b in seen where a != b\nif x == 0\n    seen += {a, b}\nelif x == 1\n    pass\n"
+        "choose a in Node, b in seen where a != b\nif x == 0\n    seen += {a, b}\nelif x == 1\n"
+        "    pass\n"
         "for n in Node\n    by[n] := 0"
     )
     assert isinstance(choose_a, ir.Choose) and choose_a.where == TRUE
-    assert choose_a.domain == ir.Apply(Set(NODE), "all", (), NODE) and isinstance(choose_b, ir.Choose)
+    assert choose_a.domain == ir.Apply(Set(NODE), "all", (), NODE) and isinstance(
+        choose_b, ir.Choose
+    )
     assert isinstance(choose_b.where, ir.Apply) and choose_b.where.op == "ne"
-    assert isinstance(branch, ir.IfStmt) and isinstance(branch.orelse[0], ir.IfStmt) and branch.orelse[0].then == ()
+    assert (
+        isinstance(branch, ir.IfStmt)
+        and isinstance(branch.orelse[0], ir.IfStmt)
+        and branch.orelse[0].then == ()
+    )
     assert isinstance(loop, ir.ForAll) and loop.body[0].path[1].name == loop.name  # type: ignore[attr-defined]
 
 
 def test_binders_are_unique() -> None:
-    model = load("var x: bool = false\naction Go\n    x := exists n: Node. n == n\n    x := forall n: Node. n == n and x\n")
+    model = load(
+        "var x: bool = false\naction Go\n    x := exists n: Node. n == n\n"
+        "    x := forall n: Node. n == n and x\n"
+    )
     names = {s.value.name for s in model.actions[0].body}  # type: ignore[attr-defined]
     assert len(names) == 2 and {ir.base_name(n) for n in names} == {"n"}
 
@@ -133,9 +167,11 @@ def test_sending() -> None:
 
 def test_messages() -> None:
     model = load(
-        "process Node\n    var n: Node? = none\n    on M(_, term) from who\n        require term == 1\n        n := who\n"
+        "process Node\n    var n: Node? = none\n    on M(_, term) from who\n"
+        "        require term == 1\n        n := who\n"
         "    action Go(to: Node)\n        send M(self, 1) to to\n"
-        "single process Main\n    var b: bool = false\n    on Tick\n        b := true\n    on Tick\n        b := false\n"
+        "single process Main\n    var b: bool = false\n    on Tick\n        b := true\n"
+        "    on Tick\n        b := false\n"
         "    action Send\n        send Tick\n"
     )
     message = model.messages["M"]
@@ -149,9 +185,14 @@ def test_messages() -> None:
 
 
 def test_sent_is_a_pattern() -> None:
-    model = load("var b: bool = false\naction Go(n: Node)\n    require sent M(n, _) and sent Tick and sent M\n    b := true\n")
+    model = load(
+        "var b: bool = false\naction Go(n: Node)\n"
+        "    require sent M(n, _) and sent Tick and sent M\n    b := true\n"
+    )
     (first, second), third = conjuncts(model.actions[0].body[0].cond)  # type: ignore[attr-defined]
-    assert isinstance(first, ir.Sent) and isinstance(first.args[0], ir.Local) and first.args[1] is None
+    assert (
+        isinstance(first, ir.Sent) and isinstance(first.args[0], ir.Local) and first.args[1] is None
+    )
     assert second == ir.Sent(BOOL, "Tick", ()) and third == ir.Sent(BOOL, "M", (None, None))
 
 
@@ -184,8 +225,12 @@ invariant I: forall n: Node. through(n, 2) < 3 and plain(n, 1) > 0
 
 
 def test_quorums() -> None:
-    model = load("quorum Some(q) of Node where len(q) >= k meets Majority\naction Go(q: Some)\n    require q in Majority\n")
-    some, majority = model.quorums["Some"], model.quorums["Majority"]
+    model = load(
+        "quorum Some(q) of Node where len(q) >= k meets Majority\naction Go(q: Some)\n"
+        "    require q in Majority\n"
+    )
+    some = model.quorums["Some"]
+    majority = model.quorums["Majority"]
     assert (some.majority, some.meets, majority.majority) == (False, ("Majority",), True)
     definition = model.defs["Majority"].body
     assert isinstance(definition, ir.SetOf) and definition.type == Set(Set(NODE))
@@ -196,8 +241,15 @@ def test_quorums() -> None:
 
 
 def test_variables_that_share_a_name_are_qualified() -> None:
-    text = "enum Side = left, right\nprocess {}\n    var x: bool = false\n    action Go\n        x := not x\n"
-    model = load(text.format("Node") + text.format("Side").split("\n", 1)[1] + "invariant I: forall n: Node. Node.x[n]\n")
+    text = (
+        "enum Side = left, right\nprocess {}\n    var x: bool = false\n    action Go\n"
+        "        x := not x\n"
+    )
+    model = load(
+        text.format("Node")
+        + text.format("Side").split("\n", 1)[1]
+        + "invariant I: forall n: Node. Node.x[n]\n"
+    )
     assert list(model.vars) == ["Node.x", "Side.x"]
     assert model.actions[1].body[0].path == (ir.Local(Enum("Side", ("left", "right")), "self"),)  # type: ignore[attr-defined]
 
@@ -213,12 +265,17 @@ def test_primes() -> None:
 
 def test_types_keep_symbolic_bounds() -> None:
     model = load(
-        "type Far = 0..k * 2 - 1\nvar f: Far = 0\nvar s: seq[Far, len(Node)] = []\naction Go\n    f := 1\n    s += [f]\n"
+        "type Far = 0..k * 2 - 1\nvar f: Far = 0\nvar s: seq[Far, len(Node)] = []\naction Go\n"
+        "    f := 1\n    s += [f]\n"
     )
     far = model.types["Far"]
     assert isinstance(far, Int) and far.name == "Far" and far.lo == 0
-    assert far.hi == ir.Apply(INT, "sub", (ir.Apply(INT, "mul", (ir.Param(INT, "k"), ir.Const(INT, 2))), ir.Const(INT, 1)))
-    assert isinstance(model.vars["s"].type, Seq) and model.vars["s"].type.cap == ir.Size(INT, "Node")
+    assert far.hi == ir.Apply(
+        INT, "sub", (ir.Apply(INT, "mul", (ir.Param(INT, "k"), ir.Const(INT, 2))), ir.Const(INT, 1))
+    )
+    assert isinstance(model.vars["s"].type, Seq) and model.vars["s"].type.cap == ir.Size(
+        INT, "Node"
+    )
 
 
 def test_instances() -> None:
@@ -242,7 +299,10 @@ instance a: Node = {n1, n2}, k = 2, fault crash(Node) <= 1, fault loss <= k, vol
     assert [(f.kind, f.target) for f in a.faults] == [("crash", "Node"), ("loss", None)]
     assert (a.volatile, a.durable) == (("y",), ("x",)) and a.bound is not None
     assert a.expect is not None and (a.expect.verdict, a.expect.property) == ("violates", "R")
-    assert {n: (c.number, c.witness) for n, c in a.expect.counts.items()} == {"states": (12, "hand"), "length": (3, "")}
+    assert {n: (c.number, c.witness) for n, c in a.expect.counts.items()} == {
+        "states": (12, "hand"),
+        "length": (3, ""),
+    }
 
 
 def test_indented_lines_are_continuations() -> None:
@@ -253,7 +313,8 @@ def test_indented_lines_are_continuations() -> None:
 
 def test_words_of_declarations_may_name_variables() -> None:
     model = load(
-        "var step: Small = 0\nvar message: Small = 0\naction Go\n    if step == 0\n        step := 1\n"
+        "var step: Small = 0\nvar message: Small = 0\naction Go\n    if step == 0\n"
+        "        step := 1\n"
         "    message := step\n    step := message\n"
     )
     assert [s.var for s in model.actions[0].body[1:]] == ["message", "step"]  # type: ignore[attr-defined]
@@ -261,7 +322,9 @@ def test_words_of_declarations_may_name_variables() -> None:
 
 def test_standalone_expressions() -> None:
     model = load("var x: Small = 0\naction Go\n    x := 1\n")
-    assert parse_expr_in(model, "2 * k") == ir.Apply(INT, "mul", (ir.Const(INT, 2), ir.Param(INT, "k")))
+    assert parse_expr_in(model, "2 * k") == ir.Apply(
+        INT, "mul", (ir.Const(INT, 2), ir.Param(INT, "k"))
+    )
     assert parse_expr_in(model, "working").type == Enum("Status", ("idle", "working"))
     assert parse_expr_in(model, "x < 3", "property").type == BOOL
     for text in ("x < 3", "2 +", "nott", "(1", "a b"):
@@ -276,10 +339,13 @@ def test_standalone_expressions() -> None:
         "def {0}(a: bool) = not a\ninvariant I: {0}(x)",
         "record {0}(a: bool)\ninvariant I: not {0}(x).a",
         "var {0}: bool = true\ninvariant I: {0}",
-        "single process P\n    def {0}(a: bool) = not a\n    action Go\n        require {0}(true)\ninvariant I: {0}(x)",
+        "single process P\n    def {0}(a: bool) = not a\n    action Go\n"
+        "        require {0}(true)\ninvariant I: {0}(x)",
     ],
 )
 def test_declarations_shadow_operators(name: str, declared: str) -> None:
     """A spec may be older than the operator, and must keep its meaning."""
-    model = load_model(Source("own", f"var x: bool = false\n{declared.format(name)}\ninstance main:\n"))
+    model = load_model(
+        Source("own", f"var x: bool = false\n{declared.format(name)}\ninstance main:\n")
+    )
     assert not any(f"op={row.name!r}" in repr(model.properties) for row in CALLS[name])

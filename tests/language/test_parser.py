@@ -1,4 +1,7 @@
-"""The parser has its own lexer and reductions for speed.  Its tokens, trees, spans and errors equal those of plain Lark."""
+"""The parser has its own lexer and reductions for speed.
+
+Its tokens, trees, spans and errors equal those of plain Lark.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +30,8 @@ TEXTS = [
     "assume a<-1 and b->c\n",
     "assume forall x in S.x.y\n",
     "def f(a: A)\n  # note\n\n    = a\ndef g = steps\n",
-    "process P\n    var steps: bool\n    steps Go\n        action A\n            step := enabled A or enabled or steps x\n",
+    "process P\n    var steps: bool\n    steps Go\n        action A\n"
+    "            step := enabled A or enabled or steps x\n",
     "scenario s\n    ...\n    …\n    P 1: Go\n",
     'protocol p\n    "text" $\n',
     "assume a\r\nassume (b +\r\n   c)  ",
@@ -40,15 +44,23 @@ TEXTS = [
 @cache
 def plain_lark() -> Lark:
     builder = Builder()
-    methods = SimpleNamespace(**{name: getattr(builder, name) for name in dir(builder) if not name.startswith("_")})
-    return Lark.__new__(Lark)._load(io.BytesIO(tables()), postlex=IndentationLayout(), transformer=methods)
+    methods = SimpleNamespace(
+        **{name: getattr(builder, name) for name in dir(builder) if not name.startswith("_")}
+    )
+    return Lark.__new__(Lark)._load(
+        io.BytesIO(tables()), postlex=IndentationLayout(), transformer=methods
+    )
 
 
 def with_spans(x: Any) -> Any:
     """A tree as nested lists that include the spans, which the equality of nodes ignores."""
     if isinstance(x, s.Node):
         return type(x), [with_spans(getattr(x, f.name)) for f in fields(x)]
-    return (getattr(x, "span", None), [with_spans(part) for part in x]) if isinstance(x, list | tuple) else x
+    return (
+        (getattr(x, "span", None), [with_spans(part) for part in x])
+        if isinstance(x, list | tuple)
+        else x
+    )
 
 
 def read(lark: Lark, text: str) -> list[Any]:
@@ -56,10 +68,28 @@ def read(lark: Lark, text: str) -> list[Any]:
     found: list[Any] = []
     try:
         for t in lark.parse_interactive(text, "start").iter_parse():
-            found.append((t.type, t.value, str(t), t.start_pos, t.end_pos, t.line, t.column, t.end_line, t.end_column))
+            found.append(
+                (
+                    t.type,
+                    t.value,
+                    str(t),
+                    t.start_pos,
+                    t.end_pos,
+                    t.line,
+                    t.column,
+                    t.end_line,
+                    t.end_column,
+                )
+            )
         found.append(with_spans(lark.parse(text, "start")))
     except UnexpectedInput as e:
-        found += [type(e), e.line, e.column, getattr(e, "token", None), getattr(e, "token_history", None)]
+        found += [
+            type(e),
+            e.line,
+            e.column,
+            getattr(e, "token", None),
+            getattr(e, "token_history", None),
+        ]
     except BadIndent as e:
         found.append(e.span)
     return found
@@ -71,7 +101,11 @@ def test_odd_texts(text: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "name", [n if n == "paxos" else pytest.param(n, marks=pytest.mark.slow) for n in sorted(shipped_specs())]
+    "name",
+    [
+        n if n == "paxos" else pytest.param(n, marks=pytest.mark.slow)
+        for n in sorted(shipped_specs())
+    ],
 )
 def test_shipped_specs(name: str) -> None:
     text = shipped_specs()[name].read_text(encoding="utf-8")
@@ -81,7 +115,9 @@ def test_shipped_specs(name: str) -> None:
 def test_a_text_that_was_read_under_another_name() -> None:
     text = "def f(a: set[bool]) = a | a - a\n"
     for name in ("one.spec", "other.spec"):
-        assert {d.source.name for d in load_model(Source(name, text)).warnings if d.code == "W606"} == {name}
+        assert {
+            d.source.name for d in load_model(Source(name, text)).warnings if d.code == "W606"
+        } == {name}
         with pytest.raises(SpecErrors) as raised:
             load_model(Source(name, f"{text}assume\n"))
         assert [d.source.name for d in raised.value.diagnostics] == [name]

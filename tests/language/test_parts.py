@@ -23,19 +23,31 @@ def with_spans(x: Any) -> Any:
     """A tree as nested lists that include the spans, which the equality of nodes ignores."""
     if isinstance(x, list | tuple):
         return [with_spans(part) for part in x], getattr(x, "span", None)
-    return [type(x), *(with_spans(getattr(x, f.name)) for f in fields(x))] if isinstance(x, Node) else x
+    return (
+        [type(x), *(with_spans(getattr(x, f.name)) for f in fields(x))]
+        if isinstance(x, Node)
+        else x
+    )
 
 
 def comparable(found: Parsed) -> Any:
     diagnostics = sorted(
-        (d.code, d.message, d.span.line, d.span.column, d.hint or "") for d in (*found.problems, *found.warnings)
+        (d.code, d.message, d.span.line, d.span.column, d.hint or "")
+        for d in (*found.problems, *found.warnings)
     )
     return with_spans(found.tree.decls), diagnostics, found.unparsed_names
 
 
 @pytest.mark.parametrize(
     "path",
-    [*QUICK_SPECS, *(pytest.param(p, marks=pytest.mark.slow) for p in (*LARGE, *MISTAKES) if p not in QUICK_SPECS)],
+    [
+        *QUICK_SPECS,
+        *(
+            pytest.param(p, marks=pytest.mark.slow)
+            for p in (*LARGE, *MISTAKES)
+            if p not in QUICK_SPECS
+        ),
+    ],
     ids=lambda p: p.stem,
 )
 def test_incremental_parsing_agrees_with_full_parsing(path: Path) -> None:

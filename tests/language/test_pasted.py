@@ -40,9 +40,17 @@ def with_unicode_spaces(text: str) -> str:
 
 DISTORTIONS: dict[str, Callable[[str], str]] = {
     "blanks": with_unicode_spaces,
-    "quotes": lambda t: t.replace('"A', "“A").replace('quotes."', "quotes.”").replace("level'", "level’"),
-    "dashes": lambda t: t.replace("level - 1", "level \u2212 1").replace("level' - level", "level' \u2013 level"),
-    "unseen": lambda t: t.replace("level", "le\u200bvel").replace("require", "\u2060require").replace("enum", "\ufeffenum"),
+    "quotes": lambda t: (
+        t.replace('"A', "“A").replace('quotes."', "quotes.”").replace("level'", "level’")
+    ),
+    "dashes": lambda t: t.replace("level - 1", "level \u2212 1").replace(
+        "level' - level", "level' \u2013 level"
+    ),
+    "unseen": lambda t: (
+        t.replace("level", "le\u200bvel")
+        .replace("require", "\u2060require")
+        .replace("enum", "\ufeffenum")
+    ),
     "old line ends": lambda t: t.replace("\n", "\r"),
     "line ends": lambda t: t.replace("\n", "\r\n"),
     "mixed line ends": lambda t: t.replace("\n\n", "\r\n\r").replace("= 5\n", "= 5\u2028"),
@@ -58,7 +66,9 @@ def content(model: Model) -> object:
 def test_read_as_typed(distortion: str) -> None:
     pasted = DISTORTIONS[distortion](TYPED)
     assert pasted != TYPED
-    assert content(load_model(Source("pump.spec", pasted))) == content(load_model(Source("pump.spec", TYPED)))
+    assert content(load_model(Source("pump.spec", pasted))) == content(
+        load_model(Source("pump.spec", TYPED))
+    )
     assert format_text(Source("pump.spec", pasted)) == format_text(Source("pump.spec", TYPED))
 
 
@@ -68,13 +78,18 @@ def test_words_in_quotes_and_comments_stay() -> None:
     assert "# l’eau" in format_text(Source("p.spec", text))
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"])
+@pytest.mark.parametrize(
+    "encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"]
+)
 def test_encodings(encoding: str) -> None:
     assert decode_text(TYPED.encode(encoding)) == TYPED
     assert decode_text(codecs.BOM_UTF8 + b"protocol p\n") == "protocol p\n"
 
 
-@pytest.mark.parametrize(("sign", "said"), [("≤", "`<=`"), ("а", "cyrillic small letter a"), ("\x07", "U+0007"), ("ｘ", "`x`")])
+@pytest.mark.parametrize(
+    ("sign", "said"),
+    [("≤", "`<=`"), ("а", "cyrillic small letter a"), ("\x07", "U+0007"), ("ｘ", "`x`")],
+)
 def test_an_unknown_character_is_described(sign: str, said: str) -> None:
     with pytest.raises(SpecErrors) as raised:
         load_model(Source("p.spec", f"protocol p\nvar x: 0..3 = 0\nassume 1 {sign} 2\n"))

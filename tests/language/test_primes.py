@@ -28,7 +28,9 @@ instance two: A = 2
 
 
 @pytest.mark.parametrize("engine", ["python", "native"])
-@pytest.mark.parametrize(("stays", "holds"), [("more() implies more()'", True), ("more()' implies more()", False)])
+@pytest.mark.parametrize(
+    ("stays", "holds"), [("more() implies more()'", True), ("more()' implies more()", False)]
+)
 def test_after_the_step(engine: str, stays: str, holds: bool) -> None:
     text = SPEC % stays
     found = spectrace.explore(bind(load_model(Source("primes.spec", text))), engine=engine)

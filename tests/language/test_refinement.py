@@ -1,4 +1,7 @@
-"""`refines`: where the abstract spec is found, and what its names stand for.  Mistakes are in mistakes/refinement*.spec."""
+"""`refines`: where the abstract spec is found, and what its names stand for.
+
+Mistakes are in mistakes/refinement*.spec.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +46,9 @@ def refined(folder: Path, text: str, **files: str) -> BoundRefinement:
     return found
 
 
-@pytest.mark.parametrize("kind", ["enum Person = ann, bob", "type Person = 1..n", "type Person = 0..1"])
+@pytest.mark.parametrize(
+    "kind", ["enum Person = ann, bob", "type Person = 1..n", "type Person = 0..1"]
+)
 def test_a_sort_can_be_mapped_to_an_enum_or_range(tmp_path: Path, kind: str) -> None:
     r = refined(
         tmp_path,
@@ -82,8 +87,13 @@ refines "seat.spec"
 
 
 def test_an_abstract_parameter_can_be_an_enum(tmp_path: Path) -> None:
-    tie = "protocol tie\nenum By = name, age\nparam by: By\nvar old: bool = by == age\naction Turn\n    old := not old\n"
-    r = refined(tmp_path, "param n: int\nvar old: bool = true\nrefines tie\n    by = age\n", tie=tie)
+    tie = (
+        "protocol tie\nenum By = name, age\nparam by: By\nvar old: bool = by == age\n"
+        "action Turn\n    old := not old\n"
+    )
+    r = refined(
+        tmp_path, "param n: int\nvar old: bool = true\nrefines tie\n    by = age\n", tie=tie
+    )
     assert r.abstract.sizes == {"by": "age"}
 
 
@@ -106,13 +116,20 @@ refines seat
 def test_errors_of_both_specs_are_reported_together(tmp_path: Path) -> None:
     (tmp_path / "inner.spec").write_text("protocol inner\nvar x: bool = 3\n", encoding="utf-8")
     with pytest.raises(SpecErrors) as found:
-        load_model(Source(str(tmp_path / "here.spec"), "protocol here\nvar y: bool = 4\nrefines inner\n"))
-    assert [(Path(d.source.name).name, d.span.line) for d in found.value.diagnostics] == [("here.spec", 2), ("inner.spec", 2)]
+        load_model(
+            Source(str(tmp_path / "here.spec"), "protocol here\nvar y: bool = 4\nrefines inner\n")
+        )
+    assert [(Path(d.source.name).name, d.span.line) for d in found.value.diagnostics] == [
+        ("here.spec", 2),
+        ("inner.spec", 2),
+    ]
 
 
 def test_a_cycle_of_refinements_is_an_error(tmp_path: Path) -> None:
     for name, other in (("a", "b"), ("b", "a")):
-        (tmp_path / f"{name}.spec").write_text(f"protocol {name}\nvar x: bool = true\nrefines {other}\n", encoding="utf-8")
+        (tmp_path / f"{name}.spec").write_text(
+            f"protocol {name}\nvar x: bool = true\nrefines {other}\n", encoding="utf-8"
+        )
     with pytest.raises(SpecErrors, match="`a` refines itself, through `b`"):
         load_model(Source(str(tmp_path / "a.spec"), (tmp_path / "a.spec").read_text()))
 
@@ -144,4 +161,6 @@ invariant refines_: r.refines == other or
 instance refines: Node = 1
 """
     model = load_model(Source("refines.spec", text))
-    assert model.name == "refines" and list(model.instances) == ["refines"] and not model.refinements
+    assert (
+        model.name == "refines" and list(model.instances) == ["refines"] and not model.refinements
+    )

@@ -29,7 +29,10 @@ SHAPES = [
     ("Color?", "{c}"),
     ("Lamp", LAMP),
     ("State", f"Off(color = red, reason = true) if {{c}} == amber else {LAMP}"),
-    ("(bool, set[Color], seq[Lamp, 2])", f"(true, {{{{{{c}}}}}}, [{LAMP}, {LAMP.format(c='red')}])"),
+    (
+        "(bool, set[Color], seq[Lamp, 2])",
+        f"(true, {{{{{{c}}}}}}, [{LAMP}, {LAMP.format(c='red')}])",
+    ),
     ("map Color -> Color?", "{{k: k if k == {c} else none for k in Color}}"),
 ]
 
@@ -53,8 +56,16 @@ def test_reordered_declarations_are_matched_by_name(tmp_path: Path, t: str, valu
     ("abstract", "concrete", "text"),
     [
         ("enum T = a, b\nvar x: T = a", "enum T = a, b, c\nvar x: T = a", "has the member `c`"),
-        ("record T(a: bool)\nvar x: T? = none", "record T(b: bool)\nvar x: T? = none", "has the field `a`"),
-        ("record T(a: bool)\nvar x: set[T] = {}", "record T(a: 0..1)\nvar x: set[T] = {}", "the field `a`"),
+        (
+            "record T(a: bool)\nvar x: T? = none",
+            "record T(b: bool)\nvar x: T? = none",
+            "has the field `a`",
+        ),
+        (
+            "record T(a: bool)\nvar x: set[T] = {}",
+            "record T(a: 0..1)\nvar x: set[T] = {}",
+            "the field `a`",
+        ),
         ("enum T = a, b\nvar x: bag[T, 2] = {}", "enum T = b, a\nvar x: bag[T, 2] = {}", "a bag"),
         (
             "enum T = a, b\nvar x: map T -> bool = {k: true for k in T}",
@@ -63,7 +74,9 @@ def test_reordered_declarations_are_matched_by_name(tmp_path: Path, t: str, valu
         ),
     ],
 )
-def test_other_differences_are_located_errors(tmp_path: Path, abstract: str, concrete: str, text: str) -> None:
+def test_other_differences_are_located_errors(
+    tmp_path: Path, abstract: str, concrete: str, text: str
+) -> None:
     write(tmp_path, abstract + "\n", "upper")
     with pytest.raises(SpecErrors, match=text) as caught:
         spectrace.load(write(tmp_path, concrete + "\nrefines upper\n    x = x\n"))

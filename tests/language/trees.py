@@ -46,14 +46,20 @@ def maybe(part):  # type: ignore[no-untyped-def]
 
 numbers = st.integers(0, 99).map(lambda n: s.Number(HERE, n))
 name_exprs = names.map(lambda n: s.Name(HERE, n))
-leaves = name_exprs | numbers | st.sampled_from(["true", "false", "none", "self"]).map(lambda w: s.Literal(HERE, w))
+leaves = (
+    name_exprs
+    | numbers
+    | st.sampled_from(["true", "false", "none", "self"]).map(lambda w: s.Literal(HERE, w))
+)
 
 # Bounds of ranges: no brackets in front, no fields, no comparisons.
 ARITHMETIC = ["+", "-", "*", "//", "%"]
 high_bounds = st.recursive(
     numbers | name_exprs,
     lambda e: (
-        node(s.Binary, st.sampled_from(ARITHMETIC), e, e) | node(s.Unary, st.just("-"), e) | node(s.Call, idents, some(e, 1, 2))
+        node(s.Binary, st.sampled_from(ARITHMETIC), e, e)
+        | node(s.Unary, st.just("-"), e)
+        | node(s.Call, idents, some(e, 1, 2))
     ),
     max_leaves=4,
 )
@@ -69,7 +75,9 @@ def begins_bare(e: s.Expr) -> bool:
 
 named = node(s.Named, st.sampled_from(["Node", "Vote", "bool", "int", "type"]))
 types = st.recursive(
-    named | node(s.Either, some(named, 2, 3)) | node(s.Range, high_bounds.filter(begins_bare), high_bounds),
+    named
+    | node(s.Either, some(named, 2, 3))
+    | node(s.Range, high_bounds.filter(begins_bare), high_bounds),
     lambda t: (
         node(s.TupleType, some(t, 2, 3))
         | node(s.Collection, st.sampled_from(["set", "seq", "bag"]), t, maybe(high_bounds))
@@ -85,7 +93,9 @@ def _action(name, e):
 
 
 def _compound(e):  # type: ignore[no-untyped-def]
-    binders = node(s.Binder, some(idents, 1, 2), types, st.none()) | node(s.Binder, some(idents, 1, 2), st.none(), e)
+    binders = node(s.Binder, some(idents, 1, 2), types, st.none()) | node(
+        s.Binder, some(idents, 1, 2), st.none(), e
+    )
     generators = some(node(s.Generator, some(idents, 1, 2), e, maybe(e)), 1, 2)
     updates = node(s.Update, idents | e, e)
     binary = st.sampled_from([op for op in s.PRECEDENCE if op not in ("not", "unary -")])
@@ -115,7 +125,9 @@ def _compound(e):  # type: ignore[no-untyped-def]
 
 
 exprs = st.recursive(leaves, _compound, max_leaves=12)
-targets = st.recursive(name_exprs, lambda e: node(s.Member, e, idents) | node(s.Index, e, exprs), max_leaves=3)
+targets = st.recursive(
+    name_exprs, lambda e: node(s.Member, e, idents) | node(s.Index, e, exprs), max_leaves=3
+)
 
 plain = st.one_of(
     node(s.Require, exprs),
@@ -129,17 +141,20 @@ plain = st.one_of(
 statements = st.recursive(
     plain,
     lambda x: (
-        node(s.If, some(st.tuples(exprs, some(x, 1, 2)), 1, 2), maybe(some(x, 1, 2))) | node(s.For, idents, exprs, some(x, 1, 2))
+        node(s.If, some(st.tuples(exprs, some(x, 1, 2)), 1, 2), maybe(some(x, 1, 2)))
+        | node(s.For, idents, exprs, some(x, 1, 2))
     ),
     max_leaves=4,
 )
 blocks = some(statements, 1, 3)
 fields = some(node(s.Field, idents, types))
 
-variables = st.tuples(st.sampled_from(["var", "durable", "ghost"]), idents, types, maybe(exprs), st.booleans()).map(
-    lambda v: s.VarDecl(HERE, v[0], v[1], v[2], v[3], v[4] and v[3] is not None)
+variables = st.tuples(
+    st.sampled_from(["var", "durable", "ghost"]), idents, types, maybe(exprs), st.booleans()
+).map(lambda v: s.VarDecl(HERE, v[0], v[1], v[2], v[3], v[4] and v[3] is not None))
+definitions = node(s.DefDecl, idents, maybe(fields), maybe(types), exprs) | node(
+    s.ProcedureDecl, idents, maybe(fields), blocks
 )
-definitions = node(s.DefDecl, idents, maybe(fields), maybe(types), exprs) | node(s.ProcedureDecl, idents, maybe(fields), blocks)
 actions = node(s.ActionDecl, idents, maybe(fields), blocks)
 handlers = node(s.Handler, idents, maybe(some(idents)), maybe(idents), blocks)
 stages = st.recursive(
@@ -160,9 +175,9 @@ members = st.one_of(
     handlers,
     node(s.Restart, blocks),
 )
-properties = node(s.PropertyDecl, st.sampled_from(["invariant", "lemma", "step", "reachable"]), idents, exprs) | node(
-    s.PropertyDecl, st.just("terminal"), st.none(), exprs
-)
+properties = node(
+    s.PropertyDecl, st.sampled_from(["invariant", "lemma", "step", "reachable"]), idents, exprs
+) | node(s.PropertyDecl, st.just("terminal"), st.none(), exprs)
 items = st.one_of(
     node(s.Setting, idents, exprs),
     node(s.FaultItem, idents, maybe(idents), exprs),
@@ -176,7 +191,9 @@ items = st.one_of(
 whos = node(s.Who, idents, maybe(st.integers(0, 9)))
 given = maybe(some(exprs | node(s.Keyword, idents, exprs)))
 chosen = some(node(s.Keyword, idents, exprs), 0, 2)
-nothing, no, yes = st.none(), st.just(False), st.just(True)
+nothing = st.none()
+no = st.just(False)
+yes = st.just(True)
 events = st.one_of(
     node(s.Event, st.just("anything")),
     node(s.Event, st.just("action"), maybe(whos), idents, given, nothing, nothing, no, chosen),
@@ -185,7 +202,15 @@ events = st.one_of(
     node(s.Event, st.just("crash"), whos, nothing, nothing, nothing, nothing, no, chosen),
     node(s.Event, st.just("stop"), whos),
     node(s.Event, st.just("byzantine"), whos, idents, given, maybe(whos), nothing, yes),
-    node(s.Event, st.sampled_from(["loss", "duplication"]), nothing, idents, given, maybe(whos), maybe(whos)),
+    node(
+        s.Event,
+        st.sampled_from(["loss", "duplication"]),
+        nothing,
+        idents,
+        given,
+        maybe(whos),
+        maybe(whos),
+    ),
     exprs.map(lambda e: s.Event(HERE, "expect", cond=e)),
 )
 declarations = st.one_of(
@@ -205,7 +230,12 @@ declarations = st.one_of(
     steps,
     node(s.ProcessDecl, idents, st.booleans(), some(members, 1, 4)),
     properties,
-    node(s.ImportDecl, idents | node(s.DocLine, texts), maybe(idents), some(node(s.Mapped, idents, exprs))),
+    node(
+        s.ImportDecl,
+        idents | node(s.DocLine, texts),
+        maybe(idents),
+        some(node(s.Mapped, idents, exprs)),
+    ),
     node(s.RefinesDecl, idents | node(s.DocLine, texts), some(node(s.Mapped, idents, exprs))),
     node(s.InstanceDecl, idents, some(items, 0, 6)),
     node(s.ScenarioDecl, idents, st.booleans(), some(idents, 0, 2), some(events, 1, 4)),

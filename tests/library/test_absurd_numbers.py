@@ -32,7 +32,9 @@ def test_refused(function: str, spec: str, given: dict[str, Any], message: str) 
 
 
 @pytest.mark.parametrize(
-    "words", [["run", "two_phase_commit", "--nodes", "300"], ["compare", "zab", "--seed", "7" * 4400]], ids=["processes", "seed"]
+    "words",
+    [["run", "two_phase_commit", "--nodes", "300"], ["compare", "zab", "--seed", "7" * 4400]],
+    ids=["processes", "seed"],
 )
 def test_refused_on_the_command_line(words: list[str]) -> None:
     assert run(words) == 1

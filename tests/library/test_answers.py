@@ -1,4 +1,6 @@
-"""Results of library functions: they share one interface, match the command's text and JSON, and use the printed names."""
+"""Results of library functions: they share one interface, match the command's text and JSON, and
+use the printed names.
+"""
 
 from __future__ import annotations
 
@@ -50,13 +52,22 @@ instance one: n = 1
 
 REQUESTS: dict[str, tuple[Callable[[], spectrace.Answer], str]] = {
     "check": (lambda: spectrace.check(LOCK, "careless"), f"check {LOCK} -i careless"),
-    "prove": (lambda: spectrace.prove("two_phase_commit", sizes={"RM": 2}), "prove two_phase_commit -D RM=2"),
+    "prove": (
+        lambda: spectrace.prove("two_phase_commit", sizes={"RM": 2}),
+        "prove two_phase_commit -D RM=2",
+    ),
     "prove --show epr": (
         lambda: spectrace.prove("lock_server", unbounded=True, show="epr"),
         "prove lock_server --unbounded --show epr",
     ),
-    "simulate": (lambda: spectrace.simulate(LOCK, traces=3, seed=1), f"simulate {LOCK} --traces 3 --seed 1"),
-    "validate": (lambda: spectrace.validate("two_phase_commit", COMMIT), f"validate two_phase_commit {COMMIT}"),
+    "simulate": (
+        lambda: spectrace.simulate(LOCK, traces=3, seed=1),
+        f"simulate {LOCK} --traces 3 --seed 1",
+    ),
+    "validate": (
+        lambda: spectrace.validate("two_phase_commit", COMMIT),
+        f"validate two_phase_commit {COMMIT}",
+    ),
     "mutate": (
         lambda: spectrace.mutate("two_phase_commit", COMMIT, limit=5, jobs=1),
         f"mutate two_phase_commit {COMMIT} --limit 5 --jobs 1",
@@ -74,7 +85,11 @@ REQUESTS: dict[str, tuple[Callable[[], spectrace.Answer], str]] = {
 
 def without_times(text: str) -> list[str]:
     """The lines that have no times in them."""
-    return [line.rstrip() for line in text.splitlines() if line.strip() and not re.search(r"\d (s|min)\b", line)]
+    return [
+        line.rstrip()
+        for line in text.splitlines()
+        if line.strip() and not re.search(r"\d (s|min)\b", line)
+    ]
 
 
 @pytest.mark.parametrize("name", REQUESTS)
@@ -92,14 +107,20 @@ def test_an_answer_is_that_of_the_command(name: str, capsys: pytest.CaptureFixtu
 
 
 def test_the_data_has_the_verdict() -> None:
-    for answer in (spectrace.mutate("two_phase_commit", COMMIT, limit=1, jobs=1), spectrace.unused(LOCK, time_limit=0)):
+    for answer in (
+        spectrace.mutate("two_phase_commit", COMMIT, limit=1, jobs=1),
+        spectrace.unused(LOCK, time_limit=0),
+    ):
         assert answer.data()["verdict"] == answer.verdict == "done"
 
 
 def test_a_simulation_has_a_trace_and_a_result_with_its_text() -> None:
     walks = spectrace.simulate(LOCK, "careless", seed=1, engine="python")
     assert walks.trace is walks.result.trace is not None
-    assert walks.result.lines() == walks.lines() and walks.result.data()["trace"] == walks.data()["trace"]
+    assert (
+        walks.result.lines() == walks.lines()
+        and walks.result.data()["trace"] == walks.data()["trace"]
+    )
 
 
 @pytest.fixture
@@ -110,15 +131,22 @@ def copy_spec(tmp_path: Path) -> Path:
 
 
 def test_proofs_have_pictures(copy_spec: Path) -> None:
-    step, bounded = spectrace.prove(copy_spec, jobs=1), spectrace.prove(LOCK, method="bmc", depth=0)
-    assert step.verdict == "not_inductive" and step.pictured() and "b: false → true" in step.draw("mermaid")
+    step = spectrace.prove(copy_spec, jobs=1)
+    bounded = spectrace.prove(LOCK, method="bmc", depth=0)
+    assert (
+        step.verdict == "not_inductive"
+        and step.pictured()
+        and "b: false → true" in step.draw("mermaid")
+    )
     assert bounded.exhaustive is bounded.data()["exhaustive"] is False
     assert not bounded.pictured() and "no counterexample" in bounded.html()
 
 
 @pytest.mark.parametrize("limit", [TimeLimitExceeded, MemoryLimitExceeded])
 @pytest.mark.parametrize("where", ["reduction.explore.forgetting", "stepping.scenarios.judge"])
-def test_a_limit_outside_the_search_is_no_error(where: str, limit: Any, copy_spec: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_limit_outside_the_search_is_no_error(
+    where: str, limit: Any, copy_spec: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(f"spectrace.{where}", Mock(side_effect=limit))
     options = {"reduce": True} if where.startswith("reduction") else {"engine": "python"}
     result = spectrace.check(copy_spec, **options)
@@ -131,22 +159,33 @@ def test_every_function_is_annotated() -> None:
         function = getattr(spectrace, name)
         if inspect.isfunction(function):
             signature = inspect.signature(function)
-            written = [signature.return_annotation, *(p.annotation for p in signature.parameters.values())]
-            assert not [a for a in written if a is inspect.Parameter.empty or "Any" in re.findall(r"\w+", a)], name
+            written = [
+                signature.return_annotation,
+                *(p.annotation for p in signature.parameters.values()),
+            ]
+            assert not [
+                a for a in written if a is inspect.Parameter.empty or "Any" in re.findall(r"\w+", a)
+            ], name
 
 
 def test_names_are_those_that_are_printed(tmp_path: Path) -> None:
     trace = spectrace.check(LOCK, "careless").trace
     assert trace is not None
     phase = trace[-1].state["phase"]
-    assert phase["alice"] == phase.get("alice") == phase["Client1"] == "holding" and "alice" in phase
+    assert (
+        phase["alice"] == phase.get("alice") == phase["Client1"] == "holding" and "alice" in phase
+    )
     assert "carol" not in phase and phase.get("carol", "nobody") == "nobody"
     assert {str(who): what for who, what in phase.items()} == {"alice": "holding", "bob": "holding"}
     assert str(trace[0].chosen["self"]) in ("alice", "bob") and "#" not in repr(trace)
     (tmp_path / "pair.spec").write_text(PAIR)
     (step,) = spectrace.check(tmp_path / "pair.spec").trace or ()
     pair = tuple(map(str, step.chosen.values()))
-    assert step.state["told"][pair] is True and pair in step.state["told"] and ("ann", "ann") in step.state["told"]
+    assert (
+        step.state["told"][pair] is True
+        and pair in step.state["told"]
+        and ("ann", "ann") in step.state["told"]
+    )
 
 
 @pytest.mark.parametrize("engine", ["native", "python"])
@@ -166,7 +205,8 @@ def test_a_result_can_be_copied_and_pickled() -> None:
 def test_limits_work_in_a_thread_and_restore_signal_handlers() -> None:
     """Limits use signals only in the main thread."""
     signals = (signal.SIGINT, signal.SIGALRM, signal.SIGVTALRM)
-    before, found = [signal.getsignal(s) for s in signals], []
+    before = [signal.getsignal(s) for s in signals]
+    found = []
 
     def work() -> None:
         found.append(spectrace.check(LOCK, time_limit=60, max_memory=10**9).verdict)
@@ -177,7 +217,8 @@ def test_limits_work_in_a_thread_and_restore_signal_handlers() -> None:
     thread = threading.Thread(target=work)
     thread.start()
     thread.join()
-    threaded, found = found, []
+    threaded = found
+    found = []
     work()
     assert threaded == found == ["holds", "nothing_found", "holds", "accept"]
     assert before == [signal.getsignal(s) for s in signals]
@@ -186,13 +227,25 @@ def test_limits_work_in_a_thread_and_restore_signal_handlers() -> None:
 def test_a_spec_and_an_instance_are_shown_in_a_line() -> None:
     """Notebooks print the repr of the last value of a cell."""
     assert repr(spectrace.load(LOCK)) == "<Model lock with the instances two, careless>"
-    assert repr(spectrace.bind(LOCK, sizes={"Client": 3})) == "<Instance two of lock: Client = 3, careful = True>"
+    assert (
+        repr(spectrace.bind(LOCK, sizes={"Client": 3}))
+        == "<Instance two of lock: Client = 3, careful = True>"
+    )
 
 
 def test_walks_are_like_a_list() -> None:
     """Walks are built on access, but can be copied, pickled and concatenated."""
     walks = spectrace.simulate("two_phase_commit", traces=3, depth=5, seed=1)
     for other in (pickle.loads(pickle.dumps(walks)), copy.deepcopy(walks)):
-        assert isinstance(other.traces, list) and other.traces == walks.traces and str(other) == str(walks)
-    listed, last = list(walks.traces), [walks.traces[-1]]
-    assert walks.traces + last == listed + last and last + walks.traces == last + listed and walks.traces[-2:] == listed[1:]
+        assert (
+            isinstance(other.traces, list)
+            and other.traces == walks.traces
+            and str(other) == str(walks)
+        )
+    listed = list(walks.traces)
+    last = [walks.traces[-1]]
+    assert (
+        walks.traces + last == listed + last
+        and last + walks.traces == last + listed
+        and walks.traces[-2:] == listed[1:]
+    )

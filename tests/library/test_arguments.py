@@ -1,4 +1,6 @@
-"""Arguments of the library are checked by their annotations, and errors of the operating system are an `Error`, too."""
+"""Arguments of the library are checked by their annotations, and errors of the operating system are
+an `Error`, too.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +29,10 @@ TAKE_ANY_ITEMS = {"initial"}
 
 
 def assert_refuses_wrong_values(function: Callable[..., Any]) -> None:
-    """Passes each wrong value for each parameter.  The required arguments have the right type, but name no file."""
+    """Passes each wrong value for each parameter.
+
+    The required arguments have the right type, but name no file.
+    """
     parameters = inspect.signature(function).parameters.values()
     required = [p for p in parameters if p.default is p.empty and p.kind is not p.VAR_POSITIONAL]
     valid = {p.name: s.bind(LOCK) if p.annotation == "Instance" else "nowhere" for p in required}
@@ -35,7 +40,9 @@ def assert_refuses_wrong_values(function: Callable[..., Any]) -> None:
         wrong = WRONG[:3] if p.name in TAKE_ANY_ITEMS else WRONG
         for value in wrong + ["a\0b"] * ("Path" in p.annotation):
             with pytest.raises(s.Mistake, match=f"^{p.name}=.*: it takes "):
-                function(value) if p.kind is p.VAR_POSITIONAL else function(**{**valid, p.name: value})
+                function(value) if p.kind is p.VAR_POSITIONAL else function(
+                    **{**valid, p.name: value}
+                )
 
 
 @pytest.mark.parametrize("name", PUBLIC)
@@ -45,12 +52,32 @@ def test_every_parameter_of_every_function(name: str) -> None:
 
 def test_every_parameter_of_the_methods() -> None:
     run = s.explorer(LOCK)
-    for method in (run.take, run.back, run.go, run.reach, run.replay, run.save, s.simulate(LOCK, traces=0).save):
+    for method in (
+        run.take,
+        run.back,
+        run.go,
+        run.reach,
+        run.replay,
+        run.save,
+        s.simulate(LOCK, traces=0).save,
+    ):
         assert_refuses_wrong_values(method)
 
 
 @pytest.mark.parametrize(
-    "name", ["check", "bind", "prove", "simulate", "run", "scenario", "weaken", "graph", "explorer", "compare"]
+    "name",
+    [
+        "check",
+        "bind",
+        "prove",
+        "simulate",
+        "run",
+        "scenario",
+        "weaken",
+        "graph",
+        "explorer",
+        "compare",
+    ],
 )
 def test_sizes_in_the_wrong_place(name: str) -> None:
     with pytest.raises(s.Mistake) as found:
@@ -63,7 +90,9 @@ MESSAGES: dict[str, Callable[[], Any]] = {
     "crosscheck='zz': it takes True or False": lambda: s.check(LOCK, crosscheck="zz"),
     "symmetry=None: it takes True or False": lambda: s.check(LOCK, symmetry=None),
     "weights=['A']: it takes a dict (a string: a number)": lambda: s.simulate(LOCK, weights=["A"]),
-    "faults={'loss': 0.1}: it takes a string or a list (a string)": lambda: s.check(LOCK, faults={"loss": 0.1}),
+    "faults={'loss': 0.1}: it takes a string or a list (a string)": lambda: s.check(
+        LOCK, faults={"loss": 0.1}
+    ),
     "did you mean `max_states`?": lambda: s.check(LOCK, max_state=3),
     "missing a required argument: 'spec'": lambda: s.check(),
     "is bound already": lambda: s.simulate(s.bind(LOCK), "careless"),
@@ -74,7 +103,9 @@ MESSAGES: dict[str, Callable[[], Any]] = {
     "cannot write /": lambda: s.simulate(LOCK, traces=2, depth=0, engine="python").save("/"),
     "this is the text of a spec": lambda: s.load("protocol p\nvar x: bool = true\n"),
     "to=3: it takes a string, a path or an open file": lambda: s.EventLog("n1", 3),
-    "it takes the header": lambda: s.EventLog("n1", os.devnull).step("receive", received={"term": 1}),
+    "it takes the header": lambda: s.EventLog("n1", os.devnull).step(
+        "receive", received={"term": 1}
+    ),
 }
 
 
@@ -103,13 +134,21 @@ def test_other_forms_of_a_value() -> None:
     )
     assert (other.distinct_states, other.witnesses) == (plain.distinct_states, plain.witnesses)
     assert s.Limits(1000.5, math.inf, np.int64(7)) == s.Limits(1000, None, 7)
-    assert s.simulate(s.bind(LOCK), "two", {"Client": 2}, traces=1.0, engine="python").verdict == "nothing_found"
+    assert (
+        s.simulate(s.bind(LOCK), "two", {"Client": 2}, traces=1.0, engine="python").verdict
+        == "nothing_found"
+    )
 
 
 def test_faults_as_a_list() -> None:
-    listed, text = (s.explorer("two_phase_commit", faults=x).instance for x in (("stop(TM)", "crash(RM)"), "stop(TM), crash(RM)"))
+    listed, text = (
+        s.explorer("two_phase_commit", faults=x).instance
+        for x in (("stop(TM)", "crash(RM)"), "stop(TM), crash(RM)")
+    )
     assert (
-        [a.name for a in listed.actions] == [a.name for a in text.actions] != [a.name for a in s.bind("two_phase_commit").actions]
+        [a.name for a in listed.actions]
+        == [a.name for a in text.actions]
+        != [a.name for a in s.bind("two_phase_commit").actions]
     )
 
 
@@ -156,5 +195,8 @@ def test_a_time_may_be_any_real_number():
 @pytest.mark.parametrize("huge", [sys.maxsize, 10**30])
 def test_a_huge_limit_is_no_limit(huge):
     assert s.check("two_phase_commit", max_states=huge, max_depth=huge, max_memory=huge).exhaustive
-    short, long = (s.simulate("two_phase_commit", "hasty", seed=1, traces=huge, depth=depth) for depth in (1000, huge))
+    short, long = (
+        s.simulate("two_phase_commit", "hasty", seed=1, traces=huge, depth=depth)
+        for depth in (1000, huge)
+    )
     assert long.verdict == "violated" and long.traces == short.traces

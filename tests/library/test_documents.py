@@ -1,4 +1,6 @@
-"""Library functions that make texts and files give the same results as their commands, and write only if asked to."""
+"""Library functions that make texts and files give the same results as their commands, and write
+only if asked to.
+"""
 
 from __future__ import annotations
 
@@ -49,12 +51,16 @@ CALLS_BY_COMMAND: dict[str, Callable[[], s.Answer]] = {
     ),
     "export lock.spec --to itf -i careless": lambda: s.export(Path("lock.spec"), "itf", "careless"),
     "extract events.toml a.log": lambda: s.extract("events.toml", Path("a.log")),
-    "extract events.toml a.log -o a.gz": lambda: s.extract(Path("events.toml"), ["a.log"], output="a.gz"),
+    "extract events.toml a.log -o a.gz": lambda: s.extract(
+        Path("events.toml"), ["a.log"], output="a.gz"
+    ),
     "fmt --check ugly.spec": lambda: s.fmt("ugly.spec"),
     "fmt ugly.spec": lambda: s.fmt([Path("ugly.spec")], write=True),
     "fmt ugly.spec -o neat.spec": lambda: s.fmt("ugly.spec", output="neat.spec"),
     "new mine": lambda: s.new("mine", write=True),
-    "new --binding run.ndjson --spec lock.spec": lambda: s.new(binding=Path("run.ndjson"), spec="lock.spec"),
+    "new --binding run.ndjson --spec lock.spec": lambda: s.new(
+        binding=Path("run.ndjson"), spec="lock.spec"
+    ),
     "new --binding run.ndjson -o b.toml": lambda: s.new(binding="run.ndjson", output="b.toml"),
     "show lock.spec": lambda: s.show(s.load("lock.spec")),
     "show t.itf.json": lambda: s.show(Path("t.itf.json")),
@@ -67,7 +73,9 @@ CALLS_BY_COMMAND: dict[str, Callable[[], s.Answer]] = {
 
 
 @pytest.mark.parametrize("line", CALLS_BY_COMMAND)
-def test_a_function_answers_and_writes_as_its_command(line: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_function_answers_and_writes_as_its_command(
+    line: str, capsys: pytest.CaptureFixture[str]
+) -> None:
     answer = pickle.loads(pickle.dumps(CALLS_BY_COMMAND[line]()))
     assert capsys.readouterr() == ("", "")
     written = files()
@@ -76,26 +84,40 @@ def test_a_function_answers_and_writes_as_its_command(line: str, capsys: pytest.
     assert capsys.readouterr().out.removesuffix("\n") == str(answer) and files() == written
     restore()
     command_line([*line.split(), "--json"])
-    assert json.loads(capsys.readouterr().out) == answer.data() and answer.data()["verdict"] == answer.verdict
+    assert (
+        json.loads(capsys.readouterr().out) == answer.data()
+        and answer.data()["verdict"] == answer.verdict
+    )
 
 
 def test_what_is_made_is_in_the_result_and_not_on_disk(capsys: pytest.CaptureFixture[str]) -> None:
     before = files()
     assert list(s.export("lock.spec", to="tla", output="-").files) == ["lock.tla", "lock.cfg"]
-    assert [event["at"] for event in s.extract("events.toml", "a.log").events] == ["a.log:1", "a.log:3"]
+    assert [event["at"] for event in s.extract("events.toml", "a.log").events] == [
+        "a.log:1",
+        "a.log:3",
+    ]
     ugly = s.fmt("ugly.spec")
-    assert (ugly.verdict, ugly.changed) == ("unformatted", ["ugly.spec"]) and "var x: bool = false" in ugly.files["ugly.spec"]
+    assert (ugly.verdict, ugly.changed) == (
+        "unformatted",
+        ["ugly.spec"],
+    ) and "var x: bool = false" in ugly.files["ugly.spec"]
     assert s.new("lock").file is None and str(s.new("PROFILE")).startswith("protocol PROFILE\n")
     assert files() == before and capsys.readouterr() == ("", "")
 
 
 def test_the_text_is_what_was_written() -> None:
-    assert s.extract("events.toml", "a.log", output="a.gz").text == gzip.decompress(Path("a.gz").read_bytes()).decode()
+    assert (
+        s.extract("events.toml", "a.log", output="a.gz").text
+        == gzip.decompress(Path("a.gz").read_bytes()).decode()
+    )
     assert s.new("mine", write=True).text == Path("mine.spec").read_text(encoding="utf-8")
 
 
 def test_warnings_of_an_export_are_in_its_result(capsys: pytest.CaptureFixture[str]) -> None:
-    Path("big.spec").write_text("protocol big\nvar x: 0..100000 = 2\naction Square\n    x := (x * x) % 7\ninstance i:\n")
+    Path("big.spec").write_text(
+        "protocol big\nvar x: 0..100000 = 2\naction Square\n    x := (x * x) % 7\ninstance i:\n"
+    )
     (warning,) = s.export("big.spec", "tla").warnings
     assert not capsys.readouterr().err
     command_line(["export", "big.spec", "--to", "tla"])
@@ -106,7 +128,11 @@ def test_the_reports_of_tests() -> None:
     Path("broken.spec").write_text("protocol broken\nvar\n")
     tests = s.test("broken.spec")
     assert tests.data()["verdict"] == tests.verdict == "unexpected"
-    assert tests.github().startswith("::error") and "<testsuite" in tests.junit() and json.loads(tests.sarif())["runs"]
+    assert (
+        tests.github().startswith("::error")
+        and "<testsuite" in tests.junit()
+        and json.loads(tests.sarif())["runs"]
+    )
 
 
 WRONG: dict[str, Callable[[], object]] = {

@@ -24,14 +24,26 @@ CALLS_AND_COMMANDS: dict[str, tuple[Callable[[], Any], str]] = {
     "witness": (lambda: s.check(LOCK, witnesses=["Hold"]), f"check {LOCK} --witness Hold"),
     "spec": (lambda: s.load("two_phase_comit"), "check two_phase_comit"),
     "its text": (lambda: s.load(SPECS / "broken.spec"), f"check {SPECS / 'broken.spec'}"),
-    "its instance": (lambda: s.bind(SPECS / "born_wrong.spec"), f"check {SPECS / 'born_wrong.spec'}"),
-    "assumption": (lambda: s.bind(SPECS / "counter.spec", sizes={"top": 0}), f"check {SPECS / 'counter.spec'} -D top=0"),
+    "its instance": (
+        lambda: s.bind(SPECS / "born_wrong.spec"),
+        f"check {SPECS / 'born_wrong.spec'}",
+    ),
+    "assumption": (
+        lambda: s.bind(SPECS / "counter.spec", sizes={"top": 0}),
+        f"check {SPECS / 'counter.spec'} -D top=0",
+    ),
     "too wide": (lambda: s.check(SPECS / "too_wide.spec"), f"check {SPECS / 'too_wide.spec'}"),
     "method": (lambda: s.prove(LOCK, method="magic"), f"prove {LOCK} --method magic"),
-    "method and flag": (lambda: s.prove(LOCK, method="bmc", unbounded=True), f"prove {LOCK} --method bmc --unbounded"),
+    "method and flag": (
+        lambda: s.prove(LOCK, method="bmc", unbounded=True),
+        f"prove {LOCK} --method bmc --unbounded",
+    ),
     "trace": (lambda: s.validate("paxos", "nowhere"), "validate paxos nowhere"),
     "history": (lambda: s.linearizable("nowhere"), "linearizable nowhere"),
-    "kinds": (lambda: s.mutate("paxos", "nowhere", kinds=["dropp"]), "mutate paxos nowhere --kinds dropp"),
+    "kinds": (
+        lambda: s.mutate("paxos", "nowhere", kinds=["dropp"]),
+        "mutate paxos nowhere --kinds dropp",
+    ),
     "faults": (lambda: s.run("raft", faults=["crush"]), "run raft --simulate --faults crush"),
     "bug": (lambda: s.run("raft", bug="lost_right"), "run raft --simulate --bug lost_right"),
 }

@@ -1,4 +1,6 @@
-"""Every command has a function in the library, and every flag a keyword, or a row in a table here."""
+"""Every command has a function in the library, and every flag a keyword, or a row in a table
+here.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +18,8 @@ from spectrace.conformance.api.validate import Validated
 from spectrace.tools.explorer.session import Explorer
 from spectrace.tools.sweeps.result import Sweep
 
-FUNCTIONS = {"explore": "explorer", "list": "shipped"}  # functions with another name than their command
+# functions with another name than their command
+FUNCTIONS = {"explore": "explorer", "list": "shipped"}
 NO_FUNCTION = {"lsp", "mcp", "completion"}
 
 # In the tables, a flag without a command stands for that flag of every command.
@@ -64,17 +67,27 @@ def flags_of(command: str) -> list[str]:
 @pytest.mark.parametrize("command", sorted(COMMANDS.keys() - NO_FUNCTION))
 def test_every_flag_can_be_given_in_python(command: str) -> None:
     function = getattr(spectrace, FUNCTIONS.get(command, command), None)
-    assert inspect.isfunction(function), f"`{command}` has no function: see docs/guides/add-a-command.md"
+    assert inspect.isfunction(function), (
+        f"`{command}` has no function: see docs/guides/add-a-command.md"
+    )
     keywords = inspect.signature(function).parameters
     for flag in flags_of(command):
         if {flag, f"{command} {flag}"}.isdisjoint({*METHODS, *ONLY_IN_A_TERMINAL}):
             usual = flag.removeprefix("--").removeprefix("no-").replace("-", "_")
             keyword = KEYWORDS.get(f"{command} {flag}") or KEYWORDS.get(flag) or usual
-            assert keyword in keywords, f"{flag} needs the keyword `{keyword}` in `{function.__name__}`, or a row in this file"
+            assert keyword in keywords, (
+                f"{flag} needs the keyword `{keyword}` in `{function.__name__}`, "
+                "or a row in this file"
+            )
 
 
 def test_the_tables_have_only_flags_that_exist() -> None:
-    known = {key for command in COMMANDS for flag in flags_of(command) for key in (flag, f"{command} {flag}")}
+    known = {
+        key
+        for command in COMMANDS
+        for flag in flags_of(command)
+        for key in (flag, f"{command} {flag}")
+    }
     assert {*KEYWORDS, *METHODS, *ONLY_IN_A_TERMINAL} <= known
 
 
@@ -85,7 +98,9 @@ def test_the_page_states_the_names_that_differ() -> None:
     methods = {flag: method.__name__ for flag, method in METHODS.items()}
     flags = {flag: name for flag, name in (KEYWORDS | methods).items() if "-" in flag}
     for typed, name in (FUNCTIONS | dict.fromkeys(NO_FUNCTION, "none") | flags).items():
-        assert any({*typed.split(), name} <= row for row in rows), f"docs/library.md has no row for `{typed}`"
+        assert any({*typed.split(), name} <= row for row in rows), (
+            f"docs/library.md has no row for `{typed}`"
+        )
 
 
 def test_a_type_checker_sees_the_public_names_and_no_others() -> None:
@@ -93,4 +108,6 @@ def test_a_type_checker_sees_the_public_names_and_no_others() -> None:
     seen: dict[str, object] = {}
     exec(source.replace("TYPE_CHECKING = False", "TYPE_CHECKING = True"), seen)
     assert "__getattr__" not in seen  # with it, `from spectrace import Nonsense` passes mypy
-    assert {name: seen.get(name) for name in spectrace.__all__} == {name: getattr(spectrace, name) for name in spectrace._HOME}
+    assert {name: seen.get(name) for name in spectrace.__all__} == {
+        name: getattr(spectrace, name) for name in spectrace._HOME
+    }

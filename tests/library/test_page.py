@@ -36,7 +36,9 @@ def store(monkeypatch: pytest.MonkeyPatch) -> None:
         values[key] = given[-1]
         return True
 
-    monkeypatch.setattr(client, "Session", lambda folder: SimpleNamespace(ask=ask, close=lambda: None, leader=None))
+    monkeypatch.setattr(
+        client, "Session", lambda folder: SimpleNamespace(ask=ask, close=lambda: None, leader=None)
+    )
 
 
 def test_the_page(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -62,7 +64,10 @@ def files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         (tmp_path / name).write_text("started\n")
     read = {"process": 0, "f": "read", "value": None}
     (tmp_path / "history.ndjson").write_text(
-        "".join(json.dumps({**read, "type": t, "value": v}) + "\n" for t, v in (("invoke", None), ("ok", 0)))
+        "".join(
+            json.dumps({**read, "type": t, "value": v}) + "\n"
+            for t, v in (("invoke", None), ("ok", 0))
+        )
     )
 
 

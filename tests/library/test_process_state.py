@@ -49,7 +49,9 @@ def test_a_limit_holds_for_one_thread() -> None:
 
 
 @pytest.mark.parametrize("engine", ["native", "python"])
-def test_a_spec_that_is_deeper_than_the_limit(engine: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_spec_that_is_deeper_than_the_limit(
+    engine: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     spec = chain_of_definitions(tmp_path, 200)
     monkeypatch.delattr(sys, "setrecursionlimit")
 
@@ -79,7 +81,10 @@ class SlowFinalizer:
 
 def test_a_deferred_limit_needs_no_trace_function(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delattr(sys, "settrace")
-    with pytest.raises(deadline.TimeLimitExceeded), deadline.enforce_deadline(time.perf_counter() + 1000):
+    with (
+        pytest.raises(deadline.TimeLimitExceeded),
+        deadline.enforce_deadline(time.perf_counter() + 1000),
+    ):
         SlowFinalizer()
         while True:
             pass

@@ -47,7 +47,9 @@ collector.join()
 @pytest.mark.slow
 def test_proofs_in_several_threads_give_their_own_verdicts() -> None:
     """In a new process, so that the imports race, too, and a crash ends only this test."""
-    ran = subprocess.run([sys.executable, "-c", PROGRAM], capture_output=True, text=True, check=False)
+    ran = subprocess.run(
+        [sys.executable, "-c", PROGRAM], capture_output=True, text=True, check=False
+    )
     assert (ran.returncode, ran.stdout) == (0, "unknown holds holds holds True\n"), ran.stderr
 
 

@@ -37,13 +37,16 @@ ON = "[pytest]\naddopts = -p spectrace.tools.pytest_plugin --strict-markers\n"
 
 @pytest.fixture(scope="module", autouse=True)
 def imported() -> None:
-    """Imports NumPy up front: pytester unloads the modules that a run imports, and NumPy cannot be imported twice."""
+    """Imports NumPy up front: pytester unloads the modules that a run imports, and NumPy cannot be
+    imported twice.
+    """
     spectrace.check("coffee_can", max_states=1)
 
 
 @pytest.fixture
 def project(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> pytest.Pytester:
-    monkeypatch.setenv("XDG_CACHE_HOME", CACHE)  # pytester has a home of its own, without compiled code
+    # pytester has a home of its own, without compiled code
+    monkeypatch.setenv("XDG_CACHE_HOME", CACHE)
     pytester.makeini(ON)
     (pytester.path / "specs").mkdir()
     (pytester.path / "specs" / "lock.spec").write_text(LOCK)
@@ -56,7 +59,9 @@ def test_each_instance_is_a_test(project: pytest.Pytester) -> None:
     found = project.runpytest("-p", "no:cacheprovider", "-rs", "--tb=short")
     found.assert_outcomes(passed=2, failed=2, skipped=1)
     found.stdout.fnmatch_lines(["*broken.spectrace:2: unknown name `y`"])
-    found.stdout.fnmatch_lines(["*lock.spec:11: it expects `holds`, and this is `violates Exclusive`"])
+    found.stdout.fnmatch_lines(
+        ["*lock.spec:11: it expects `holds`, and this is `violates Exclusive`"]
+    )
     found.stdout.fnmatch_lines(["1  Take(Client1)", "*len(owner) <= 1 is false, as *"])
     found.stdout.fnmatch_lines(["SKIPPED*specs/lock.spec: slow: --spectrace-slow runs it"])
     assert "Traceback" not in found.stdout.str()

@@ -1,4 +1,6 @@
-"""`--ray` without a cluster: mistakes are reported before anything starts, and calls that crash or hang are handled."""
+"""`--ray` without a cluster: mistakes are reported before anything starts, and calls that crash or
+hang are handled.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +26,9 @@ from spectrace.checking.distributed.worker import WorkerTask
 from spectrace.engines.native.run import Exploration
 
 
-@pytest.mark.parametrize("address", ["", "here", "10.0.0.1", "ray://127.0.0.1:10001", ":6379", "127.0.0.1:x"])
+@pytest.mark.parametrize(
+    "address", ["", "here", "10.0.0.1", "ray://127.0.0.1:10001", ":6379", "127.0.0.1:x"]
+)
 def test_no_address(address: str) -> None:
     with pytest.raises(Mistake, match="no address"):
         spectrace.check("die_hard", ray=address)
@@ -58,7 +62,10 @@ def test_an_instance_can_be_sent() -> None:
 
 
 class Ray:
-    """A fake of the `ray` module.  A call runs when its result is fetched; a call of `hang` is never ready."""
+    """A fake of the `ray` module.
+
+    A call runs when its result is fetched; a call of `hang` is never ready.
+    """
 
     class exceptions:
         class RayError(Exception):
@@ -107,7 +114,9 @@ def test_calls_that_crash_or_hang(monkeypatch: pytest.MonkeyPatch) -> None:
     assert found["c"].late and len(ray.ended) == 1
 
 
-def test_the_sockets_of_ray_fit_with_a_long_tmpdir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_sockets_of_ray_fit_with_a_long_tmpdir(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     long = tmp_path / "folders" / "zz" / "zyxvpxvq6csfxvn_n0000000000000"
     long.mkdir(parents=True)
     monkeypatch.setattr(tempfile, "tempdir", str(long))

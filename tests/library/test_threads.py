@@ -83,7 +83,9 @@ def test_new_files_keep_the_umask(tmp_path: Path) -> None:
         at_once([partial(replace, tmp_path / str(i), "text", sync=False) for i in range(200)])
     finally:
         after = os.umask(before)
-    assert after == 0o027 and {path.stat().st_mode & 0o777 for path in tmp_path.iterdir()} == {0o640}
+    assert after == 0o027 and {path.stat().st_mode & 0o777 for path in tmp_path.iterdir()} == {
+        0o640
+    }
 
 
 def test_checks_walks_runs_and_validations(tmp_path: Path) -> None:
@@ -98,7 +100,9 @@ def test_checks_walks_runs_and_validations(tmp_path: Path) -> None:
 
     def run_and_validate(seed: int) -> object:
         record = tmp_path / f"{seed}.ndjson"
-        run = spectrace.run("two_phase_commit", seed=seed, faults=["loss"], duration=2, record=record)
+        run = spectrace.run(
+            "two_phase_commit", seed=seed, faults=["loss"], duration=2, record=record
+        )
         return run.outcome.steps, spectrace.validate("two_phase_commit", record).verdict
 
     calls: list[Callable[[], object]] = []
@@ -120,5 +124,7 @@ with ThreadPoolExecutor(4) as pool:
     print(*[result.distinct_states for result in results])
 """
     environment = {**os.environ, "SPECTRACE_CACHE_DIR": str(tmp_path)}
-    done = subprocess.run([sys.executable, "-c", program], env=environment, capture_output=True, text=True)
+    done = subprocess.run(
+        [sys.executable, "-c", program], env=environment, capture_output=True, text=True
+    )
     assert (done.stdout, done.stderr) == ("12 34 80 80\n", "")

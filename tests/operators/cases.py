@@ -1,6 +1,8 @@
-"""Test cases for the operator table: for each operator, the types of its arguments (and its attribute).
+"""Test cases for the operator table: for each operator, the types of its arguments (and its
+attribute).
 
-Proposed types that the operator's type rule rejects are skipped. An operator that `ARGUMENTS` does not name is tested on
+Proposed types that the operator's type rule rejects are skipped. An operator that `ARGUMENTS` does
+not name is tested on
 types of every family.
 """
 
@@ -35,10 +37,26 @@ from spectrace.core.typed.types import (
 )
 
 from . import domains
-from .domains import BAGS, INTS, MAPS, OPTIONS, RECORDS, SCALARS, SEQS, SETS, SLOTS, TUPLES, TYPES, UNIONS, pool
+from .domains import (
+    BAGS,
+    INTS,
+    MAPS,
+    OPTIONS,
+    RECORDS,
+    SCALARS,
+    SEQS,
+    SETS,
+    SLOTS,
+    TUPLES,
+    TYPES,
+    UNIONS,
+    pool,
+)
 
 Arguments = Iterator[tuple[tuple[Type, ...], Any]]
-ROWS, MORE = 24, 96  # combinations of argument values per case: in default tests, and in slow ones
+# combinations of argument values per case: in default tests, and in slow ones
+ROWS = 24
+MORE = 96
 
 
 @dataclass(frozen=True)
@@ -69,7 +87,9 @@ def _each(types: list[Type], attr: Any = None) -> Arguments:
 
 def _pairs(types: list[Type]) -> Arguments:
     """Pairs each type of a family with itself and with the next one, which may be incompatible."""
-    yield from (((a, types[(i + d) % len(types)]), None) for i, a in enumerate(types) for d in (0, 1))
+    yield from (
+        ((a, types[(i + d) % len(types)]), None) for i, a in enumerate(types) for d in (0, 1)
+    )
 
 
 def _ints(n: int = 2) -> Arguments:
@@ -196,7 +216,10 @@ def _union_fields() -> Arguments:
     for u in UNIONS:
         assert isinstance(u, Union)
         yield from (((u,), f) for f in dict.fromkeys(f for v in u.variants for f, _ in v.fields))
-    yield (Union((domains.VOTE, Record("Other", (("val", domains.NODE), ("bal", Int(-3, 9)))))),), "bal"
+    yield (
+        (Union((domains.VOTE, Record("Other", (("val", domains.NODE), ("bal", Int(-3, 9)))))),),
+        "bal",
+    )
 
 
 def _variants() -> Arguments:
@@ -220,7 +243,10 @@ FITS: list[tuple[Type, Type]] = [
     (Option(domains.PAIR), Option(Tuple((BOOL, domains.SMALL)))),
     (domains.PAIR, Tuple((Option(BOOL), Int(0, 0)))),
     (Tuple((domains.LONG, domains.SMALL)), Tuple((Seq(SMALL_ := Int(0, 10), 15), domains.SIGNED))),
-    (Record("R", (("a", domains.SMALL), ("b", BOOL))), Record("R", (("a", domains.SIGNED), ("b", BOOL)))),
+    (
+        Record("R", (("a", domains.SMALL), ("b", BOOL))),
+        Record("R", (("a", domains.SIGNED), ("b", BOOL))),
+    ),
     (MapOf(domains.NODE, domains.SMALL), MapOf(domains.NODE, domains.SIGNED)),
     (MapOf(domains.NODE, domains.SMALL), MapOf(domains.NODE, Int(-10, 10))),
     (MapOf(domains.NODE, domains.LONG), MapOf(domains.NODE, Seq(SMALL_, 8))),
@@ -288,9 +314,16 @@ ARGUMENTS: dict[str, Callable[[], Arguments]] = {
     "len": lambda: _each([*SETS, *SLOTS, *SEQS, *BAGS]),
     "set": _literals,
     "endless": lambda: (((), t) for t in [*SCALARS, domains.LOG]),
-    "all": lambda: (((), t) for t in [*SCALARS, domains.VOTE, Option(domains.COLOUR), Set(domains.NODE), Int(0, 99)]),
-    **dict.fromkeys(("minset", "maxset"), lambda: _each([*SETS, *SLOTS, Set(Option(domains.RANKED))])),
-    "subsets": lambda: _each([Set(domains.NODE), Set(domains.COLOUR), Set(domains.PAIR), Set(domains.NODE, 2)]),
+    "all": lambda: (
+        ((), t)
+        for t in [*SCALARS, domains.VOTE, Option(domains.COLOUR), Set(domains.NODE), Int(0, 99)]
+    ),
+    **dict.fromkeys(
+        ("minset", "maxset"), lambda: _each([*SETS, *SLOTS, Set(Option(domains.RANKED))])
+    ),
+    "subsets": lambda: _each(
+        [Set(domains.NODE), Set(domains.COLOUR), Set(domains.PAIR), Set(domains.NODE, 2)]
+    ),
     **dict.fromkeys(("union_of", "intersection_of"), lambda: _each(SETS_OF_SETS)),
     "record": _record_literals,
     "field": lambda: _fields(False),
@@ -322,7 +355,9 @@ COMBINATIONS = 24  # of types, for a row that `ARGUMENTS` does not name
 
 
 def _any_types(op: str) -> Arguments:
-    """The combinations of argument types that an operator accepts; a sample if there are more than COMBINATIONS."""
+    """The combinations of argument types that an operator accepts; a sample if there are more than
+    COMBINATIONS.
+    """
     row = TABLE[op]
     found = [types for types in product(TYPES, repeat=len(row.params)) if _takes(row, types)]
     some = found if len(found) <= COMBINATIONS else Random(op).sample(found, COMBINATIONS)
@@ -338,7 +373,9 @@ def _takes(row: OperatorRow, types: tuple[Type, ...]) -> bool:
 
 
 def cases(op: str) -> list[Case]:
-    """The expressions that a row is tried on: with variables, and with constants for some or all of them."""
+    """The expressions that a row is tried on: with variables, and with constants for some or all of
+    them.
+    """
     out: dict[str, Case] = {}
     for types, attr in ARGUMENTS[op]() if op in ARGUMENTS else _any_types(op):
         of = show(attr) if isinstance(attr, Type) else str(attr or "")
@@ -355,11 +392,18 @@ def _with_empty_literals(op: str) -> Iterator[Case]:
     for args in product(EMPTY_LITERALS, repeat=len(TABLE[op].params)):
         if _takes(TABLE[op], tuple(a.type for a in args)):
             e = build(op, args)
-            yield Case(f"{op} {', '.join(repr(a.value) for a in args)}", fit(e, _bool_for_unknown(e.type)), {})
+            yield Case(
+                f"{op} {', '.join(repr(a.value) for a in args)}",
+                fit(e, _bool_for_unknown(e.type)),
+                {},
+            )
 
 
 def _bool_for_unknown(t: Type) -> Type:
-    """The type with bool for an unknown element type.  In a spec, the variable that stores the value would supply the type."""
+    """The type with bool for an unknown element type.
+
+    In a spec, the variable that stores the value would supply the type.
+    """
     match t:
         case Unknown():
             return BOOL
@@ -391,7 +435,9 @@ def _literal(t: Type, v: Any) -> Const:
 
 
 def _constant_positions(n: int, name: str) -> list[tuple[int, ...]]:
-    """The choices of arguments to make constant: none, and for one case in five also each single one and all of them."""
+    """The choices of arguments to make constant: none, and for one case in five also each single
+    one and all of them.
+    """
     some = [(), *((i,) for i in range(n))] if n > 1 else [()]
     return [*some, tuple(range(n))] if n and Random(name).random() < 0.2 else some[:1]
 

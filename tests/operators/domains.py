@@ -1,7 +1,7 @@
 """Small types of every family, and for each type a short list of its values.
 
-Compound values are built from the lists (pools) of their parts' types, so that comparisons and membership tests come out both
-true and false.
+Compound values are built from the lists (pools) of their parts' types, so that comparisons and
+membership tests come out both true and false.
 """
 
 from __future__ import annotations
@@ -33,8 +33,13 @@ from spectrace.core.typed.values import Bag, Map, Rec, Value
 
 COLOUR = Enum("Colour", ("red", "green", "blue"))
 SIDE = Enum("Side", ("left", "right"))
-NODE, ONLY = Sort("Node", 3), Sort("Only", 1)
-SMALL, SIGNED, SHIFTED, SINGLE, BYTE = Int(0, 3), Int(-2, 1), Int(2, 4), Int(5, 5), Int(0, 255)
+NODE = Sort("Node", 3)
+ONLY = Sort("Only", 1)
+SMALL = Int(0, 3)
+SIGNED = Int(-2, 1)
+SHIFTED = Int(2, 4)
+SINGLE = Int(5, 5)
+BYTE = Int(0, 255)
 VOTE = Record("Vote", (("bal", Int(0, 2)), ("val", NODE)))
 RANKED = Record("Ranked", (("low", Int(-1, 1)), ("colour", COLOUR)))
 EMPTY = Record("Empty", ())
@@ -47,7 +52,9 @@ APPEND = Record("Append", (("entries", LONG),))
 
 INTS = [SMALL, SIGNED, SHIFTED, SINGLE]
 SCALARS: list[Type] = [BOOL, *INTS, COLOUR, SIDE, NODE, ONLY]
-OPTIONS: list[Type] = [Option(t) for t in (Int(-1, 1), Int(0, 4), COLOUR, NODE, ONLY, BOOL, RANKED, PAIR, LOG)]
+OPTIONS: list[Type] = [
+    Option(t) for t in (Int(-1, 1), Int(0, 4), COLOUR, NODE, ONLY, BOOL, RANKED, PAIR, LOG)
+]
 MIXED = Record("Mixed", (("votes", Set(VOTE)), ("pair", Option(PAIR)), ("seq", Seq(COLOUR, 2))))
 RECORDS: list[Type] = [VOTE, RANKED, EMPTY, LOG, MIXED]
 TUPLES: list[Type] = [
@@ -58,7 +65,11 @@ TUPLES: list[Type] = [
     Tuple((Int(0, 2**32 - 1), Int(0, 2**32 - 1))),  # 64 bits
     Tuple((LONG, SMALL)),
 ]
-UNIONS: list[Type] = [Union((PREPARE, EMPTY, PROMISE)), Union((PREPARE,)), Union((PREPARE, APPEND, EMPTY))]
+UNIONS: list[Type] = [
+    Union((PREPARE, EMPTY, PROMISE)),
+    Union((PREPARE,)),
+    Union((PREPARE, APPEND, EMPTY)),
+]
 SETS: list[Type] = [
     Set(NODE),
     Set(COLOUR),
@@ -132,17 +143,33 @@ MAPS: list[Type] = [
     MapOf(NODE, Set(Int(0, 300), 2)),
     MapOf(Set(SIDE), Seq(Int(0, 30), 4)),
 ]
-TYPES: list[Type] = [*SCALARS, *OPTIONS, *RECORDS, *TUPLES, *UNIONS, *SETS, *SLOTS, *SEQS, *BAGS, *MAPS]
+TYPES: list[Type] = [
+    *SCALARS,
+    *OPTIONS,
+    *RECORDS,
+    *TUPLES,
+    *UNIONS,
+    *SETS,
+    *SLOTS,
+    *SEQS,
+    *BAGS,
+    *MAPS,
+]
 
 POOL_SIZE = 24
 
 
 @cache
 def pool(t: Type) -> tuple[Value, ...]:
-    """All values of a small type; for a large one, boundary values and then random ones.  The same in every run."""
+    """All values of a small type; for a large one, boundary values and then random ones.
+
+    The same in every run.
+    """
     if card(t) <= POOL_SIZE:
         return tuple(values(t))
-    found = dict.fromkeys([*_boundary_values(t), *islice(_random(t, Random(repr(t))), 3 * POOL_SIZE)])
+    found = dict.fromkeys(
+        [*_boundary_values(t), *islice(_random(t, Random(repr(t))), 3 * POOL_SIZE)]
+    )
     return tuple(found)[:POOL_SIZE]
 
 
@@ -151,7 +178,11 @@ def _boundary_values(t: Type) -> list[Value]:
         case Int(int(lo), int(hi)):
             return sorted({lo, lo + 1, (lo + hi) // 2, hi - 1, hi})
         case Set(e, cap):
-            return [frozenset(), frozenset(pool(e)[: cap or POOL_SIZE]), frozenset(pool(e)[-(cap or POOL_SIZE) :])]  # type: ignore[misc]
+            return [
+                frozenset(),
+                frozenset(pool(e)[: cap or POOL_SIZE]),
+                frozenset(pool(e)[-(cap or POOL_SIZE) :]),
+            ]  # type: ignore[misc]
         case BagOf(e, int(cap)):
             return [Bag(), Bag({pool(e)[-1]: cap}), Bag({pool(e)[0]: 1})]
         case Seq(e, int(cap)):
@@ -170,7 +201,11 @@ def random_value(t: Type, rng: Random) -> Any:
     """A random value, made of values from the pools of the parts."""
 
     def of(e: Type) -> Value:
-        return rng.choice(pool(e)) if card(e) <= POOL_SIZE or rng.random() < 0.7 else random_value(e, rng)
+        return (
+            rng.choice(pool(e))
+            if card(e) <= POOL_SIZE or rng.random() < 0.7
+            else random_value(e, rng)
+        )
 
     match t:
         case Int(int(lo), int(hi)):

@@ -1,7 +1,8 @@
-"""Random expressions over a small state: every kind of node, nested, and well typed by construction.
+"""Random expressions over a small state: every kind of node, nested, and well typed by
+construction.
 
-A production is one way to make an expression of a kind ("bool", "int", "nodes"…) from others; types are exact, as `bind` makes
-them.
+A production is one way to make an expression of a kind ("bool", "int", "nodes"…) from others; types
+are exact, as `bind` makes them.
 """
 
 from __future__ import annotations
@@ -10,10 +11,35 @@ from random import Random
 from typing import Any
 
 from spectrace.core.typed.build import build, elem_type, fit
-from spectrace.core.typed.ir import Const, Expr, Fit, Fold, If, Let, Local, Mapping, Quant, Read, SetOf
+from spectrace.core.typed.ir import (
+    Const,
+    Expr,
+    Fit,
+    Fold,
+    If,
+    Let,
+    Local,
+    Mapping,
+    Quant,
+    Read,
+    SetOf,
+)
 from spectrace.core.typed.operators.table import FALSE, TRUE, apply, fresh_name, number
 from spectrace.core.typed.subtyping import join, max_elements, result_set_type
-from spectrace.core.typed.types import BOOL, BagOf, Int, MapOf, Option, Record, Seq, Set, Sort, Type, card, values
+from spectrace.core.typed.types import (
+    BOOL,
+    BagOf,
+    Int,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Sort,
+    Type,
+    card,
+    values,
+)
 
 from .domains import COLOUR
 
@@ -59,7 +85,11 @@ class Maker:
             return self.leaf(kind, scope)
         general = {"if": self.branches, "let": self.let}
         name = self.any_of(*general, *self.productions(kind), *self.productions(kind))
-        e = general[name](kind, depth - 1, scope) if name in general else getattr(self, name)(depth - 1, scope)
+        e = (
+            general[name](kind, depth - 1, scope)
+            if name in general
+            else getattr(self, name)(depth - 1, scope)
+        )
         return self.leaf(kind, scope) if _too_wide(e.type) else e
 
     def productions(self, kind: str) -> list[str]:
@@ -74,7 +104,9 @@ class Maker:
     # any kind
 
     def branches(self, kind: str, d: int, scope: Scope) -> Expr:
-        c, a, b = self.make("bool", d, scope), self.make(kind, d, scope), self.make(kind, d, scope)
+        c = self.make("bool", d, scope)
+        a = self.make(kind, d, scope)
+        b = self.make(kind, d, scope)
         t = join(a.type, b.type)
         return If(t, c, fit(a, t), fit(b, t))
 
@@ -88,22 +120,31 @@ class Maker:
     # binders
 
     def domain(self, d: int, scope: Scope) -> tuple[Expr, Local, Scope]:
-        """A collection to iterate over, a variable for its elements, and the scope extended by that variable."""
+        """A collection to iterate over, a variable for its elements, and the scope extended by that
+        variable.
+        """
         kind = self.any_of("nodes", "ints", "bag", "all nodes", "all ints")
-        e = apply("all", attr=NODE if "nodes" in kind else Int(-1, 1)) if kind.startswith("all") else self.make(kind, d, scope)
+        e = (
+            apply("all", attr=NODE if "nodes" in kind else Int(-1, 1))
+            if kind.startswith("all")
+            else self.make(kind, d, scope)
+        )
         x = Local(e.type.elem, fresh_name("x"))  # type: ignore[attr-defined]
         of = "node" if isinstance(x.type, Sort) else "int"
         return e, x, {**scope, of: [*scope.get(of, []), x]}
 
     def bool_quant(self, d: int, scope: Scope) -> Expr:
         dom, x, inner = self.domain(d, scope)
-        return Quant(BOOL, self.any_of("forall", "exists"), x.name, dom, self.make("bool", d, inner))
+        return Quant(
+            BOOL, self.any_of("forall", "exists"), x.name, dom, self.make("bool", d, inner)
+        )
 
     def int_fold(self, d: int, scope: Scope) -> Expr:
         dom, x, inner = self.domain(min(d, 1), scope)
         if isinstance(dom.type, BagOf):
             return self.int_arith(d, scope)
-        kind, body = self.any_of("sum", "min", "max"), self.make("int", d, inner)
+        kind = self.any_of("sum", "min", "max")
+        body = self.make("int", d, inner)
         t = body.type
         if kind == "sum":
             n = card(x.type) if dom.type.cap is None else dom.type.cap  # type: ignore[attr-defined]
@@ -116,7 +157,9 @@ class Maker:
             return self.leaf(kind + "s", scope)
         body = self.make(kind, d, inner)
         cap = dom.type.cap if dom.type.cap is not None else card(x.type)  # type: ignore[attr-defined]
-        return SetOf(result_set_type(body.type, cap), x.name, dom, self.make("bool", d, inner), body)
+        return SetOf(
+            result_set_type(body.type, cap), x.name, dom, self.make("bool", d, inner), body
+        )
 
     def gathered(self, kind: str, d: int, scope: Scope) -> Expr:
         """The union of one set for each element of a domain."""
@@ -136,10 +179,18 @@ class Maker:
     def seq_joined(self, d: int, scope: Scope) -> Expr:
         """The concatenation of one sequence for each number of a domain, in ascending order."""
         q = self.make("seq", min(d, 1), scope)
-        dom = self.any_of(build("indices", (q,)), apply("all", attr=Int(-1, 1)), build("span", (number(-1), number(1))))
+        dom = self.any_of(
+            build("indices", (q,)),
+            apply("all", attr=Int(-1, 1)),
+            build("span", (number(-1), number(1))),
+        )
         x = Local(elem_type(dom.type), fresh_name("x"))
         inner = {**scope, "int": [*scope.get("int", []), x]}
-        body = build("seq", (self.make("int", d, inner),)) if self.rng.random() < 0.7 else self.make("seq", min(d, 1), inner)
+        body = (
+            build("seq", (self.make("int", d, inner),))
+            if self.rng.random() < 0.7
+            else self.make("seq", min(d, 1), inner)
+        )
         t = Seq(elem_type(body.type), card(x.type) * body.type.cap)  # type: ignore[attr-defined]
         return Fold(t, "concat", x.name, dom, self.make("bool", d, inner), body)
 
@@ -156,14 +207,17 @@ class Maker:
 
     # operators: `op` applies one of the named operators to random arguments of the given kinds
 
-    def op(self, names: tuple[str, ...], kinds: tuple[str, ...], d: int, scope: Scope, attr: Any = None) -> Expr:
+    def op(
+        self, names: tuple[str, ...], kinds: tuple[str, ...], d: int, scope: Scope, attr: Any = None
+    ) -> Expr:
         return build(self.any_of(*names), tuple(self.make(k, d, scope) for k in kinds), attr)
 
     def bool_not(self, d: int, scope: Scope) -> Expr:
         return self.op(("not",), ("bool",), d, scope)
 
     def bool_connective(self, d: int, scope: Scope) -> Expr:
-        a, b = self.make("bool", d, scope), self.make("bool", d, scope)
+        a = self.make("bool", d, scope)
+        b = self.make("bool", d, scope)
         return self.any_of(If(BOOL, a, b, FALSE), If(BOOL, a, TRUE, b), If(BOOL, a, b, TRUE))
 
     def bool_equal(self, d: int, scope: Scope) -> Expr:
@@ -175,7 +229,9 @@ class Maker:
         return self.op(("lt", "le", "gt", "ge"), (kind, kind), d, scope)
 
     def bool_member(self, d: int, scope: Scope) -> Expr:
-        kinds = self.any_of(("int", "ints"), ("node", "nodes"), ("int", "seq"), ("int", "bag"), ("option", "ints"))
+        kinds = self.any_of(
+            ("int", "ints"), ("node", "nodes"), ("int", "seq"), ("int", "bag"), ("option", "ints")
+        )
         return self.op(("member",), kinds, d, scope)
 
     def bool_subset(self, d: int, scope: Scope) -> Expr:
@@ -183,10 +239,15 @@ class Maker:
         return self.op(("subset",), (kind, kind), d, scope)
 
     def bool_in_subsets(self, d: int, scope: Scope) -> Expr:
-        return build("member", (self.make("nodes", d, scope), build("subsets", (self.make("nodes", d, scope),))))
+        return build(
+            "member",
+            (self.make("nodes", d, scope), build("subsets", (self.make("nodes", d, scope),))),
+        )
 
     def int_arith(self, d: int, scope: Scope) -> Expr:
-        return self.op(("add", "sub", "mul", "div", "mod", "min2", "max2"), ("int", "int"), d, scope)
+        return self.op(
+            ("add", "sub", "mul", "div", "mod", "min2", "max2"), ("int", "int"), d, scope
+        )
 
     def int_neg(self, d: int, scope: Scope) -> Expr:
         return self.op(("neg",), ("int",), d, scope)
@@ -198,7 +259,9 @@ class Maker:
         return self.op(("index",), self.any_of(("seq", "int"), ("map", "node")), d, scope)
 
     def int_part(self, d: int, scope: Scope) -> Expr:
-        op, kind, attr = self.any_of(("the", "option", None), ("last", "seq", None), ("field", "record", "bal"))
+        op, kind, attr = self.any_of(
+            ("the", "option", None), ("last", "seq", None), ("field", "record", "bal")
+        )
         return self.op((op,), (kind,), d, scope, attr)
 
     def int_extreme(self, d: int, scope: Scope) -> Expr:
@@ -230,7 +293,9 @@ class Maker:
         return self.op(("union", "inter", "diff"), ("ints", "ints"), d, scope)
 
     def ints_literal(self, d: int, scope: Scope) -> Expr:
-        return self.op(("set",), self.any_of(("int",), ("int", "int"), ("int", "int", "int")), d, scope)
+        return self.op(
+            ("set",), self.any_of(("int",), ("int", "int"), ("int", "int", "int")), d, scope
+        )
 
     def ints_range(self, d: int, scope: Scope) -> Expr:
         return self.op(("range", "span"), ("int", "int"), d, scope)

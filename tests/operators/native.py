@@ -1,4 +1,6 @@
-"""Runs expressions as machine code: one LLVM module, one function for each expression, one call for all rows of arguments."""
+"""Runs expressions as machine code: one LLVM module, one function for each expression, one call for
+all rows of arguments.
+"""
 
 from __future__ import annotations
 
@@ -32,8 +34,12 @@ class Batch:
     engine: Any = None
 
     def add(self, name: str, vars: dict[str, Type], defined: Expr, value: Expr) -> None:
-        """Adds a function that maps each row of `vars` to a flag for `defined` and the packed `value`."""
-        fn = FunctionBuilder(name, [("ptr noalias", "src"), ("ptr noalias", "out"), ("i64", "n")], "void", "nounwind")
+        """Adds a function that maps each row of `vars` to a flag for `defined` and the packed
+        `value`.
+        """
+        fn = FunctionBuilder(
+            name, [("ptr noalias", "src"), ("ptr noalias", "out"), ("i64", "n")], "void", "nounwind"
+        )
         state = state_layout(vars)
         gen = ExpressionEmitter(fn, self.module, state, CostModel())
         width = 1 + layout(value.type).words
@@ -57,9 +63,12 @@ class Batch:
 
     def run(self, name: str, vars: dict[str, Type], t: Type, rows: Rows) -> list[list[int] | None]:
         """For each row the words of the value, None where it is not defined."""
-        state, width = state_layout(vars), 1 + layout(t).words
+        state = state_layout(vars)
+        width = 1 + layout(t).words
         source = np.array([state.pack(r) for r in rows] or [[0]], dtype=np.uint64)
         out = np.zeros((len(rows), width), dtype=np.uint64)
-        call = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_void_p, ctypes.c_int64)(self.engine.get_function_address(name))
+        call = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_void_p, ctypes.c_int64)(
+            self.engine.get_function_address(name)
+        )
         call(source.ctypes.data, out.ctypes.data, len(rows))
         return [row[1:] if row[0] else None for row in out.tolist()]

@@ -1,7 +1,8 @@
-"""Evaluates Boolean terms on many assignments at once: the truth value of a term is a column of bits, one for each row.
+"""Evaluates Boolean terms on many assignments at once: the truth value of a term is a column of
+bits, one for each row.
 
-The unknowns of a symbolic value are set so that it equals a given plain value.  Unused parts, such as the payload of none, get
-arbitrary values.
+The unknowns of a symbolic value are set so that it equals a given plain value.  Unused parts, such
+as the payload of none, get arbitrary values.
 """
 
 from __future__ import annotations
@@ -14,7 +15,20 @@ from typing import Any
 
 import z3
 
-from spectrace.core.typed.types import BagOf, Bool, MapOf, Option, Record, Seq, Set, Tuple, Type, Union, card, children
+from spectrace.core.typed.types import (
+    BagOf,
+    Bool,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Tuple,
+    Type,
+    Union,
+    card,
+    children,
+)
 from spectrace.core.typed.values import Bag, Value
 from spectrace.engines.smt import direct
 from spectrace.engines.smt.bits import Bit
@@ -22,7 +36,8 @@ from spectrace.engines.smt.terms import Mask, is_flat, plain
 
 from .domains import pool
 
-Node = tuple[int, int, list[int]]  # the address of a term, its operator, and the addresses of its parts
+# the address of a term, its operator, and the addresses of its parts
+Node = tuple[int, int, list[int]]
 
 
 def unknowns(t: Type) -> int:
@@ -34,7 +49,8 @@ def unknowns(t: Type) -> int:
             return 1 + sum(map(unknowns, children(t)))
         case Set(e, cap):
             if is_flat(t):
-                return card(e) if card(e) <= 64 else card(e) ** 2  # overstated: counting many bits is slow
+                # overstated: counting many bits is slow
+                return card(e) if card(e) <= 64 else card(e) ** 2
             return cap * (cap + unknowns(e))  # type: ignore[operator]
         case BagOf(e, int(cap)) | Seq(e, int(cap)):
             return cap + cap * unknowns(e)
@@ -47,7 +63,8 @@ class Columns:
     """Truth values in `n` rows."""
 
     def __init__(self, n: int) -> None:
-        self.n, self.all = n, (1 << n) - 1
+        self.n = n
+        self.all = (1 << n) - 1
         self.known: dict[int, int] = {}
         self.kept: list[Any] = []  # an address means something only while its term lives
         self.rng = Random(n)
@@ -68,12 +85,19 @@ class Columns:
                 for variant in vs:
                     tag, record = v.variants[variant.name]
                     self._bit(tag, [x.name == variant.name for x in xs])
-                    self.assign(variant, record, [x if x.name == variant.name else self._any(variant) for x in xs])
+                    self.assign(
+                        variant,
+                        record,
+                        [x if x.name == variant.name else self._any(variant) for x in xs],
+                    )
             case Set() if isinstance(v, Mask):
                 for k, bit in v.bits.items():
                     self._bit(bit, [k in x for x in xs])
             case Set(e) | BagOf(e):
-                rows = [[y for y in x for _ in range(x[y])] if isinstance(x, Bag) else list(x) for x in xs]
+                rows = [
+                    [y for y in x for _ in range(x[y])] if isinstance(x, Bag) else list(x)
+                    for x in xs
+                ]
                 for r in rows:
                     self.rng.shuffle(r)  # slots are in no order
                 for i, (there, item) in enumerate(v.items):
@@ -153,7 +177,10 @@ def in_order(ast: int, known: Container[int] = ()) -> list[Node]:
         if parts is not None:
             found[node] = node, direct.operator(node), parts
         elif node not in found:
-            parts = [direct.argument(direct.CONTEXT_ADDRESS, node, i) for i in range(direct.arity(direct.CONTEXT_ADDRESS, node))]
+            parts = [
+                direct.argument(direct.CONTEXT_ADDRESS, node, i)
+                for i in range(direct.arity(direct.CONTEXT_ADDRESS, node))
+            ]
             todo.append((node, parts))
             todo += [(p, None) for p in parts if p not in known and p not in found]
     return list(found.values())

@@ -1,4 +1,7 @@
-"""`Fit` converts a value to another type, and faults if the value does not fit.  It is tested like an operator."""
+"""`Fit` converts a value to another type, and faults if the value does not fit.
+
+It is tested like an operator.
+"""
 
 from __future__ import annotations
 

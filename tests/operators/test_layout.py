@@ -1,4 +1,6 @@
-"""Packing and numbering: values round-trip, different values have different words, and a rank is a value's position."""
+"""Packing and numbering: values round-trip, different values have different words, and a rank is a
+value's position.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,8 @@
-"""For every row of the operator table, the meaning, the expansion, the machine code and the Z3 terms give the same values.
+"""For every row of the operator table, the meaning, the expansion, the machine code and the Z3
+terms give the same values.
 
-A row's `defined` must be false exactly where its meaning faults, and every result must have the type that its rule gives.
+A row's `defined` must be false exactly where its meaning faults, and every result must have the
+type that its rule gives.
 """
 
 from __future__ import annotations
@@ -46,7 +48,10 @@ def test_row_with_more_arguments(op: str) -> None:
 
 
 def check_cases(tried: list[Case], rows: int = ROWS, optimised: bool = True) -> None:
-    """Compares the expansion, machine code and Z3 terms of each case with its meaning.  All are compiled as one module."""
+    """Compares the expansion, machine code and Z3 terms of each case with its meaning.
+
+    All are compiled as one module.
+    """
     batch = Batch()
     lowered = [lower(c) for c in tried]
     for i, (c, (defined, value)) in enumerate(zip(tried, lowered, strict=True)):
@@ -65,7 +70,9 @@ def annotating_errors(case: Case) -> Iterator[None]:
         yield
     except Exception as error:
         error.add_note(f"with the arguments {', '.join(map(show, case.vars.values()))}")
-        error.add_note("if `expand` or `defined` mixes values of different types, the row needs `share`")
+        error.add_note(
+            "if `expand` or `defined` mixes values of different types, the row needs `share`"
+        )
         raise
 
 
@@ -79,7 +86,9 @@ def lower(case: Case) -> tuple[Expr, Expr]:
     return defined, LOWERING.total(case.expr)
 
 
-def check_case(case: Case, defined: Expr, value: Expr, batch: Batch, function: str, rows: Rows) -> None:
+def check_case(
+    case: Case, defined: Expr, value: Expr, batch: Batch, function: str, rows: Rows
+) -> None:
     expected = [meaning(case.expr, r) for r in rows]
     natively = batch.run(function, case.vars, value.type, rows)
     symbolic = symbolically(case, defined, value, rows)
@@ -97,19 +106,23 @@ def check_case(case: Case, defined: Expr, value: Expr, batch: Batch, function: s
 
 
 def symbolically(case: Case, defined: Expr, value: Expr, rows: list[dict[str, Any]]) -> list[Any]:
-    """For each row, the value of the Z3 term, or NOT_DEFINED.  The first eight rows are also evaluated with constants in place
-    of unknowns; if there are too many unknowns, only these eight are returned."""
+    """For each row, the value of the Z3 term, or NOT_DEFINED.  The first eight rows are also
+    evaluated with constants in place of unknowns; if there are too many unknowns, only these eight
+    are returned.
+    """
     constant = [by_constants(case, defined, value, r) for r in rows[:8]]
     if sum(map(unknowns, case.vars.values())) > MAX_UNKNOWNS:
         return constant
-    columns, state = Columns(len(rows)), dict[str, Any]()
+    columns = Columns(len(rows))
+    state = dict[str, Any]()
     smt = FiniteExpressions(state)
     for name, t in case.vars.items():
         state[name], rule, nodes = declared(t, name)
         columns.assign(t, state[name], [r[name] for r in rows])
         columns.learn(nodes)
         assert columns.column(rule) == columns.all, f"{name}: what Z3 takes for a value"
-    is_defined, v = columns.column(smt.value(defined, {})), smt.value(value, {})
+    is_defined = columns.column(smt.value(defined, {}))
+    v = smt.value(value, {})
     found = [columns.value(v, i) if is_defined >> i & 1 else NOT_DEFINED for i in range(len(rows))]
     assert found[: len(constant)] == constant, "unknowns and constants differ"
     return found
@@ -117,7 +130,9 @@ def symbolically(case: Case, defined: Expr, value: Expr, rows: list[dict[str, An
 
 @cache
 def declared(t: Type, name: str) -> tuple[Any, Any, list[Node]]:
-    """A symbolic value, the constraint that makes it a value of its type, and that constraint's nodes.  Cases share them."""
+    """A symbolic value, the constraint that makes it a value of its type, and that constraint's
+    nodes.  Cases share them.
+    """
     value, rule = FiniteExpressions({}).declare(t, name)
     return value, rule, [] if isinstance(rule, bool) else in_order(rule.ast.value)
 

@@ -1,4 +1,6 @@
-"""Symbolic values, checked with Z3's solver: the models of an unknown are exactly its type's values; constants round-trip."""
+"""Symbolic values, checked with Z3's solver: the models of an unknown are exactly its type's
+values; constants round-trip.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +19,9 @@ MAX_MODELS = 40
 SMT = SymbolicOperations()
 
 
-@pytest.mark.parametrize("t", [t for t in TYPES if card(t) <= MAX_MODELS and unknowns(t) <= 200], ids=show)
+@pytest.mark.parametrize(
+    "t", [t for t in TYPES if card(t) <= MAX_MODELS and unknowns(t) <= 200], ids=show
+)
 def test_the_models_of_an_unknown_are_the_values(t: Type) -> None:
     unknown, rule = SMT.declare(t, "x")
     solver = z3.Solver()
@@ -56,15 +60,28 @@ def test_z3_finds_a_given_value(t: Type) -> None:
 
 def test_columns_agree_with_z3() -> None:
     """`Columns`, on which the other tests rely, evaluates terms as Z3 does."""
-    rng, names = Random(1), [z3.Bool(f"p{i}") for i in range(4)]
+    rng = Random(1)
+    names = [z3.Bool(f"p{i}") for i in range(4)]
     columns = Columns(16)
     for i, p in enumerate(names):
         columns.assign(BOOL, p, [bool(row >> i & 1) for row in range(16)])
     for _ in range(60):
         term = names[0]
         for _ in range(6):
-            a, b = rng.choice(names), rng.choice(names)
-            term = rng.choice([z3.And(term, a), z3.Or(term, a, b), z3.Not(term), term == a, z3.If(a, term, b), z3.If(term, a, b)])
+            a = rng.choice(names)
+            b = rng.choice(names)
+            term = rng.choice(
+                [
+                    z3.And(term, a),
+                    z3.Or(term, a, b),
+                    z3.Not(term),
+                    term == a,
+                    z3.If(a, term, b),
+                    z3.If(term, a, b),
+                ]
+            )
         for row in range(16):
-            here = z3.substitute(term, *((p, z3.BoolVal(bool(row >> i & 1))) for i, p in enumerate(names)))
+            here = z3.substitute(
+                term, *((p, z3.BoolVal(bool(row >> i & 1))) for i, p in enumerate(names))
+            )
             assert z3.is_true(z3.simplify(here)) == bool(columns.column(term) >> row & 1)

@@ -42,12 +42,16 @@ except spectrace.Mistake as error:
 
 
 def test_kernels_with_crlf_need_no_numba(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    copy = shutil.copytree(kernel_code.HERE, tmp_path / "kernels", ignore=shutil.ignore_patterns("__pycache__"))
+    copy = shutil.copytree(
+        kernel_code.HERE, tmp_path / "kernels", ignore=shutil.ignore_patterns("__pycache__")
+    )
     for path in copy.rglob("*.*"):
         path.write_bytes(path.read_bytes().replace(b"\n", b"\r\n"))
     monkeypatch.setattr(kernel_code, "HERE", copy)
     sources = [copy / f"{path.stem}.py" for path in copy.glob("generated/*.ll")]
-    assert sources and all(kernel_code.read_generated_ir(s, kernel_code.hash_sources(s)) for s in sources)
+    assert sources and all(
+        kernel_code.read_generated_ir(s, kernel_code.hash_sources(s)) for s in sources
+    )
 
 
 @pytest.mark.skipif(not (REPO / ".git").exists() or not shutil.which("git"), reason="needs a clone")

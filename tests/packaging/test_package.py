@@ -1,4 +1,6 @@
-"""The installed package works beside other packages and folders called `checker`, `impl` or `specs`."""
+"""The installed package works beside other packages and folders called `checker`, `impl` or
+`specs`.
+"""
 
 from __future__ import annotations
 
@@ -24,29 +26,55 @@ def python(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def repository(tmp_path: Path) -> Path:
-    """A user's repository whose modules have the names of ours or of the standard library's.  Importing one fails."""
-    for name in ("checker/__init__.py", "impl/spectrace_impl/__init__.py", "specs/__init__.py", "types.py", "typing.py"):
+    """A user's repository whose modules have the names of ours or of the standard library's.
+
+    Importing one fails.
+    """
+    for name in (
+        "checker/__init__.py",
+        "impl/spectrace_impl/__init__.py",
+        "specs/__init__.py",
+        "types.py",
+        "typing.py",
+    ):
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(THEIRS)
     (tmp_path / "lock.spec").write_text(SPEC)
     return tmp_path
 
 
-def run_in(command: list[object], folder: Path, **variables: str) -> subprocess.CompletedProcess[str]:
+def run_in(
+    command: list[object], folder: Path, **variables: str
+) -> subprocess.CompletedProcess[str]:
     environment = {**installed.environment(), **variables}
-    return subprocess.run([str(x) for x in command], cwd=folder, env=environment, capture_output=True, text=True, timeout=120)
+    return subprocess.run(
+        [str(x) for x in command],
+        cwd=folder,
+        env=environment,
+        capture_output=True,
+        text=True,
+        timeout=120,
+    )
 
 
 def test_other_tests_run_the_checkout() -> None:
-    assert [Path(folder).resolve() for folder in spectrace.__path__] == [installed.ROOT / "checker" / "spectrace"]
+    assert [Path(folder).resolve() for folder in spectrace.__path__] == [
+        installed.ROOT / "checker" / "spectrace"
+    ]
 
 
 def test_one_package(python: Path) -> None:
-    """Whatever is installed lies in our two packages, except for the .pth file that makes `import checker` work."""
+    """Whatever is installed lies in our two packages, except for the .pth file that makes
+    `import checker` work.
+    """
     with zipfile.ZipFile(next(python.parents[2].glob("*.whl"))) as wheel:
         names = wheel.namelist()
     tops = {name.split("/")[0] for name in names}
-    assert {top for top in tops if not top.endswith(".dist-info")} == {"spectrace", "spectrace_impl", "spectrace.pth"}
+    assert {top for top in tops if not top.endswith(".dist-info")} == {
+        "spectrace",
+        "spectrace_impl",
+        "spectrace.pth",
+    }
     assert not [name for name in names if name.endswith(".pyc")]
     for name in (
         "py.typed",
@@ -62,7 +90,9 @@ def test_one_package(python: Path) -> None:
 
 def test_the_manual_is_installed(python: Path, tmp_path: Path) -> None:
     found = run_in([python.with_name("spectrace"), "docs", "prove"], tmp_path)
-    assert found.stdout == (installed.ROOT / "docs" / "guides" / "prove.md").read_text(encoding="utf-8"), found.stderr
+    assert found.stdout == (installed.ROOT / "docs" / "guides" / "prove.md").read_text(
+        encoding="utf-8"
+    ), found.stderr
 
 
 def test_in_a_repository_with_such_folders(python: Path, repository: Path) -> None:
@@ -72,20 +102,28 @@ def test_in_a_repository_with_such_folders(python: Path, repository: Path) -> No
 
 def test_the_library_beside_a_file_called_types(python: Path, repository: Path) -> None:
     (repository / "typing.py").unlink()
-    (repository / "program.py").write_text("import spectrace\nrun = spectrace.run\nprint(spectrace.check('lock.spec').verdict)\n")
+    (repository / "program.py").write_text(
+        "import spectrace\nrun = spectrace.run\nprint(spectrace.check('lock.spec').verdict)\n"
+    )
     found = run_in([python, "program.py"], repository)
     assert found.stdout == "holds\n", found.stderr
 
 
 def test_with_the_repository_on_the_path(python: Path, repository: Path) -> None:
-    """The files that shadow the standard library are removed first: with them on PYTHONPATH, Python does not start."""
+    """The files that shadow the standard library are removed first: with them on PYTHONPATH, Python
+    does not start.
+    """
     for name in ("types.py", "typing.py"):
         (repository / name).unlink()
     (repository / "numpy.py").write_text(THEIRS)
-    found = run_in([python.with_name("spectrace"), "check", "lock.spec"], repository, PYTHONPATH=".")
+    found = run_in(
+        [python.with_name("spectrace"), "check", "lock.spec"], repository, PYTHONPATH="."
+    )
     assert found.returncode == 0 and "holds" in found.stdout, found.stderr
     found = run_in(
-        [python.with_name("spectrace"), "run", "lock.spec", "--simulate", "--duration", "1s"], repository, PYTHONPATH="."
+        [python.with_name("spectrace"), "run", "lock.spec", "--simulate", "--duration", "1s"],
+        repository,
+        PYTHONPATH=".",
     )
     assert found.returncode == 0 and "nothing wrong seen" in found.stdout, found.stderr
 
@@ -98,23 +136,35 @@ def test_beside_packages_of_these_names(tmp_path: Path, python: Path) -> None:
         theirs.append(tmp_path / f"{name}-1-py3-none-any.whl")
         with zipfile.ZipFile(theirs[-1], "w") as wheel:
             wheel.writestr(f"{name}/__init__.py", f"mine = '{name}'\n")
-            wheel.writestr(f"{name}-1.dist-info/METADATA", f"Metadata-Version: 2.1\nName: {name}\nVersion: 1\n")
-            wheel.writestr(f"{name}-1.dist-info/WHEEL", "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n")
+            wheel.writestr(
+                f"{name}-1.dist-info/METADATA", f"Metadata-Version: 2.1\nName: {name}\nVersion: 1\n"
+            )
+            wheel.writestr(
+                f"{name}-1.dist-info/WHEEL",
+                "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n",
+            )
             wheel.writestr(f"{name}-1.dist-info/RECORD", "")
     (tmp_path / "lock.spec").write_text(SPEC)
     ours_first, theirs_first = (installed.fresh(tmp_path / name) for name in ("ours", "theirs"))
-    there, here = installed.packages(python.parents[1]), installed.packages(tmp_path / "ours")
-    shutil.copytree(there, here, ignore=shutil.ignore_patterns("__pycache__"), dirs_exist_ok=True)  # what pip has installed
+    there = installed.packages(python.parents[1])
+    here = installed.packages(tmp_path / "ours")
+    # what pip has installed
+    shutil.copytree(there, here, ignore=shutil.ignore_patterns("__pycache__"), dirs_exist_ok=True)
     for other, wheels in ((ours_first, theirs), (theirs_first, theirs), (theirs_first, [ours])):
         installed.install(other, *wheels)
     for other in (ours_first, theirs_first):
-        program = "import checker, impl, spectrace; print(checker.mine, impl.mine, spectrace.load('lock.spec').name)"
+        program = (
+            "import checker, impl, spectrace; print(checker.mine, impl.mine, "
+            "spectrace.load('lock.spec').name)"
+        )
         found = run_in([other, "-W", "error", "-c", program], tmp_path)
         assert found.stdout == "checker impl lock\n", found.stderr
 
 
 def test_the_old_name(python: Path, tmp_path: Path) -> None:
-    """`import checker` gives the library, with a warning that names `spectrace`, unless another package has that name."""
+    """`import checker` gives the library, with a warning that names `spectrace`, unless another
+    package has that name.
+    """
     program = """
 import checker, spectrace
 from checker.conformance import EventLog
@@ -127,19 +177,29 @@ except AttributeError:
     (tmp_path / "program.py").write_text(program)
     found = run_in([python, "program.py"], tmp_path)
     assert found.stdout == "True True\nno such thing\n", found.stderr
-    assert found.stderr.count("DeprecationWarning") == 1 and "import spectrace" in found.stderr and "program.py:2" in found.stderr
+    assert (
+        found.stderr.count("DeprecationWarning") == 1
+        and "import spectrace" in found.stderr
+        and "program.py:2" in found.stderr
+    )
     assert run_in([python, "-m", "checker", "--version"], tmp_path).stdout.startswith("spectrace ")
-    (tmp_path / "checker" / "__pycache__").mkdir(parents=True)  # what an upgrade leaves of the old package
+    # what an upgrade leaves of the old package
+    (tmp_path / "checker" / "__pycache__").mkdir(parents=True)
     assert run_in([python, "program.py"], tmp_path).stdout == "True True\nno such thing\n"
     (tmp_path / "checker" / "theirs.py").write_text("x = 1\n")
-    assert run_in([python, "-c", "import checker.theirs; print(checker.theirs.x)"], tmp_path).stdout == "1\n"
+    assert (
+        run_in([python, "-c", "import checker.theirs; print(checker.theirs.x)"], tmp_path).stdout
+        == "1\n"
+    )
 
 
 def test_starting_python_imports_little(python: Path, tmp_path: Path) -> None:
     """The .pth file runs whenever Python starts, so it may import nothing."""
     loaded = run_in([python, "-c", "import sys; print(*sys.modules)"], tmp_path).stdout.split()
     ours = {name for name in loaded if name.startswith("spectrace")}
-    without = run_in([python, "-S", "-c", "import sys, site; print(*sys.modules)"], tmp_path).stdout.split()
+    without = run_in(
+        [python, "-S", "-c", "import sys, site; print(*sys.modules)"], tmp_path
+    ).stdout.split()
     assert not ours
     assert {*loaded} - {*without} - ours <= {"sitecustomize", "usercustomize"}
 
@@ -164,8 +224,13 @@ def test_a_users_protocol_in_the_old_place(python: Path, tmp_path: Path) -> None
     packages = installed.packages(tmp_path / "own")
     shutil.copytree(installed.packages(python.parents[1]), packages, dirs_exist_ok=True)
     (packages / "spectrace" / "impl" / "mine").mkdir(parents=True)
-    module = "from spectrace.impl.runtime.protocol import Protocol\nPROTOCOL = Protocol(sizes={'n': 7})\n"
+    module = (
+        "from spectrace.impl.runtime.protocol import Protocol\n"
+        "PROTOCOL = Protocol(sizes={'n': 7})\n"
+    )
     (packages / "spectrace" / "impl" / "mine" / "__init__.py").write_text(module)
-    program = "from spectrace_impl.runtime.protocol import protocol_of; print(protocol_of('mine').sizes)"
+    program = (
+        "from spectrace_impl.runtime.protocol import protocol_of; print(protocol_of('mine').sizes)"
+    )
     done = run_in([own, "-c", program], tmp_path)
     assert done.stdout == "{'n': 7}\n", done.stderr

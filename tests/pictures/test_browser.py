@@ -1,4 +1,6 @@
-"""Pages in a real browser: keys, clicks and layout; and diagrams as Mermaid and PlantUML draw them."""
+"""Pages in a real browser: keys, clicks and layout; and diagrams as Mermaid and PlantUML draw
+them.
+"""
 
 from __future__ import annotations
 
@@ -65,12 +67,20 @@ def test_keys_and_clicks(opened: Callable[..., Browser]) -> None:
 
 def test_the_state_after_each_step(opened: Callable[..., Browser]) -> None:
     b = behaviour(3, 12)
-    found, state = opened(b), dict(b.first)
+    found = opened(b)
+    state = dict(b.first)
     for n, step in enumerate(b.steps, 1):
         found.press("ArrowRight")
         state |= {c.path: c.new for c in step.changes}
-        cards = found.run("[...document.querySelectorAll('#state section')].map(c => [...c.children].map(x => x.textContent))")
-        shown = {f"{line.partition(': ')[0]}[{card[0]}]": line.partition(": ")[2] for card in cards for line in card[1:]}
+        cards = found.run(
+            "[...document.querySelectorAll('#state section')].map(c => [...c.children].map(x => "
+            "x.textContent))"
+        )
+        shown = {
+            f"{line.partition(': ')[0]}[{card[0]}]": line.partition(": ")[2]
+            for card in cards
+            for line in card[1:]
+        }
         assert shown == state
         assert found.run("document.querySelectorAll('#state .new').length") == len(step.changes), n
 
@@ -86,7 +96,9 @@ def test_every_text_is_shown_as_it_is(opened: Callable[..., Browser]) -> None:
     for at in range(0, len(HOSTILE_TEXTS), 8):
         b = behaviour(8, 8, names=HOSTILE_TEXTS[at : at + 8])
         found = opened(b, "#8")
-        assert found.run("document.querySelector('h1').textContent") == isolate_rtl(escape_invisible(b.title))
+        assert found.run("document.querySelector('h1').textContent") == isolate_rtl(
+            escape_invisible(b.title)
+        )
         names = found.run("[...document.querySelectorAll('thead title')].map(x => x.textContent)")
         assert names == [isolate_rtl(escape_invisible(p)) for p in b.lanes]
         cards = found.run("[...document.querySelectorAll('#state h2')].map(x => x.textContent)")
@@ -95,7 +107,9 @@ def test_every_text_is_shown_as_it_is(opened: Callable[..., Browser]) -> None:
 
 @pytest.mark.parametrize("width", [390, 1280])
 @pytest.mark.parametrize(("lanes", "long"), [(2, False), (7, True), (30, False)])
-def test_texts_do_not_overlap(opened: Callable[..., Browser], width: int, lanes: int, long: bool) -> None:
+def test_texts_do_not_overlap(
+    opened: Callable[..., Browser], width: int, lanes: int, long: bool
+) -> None:
     """Checks the texts in the lanes and those beside them."""
     names = ("a_rather_long_name_of_something",) if long else ()
     found = opened(behaviour(lanes, 40, names=names), width=width)
@@ -106,9 +120,16 @@ def test_texts_do_not_overlap(opened: Callable[..., Browser], width: int, lanes:
             && a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1));
     }).length""")
     assert overlaps == 0
-    assert found.run("[...document.querySelectorAll('.told')].filter(t => t.scrollWidth > t.clientWidth + 1).length") == 0
+    assert (
+        found.run(
+            "[...document.querySelectorAll('.told')].filter(t => t.scrollWidth > t.clientWidth + "
+            "1).length"
+        )
+        == 0
+    )
     assert found.run(
-        "[...document.querySelectorAll('tr[data-n]')].every(r => r.offsetHeight === r.querySelector('svg').clientHeight)"
+        "[...document.querySelectorAll('tr[data-n]')].every(r => r.offsetHeight === "
+        "r.querySelector('svg').clientHeight)"
     )
 
 
@@ -140,7 +161,10 @@ def test_five_hundred_steps(opened: Callable[..., Browser], chromium: Browser) -
     start = layouts()
     opened(behaviour(7, 500))
     shown = layouts()
-    chromium.run("(async () => { for (let i = 0; i < 50; i++) { next(); await new Promise(requestAnimationFrame); } })()")
+    chromium.run(
+        "(async () => { for (let i = 0; i < 50; i++) { next(); "
+        "await new Promise(requestAnimationFrame); } })()"
+    )
     assert chromium.run(CURRENT) == "50"
     assert shown - start < 20 and layouts() - shown <= 3 * 50
 
@@ -161,7 +185,9 @@ def test_mermaid_draws_it(chromium: Browser, tmp_path: Path) -> None:
         pytest.skip("SPECTRACE_MERMAID does not name a mermaid.min.js")
     draw = "async text => { document.body.innerHTML = (await mermaid.render('g', text)).svg;"
     draw += " return [...document.querySelectorAll('text')].map(t => t.textContent).join('\\n') }"
-    (tmp_path / "page.html").write_text(f'<meta charset="utf-8"><body><script src="{Path(script).as_uri()}"></script>')
+    (tmp_path / "page.html").write_text(
+        f'<meta charset="utf-8"><body><script src="{Path(script).as_uri()}"></script>'
+    )
     chromium.open(tmp_path / "page.html")
     chromium.run("mermaid.initialize({startOnLoad: false})")
     for seed in range(20):  # unescaped syntax would break the rest of the diagram
@@ -179,9 +205,15 @@ def test_plantuml_draws_it(tmp_path: Path) -> None:
     if not shutil.which("plantuml"):
         pytest.skip("there is no PlantUML")
     for n, text in enumerate(HOSTILE_TEXTS):
-        (tmp_path / f"{n:02}.puml").write_text(plantuml.render_plantuml(behaviour(2, 6, names=(text,))), encoding="utf-8")
+        (tmp_path / f"{n:02}.puml").write_text(
+            plantuml.render_plantuml(behaviour(2, 6, names=(text,))), encoding="utf-8"
+        )
     files = sorted(tmp_path.glob("*.puml"))
-    subprocess.run(["plantuml", "-tsvg", "-charset", "UTF-8", *map(str, files)], capture_output=True, check=True)
+    subprocess.run(
+        ["plantuml", "-tsvg", "-charset", "UTF-8", *map(str, files)],
+        capture_output=True,
+        check=True,
+    )
     for text, file in zip(HOSTILE_TEXTS, files, strict=True):
         image = file.with_suffix(".svg").read_text(encoding="utf-8")
         shown = re.sub(r"\s", "", html.unescape("".join(re.findall(r">([^<>]*)</text>", image))))

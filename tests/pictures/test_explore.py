@@ -16,7 +16,10 @@ from spectrace.tools.explorer.session import Explorer
 
 pytestmark = pytest.mark.slow
 
-IDLE = "new Promise(done => { const t = setInterval(() => { if (!busy) { clearInterval(t); done() } }, 10) })"
+IDLE = (
+    "new Promise(done => { const t = setInterval(() => { if (!busy) { clearInterval(t); "
+    "done() } }, 10) })"
+)
 
 
 @pytest.fixture
@@ -36,7 +39,12 @@ def opened(chromium: Browser) -> Iterator[Callable[..., Browser]]:
     yield call
     own = {f"http://127.0.0.1:{s.server_port}/" for s in servers}
     assert (
-        not chromium.errors and {r.partition("?")[0].removesuffix("view").removesuffix("reach") for r in chromium.requests} <= own
+        not chromium.errors
+        and {
+            r.partition("?")[0].removesuffix("view").removesuffix("reach")
+            for r in chromium.requests
+        }
+        <= own
     )
     for server in servers:
         server.shutdown()
@@ -53,12 +61,17 @@ def test_clicks_and_keys(opened: Callable[..., Browser]) -> None:
     b.click("#next button:nth-of-type(2)")
     assert steps(b) == ["RM1: Prepare"]
     b.press("0")
-    assert steps(b) == ["RM1: Prepare", "TM receives Prepared(RM1)"] and b.run("location.hash") == "#0.1.0"
+    assert (
+        steps(b) == ["RM1: Prepare", "TM receives Prepared(RM1)"]
+        and b.run("location.hash") == "#0.1.0"
+    )
     b.press("ArrowLeft")
     assert steps(b) == ["RM1: Prepare"]
     b.press("ArrowRight")
     assert len(steps(b)) == 2 and b.run("document.querySelector('tr.on').dataset.n") == "2"
-    assert "line 24" in b.run("$('blocked').textContent") and "hold: Consistent" in b.run("$('properties').textContent")
+    assert "line 24" in b.run("$('blocked').textContent") and "hold: Consistent" in b.run(
+        "$('properties').textContent"
+    )
     b.click("tr[data-n='0'] .told")
     assert steps(b) == []
     b.press("ArrowRight")
@@ -79,7 +92,10 @@ def test_violations_and_unreachable_goals_are_shown(opened: Callable[..., Browse
     assert "Consistent is false" in b.run("$('properties').textContent") and len(steps(b)) == 3
     b.run("$('goal').value = 'rm_state[RM2] == working'")
     b.click("#reach")
-    assert len(steps(b)) == 3 and b.run("$('said').textContent") == "no state from here on is like that"
+    assert (
+        len(steps(b)) == 3
+        and b.run("$('said').textContent") == "no state from here on is like that"
+    )
 
 
 def test_text_is_escaped(opened: Callable[..., Browser]) -> None:

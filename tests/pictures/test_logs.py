@@ -59,7 +59,8 @@ def test_every_rejected_log(log: Path) -> None:
 
 def record_lines(texts: tuple[str, ...] = ("x",)) -> list[dict[str, Any]]:
     """The lines of a run of two nodes and a client."""
-    a, b = f"A{texts[0]}", f"B{texts[-1]}"
+    a = f"A{texts[0]}"
+    b = f"B{texts[-1]}"
     lines: list[dict[str, Any]] = [
         {"event": "run", "nodes": {a: ["N", 1], b: ["N", 2]}},
         {"event": "start", "node": a, "state": {"v": 0}},
@@ -91,7 +92,12 @@ def test_a_recorded_run() -> None:
         ("Bx", "c", None, 6, "received"),
         ("Ax", "Bx", 4, 8, "lost"),
     ]
-    assert [s.label for s in b.steps[2:6]] == ["c asks put(x)", "Ax: Take", "Bx receives M(x) from Ax", "c is answered x"]
+    assert [s.label for s in b.steps[2:6]] == [
+        "c asks put(x)",
+        "Ax: Take",
+        "Bx receives M(x) from Ax",
+        "c is answered x",
+    ]
 
 
 def test_a_long_run_is_drawn_from_its_end() -> None:
@@ -108,7 +114,11 @@ def test_any_line_can_be_drawn() -> None:
     for wrong in (None, 3, "x", [], [[]], {}, {"a": []}):
         render_html(
             diagram_from_record(
-                [{k: wrong if k != "event" else v for k, v in d.items()} for d in lines[:9] + lines[-3:]], title="run"
+                [
+                    {k: wrong if k != "event" else v for k, v in d.items()}
+                    for d in lines[:9] + lines[-3:]
+                ],
+                title="run",
             )
         )
 
@@ -118,10 +128,14 @@ def test_any_line_can_be_drawn() -> None:
 
 def history(texts: tuple[str, ...] = ("write(1)", "read() → 2")) -> Timeline:
     bars = [
-        OperationBar(f"process {i % 3}", t, "line 1", 3 * i, 3 * i + 5 if i % 4 else None, i, f"value = {t}")
+        OperationBar(
+            f"process {i % 3}", t, "line 1", 3 * i, 3 * i + 5 if i % 4 else None, i, f"value = {t}"
+        )
         for i, t in enumerate(texts)
     ]
-    stuck = OperationBar("process 9", texts[0], "line 2", 3 * len(texts), 3 * len(texts) + 1, stuck=True)
+    stuck = OperationBar(
+        "process 9", texts[0], "line 2", 3 * len(texts), 3 * len(texts) + 1, stuck=True
+    )
     return Timeline(texts[0], texts[0], [texts[0]], [*bars, stuck], texts)
 
 
@@ -141,7 +155,10 @@ def test_a_history() -> None:
 def test_bars_do_not_overlap() -> None:
     """Operations of one process follow each other, and each has room for its text."""
     texts = tuple(f"write({'x' * (n % 40)})" for n in range(60))
-    bars = [OperationBar(f"process {i % 4}", t, "", 8 * i, 8 * i + 30, i, t) for i, t in enumerate(texts)]
+    bars = [
+        OperationBar(f"process {i % 4}", t, "", 8 * i, 8 * i + 30, i, t)
+        for i, t in enumerate(texts)
+    ]
     chart = Chart(Timeline("", "", [], bars, []))
     for before, after in zip(bars, bars[4:], strict=False):
         assert chart.x[before.end or 0] < chart.x[after.start]
@@ -151,7 +168,11 @@ def test_bars_do_not_overlap() -> None:
 
 
 def test_texts_of_a_history_are_escaped() -> None:
-    plain, nasty = history(("a",) * len(HOSTILE_TEXTS)), history(HOSTILE_TEXTS)
+    plain = history(("a",) * len(HOSTILE_TEXTS))
+    nasty = history(HOSTILE_TEXTS)
     ElementTree.fromstring(histories.render_timeline_svg(nasty))
-    tags = [[t for t, _ in Page(histories.render_timeline_html(t)).tags if t not in ("text", "path")] for t in (plain, nasty)]
+    tags = [
+        [t for t, _ in Page(histories.render_timeline_html(t)).tags if t not in ("text", "path")]
+        for t in (plain, nasty)
+    ]
     assert tags[0] == tags[1]

@@ -1,7 +1,8 @@
-"""Every shipped spec in which values are committed, chosen, decided or acknowledged has a property that detects their loss.
+"""Every shipped spec in which values are committed, chosen, decided or acknowledged has a property
+that detects their loss.
 
-For each spec, LOST has a minimal instance in which a crash loses such a value, and the property that must then be violated.
-EXEMPT has the exceptions, each with its reason.
+For each spec, LOST has a minimal instance in which a crash loses such a value, and the property
+that must then be violated.  EXEMPT has the exceptions, each with its reason.
 """
 
 from __future__ import annotations
@@ -16,7 +17,9 @@ from spectrace.base.spec_files import shipped_specs
 from spectrace.engines.results import Verdict
 from spectrace.language.load import load_model
 
-MENTIONS_COMMITMENT = re.compile(r"^[^#\n]*\b(acknowledged|agreed|chosen|committed|decided|decision|delivered)\b", re.M)
+MENTIONS_COMMITMENT = re.compile(
+    r"^[^#\n]*\b(acknowledged|agreed|chosen|committed|decided|decision|delivered)\b", re.M
+)
 EXEMPT = {
     "atomic_commit": "an abstract spec: there are no crashes",
     "flexible_paxos": "chosen values are defined by sent messages, which a crash does not remove",
@@ -40,28 +43,52 @@ LOST = {
         "Node = 1, Reader = 1, r = 1, w = 1, writers = 1, fault crash(Node) <= 1, volatile version",
     ),
     "epaxos": ("Final", "n = 3, max_ballot = 0, fault crash(Replica) <= 1"),
-    "epaxos_instances": ("Final", "n = 2, rows = 1, Command = 1, fault crash(Replica) <= 1, volatile votes, volatile leads"),
-    "etcd_raft": ("Durable", "Server = 1, max_term = 2, max_index = 2, fault crash(Server) <= 1, volatile disk"),
+    "epaxos_instances": (
+        "Final",
+        "n = 2, rows = 1, Command = 1, fault crash(Replica) <= 1, volatile votes, volatile leads",
+    ),
+    "etcd_raft": (
+        "Durable",
+        "Server = 1, max_term = 2, max_index = 2, fault crash(Server) <= 1, volatile disk",
+    ),
     "kafka_replication": (
         "NoLoss",
-        "Replica = 1, max_epoch = 1, max_log = 1, fault crash(Replica) <= 1, volatile log, volatile hw",
+        "Replica = 1, max_epoch = 1, max_log = 1, fault crash(Replica) <= 1, volatile log, "
+        "volatile hw",
     ),
     "multi_paxos": (
         "Final",
-        "Acceptor = 1, Replica = 1, Command = 1, slots = 1, proposers = 1, fault crash(Replica) <= 1, volatile log",
+        "Acceptor = 1, Replica = 1, Command = 1, slots = 1, proposers = 1, "
+        "fault crash(Replica) <= 1, volatile log",
     ),
-    "paxos": ("Agreement", "Acceptor = 1, Value = 2, fault crash(Acceptor) <= 1, volatile promised, volatile vote"),
+    "paxos": (
+        "Agreement",
+        "Acceptor = 1, Value = 2, fault crash(Acceptor) <= 1, volatile promised, volatile vote",
+    ),
     "paxos_commit": ("Stable", "RM = 1, Acceptor = 1, fault crash(RM) <= 1, volatile rm_state"),
     "pbft": ("Final", "n = 2, f = 0, Request = 1, fault crash(Replica) <= 1"),
     "primary_backup": ("NoLostWrite", "servers = 2, Value = 1, fault crash(Server) <= 1"),
     "pysyncobj": (
         "CommittedStays",
-        "Server = 1, Command = 1, max_term = 2, max_index = 3, fault crash(Server) <= 1, volatile log, volatile commit",
+        "Server = 1, Command = 1, max_term = 2, max_index = 3, fault crash(Server) <= 1, "
+        "volatile log, volatile commit",
     ),
-    "quorum_register": ("Atomic", "Server = 1, Reader = 1, writes = 1, fault crash(Server) <= 1, volatile stored"),
-    "raft": ("LeaderCompleteness", "Server = 1, Value = 1, max_term = 2, max_log = 1, fault crash(Server) <= 1, volatile log"),
-    "raft_membership": ("LeaderCompleteness", "Server = 1, max_term = 2, max_log = 1, fault crash(Server) <= 1, volatile log"),
-    "raft_prevote": ("LeaderCompleteness", "Server = 2, max_term = 2, max_log = 1, fault crash(Server) <= 2, volatile log"),
+    "quorum_register": (
+        "Atomic",
+        "Server = 1, Reader = 1, writes = 1, fault crash(Server) <= 1, volatile stored",
+    ),
+    "raft": (
+        "LeaderCompleteness",
+        "Server = 1, Value = 1, max_term = 2, max_log = 1, fault crash(Server) <= 1, volatile log",
+    ),
+    "raft_membership": (
+        "LeaderCompleteness",
+        "Server = 1, max_term = 2, max_log = 1, fault crash(Server) <= 1, volatile log",
+    ),
+    "raft_prevote": (
+        "LeaderCompleteness",
+        "Server = 2, max_term = 2, max_log = 1, fault crash(Server) <= 2, volatile log",
+    ),
     "raft_snapshot": (
         "LeaderCompleteness",
         "Server = 2, Value = 1, max_term = 2, max_log = 1, fault crash(Server) <= 2, volatile log\n    bound in_flight <= 1",
@@ -75,7 +102,8 @@ LOST = {
     ),
     "zab": (
         "DecidedByMajority",
-        "Server = 2, Value = 1, max_epoch = 1, max_elections = 1, fault crash(Server) <= 1, volatile history",
+        "Server = 2, Value = 1, max_epoch = 1, max_elections = 1, fault crash(Server) <= 1, "
+        "volatile history",
     ),
 }
 
@@ -83,14 +111,24 @@ LOST = {
 SLOW = {"raft_prevote", "raft_snapshot"}  # they take two crashes and two elections
 
 
-@pytest.mark.parametrize("name", [pytest.param(n, marks=[pytest.mark.slow] if n in SLOW else []) for n in LOST])
+@pytest.mark.parametrize(
+    "name", [pytest.param(n, marks=[pytest.mark.slow] if n in SLOW else []) for n in LOST]
+)
 def test_a_lost_value_violates_a_property(name: str) -> None:
     violated, sizes = LOST[name]
     text = shipped_specs()[name].read_text(encoding="utf-8")
-    result = spectrace.check(load_model(Source(name, f"{text}\ninstance forgets_it: {sizes}\n")), "forgets_it", engine="python")
+    result = spectrace.check(
+        load_model(Source(name, f"{text}\ninstance forgets_it: {sizes}\n")),
+        "forgets_it",
+        engine="python",
+    )
     assert (result.verdict, result.property) == (Verdict.VIOLATED, violated)
 
 
 def test_every_spec_with_commitments_is_listed() -> None:
-    mentioning = {name for name, path in shipped_specs().items() if MENTIONS_COMMITMENT.search(path.read_text(encoding="utf-8"))}
+    mentioning = {
+        name
+        for name, path in shipped_specs().items()
+        if MENTIONS_COMMITMENT.search(path.read_text(encoding="utf-8"))
+    }
     assert mentioning <= LOST.keys() | EXEMPT.keys()

@@ -8,6 +8,7 @@ DATA = Path(__file__).parent / "data"
 
 def unpack(kind: str, name: str, where: Path) -> Path:
     with tarfile.open(DATA / kind / f"{name}.tar.xz") as tar:
-        safely = {"filter": "data"} if hasattr(tarfile, "data_filter") else {}  # from Python 3.11.4 on
+        # from Python 3.11.4 on
+        safely = {"filter": "data"} if hasattr(tarfile, "data_filter") else {}
         tar.extractall(where, **safely)
     return where / name

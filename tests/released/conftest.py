@@ -20,7 +20,12 @@ def ask(tmp_path_factory: pytest.TempPathFactory) -> Iterator[recorded.Ask]:
     python = installed.shared(folder.parent if folder.name.startswith("popen-") else folder)
     command = [str(python), recorded.__file__]
     server = subprocess.Popen(
-        command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, cwd=folder, env=installed.environment()
+        command,
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        text=True,
+        cwd=folder,
+        env=installed.environment(),
     )
     assert server.stdin and server.stdout
 

@@ -1,11 +1,13 @@
-"""What a release answers, and whether it still does: command lines, flags and the library, in what matters of them.
+"""What a release answers, and whether it still does: command lines, flags and the library, in what
+matters of them.
 
 Run by itself it writes down what the spectrace that is installed beside the running Python answers:
 
     .../bin/python tests/released/recorded.py 0.1.0
 
-What matters of an answer: the exit code, the verdict on each line of text, every key of a JSON object, and of its values those in
-SAME.  Wordings, times and the choice among equally short behaviours are free.
+What matters of an answer: the exit code, the verdict on each line of text, every key of a JSON
+object, and of its values those in SAME.  Wordings, times and the choice among equally short
+behaviours are free.
 """
 
 from __future__ import annotations
@@ -60,7 +62,7 @@ BY_CHANCE = {
 }  # of random walks: a seed gives others in another version
 
 
-# ── command lines ────────────────────────────────────────────────────────────────────────────────────────────────────
+# command lines
 
 
 def lines(release: str) -> list[str]:
@@ -87,7 +89,11 @@ def _answer(command: str) -> dict[str, Any]:
     text = out.buffer.getvalue().decode()  # type: ignore[attr-defined]
     if "--json" in command:
         data = json.loads(text)
-        same = {k: v for k, v in data.items() if k in SAME and not (isinstance(v, list) and v and isinstance(v[0], dict))}
+        same = {
+            k: v
+            for k, v in data.items()
+            if k in SAME and not (isinstance(v, list) and v and isinstance(v[0], dict))
+        }
         return {"exit": code, "keys": sorted(set(_keys(data))), "same": same}
     heads = [re.match(VERDICTS, line) for line in (text + err.getvalue()).splitlines()]
     return {"exit": code, "says": [found[1] for found in heads if found]}
@@ -120,19 +126,23 @@ def _inside(folder: str | Path) -> Iterator[None]:
         os.chdir(before)
 
 
-# ── flags ────────────────────────────────────────────────────────────────────────────────────────────────────────────
+# flags
 
 
 def flags() -> dict[str, dict[str, Any]]:
-    """Every command with its arguments and flags: their names, whether they take a value and must be given, what they are
-    otherwise."""
+    """Every command with its arguments and flags: their names, whether they take a value and must
+    be given, what they are otherwise.
+    """
     from typer.main import get_command
 
     from spectrace.cli import app
 
     group: Any = get_command(app)
     commands = {name: group.get_command(None, name) for name in group.list_commands(None)}
-    return {name: {" ".join(p.opts): _flag(p) for p in command.params} for name, command in commands.items()}
+    return {
+        name: {" ".join(p.opts): _flag(p) for p in command.params}
+        for name, command in commands.items()
+    }
 
 
 def _flag(p: Any) -> dict[str, Any]:
@@ -146,11 +156,13 @@ def _flag(p: Any) -> dict[str, Any]:
     }
 
 
-# ── the library ──────────────────────────────────────────────────────────────────────────────────────────────────────
+# the library
 
 
 def library() -> dict[str, Any]:
-    """Everything public of the library: functions with their parameters, classes with what their objects have."""
+    """Everything public of the library: functions with their parameters, classes with what their
+    objects have.
+    """
     import spectrace
 
     return {name: _offered(getattr(spectrace, name)) for name in spectrace.__all__}
@@ -163,18 +175,22 @@ def _offered(thing: Any) -> Any:
         return {"members": {m.name: m.value for m in thing}}
     fields = [f.name for f in dataclasses.fields(thing)] if dataclasses.is_dataclass(thing) else []
     members = [m for c in thing.__mro__ if c.__module__ != "builtins" for m in vars(c).items()]
-    methods = [n for n, x in members if not n.startswith("_") and (callable(x) or isinstance(x, property))]
+    methods = [
+        n for n, x in members if not n.startswith("_") and (callable(x) or isinstance(x, property))
+    ]
     made = thing.__name__ in ("EventLog", "Limits")  # the others are only received
     return {"has": sorted({*fields, *methods}), **({"takes": _takes(thing)} if made else {})}
 
 
 def _takes(thing: Callable[..., Any]) -> list[list[Any]]:
-    """Each parameter: its name, whether it may be given by position, and whether it may be left out."""
+    """Each parameter: its name, whether it may be given by position, and whether it may be left
+    out.
+    """
     params = inspect.signature(thing).parameters.values()
     return [[p.name, p.kind is not p.KEYWORD_ONLY, p.default is not p.empty] for p in params]
 
 
-# ── programs ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+# programs
 
 
 def programs(release: str) -> list[Path]:
@@ -190,21 +206,26 @@ def printed(program: str | Path, folder: str | Path) -> str:
     return out.getvalue()
 
 
-# ── writing it down ──────────────────────────────────────────────────────────────────────────────────────────────────
+# writing it down
 
 
 def record(release: str) -> None:
     """Writes down what the spectrace that runs here answers."""
 
     def write(name: str, data: Any) -> None:
-        rows = (f"{json.dumps(key)}: {json.dumps(value, ensure_ascii=False)}" for key, value in data.items())
+        rows = (
+            f"{json.dumps(key)}: {json.dumps(value, ensure_ascii=False)}"
+            for key, value in data.items()
+        )
         (HERE / release / name).write_text("{\n" + ",\n".join(rows) + "\n}\n")
 
     def fresh(make: Callable[[Path], Any]) -> Any:
         with tempfile.TemporaryDirectory() as folder:
             return make(Path(folder))
 
-    write("commands.json", {line: fresh(lambda f, x=line: answers(x, f)) for line in lines(release)})
+    write(
+        "commands.json", {line: fresh(lambda f, x=line: answers(x, f)) for line in lines(release)}
+    )
     write("flags.json", flags())
     write("library.json", library())
     for program in programs(release):
@@ -219,7 +240,9 @@ def home() -> str:
 
 
 def serve() -> None:
-    """Answers questions, one JSON array a line: the name of a function in here, and what it takes."""
+    """Answers questions, one JSON array a line: the name of a function in here, and what it
+    takes.
+    """
     out = os.fdopen(os.dup(1), "w")
     os.dup2(2, 1)
     for question in sys.stdin:

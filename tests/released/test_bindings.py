@@ -1,4 +1,6 @@
-"""Bindings written for a release are read by every later version, with each key that they could have."""
+"""Bindings written for a release are read by every later version, with each key that they could
+have.
+"""
 
 from __future__ import annotations
 
@@ -15,4 +17,9 @@ def test_every_key_is_accepted() -> None:
     for key, value in tomllib.loads(EVERY_KEY.read_text()).items():
         if not isinstance(value, (dict, list)):
             assert getattr(found, key) == value
-    assert (found.event[0].do, found.silent[0].limit, found.send.as_, found.receive.sender) == ("Prepare", 1, "it", "sender")
+    assert (found.event[0].do, found.silent[0].limit, found.send.as_, found.receive.sender) == (
+        "Prepare",
+        1,
+        "it",
+        "sender",
+    )

@@ -1,4 +1,6 @@
-"""Records of 0.1.0 whose nodes were killed: the last steps of a node may be on its disk, and not in its record."""
+"""Records of 0.1.0 whose nodes were killed: the last steps of a node may be on its disk, and not in
+its record.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +19,10 @@ DATA = Path(__file__).parent / "data" / "killed"
 
 
 def lines(node: str) -> list[dict[str, Any]]:
-    return [json.loads(x) for x in gzip.decompress((DATA / f"{node}.ndjson.gz").read_bytes()).splitlines()]
+    return [
+        json.loads(x)
+        for x in gzip.decompress((DATA / f"{node}.ndjson.gz").read_bytes()).splitlines()
+    ]
 
 
 def held(where: Path, changed: dict[str, list[dict[str, Any]]]) -> RecordResult:
@@ -33,7 +38,9 @@ def held(where: Path, changed: dict[str, list[dict[str, Any]]]) -> RecordResult:
 def killed() -> tuple[list[dict[str, Any]], int]:
     """What a node has recorded, and where it starts again after a step that it has persisted."""
     rows = lines("Server2")
-    return rows, next(i for i, x in enumerate(rows) if x["event"] == "restart" and rows[i - 2].get("persisted"))
+    return rows, next(
+        i for i, x in enumerate(rows) if x["event"] == "restart" and rows[i - 2].get("persisted")
+    )
 
 
 def test_a_persisted_step_may_be_missing_before_a_restart(tmp_path: Path, killed: Any) -> None:
@@ -45,7 +52,11 @@ def test_a_persisted_step_may_be_missing_before_a_restart(tmp_path: Path, killed
 
 def test_nothing_else_may_be_missing(tmp_path: Path, killed: Any) -> None:
     rows, at = killed
-    middle = next(i for i, x in enumerate(rows) if x["event"] == "step" and x["persisted"] and rows[i + 1]["event"] == "step")
+    middle = next(
+        i
+        for i, x in enumerate(rows)
+        if x["event"] == "step" and x["persisted"] and rows[i + 1]["event"] == "step"
+    )
     assert held(tmp_path, {"Server2": rows[:middle] + rows[middle + 1 :]}).verdict == "reject"
     rows[at]["state"]["phase"] = "leading"  # which no restart remembers
     assert held(tmp_path, {"Server2": rows}).verdict == "reject"

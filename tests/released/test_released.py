@@ -1,4 +1,6 @@
-"""What was written against a release keeps working: its command lines, flags, library and programs."""
+"""What was written against a release keeps working: its command lines, flags, library and
+programs.
+"""
 
 from __future__ import annotations
 
@@ -21,9 +23,12 @@ def told(release: str, name: str) -> dict[str, Any]:
     return found
 
 
-@pytest.mark.parametrize(("release", "line"), [(r, line) for r in RELEASES for line in recorded.lines(r)])
+@pytest.mark.parametrize(
+    ("release", "line"), [(r, line) for r in RELEASES for line in recorded.lines(r)]
+)
 def test_a_command_line(release: str, line: str, tmp_path: Path, ask: recorded.Ask):
-    then, now = told(release, "commands.json")[line], ask("answers", line, tmp_path)
+    then = told(release, "commands.json")[line]
+    now = ask("answers", line, tmp_path)
     assert len(then) == len(now)
     free = recorded.BY_CHANCE if line.startswith("spectrace simulate ") else set()
     for old, new in zip(then, now, strict=True):
@@ -37,14 +42,20 @@ def test_a_command_line(release: str, line: str, tmp_path: Path, ask: recorded.A
 
 @pytest.mark.parametrize("release", RELEASES)
 def test_every_flag(release: str, ask: recorded.Ask):
-    """It is there under its name, takes a value as it did, is as little needed, and means the same if it is left out."""
+    """It is there under its name, takes a value as it did, is as little needed, and means the same
+    if it is left out.
+    """
     now = ask("flags")
     for command, flags in told(release, "flags.json").items():
         names = {name: flag for opts, flag in now[command].items() for name in opts.split()}
         for opts, old in flags.items():
             for name in opts.split():
                 new = names[name]
-                assert (new["takes"], new["several"], new["default"]) == (old["takes"], old["several"], old["default"]), name
+                assert (new["takes"], new["several"], new["default"]) == (
+                    old["takes"],
+                    old["several"],
+                    old["default"],
+                ), name
                 assert old["must"] or not new["must"], name
 
 
@@ -62,14 +73,24 @@ def test_the_library(release: str, ask: recorded.Ask):
 
 def _callable_as_before(old: list[list[Any]], new: list[list[Any]]) -> bool:
     """Positions and names stay, and whatever is new can be left out."""
-    names = {name: (at, positional, optional) for at, (name, positional, optional) in enumerate(new)}
+    names = {
+        name: (at, positional, optional) for at, (name, positional, optional) in enumerate(new)
+    }
     for at, (name, positional, optional) in enumerate(old):
         where, by_position, may_miss = names.pop(name, (None, False, False))
-        if where is None or (positional and (not by_position or where != at)) or (optional and not may_miss):
+        if (
+            where is None
+            or (positional and (not by_position or where != at))
+            or (optional and not may_miss)
+        ):
             return False
     return all(optional for _, _, optional in names.values())
 
 
-@pytest.mark.parametrize("program", [p for r in RELEASES for p in recorded.programs(r)], ids=lambda p: f"{p.parts[-3]}-{p.stem}")
+@pytest.mark.parametrize(
+    "program",
+    [p for r in RELEASES for p in recorded.programs(r)],
+    ids=lambda p: f"{p.parts[-3]}-{p.stem}",
+)
 def test_a_program(program: Path, tmp_path: Path, ask: recorded.Ask):
     assert ask("printed", program, tmp_path) == program.with_suffix(".txt").read_text()

@@ -1,4 +1,6 @@
-"""Searches and sweeps that 0.2.0 saved continue, with the results that it gave for uninterrupted runs."""
+"""Searches and sweeps that 0.2.0 saved continue, with the results that it gave for uninterrupted
+runs.
+"""
 
 import json
 import sqlite3
@@ -20,8 +22,16 @@ SEARCHES = {
     "bag": (1, {"spec": "words.spec"}, ("holds", 21, 38)),
     "fifo_liveness": (1, {"spec": "relay.spec"}, ("holds", 25, 45)),
     "grown": (1, {"spec": "climb.spec"}, ("holds", 201, 200)),
-    "disk": (2, {"spec": "commit.spec", "sizes": {"RM": 6}, "symmetry": False}, ("holds", 50816, 402305)),
-    "machines": (3, {"spec": "commit.spec", "sizes": {"RM": 5}, "symmetry": False, "ray": "local"}, ("holds", 8832, 58145)),
+    "disk": (
+        2,
+        {"spec": "commit.spec", "sizes": {"RM": 6}, "symmetry": False},
+        ("holds", 50816, 402305),
+    ),
+    "machines": (
+        3,
+        {"spec": "commit.spec", "sizes": {"RM": 5}, "symmetry": False, "ray": "local"},
+        ("holds", 8832, 58145),
+    ),
 }
 
 

@@ -26,18 +26,24 @@ def run() -> Explorer:
 def test_steps(run: Explorer) -> None:
     assert run.state["tm"] == "init" and len(run) == 0
     run.take("RM1: Prepare").take("TM receives Prepared(RM1)")
-    assert run.labels == ["RM1: Prepare", "TM receives Prepared(RM1)"] and run.state["rm_state"]["RM1"] == "prepared"
+    assert (
+        run.labels == ["RM1: Prepare", "TM receives Prepared(RM1)"]
+        and run.state["rm_state"]["RM1"] == "prepared"
+    )
     why = {b.action: b.why for b in run.blocked}
     assert why["DecideCommit"].startswith("line 24: `ready == RM` is false")
     there = list(run.choices)
-    assert run.back().labels == ["RM1: Prepare"] and run.go(there).labels[1:] == ["TM receives Prepared(RM1)"]
+    assert run.back().labels == ["RM1: Prepare"] and run.go(there).labels[1:] == [
+        "TM receives Prepared(RM1)"
+    ]
     assert run.trace[0].state["rm_state"]["RM1"] == "prepared" and "Prepared(RM1)" in str(run)
 
 
 @pytest.mark.parametrize("spec", ["two_phase_commit", "lease_lock", "alternating_bit"])
 def test_it_offers_what_the_definition_allows(spec: str) -> None:
     """Along a random walk with steps back, the offered steps are those of the definition."""
-    run, rnd = spectrace.explorer(spec), random.Random(4)
+    run = spectrace.explorer(spec)
+    rnd = random.Random(4)
     for _ in range(12):
         expected = [o.state for _, o in outcomes(run.instance, run._state)]
         assert [m.step.state if m.step else None for m in run.moves] == expected and run.complete
@@ -77,12 +83,16 @@ def test_properties() -> None:
     hasty.take("TM: DecideCommit").take("RM1: ChooseToAbort").take("RM2 receives Commit")
     run = spectrace.explorer("two_phase_commit", "hasty", start=hasty.trace)
     wrong = [p for p in run.properties if p.holds is False and p.kind == "invariant"]
-    assert [p.name for p in wrong] == ["Consistent"] and "rm_state[a] = aborted" in "\n".join(wrong[0].why)
+    assert [p.name for p in wrong] == ["Consistent"] and "rm_state[a] = aborted" in "\n".join(
+        wrong[0].why
+    )
     assert all(p.holds for p in run.back().properties if p.kind == "invariant")
     stuck = spectrace.explorer("two_phase_commit", "blocking")
     for step in ("TM stops for good", "RM1: Prepare", "RM2: Prepare", "RM3: Prepare"):
         stuck.take(step)
-    assert [p.name for p in stuck.properties if p.holds is False and p.kind != "reachable"] == ["deadlock"] and not stuck.moves
+    assert [p.name for p in stuck.properties if p.holds is False and p.kind != "reachable"] == [
+        "deadlock"
+    ] and not stuck.moves
 
 
 def test_from_a_file(run: Explorer, tmp_path: Path) -> None:
@@ -90,9 +100,16 @@ def test_from_a_file(run: Explorer, tmp_path: Path) -> None:
     run.save(tmp_path / "run.itf.json")
     again = spectrace.explorer("two_phase_commit", start=tmp_path / "run.itf.json")
     assert again.choices == run.choices
-    assert spectrace.explorer("two_phase_commit", start=tmp_path / "run.itf.json", step=2).labels == run.labels[:2]
-    with pytest.raises(spectrace.Mistake, match="step 7 of the behaviour is not possible: TM: DecideCommit"):
-        spectrace.explorer("two_phase_commit", "hasty", start=_with_a_wrong_last_state(run, tmp_path))
+    assert (
+        spectrace.explorer("two_phase_commit", start=tmp_path / "run.itf.json", step=2).labels
+        == run.labels[:2]
+    )
+    with pytest.raises(
+        spectrace.Mistake, match="step 7 of the behaviour is not possible: TM: DecideCommit"
+    ):
+        spectrace.explorer(
+            "two_phase_commit", "hasty", start=_with_a_wrong_last_state(run, tmp_path)
+        )
 
 
 def _with_a_wrong_last_state(run: Explorer, folder: Path) -> Path:
@@ -105,9 +122,15 @@ def _with_a_wrong_last_state(run: Explorer, folder: Path) -> Path:
 def test_from_a_log() -> None:
     log = TRACES / "two_phase_commit" / "rejected" / "aborts_on_commit.ndjson"
     run = spectrace.explorer("two_phase_commit", start=log, step=5)
-    assert run.begin == "after line 5 of aborts_on_commit.ndjson" and "TM receives Prepared(rm2)" in run.next
+    assert (
+        run.begin == "after line 5 of aborts_on_commit.ndjson"
+        and "TM receives Prepared(rm2)" in run.next
+    )
     last = spectrace.explorer("two_phase_commit", start=log)
-    assert last.begin.endswith("the last one that the spec explains") and "rm1 receives Commit" in last.next
+    assert (
+        last.begin.endswith("the last one that the spec explains")
+        and "rm1 receives Commit" in last.next
+    )
     with pytest.raises(spectrace.Mistake, match="nothing explains line 9"):
         spectrace.explorer("two_phase_commit", start=log, step=9)
 
@@ -125,16 +148,35 @@ def test_the_command(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None
         return code, json.loads(capsys.readouterr().out)
 
     code, end = found("-i", "hasty", "--counterexample")
-    assert code == 0 and len(end["steps"]) == 3 and not next(p for p in end["properties"] if p["name"] == "Consistent")["holds"]
+    assert (
+        code == 0
+        and len(end["steps"]) == 3
+        and not next(p for p in end["properties"] if p["name"] == "Consistent")["holds"]
+    )
     at = ".".join(map(str, end["choices"][:2]))
     assert found("-i", "hasty", "--at", at)[1]["steps"] == end["steps"][:1]
-    for wrong in (["--at", "0,1"], ["--at", "0.99"], ["--from", "nowhere.json"], ["--from", "x", "--counterexample"]):
+    for wrong in (
+        ["--at", "0,1"],
+        ["--at", "0.99"],
+        ["--from", "nowhere.json"],
+        ["--from", "x", "--counterexample"],
+    ):
         assert found(*wrong)[0] == 1
 
 
 def test_in_a_terminal(run: Explorer, tmp_path: Path) -> None:
     typed = iter(
-        ["RM1: Prepare", "1", "back", "reach tm == done_commit", "trace", "foo", "reach 3", "", f"save {tmp_path / 'x.itf.json'}"]
+        [
+            "RM1: Prepare",
+            "1",
+            "back",
+            "reach tm == done_commit",
+            "trace",
+            "foo",
+            "reach 3",
+            "",
+            f"save {tmp_path / 'x.itf.json'}",
+        ]
     )
     said: list[str] = []
 
@@ -146,5 +188,9 @@ def test_in_a_terminal(run: Explorer, tmp_path: Path) -> None:
 
     run_terminal(run, read, said.extend)
     text = "\n".join(said)
-    assert "after 2 steps" in text and "7  TM: DecideCommit" in text and "`foo` is not possible here" in text
+    assert (
+        "after 2 steps" in text
+        and "7  TM: DecideCommit" in text
+        and "`foo` is not possible here" in text
+    )
     assert "what is expected is a number" in text and (tmp_path / "x.itf.json").exists()

@@ -16,14 +16,21 @@ from spectrace.tools.explorer.server import ExplorerServer
 
 @pytest.fixture(scope="module")
 def server() -> Iterator[ExplorerServer]:
-    with ExplorerServer(spectrace.explorer("two_phase_commit"), "spectrace explore two_phase_commit") as found:
+    with ExplorerServer(
+        spectrace.explorer("two_phase_commit"), "spectrace explore two_phase_commit"
+    ) as found:
         threading.Thread(target=found.work, daemon=True).start()
         yield found
         found.shutdown()
 
 
-def ask(server: ExplorerServer, method: str, path: str, body: Any = None, **headers: str) -> tuple[int, str, dict[str, str]]:
-    """The status, text and headers of an answer.  `headers` override those that the page sends; "" omits one."""
+def ask(
+    server: ExplorerServer, method: str, path: str, body: Any = None, **headers: str
+) -> tuple[int, str, dict[str, str]]:
+    """The status, text and headers of an answer.
+
+    `headers` override those that the page sends; "" omits one.
+    """
     given = {"Host": f"127.0.0.1:{server.server_port}", "X-Token": server.token} | {
         k.replace("_", "-"): v for k, v in headers.items()
     }
@@ -42,14 +49,24 @@ def ask(server: ExplorerServer, method: str, path: str, body: Any = None, **head
 
 def test_the_page_and_its_requests(server: ExplorerServer) -> None:
     status, text, headers = ask(server, "GET", f"/?token={server.token}", X_Token="")
-    assert status == 200 and "two_phase_commit" in text and headers["referrer-policy"] == "no-referrer"
+    assert (
+        status == 200 and "two_phase_commit" in text and headers["referrer-policy"] == "no-referrer"
+    )
     assert "default-src 'none'" in text and server.address.startswith("http://127.0.0.1:")
     status, text, _ = ask(server, "POST", "/view", {"choices": [0, 1]})
     view = json.loads(text)
-    assert status == 200 and view["labels"] == ["RM1: Prepare"] and view["next"][0]["label"] == "TM receives Prepared(RM1)"
-    reached = json.loads(ask(server, "POST", "/reach", {"choices": [0, 1], "goal": "tm == done_commit"})[1])
+    assert (
+        status == 200
+        and view["labels"] == ["RM1: Prepare"]
+        and view["next"][0]["label"] == "TM receives Prepared(RM1)"
+    )
+    reached = json.loads(
+        ask(server, "POST", "/reach", {"choices": [0, 1], "goal": "tm == done_commit"})[1]
+    )
     assert reached["reached"] and reached["labels"][-1] == "TM: DecideCommit"
-    assert json.loads(json.loads(ask(server, "POST", "/save", {"choices": [0, 1]})[1])["text"])["states"]
+    assert json.loads(json.loads(ask(server, "POST", "/save", {"choices": [0, 1]})[1])["text"])[
+        "states"
+    ]
 
 
 @pytest.mark.parametrize(
@@ -63,7 +80,9 @@ def test_the_page_and_its_requests(server: ExplorerServer) -> None:
         ({"X_Token": ""}, 403),
     ],
 )
-def test_other_pages_are_refused(server: ExplorerServer, headers: dict[str, str], status: int) -> None:
+def test_other_pages_are_refused(
+    server: ExplorerServer, headers: dict[str, str], status: int
+) -> None:
     found, text, _ = ask(server, "POST", "/view", {"choices": [0]}, **headers)
     assert found == status and set(json.loads(text)) == {"error"}
     token = headers.get("X_Token", server.token)

@@ -1,4 +1,6 @@
-"""The arguments and environment that run the command line as a subprocess, and the result of a command."""
+"""The arguments and environment that run the command line as a subprocess, and the result of a
+command.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +34,9 @@ class Outcome:
     @property
     def text(self) -> str:
         """stdout without the line that differs between runs: times, rates, memory."""
-        return "\n".join(line for line in self.out.splitlines() if ": compiled in " not in line) + "\n"
+        return (
+            "\n".join(line for line in self.out.splitlines() if ": compiled in " not in line) + "\n"
+        )
 
 
 Command = Callable[..., Outcome]
@@ -43,4 +47,7 @@ def command(*args: object) -> list[str]:
 
 
 def environment() -> dict[str, str]:
-    return {**os.environ, "PYTHONPATH": os.pathsep.join([str(REPO / "checker"), str(REPO / "impl")])}
+    return {
+        **os.environ,
+        "PYTHONPATH": os.pathsep.join([str(REPO / "checker"), str(REPO / "impl")]),
+    }

@@ -1,7 +1,9 @@
-"""Makes the nodes of a cluster repeat behaviours of their spec: the same actions, parameters, choices, messages and crashes.
+"""Makes the nodes of a cluster repeat behaviours of their spec: the same actions, parameters,
+choices, messages and crashes.
 
-After each step all variables of all nodes and the sent messages are compared with the spec.  The nodes are the same `Core`s as in
-real and simulated clusters.  A node that crashes restarts with what its steps have persisted.
+After each step all variables of all nodes and the sent messages are compared with the spec.  The
+nodes are the same `Core`s as in real and simulated clusters.  A node that crashes restarts with
+what its steps have persisted.
 """
 
 from __future__ import annotations
@@ -41,7 +43,8 @@ class Driver:
     """The nodes of a small cluster, for one behaviour."""
 
     def __init__(self, instance: Instance, plan: ClusterPlan) -> None:
-        self.instance, self.plan = instance, plan
+        self.instance = instance
+        self.plan = plan
         self.cores: dict[str, Core] = {}
         self.disks: dict[str, State] = {}
         self.in_transit: list[Envelope] = []
@@ -70,7 +73,9 @@ class Driver:
                 address = self._address(move)
                 process = self.plan.process(address)
                 volatile = [v for v in process.vars if v not in process.durable]
-                self._boot(address, {**dict.fromkeys(volatile), **self.disks[address.name]}, move.state)
+                self._boot(
+                    address, {**dict.fromkeys(volatile), **self.disks[address.name]}, move.state
+                )
             case "loss" | "duplication":
                 self._change_network(before, move.state)
 
@@ -92,13 +97,18 @@ class Driver:
 
     def _step(self, move: CoverStep, where: str) -> None:
         """Takes an action or handler with the parameters and choices of the spec."""
-        core, e = self.cores[self._address(move).name], None
+        core = self.cores[self._address(move).name]
+        e = None
         if move.received is not None:
             e = self._receive(move.received, core.address, where)
-        params = [x for n, x in move.choices if n != "self"][: len([n for n, _ in move.action.params if n != "self"])]
+        params = [x for n, x in move.choices if n != "self"][
+            : len([n for n, _ in move.action.params if n != "self"])
+        ]
         chosen = tuple((base_name(n), x) for n, x in move.choices[len(move.action.params) :])
         for action in self._actions(core, move):
-            ready = core.take(action, core.state, tuple(params), e, lambda way: way.choices == chosen)
+            ready = core.take(
+                action, core.state, tuple(params), e, lambda way: way.choices == chosen
+            )
             if ready is not None:
                 self._compare_sent(ready, move, where)
                 self._complete(ready)
@@ -107,7 +117,11 @@ class Driver:
 
     def _actions(self, core: Core, move: CoverStep) -> Iterator[LocalAction]:
         receive = move.action.receive
-        found = core.process.handlers.get(receive.message, ()) if receive else core.process.spontaneous.values()
+        found = (
+            core.process.handlers.get(receive.message, ())
+            if receive
+            else core.process.spontaneous.values()
+        )
         return (a for a in found if a.action.name == move.action.name)
 
     def _complete(self, ready: Ready) -> None:
@@ -118,7 +132,9 @@ class Driver:
     # messages
 
     def _receive(self, m: Rec, to: Address, where: str) -> Envelope:
-        """The envelope in transit for the message that the spec delivers; removes it unless the network is a set."""
+        """The envelope in transit for the message that the spec delivers; removes it unless the
+        network is a set.
+        """
         for e in self.in_transit:
             if e.target == to.name and self._record_of(e) == m:
                 if self.plan.network != "set":
@@ -129,8 +145,11 @@ class Driver:
     def _record_of(self, e: Envelope) -> Rec:
         """A message as a value of the instance."""
         m = self.instance.messages[e.message]
-        receiver, sender = self.plan.addresses[e.target].party, self.plan.addresses[e.source].party
-        return Rec(e.message, (*e.fields, *([receiver] if m.to else []), *([sender] if m.sender else [])))
+        receiver = self.plan.addresses[e.target].party
+        sender = self.plan.addresses[e.source].party
+        return Rec(
+            e.message, (*e.fields, *([receiver] if m.to else []), *([sender] if m.sender else []))
+        )
 
     def _compare_sent(self, ready: Ready, move: CoverStep, where: str) -> None:
         have = Counter((e.target, e.message, e.fields) for e in ready.send)
@@ -147,7 +166,8 @@ class Driver:
 
     def _change_network(self, before: State, after: State) -> None:
         """Loses or duplicates the same messages as the spec."""
-        old, new = self._network(before), self._network(after)
+        old = self._network(before)
+        new = self._network(after)
         for m in (old - new).elements():
             self.in_transit.remove(next(e for e in self.in_transit if self._record_of(e) == m))
         for m in (new - old).elements():
@@ -169,14 +189,20 @@ class Driver:
         out = {}
         for v in self.plan.process(a).vars:
             value = state[v]
-            out[v] = value[a.identity] if isinstance(value, Map) and self.instance.vars[v].keyed else value
+            out[v] = (
+                value[a.identity]
+                if isinstance(value, Map) and self.instance.vars[v].keyed
+                else value
+            )
         return out
 
     def _compare(self, state: State, where: str) -> None:
         for name, core in self.cores.items():
             for v, want in self._own(core.address, state).items():
                 if core.state[v] != want:
-                    raise DeviationError(f"{where}: `{v}` of {name} is {core.state[v]}, and {want} in the spec")
+                    raise DeviationError(
+                        f"{where}: `{v}` of {name} is {core.state[v]}, and {want} in the spec"
+                    )
 
 
 __all__ = ["DeviationError", "Driver", "make_instance_and_plan"]

@@ -1,7 +1,9 @@
-"""Behaviours of an instance that together take every class of step, to drive an implementation through them.
+"""Behaviours of an instance that together take every class of step, to drive an implementation
+through them.
 
-A class is an action, the branches taken in its body, the variables it changed and the kinds of messages it sent.  `find_cover`
-explores breadth first and finds a shortest behaviour for each class.  It drops a behaviour that is a prefix of another.
+A class is an action, the branches taken in its body, the variables it changed and the kinds of
+messages it sent.  `find_cover` explores breadth first and finds a shortest behaviour for each
+class.  It drops a behaviour that is a prefix of another.
 """
 
 from __future__ import annotations
@@ -17,12 +19,15 @@ from spectrace.core.typed.instance import Instance, Transition
 from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.python.compiled import CompiledInstance
 
-StepClass = tuple[str | None, str, frozenset[int | str]]  # process, action, and what happened in the step
+# process, action, and what happened in the step
+StepClass = tuple[str | None, str, frozenset[int | str]]
 
 
 @dataclass(frozen=True)
 class CoverStep:
-    """One step: the action, its parameters and choices by name, the received message, the sent ones, and the state after it."""
+    """One step: the action, its parameters and choices by name, the received message, the sent
+    ones, and the state after it.
+    """
 
     action: Transition
     choices: tuple[tuple[str, Value], ...]
@@ -45,7 +50,10 @@ class CoverTrace:
 
 @dataclass(frozen=True)
 class Cover:
-    """Behaviours, and the classes of steps that they take.  `whole`: the whole graph was explored, so no class is missing."""
+    """Behaviours, and the classes of steps that they take.
+
+    `whole`: the whole graph was explored, so no class is missing.
+    """
 
     behaviours: list[CoverTrace]
     classes: set[StepClass]
@@ -79,7 +87,10 @@ class _Branches(ast.NodeTransformer):
 
 
 def instrument(compiled: CompiledInstance) -> set[int]:
-    """Makes the actions report their branches.  The returned set holds the branches of the last action that ran."""
+    """Makes the actions report their branches.
+
+    The returned set holds the branches of the last action that ran.
+    """
     hits: set[int] = set()
     tree = _Branches().visit(ast.parse(compiled.module.source))
     space = {**compiled.module.space, "HIT": hits.add}
@@ -92,7 +103,9 @@ def instrument(compiled: CompiledInstance) -> set[int]:
 
         return called
 
-    compiled.steps[:] = [replace(s, run=fresh(space[f"action_{i}"])) for i, s in enumerate(compiled.steps)]
+    compiled.steps[:] = [
+        replace(s, run=fresh(space[f"action_{i}"])) for i, s in enumerate(compiled.steps)
+    ]
     return hits
 
 
@@ -100,7 +113,8 @@ class _Explorer:
     """Explores the state graph up to `most` states."""
 
     def __init__(self, instance: Instance, most: int) -> None:
-        self.compiled, self.most = CompiledInstance(replace(instance, properties=())), most
+        self.compiled = CompiledInstance(replace(instance, properties=()))
+        self.most = most
         self.hits = instrument(self.compiled)
         self.parents: dict[Any, tuple[Any, CoverStep | None, State]] = {}
         self.found: dict[StepClass, tuple[Any, CoverStep]] = {}
@@ -114,9 +128,17 @@ class _Explorer:
             for move in self._moves(state):
                 self.transitions += 1
                 changed = [v for v, x in move.state.items() if x is not state[v] and x != state[v]]
-                happened: frozenset[int | str] = frozenset((*self.hits, *changed, *[m.name for m in move.sent]))
-                self.found.setdefault((move.action.process, move.action.name, happened), (key, move))
-                if _key(move.state) not in self.parents and self._inside(move.state) and self._new(move.state, key, move):
+                happened: frozenset[int | str] = frozenset(
+                    (*self.hits, *changed, *[m.name for m in move.sent])
+                )
+                self.found.setdefault(
+                    (move.action.process, move.action.name, happened), (key, move)
+                )
+                if (
+                    _key(move.state) not in self.parents
+                    and self._inside(move.state)
+                    and self._new(move.state, key, move)
+                ):
                     frontier.append(move.state)
             if len(self.parents) > self.most:
                 return False
@@ -154,15 +176,20 @@ def _key(state: State) -> Any:
 
 
 def find_cover(instance: Instance, most: int = 100_000) -> Cover:
-    """Behaviours that take every class of step of an instance, as found in its first `most` states.  Raises TooLarge."""
+    """Behaviours that take every class of step of an instance, as found in its first `most` states.
+    Raises TooLarge.
+    """
     explorer = _Explorer(instance, most)
     whole = explorer.run()
-    found = sorted((explorer.behaviour(*x) for x in explorer.found.values()), key=lambda b: -len(b.moves))
+    found = sorted(
+        (explorer.behaviour(*x) for x in explorer.found.values()), key=lambda b: -len(b.moves)
+    )
     seen: set[Any] = set()
     kept = []
     for b in found:
         ways = [
-            (_key(b.initial), *((m.action.name, m.choices, m.received) for m in b.moves[:n])) for n in range(1, len(b.moves) + 1)
+            (_key(b.initial), *((m.action.name, m.choices, m.received) for m in b.moves[:n]))
+            for n in range(1, len(b.moves) + 1)
         ]
         if ways[-1] not in seen:
             kept.append(b)

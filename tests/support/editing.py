@@ -9,7 +9,10 @@ from typing import Any
 
 from called import command, environment
 
-CAPABILITIES = {"workspace": {"codeLens": {"refreshSupport": True}}, "window": {"showDocument": {"support": True}}}
+CAPABILITIES = {
+    "workspace": {"codeLens": {"refreshSupport": True}},
+    "window": {"showDocument": {"support": True}},
+}
 
 
 class Editor:
@@ -18,7 +21,11 @@ class Editor:
     def __init__(self, folder: Path) -> None:
         call = [*command("lsp", "--stdio")]
         self.process = subprocess.Popen(
-            call, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=environment()
+            call,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE,
+            env=environment(),
         )
         self.count = 0
         self.told: list[dict[str, Any]] = []
@@ -80,7 +87,9 @@ class File:
     """A file that is open in the editor."""
 
     def __init__(self, editor: Editor, path: Path, text: str) -> None:
-        self.editor, self.uri, self.text = editor, path.as_uri(), text
+        self.editor = editor
+        self.uri = path.as_uri()
+        self.text = text
         document = {"uri": self.uri, "languageId": "spectrace", "version": 1, "text": text}
         editor.tell("textDocument/didOpen", textDocument=document)
 
@@ -92,7 +101,8 @@ class File:
 
     def change(self, text: str) -> None:
         self.text = text
-        document, changes = {"uri": self.uri, "version": 2}, [{"text": text}]
+        document = {"uri": self.uri, "version": 2}
+        changes = [{"text": text}]
         self.editor.tell("textDocument/didChange", textDocument=document, contentChanges=changes)
 
     def at(self, text: str) -> dict[str, int]:
@@ -103,12 +113,16 @@ class File:
 
     def ask(self, method: str, at: str | None = None, **more: Any) -> Any:
         place = {} if at is None else {"position": self.at(at)}
-        return self.editor.ask(f"textDocument/{method}", textDocument={"uri": self.uri}, **place, **more)
+        return self.editor.ask(
+            f"textDocument/{method}", textDocument={"uri": self.uri}, **place, **more
+        )
 
     def text_at(self, span: dict[str, Any]) -> str:
         """The text of a range on one line."""
         line = self.text.split("\n")[span["start"]["line"]].encode("utf-16-le")
-        return line[2 * span["start"]["character"] : 2 * span["end"]["character"]].decode("utf-16-le")
+        return line[2 * span["start"]["character"] : 2 * span["end"]["character"]].decode(
+            "utf-16-le"
+        )
 
 
 MUTEX = """protocol mutex

@@ -1,7 +1,7 @@
 """spectrace as users install it: a wheel of this checkout, in a separate environment.
 
-Its dependencies come from the running Python, so nothing is downloaded.  Their folders come last on the path and their `.pth`
-files are ignored, so another spectrace there is not seen.
+Its dependencies come from the running Python, so nothing is downloaded.  Their folders come last on
+the path and their `.pth` files are ignored, so another spectrace there is not seen.
 """
 
 from __future__ import annotations
@@ -41,16 +41,35 @@ def packages(folder: Path) -> Path:
 
 
 def install(python: Path, *wheels: Path) -> None:
-    """Installs wheels with the pip of the running Python, ignoring a spectrace that is installed there."""
-    command = [str(python), "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-deps", "--no-index"]
-    subprocess.run([*command, "--ignore-installed", "--no-compile", *map(str, wheels)], check=True, env=environment())
+    """Installs wheels with the pip of the running Python, ignoring a spectrace that is installed
+    there.
+    """
+    command = [
+        str(python),
+        "-m",
+        "pip",
+        "install",
+        "--quiet",
+        "--disable-pip-version-check",
+        "--no-deps",
+        "--no-index",
+    ]
+    subprocess.run(
+        [*command, "--ignore-installed", "--no-compile", *map(str, wheels)],
+        check=True,
+        env=environment(),
+    )
 
 
 def shared(folder: Path) -> Path:
-    """The Python of an environment with spectrace.  It is created once for all test processes that pass the same folder."""
+    """The Python of an environment with spectrace.
+
+    It is created once for all test processes that pass the same folder.
+    """
     with open(folder / "installed.lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        python, ready = folder / "installed" / "bin" / "python", folder / "installed.ready"
+        python = folder / "installed" / "bin" / "python"
+        ready = folder / "installed.ready"
         if not ready.exists():
             install(fresh(folder / "installed"), wheel(folder))
             ready.touch()

@@ -1,4 +1,6 @@
-"""Machine code for tests: systems with known state spaces, and kernels that check the types of their arrays."""
+"""Machine code for tests: systems with known state spaces, and kernels that check the types of
+their arrays.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +33,9 @@ class System(KernelModule):
 
 
 class TypedKernels:
-    """Kernels that raise TypeError for arrays with the wrong item type, which the compiled functions cannot detect."""
+    """Kernels that raise TypeError for arrays with the wrong item type, which the compiled
+    functions cannot detect.
+    """
 
     def __init__(self, module: str) -> None:
         self._kernels = get_kernels(module)
@@ -41,15 +45,21 @@ class TypedKernels:
             for function in tree.body
             if isinstance(function, ast.FunctionDef)
             for call in function.decorator_list
-            if isinstance(call, ast.Call) and isinstance(call.func, ast.Name) and call.func.id == "kernel"
+            if isinstance(call, ast.Call)
+            and isinstance(call.func, ast.Name)
+            and call.func.id == "kernel"
         }
 
     def __getattr__(self, name: str) -> Any:
-        signature, function = self._signatures[name], getattr(self._kernels, name)
+        signature = self._signatures[name]
+        function = getattr(self._kernels, name)
         kinds = ARGUMENT.findall(signature.partition("(")[2])
 
         def call(*args: Any) -> int:
-            if any(isinstance(a, np.ndarray) and a.dtype.name != kind for a, kind in zip(args, kinds, strict=True)):
+            if any(
+                isinstance(a, np.ndarray) and a.dtype.name != kind
+                for a, kind in zip(args, kinds, strict=True)
+            ):
                 raise TypeError(f"{name} wants {signature}")
             return int(function(*args))
 

@@ -1,4 +1,6 @@
-"""Synthetic behaviours to draw, strings with a special meaning in some output format, and an HTML parser."""
+"""Synthetic behaviours to draw, strings with a special meaning in some output format, and an HTML
+parser.
+"""
 
 from __future__ import annotations
 
@@ -22,16 +24,57 @@ HOSTILE_TEXTS = (
         "\"q\" 'r'",
         "`code`",
     ),
-    *("%%{init: {}}%%", "end", "end of it", "loop", "a as b", "p0->>p1: hi", "x-->>y", "wrap: x", ":", "style x:#fff;", "$$x$$"),
-    *("classDef a:#f;", "**b** __c__", "א שלום", "a\nb", "a\r\tb", "\x00\x1b[31m", "\u202eabc", "\ud800", "\ufffe"),
-    *("  lead", "日本語", "é", "%date()", "!include x", "@enduml", "'note", "/' c '/", "<U+0041>", "\\n", "== x =="),
+    *(
+        "%%{init: {}}%%",
+        "end",
+        "end of it",
+        "loop",
+        "a as b",
+        "p0->>p1: hi",
+        "x-->>y",
+        "wrap: x",
+        ":",
+        "style x:#fff;",
+        "$$x$$",
+    ),
+    *(
+        "classDef a:#f;",
+        "**b** __c__",
+        "א שלום",
+        "a\nb",
+        "a\r\tb",
+        "\x00\x1b[31m",
+        "\u202eabc",
+        "\ud800",
+        "\ufffe",
+    ),
+    *(
+        "  lead",
+        "日本語",
+        "é",
+        "%date()",
+        "!include x",
+        "@enduml",
+        "'note",
+        "/' c '/",
+        "<U+0041>",
+        "\\n",
+        "== x ==",
+    ),
     *("...", "[[http://x]]", "* a", "| a |", "-", "{{", "x" * 300),
 )
 
 
-def behaviour(lanes: int = 3, steps: int = 12, seed: int = 1, loop: int | None = None, names: tuple[str, ...] = ()) -> Diagram:
+def behaviour(
+    lanes: int = 3,
+    steps: int = 12,
+    seed: int = 1,
+    loop: int | None = None,
+    names: tuple[str, ...] = (),
+) -> Diagram:
     """A behaviour with messages, crashes and losses, and with texts from `names`."""
-    r, texts = random.Random(seed), random.Random(seed)
+    r = random.Random(seed)
+    texts = random.Random(seed)
 
     def word(usual: str) -> str:
         return texts.choice(names) if names else usual
@@ -47,18 +90,38 @@ def behaviour(lanes: int = 3, steps: int = 12, seed: int = 1, loop: int | None =
         elif kind == "crash":
             e = TraceEvent(r.choice(who), "crash", "crash")
         else:
-            a, b, text = r.choice(who), r.choice(who), word("Accept(3)")
+            a = r.choice(who)
+            b = r.choice(who)
+            text = word("Accept(3)")
             waiting.append(TakenMessage(text, a, b, n))
             e = TraceEvent(a, "action", word("Propose"), None, ((text, b),))
         changes = tuple(
-            StateChange(f"{v}[{e.process}]", word("1"), word(str(n))) for v in r.sample(("term", "log", "vote"), r.randrange(3))
+            StateChange(f"{v}[{e.process}]", word("1"), word(str(n)))
+            for v in r.sample(("term", "log", "vote"), r.randrange(3))
         )
         found.append(
-            DrawnStep(f"{e.process}: {word(e.name)}", e, changes if e.process else (), tuple(t for t, _ in e.sent), n == steps)
+            DrawnStep(
+                f"{e.process}: {word(e.name)}",
+                e,
+                changes if e.process else (),
+                tuple(t for t, _ in e.sent),
+                n == steps,
+            )
         )
     first = [(f"{v}[{p}]", "0") for v in ("term", "log", "vote") for p in who]
     why = [word("Safe is false"), "    as " + word("x = 3")]
-    return Diagram(word("made up"), word("violated: Safe"), True, [word("7 states")], who, {}, first, found, loop, why)
+    return Diagram(
+        word("made up"),
+        word("violated: Safe"),
+        True,
+        [word("7 states")],
+        who,
+        {},
+        first,
+        found,
+        loop,
+        why,
+    )
 
 
 class Page(HTMLParser):

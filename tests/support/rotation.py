@@ -33,9 +33,13 @@ class Rotation:
         self.started = time.monotonic()
 
     def pytest_configure(self, config: pytest.Config) -> None:
-        config.addinivalue_line("markers", f"{MARKER}(seconds): takes turns in CI; about how long it takes")
+        config.addinivalue_line(
+            "markers", f"{MARKER}(seconds): takes turns in CI; about how long it takes"
+        )
 
-    def pytest_collection_modifyitems(self, config: pytest.Config, items: list[pytest.Item]) -> None:
+    def pytest_collection_modifyitems(
+        self, config: pytest.Config, items: list[pytest.Item]
+    ) -> None:
         rotating = [item for item in items if item.get_closest_marker(MARKER)]
         others = [item for item in items if not item.get_closest_marker(MARKER)]
         if (number := self.number) is not None:

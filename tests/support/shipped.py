@@ -1,4 +1,6 @@
-"""The shipped specs, each loaded once per process: many tests use the same ones, and parsing takes much of their time."""
+"""The shipped specs, each loaded once per process: many tests use the same ones, and parsing takes
+much of their time.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +16,8 @@ NAMES = frozenset(shipped_specs())
 
 @cache
 def _shipped(name: str) -> Model:
-    with lock_entry(f"shipped {name}"):  # all test processes start together: one parses, and the others read the cache
+    # all test processes start together: one parses, and the others read the cache
+    with lock_entry(f"shipped {name}"):
         return spectrace.load(name)
 
 

@@ -1,4 +1,5 @@
-"""Systems with known state spaces, as kernels: `python tests/generate_kernels.py` compiles them, and machine.py loads them.
+"""Systems with known state spaces, as kernels: `python tests/generate_kernels.py` compiles them,
+and machine.py loads them.
 
 Tests set their sizes and other parameters in a shared array (system_fields.py).
 """
@@ -47,21 +48,31 @@ def memory(_context):
 
     def emit(_c, builder, _s, _args):
         kind = ir.ArrayType(ir.IntType(64), WORDS)
-        words = builder.module.globals.get("memory") or ir.GlobalVariable(builder.module, kind, "memory")
-        words.linkage, words.initializer = "common", ir.Constant(kind, None)
+        words = builder.module.globals.get("memory") or ir.GlobalVariable(
+            builder.module, kind, "memory"
+        )
+        words.linkage = "common"
+        words.initializer = ir.Constant(kind, None)
         return builder.ptrtoint(words, ir.IntType(64))
 
     return types.int64(), emit
 
 
-# -- two-phase commit in one word: resource managers (2 bits), manager (2), prepared set, votes, Commit, Abort ---------------
+# two-phase commit in one word: resource managers (2 bits), manager (2), prepared set, votes,
+# Commit, Abort
 
 
 @kernel(SUCCESSORS)
 def two_phase_expand(source, out, cap, stats, event):
     n = load(memory(), MANAGERS)
-    manager, joined, votes, commit, abort = 2 * n, 2 * n + 2, 3 * n + 2, 4 * n + 2, 4 * n + 3
-    everyone, state, k = (1 << n) - 1, load(source, 0), 0
+    manager = 2 * n
+    joined = 2 * n + 2
+    votes = 3 * n + 2
+    commit = 4 * n + 2
+    abort = 4 * n + 3
+    everyone = (1 << n) - 1
+    state = load(source, 0)
+    k = 0
     joins = commits = aborts = prepares = refuses = obeys_commit = obeys_abort = 0
     if state >> manager & 3 == 0:
         for r in range(n):
@@ -112,7 +123,9 @@ def two_phase_initial(source, out, cap, stats, event):
 
 @kernel(CHECK)
 def two_phase_check(row, old, want):
-    n, committed, aborted = load(memory(), MANAGERS), 0, 0
+    n = load(memory(), MANAGERS)
+    committed = 0
+    aborted = 0
     for r in range(n):
         committed += load(row, 0) >> 2 * r & 3 == COMMITTED
         aborted += load(row, 0) >> 2 * r & 3 == ABORTED
@@ -122,42 +135,63 @@ def two_phase_check(row, old, want):
 
 @kernel(VOID2)
 def two_phase_key(row, keys):
-    n, state = load(memory(), MANAGERS), load(row, 0)
-    joined, votes = 2 * n + 2, 3 * n + 2
+    n = load(memory(), MANAGERS)
+    state = load(row, 0)
+    joined = 2 * n + 2
+    votes = 3 * n + 2
     for r in range(n):
-        store(keys, r, state >> 2 * r & 3 | (state >> (joined + r) & 1) << 2 | (state >> (votes + r) & 1) << 3)
+        store(
+            keys,
+            r,
+            state >> 2 * r & 3 | (state >> (joined + r) & 1) << 2 | (state >> (votes + r) & 1) << 3,
+        )
     return 0
 
 
 @kernel(VOID3)
 def two_phase_refine(row, colours, signs):
-    n, state = load(memory(), MANAGERS), load(row, 0)
-    joined, votes = 2 * n + 2, 3 * n + 2
+    n = load(memory(), MANAGERS)
+    state = load(row, 0)
+    joined = 2 * n + 2
+    votes = 3 * n + 2
     for r in range(n):
-        role = state >> 2 * r & 3 | (state >> (joined + r) & 1) << 2 | (state >> (votes + r) & 1) << 3
+        role = (
+            state >> 2 * r & 3 | (state >> (joined + r) & 1) << 2 | (state >> (votes + r) & 1) << 3
+        )
         put(signs, r, np.uint64(role + 1) * PRIME)
     return 0
 
 
 @kernel(VOID3)
 def two_phase_permute(row, perm, out):
-    n, state = load(memory(), MANAGERS), load(row, 0)
-    manager, joined, votes, commit, abort = 2 * n, 2 * n + 2, 3 * n + 2, 4 * n + 2, 4 * n + 3
+    n = load(memory(), MANAGERS)
+    state = load(row, 0)
+    manager = 2 * n
+    joined = 2 * n + 2
+    votes = 3 * n + 2
+    commit = 4 * n + 2
+    abort = 4 * n + 3
     image = state & (3 << manager | 1 << commit | 1 << abort)
     for r in range(n):
         to = load(perm, r)
         image |= (state >> 2 * r & 3) << 2 * to
-        image |= (state >> (joined + r) & 1) << (joined + to) | (state >> (votes + r) & 1) << (votes + to)
+        image |= (state >> (joined + r) & 1) << (joined + to) | (state >> (votes + r) & 1) << (
+            votes + to
+        )
     store(out, 0, image)
     return 0
 
 
-# -- the lattice: three words, each counts up to a side; terminal in the corner ----------------------------------------------
+# the lattice: three words, each counts up to a side; terminal in the corner
 
 
 @kernel(SUCCESSORS)
 def lattice_expand(source, out, cap, stats, event):
-    settings, k, cut, steps, moved = memory(), 0, 0, 0, 0
+    settings = memory()
+    k = 0
+    cut = 0
+    steps = 0
+    moved = 0
     total = load(source, 0) + load(source, 1) + load(source, 2)
     for axis in range(3):
         if load(source, axis) == load(settings, SIDE):
@@ -199,9 +233,17 @@ def lattice_initial(source, out, cap, stats, event):
 
 @kernel(CHECK)
 def lattice_check(row, old, want):
-    """Bit 0: in the plane a+b+c = 4. Bit 1: c = 2. Bit 2: never. Bit 3: in the origin. Bit 61: a = 1."""
-    a, c = load(row, 0), load(row, 2)
-    hits = int(a + load(row, 1) + c == 4) | int(c == 2) << 1 | int(a + load(row, 1) + c == 0) << 3 | int(a == 1) << 61
+    """Bit 0: in the plane a+b+c = 4. Bit 1: c = 2. Bit 2: never. Bit 3: in the origin. Bit 61: a =
+    1.
+    """
+    a = load(row, 0)
+    c = load(row, 2)
+    hits = (
+        int(a + load(row, 1) + c == 4)
+        | int(c == 2) << 1
+        | int(a + load(row, 1) + c == 0) << 3
+        | int(a == 1) << 61
+    )
     return hits & want
 
 
@@ -218,7 +260,7 @@ def lattice_touched(row, old):
     return hits
 
 
-# -- directed graphs, one word of edges per node, whose nodes are one sort or two --------------------------------------------
+# directed graphs, one word of edges per node, whose nodes are one sort or two
 
 
 @kernel(VOID3)
@@ -243,7 +285,8 @@ def graph_refine(row, colours, signs):
 def graph_permute(row, perm, out):
     cells = memory()
     store(cells, PERMUTED, load(cells, PERMUTED) + 1)
-    n, row_bits = load(cells, NODES), load(cells, ROW_BITS)
+    n = load(cells, NODES)
+    row_bits = load(cells, ROW_BITS)
     for i in range((n * row_bits + 63) >> 6):
         store(out, i, 0)
     for a in range(n):
@@ -273,7 +316,7 @@ def no_edges(source, out, cap, stats, event):
     return 1
 
 
-# -- eight elements of two sorts, one byte of the word each ------------------------------------------------------------------
+# eight elements of two sorts, one byte of the word each
 
 
 @kernel(VOID2)

@@ -1,8 +1,9 @@
-"""Checks that an Instance or Program is well-formed.  Tests run it after each pass, to find the pass that has a bug.
+"""Checks that an Instance or Program is well-formed.  Tests run it after each pass, to find the
+pass that has a bug.
 
-It checks that nodes belong to the level (see ir.py), names are bound, variables and messages are declared, operators have the
-types of their rows, types are finite, conditions are bool, domains are collections, and stored values have the type of the
-variable.
+It checks that nodes belong to the level (see ir.py), names are bound, variables and messages are
+declared, operators have the types of their rows, types are finite, conditions are bool, domains are
+collections, and stored values have the type of the variable.
 """
 
 from __future__ import annotations
@@ -21,7 +22,16 @@ Env = dict[str, types.Type]
 
 FORBIDDEN_NODES: dict[str, tuple[type, ...]] = {
     "instance": (ir.Param, ir.Size, ir.Call, ir.Enabled, ir.InFlight, ir.Byzantine, ir.Check),
-    "program": (ir.Param, ir.Size, ir.Call, ir.Enabled, ir.InFlight, ir.Byzantine, ir.Sent, ir.Send),
+    "program": (
+        ir.Param,
+        ir.Size,
+        ir.Call,
+        ir.Enabled,
+        ir.InFlight,
+        ir.Byzantine,
+        ir.Sent,
+        ir.Send,
+    ),
 }
 
 
@@ -46,7 +56,9 @@ class Verifier:
     """Checks the nodes of one level."""
 
     def __init__(self, level: str, variables: dict[str, types.Type], instance: Instance) -> None:
-        self.level, self.vars, self.instance_ = level, variables, instance
+        self.level = level
+        self.vars = variables
+        self.instance_ = instance
 
     def fail(self, node: Any, why: str) -> None:
         raise Malformed(f"{self.level}: {why}: {node!r}"[:2000])
@@ -93,7 +105,9 @@ class Verifier:
 
     def fits(self, e: ir.Expr, t: types.Type, node: Any) -> None:
         """Fails unless values of the expression can be stored as type t without a conversion."""
-        if e.type != t and not (isinstance(t, types.Int) and isinstance(e.type, types.Int) and is_subtype(e.type, t)):
+        if e.type != t and not (
+            isinstance(t, types.Int) and isinstance(e.type, types.Int) and is_subtype(e.type, t)
+        ):
             self.fail(node, f"{types.show(e.type)} where {types.show(t)} is stored")
 
     # expressions

@@ -18,7 +18,9 @@ def test_quorums_of_dynamo(tmp_path: Path) -> None:
     """A read can miss an earlier write exactly if R + W <= N."""
     found = spectrace.sweep(EXPERIMENTS / "quorums.toml", store=tmp_path / "runs.sqlite")
     for row in found:
-        n, r, w = row["Node"], row["r"], row["w"]
+        n = row["Node"]
+        r = row["r"]
+        w = row["w"]
         wanted = "impossible" if max(r, w) > n else "holds" if r + w > n else "violated"
         assert row["verdict"] == wanted, row
     assert {row["length"] for row in found if row["verdict"] == "violated"} == {11, 15}
@@ -28,13 +30,18 @@ def test_quorums_of_dynamo(tmp_path: Path) -> None:
 def test_the_cost_of_a_commit(tmp_path: Path) -> None:
     found = spectrace.sweep(EXPERIMENTS / "commit.toml", store=tmp_path / "runs.sqlite")
     for row in found:
-        n, f = row["RM"], row.get("Acceptor", 1) // 2
+        n = row["RM"]
+        f = row.get("Acceptor", 1) // 2
         wanted = (2 * n, 2) if row["spec"] == "two_phase_commit" else ((n + 1) * (f + 3) - 2 - n, 3)
         assert (row["witness_messages"], row["witness_delays"]) == wanted, row
 
 
-def rows(name: str, folder: Path, sizes: dict[str, Any] | None = None, first: int = 9, **settings: Any) -> list[dict[str, Any]]:
-    """The result rows of a shortened experiment: only its `first` [[run]] tables, with `sizes` and `settings` overridden."""
+def rows(
+    name: str, folder: Path, sizes: dict[str, Any] | None = None, first: int = 9, **settings: Any
+) -> list[dict[str, Any]]:
+    """The result rows of a shortened experiment: only its `first` [[run]] tables, with `sizes` and
+    `settings` overridden.
+    """
     data = tomllib.loads((EXPERIMENTS / f"{name}.toml").read_text(encoding="utf-8"))
     data["run"] = data["run"][:first]
     for run in data["run"]:
@@ -46,19 +53,29 @@ def rows(name: str, folder: Path, sizes: dict[str, Any] | None = None, first: in
 @pytest.mark.slow
 def test_quorums_of_flexible_paxos(tmp_path: Path) -> None:
     """Safe exactly if |Q1| + |Q2| > N."""
-    for row in rows("flexible_quorums", tmp_path, {"phase_1_quorum": [1, 2], "phase_2_quorum": 2, "Acceptor": 3}):
+    for row in rows(
+        "flexible_quorums", tmp_path, {"phase_1_quorum": [1, 2], "phase_2_quorum": 2, "Acceptor": 3}
+    ):
         assert row["verdict"] == ("holds" if row["phase_1_quorum"] == 2 else "violated"), row
 
 
 @pytest.mark.slow
 def test_messages_of_byzantine_generals(tmp_path: Path) -> None:
-    """(n - 1) messages, and (n - 1)(n - 2) more in OM(1); a traitor among three generals is one too many."""
+    """(n - 1) messages, and (n - 1)(n - 2) more in OM(1); a traitor among three generals is one too
+    many.
+    """
     for row in rows("generals", tmp_path, {"Lieutenant": [2, 3]}, engine="python"):
-        others, m = row["Lieutenant"], row["m"]
+        others = row["Lieutenant"]
+        m = row["m"]
         if row["instance"] == "all_loyal":
-            assert (row["witness_messages"], row["witness_delays"]) == (others + m * others * (others - 1), m + 1), row
+            assert (row["witness_messages"], row["witness_delays"]) == (
+                others + m * others * (others - 1),
+                m + 1,
+            ), row
         else:
-            assert row["verdict"] == ("violated" if (others, row["instance"]) == (2, "four_lieutenant") else "holds"), row
+            assert row["verdict"] == (
+                "violated" if (others, row["instance"]) == (2, "four_lieutenant") else "holds"
+            ), row
 
 
 @pytest.mark.slow
@@ -78,7 +95,9 @@ def test_the_fast_path_of_epaxos(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_messages_of_mutual_exclusion(tmp_path: Path) -> None:
     for row in rows("mutual_exclusion", tmp_path, {"nodes": [2, 3]}, engine="python"):
-        assert row["witness_messages"] == 2 * row["witness_messages.Request"] == 2 * (row["nodes"] - 1)
+        assert (
+            row["witness_messages"] == 2 * row["witness_messages.Request"] == 2 * (row["nodes"] - 1)
+        )
 
 
 @pytest.mark.slow
@@ -97,11 +116,19 @@ def test_where_kafka_cuts_a_log(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_time_without_a_leader(tmp_path: Path) -> None:
     """The paper has a median of 287 ms with 5 ms of randomness, and 513 ms at most with 50 ms."""
-    found = {(row["timers"], row["faults"]): row for row in rows("election", tmp_path, first=2, duration="60s")}
+    found = {
+        (row["timers"], row["faults"]): row
+        for row in rows("election", tmp_path, first=2, duration="60s")
+    }
     row = found["Timeout=150ms..155ms,Heartbeat=75ms", "leader=3,delay=0.001"]
     assert 0.2 < row["leaderless_median"] < 0.4
-    assert found["Timeout=150ms..200ms,Heartbeat=75ms", "leader=3,delay=0.001"]["leaderless_most"] < 0.6
-    assert "leaderless_median" not in found["Timeout=150ms..150ms,Heartbeat=75ms", "leader=3,delay=0"]
+    assert (
+        found["Timeout=150ms..200ms,Heartbeat=75ms", "leader=3,delay=0.001"]["leaderless_most"]
+        < 0.6
+    )
+    assert (
+        "leaderless_median" not in found["Timeout=150ms..150ms,Heartbeat=75ms", "leader=3,delay=0"]
+    )
 
 
 @pytest.mark.slow

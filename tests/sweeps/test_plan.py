@@ -107,13 +107,25 @@ def test_a_mistake(text: str, said: str, tmp_path: Path, monkeypatch: pytest.Mon
 
 
 def runs(plan: SweepPlan) -> list[dict[str, Any]]:
-    return [{"instance": r.instance, **r.sizes, **r.settings, "n": r.repetition} for r in plan.runs.values()]
+    return [
+        {"instance": r.instance, **r.sizes, **r.settings, "n": r.repetition}
+        for r in plan.runs.values()
+    ]
 
 
 def test_lists_and_ranges_are_combined() -> None:
-    run = {"spec": "two_phase_commit", "sizes": {"RM": [1, "3..4"], "wait_for_all": [True, False]}, "repeat": 2}
+    run = {
+        "spec": "two_phase_commit",
+        "sizes": {"RM": [1, "3..4"], "wait_for_all": [True, False]},
+        "repeat": 2,
+    }
     found = runs(read_plan({"run": run}))
-    assert len(found) == 12 and found[0] == {"instance": "three", "RM": 1, "wait_for_all": True, "n": 1}
+    assert len(found) == 12 and found[0] == {
+        "instance": "three",
+        "RM": 1,
+        "wait_for_all": True,
+        "n": 1,
+    }
     assert [r["RM"] for r in found] == [1] * 4 + [3] * 4 + [4] * 4
     assert runs(read_plan({"run": [run, run]})) == found
 
@@ -121,7 +133,10 @@ def test_lists_and_ranges_are_combined() -> None:
 def test_a_size_with_the_name_of_a_column(tmp_path: Path) -> None:
     """It is called `sizes.NAME` in tables and plots."""
     spec = tmp_path / "mine.spec"
-    spec.write_text("protocol mine\nparam depth: int\nvar x: 0..depth = 0\nterminal: true\ninstance one: depth = 1\n")
+    spec.write_text(
+        "protocol mine\nparam depth: int\nvar x: 0..depth = 0\nterminal: true\n"
+        "instance one: depth = 1\n"
+    )
     run = {"spec": str(spec), "sizes": {"depth": [1, 2]}}
     (plot,) = read_plan({"run": run, "plot": {"x": "sizes.depth", "y": "states"}}).plots
     assert plot.x == "sizes.depth"
@@ -129,7 +144,9 @@ def test_a_size_with_the_name_of_a_column(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("command", MEASURED)
 def test_settings_are_flags_and_parameters(command: str) -> None:
-    """Each setting is a flag of the command, and a parameter of the library function of the same name."""
+    """Each setting is a flag of the command, and a parameter of the library function of the same
+    name.
+    """
     group: Any = typer.main.get_command(app)
     flags = {flag for p in group.get_command(None, command).params for flag in p.opts}
     parameters = {*inspect.signature(getattr(spectrace, command)).parameters, "witness"}
@@ -141,8 +158,13 @@ def test_what_is_measured_decides_about_symmetry() -> None:
     run = {"spec": "die_hard"}
     assert runs(read_plan({"run": run}))[0] == {"instance": "film", "n": 1}
     assert [r["symmetry"] for r in runs(read_plan({"run": run, "measure": "states"}))] == [False]
-    assert [r["symmetry"] for r in runs(read_plan({"run": run, "measure": ["states", "orbits"]}))] == [False, True]
-    assert runs(read_plan({"run": run, "plot": {"x": "goal", "y": ["states"]}}))[0]["symmetry"] is False
+    assert [
+        r["symmetry"] for r in runs(read_plan({"run": run, "measure": ["states", "orbits"]}))
+    ] == [False, True]
+    assert (
+        runs(read_plan({"run": run, "plot": {"x": "goal", "y": ["states"]}}))[0]["symmetry"]
+        is False
+    )
 
 
 def test_figures_by_message() -> None:
@@ -166,7 +188,8 @@ def test_encodings(encoding: str, tmp_path: Path) -> None:
 
 def test_spec_paths_are_relative_to_the_sweep_file(tmp_path: Path) -> None:
     (tmp_path / "mine.spec").write_text(
-        "protocol mine\nvar x: 0..3 = 0\naction Up\n    require x < 3\n    x := x + 1\nterminal: x == 3\n"
+        "protocol mine\nvar x: 0..3 = 0\naction Up\n    require x < 3\n    x := x + 1\n"
+        "terminal: x == 3\n"
     )
     (tmp_path / "s.toml").write_text('[[run]]\nspec = "mine.spec"')
     (run,) = read_plan(tmp_path / "s.toml").runs.values()
@@ -175,19 +198,29 @@ def test_spec_paths_are_relative_to_the_sweep_file(tmp_path: Path) -> None:
 
 def test_files_in_the_guide() -> None:
     text = (Path(__file__).parents[2] / "docs" / "guides" / "sweep.md").read_text(encoding="utf-8")
-    blocks = [re.sub("^    ", "", b, flags=re.M) for b in re.findall(r"(?:^(?:    .*)?\n)+", text, flags=re.M) if "[[run]]" in b]
+    blocks = [
+        re.sub("^    ", "", b, flags=re.M)
+        for b in re.findall(r"(?:^(?:    .*)?\n)+", text, flags=re.M)
+        if "[[run]]" in b
+    ]
     assert [len(read_plan(tomllib.loads(b)).runs) for b in blocks] == [12, 64]
 
 
-@pytest.mark.parametrize("path", sorted((Path(__file__).parents[2] / "experiments").glob("*.toml")), ids=lambda p: p.stem)
+@pytest.mark.parametrize(
+    "path", sorted((Path(__file__).parents[2] / "experiments").glob("*.toml")), ids=lambda p: p.stem
+)
 def test_experiments_have_no_mistakes(path: Path) -> None:
     assert read_plan(path).plots
 
 
 def test_a_changed_abstract_spec_changes_the_key_of_a_run(tmp_path: Path) -> None:
     """Runs are stored by the text of their spec and of those that it refines."""
-    below, above = tmp_path / "below.spec", tmp_path / "above.spec"
-    above.write_text("protocol above\nvar x: 0..3 = 0\naction Up\n    require x < 3\n    x := x + 1\nterminal: true\n")
+    below = tmp_path / "below.spec"
+    above = tmp_path / "above.spec"
+    above.write_text(
+        "protocol above\nvar x: 0..3 = 0\naction Up\n    require x < 3\n    x := x + 1\n"
+        "terminal: true\n"
+    )
     below.write_text(above.read_text().replace("above", "below") + "refines above\n    x = x\n")
     sweep = {"run": {"spec": str(below), "engine": "python"}}
     (before,) = read_plan(sweep).runs

@@ -25,7 +25,9 @@ def count_rows(store: Path) -> int:
         return int(base.execute("SELECT count(*) FROM runs").fetchone()[0])
 
 
-def test_a_row_is_stored_before_it_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_row_is_stored_before_it_is_reported(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr("spectrace.tools.sweeps.store.FREE_COMMIT_SECONDS", 1e9)
     store = tmp_path / "runs.sqlite"
     seen = []
@@ -33,7 +35,9 @@ def test_a_row_is_stored_before_it_is_reported(tmp_path: Path, monkeypatch: pyte
     assert seen == list(range(7)) and list(tmp_path.iterdir()) == [store]
 
 
-def test_a_postponed_row_needs_no_later_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_postponed_row_needs_no_later_one(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr("spectrace.tools.sweeps.store.FREE_COMMIT_SECONDS", -1e9)
     path = tmp_path / "runs.sqlite"
     with RunStore(path) as store:
@@ -45,9 +49,13 @@ def test_a_postponed_row_needs_no_later_one(tmp_path: Path, monkeypatch: pytest.
 
 
 @pytest.mark.skipif(not hasattr(fcntl, "F_OFD_SETLK"), reason="imitates BSD on Linux")
-def test_where_flock_conflicts_with_the_locks_of_sqlite(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_where_flock_conflicts_with_the_locks_of_sqlite(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     whole_file = struct.pack("hhqqi4x", fcntl.F_WRLCK, 0, 0, 0, 0)
-    monkeypatch.setattr(fcntl, "flock", lambda file, _: fcntl.fcntl(file, fcntl.F_OFD_SETLK, whole_file))
+    monkeypatch.setattr(
+        fcntl, "flock", lambda file, _: fcntl.fcntl(file, fcntl.F_OFD_SETLK, whole_file)
+    )
     store = tmp_path / "runs.sqlite"
     (tmp_path / "link").symlink_to(store)
     with RunStore(store):
@@ -60,14 +68,18 @@ def test_where_flock_conflicts_with_the_locks_of_sqlite(tmp_path: Path, monkeypa
 
 def test_a_disk_that_fills(tmp_path: Path) -> None:
     file = tmp_path / "s.toml"
-    file.write_text('[[run]]\nspec = "two_phase_commit"\nengine = "python"\nsizes.RM = 1\nrepeat = 40\n')
+    file.write_text(
+        '[[run]]\nspec = "two_phase_commit"\nengine = "python"\nsizes.RM = 1\nrepeat = 40\n'
+    )
     program = """
 import resource
 resource.setrlimit(resource.RLIMIT_FSIZE, (24_000, 24_000))
 from spectrace.start import main
 main()
 """
-    done = subprocess.run([sys.executable, "-B", "-c", program, "sweep", file], capture_output=True, text=True)
+    done = subprocess.run(
+        [sys.executable, "-B", "-c", program, "sweep", file], capture_output=True, text=True
+    )
     assert done.returncode == 1 and "cannot write" in done.stderr and "resumes" in done.stderr
     kept = count_rows(tmp_path / "s.sqlite")
     assert 0 < kept < 40 and spectrace.sweep(file, jobs=1).ran == 40 - kept

@@ -36,10 +36,20 @@ def measure(command: str = "check", **run: Any) -> dict[str, Any]:
 
 def test_figures_of_check() -> None:
     found = measure(engine="python", sizes={"RM": 2})
-    assert (found["verdict"], found["states"], found["transitions"], found["depth"]) == ("holds", 56, 153, 7)
+    assert (found["verdict"], found["states"], found["transitions"], found["depth"]) == (
+        "holds",
+        56,
+        153,
+        7,
+    )
     assert found["sizes"] == {"RM": 2, "wait_for_all": True} and found["length"] is None
     found = measure(instance="hasty", engine="python")
-    assert (found["verdict"], found["property"], found["length"], found["exit"]) == ("violated", "Consistent", 3, 12)
+    assert (found["verdict"], found["property"], found["length"], found["exit"]) == (
+        "violated",
+        "Consistent",
+        3,
+        12,
+    )
 
 
 def test_faults_that_no_instance_declares() -> None:
@@ -48,7 +58,9 @@ def test_faults_that_no_instance_declares() -> None:
 
 
 def test_what_a_commit_costs() -> None:
-    """Without a request to prepare it takes 2N messages and two delays (Gray and Lamport, section 3.2)."""
+    """Without a request to prepare it takes 2N messages and two delays (Gray and Lamport, section
+    3.2).
+    """
     found = measure(sizes={"RM": 2}, witness="Committed")
     assert [found[f"witness_{name}"] for name in ("steps", "messages", "delays")] == [7, 4, 2]
     assert found["orbits"] == 34 and "states" not in found
@@ -56,8 +68,13 @@ def test_what_a_commit_costs() -> None:
 
 def test_figures_of_other_commands() -> None:
     found = measure("run", seed=3, duration="5s")
-    assert found["verdict"] == "nothing_found" and found["messages"] == 6 and found["sizes"]["RM"] == 3
-    assert (found["messages.Prepared"], found["messages.Commit"]) == (3, 3) and "latency_median" not in found
+    assert (
+        found["verdict"] == "nothing_found" and found["messages"] == 6 and found["sizes"]["RM"] == 3
+    )
+    assert (found["messages.Prepared"], found["messages.Commit"]) == (
+        3,
+        3,
+    ) and "latency_median" not in found
     found = measure("simulate", traces=2, depth=5)
     assert (found["walks"], found["steps"]) == (2, 10) and "messages" not in found
     found = measure("prove", method="bmc", depth=1, sizes={"RM": 1})
@@ -65,9 +82,16 @@ def test_figures_of_other_commands() -> None:
 
 
 def test_messages_of_random_walks() -> None:
-    """Messages are counted if `measure` asks for them.  Three nodes that all start, in the worst order around the ring, send six
-    Election messages."""
-    run = {"command": "simulate", "spec": "chang_roberts", "traces": 3, "weights": "Wake=10000", "sizes": {"clockwise": False}}
+    """Messages are counted if `measure` asks for them.  Three nodes that all start, in the worst
+    order around the ring, send six Election messages.
+    """
+    run = {
+        "command": "simulate",
+        "spec": "chang_roberts",
+        "traces": 3,
+        "weights": "Wake=10000",
+        "sizes": {"clockwise": False},
+    }
     plan = read_plan({"run": run, "measure": ["messages.Election", "most_messages"]})
     (chosen,) = plan.runs.values()
     found = measure_run(plan.models[chosen.source], chosen)
@@ -77,9 +101,17 @@ def test_messages_of_random_walks() -> None:
 
 def test_simulated_times() -> None:
     """A new leader needs at least an election timeout, and every answer has a positive latency."""
-    settings = {"spec": "raft", "duration": "4s", "check": False, "clients": 1, "faults": "leader=1"}
+    settings = {
+        "spec": "raft",
+        "duration": "4s",
+        "check": False,
+        "clients": 1,
+        "faults": "leader=1",
+    }
     found = measure("run", **settings, timers="Timeout=500ms..600ms,Heartbeat=40ms")
-    assert 0.4 < found["leaderless_median"] <= found["leaderless_99"] <= found["leaderless_most"] < 4
+    assert (
+        0.4 < found["leaderless_median"] <= found["leaderless_99"] <= found["leaderless_most"] < 4
+    )
     assert 0 < found["latency_median"] <= found["latency_most"] < 4
 
 
@@ -97,7 +129,9 @@ def test_errors_become_verdicts() -> None:
 def in_process(monkeypatch: pytest.MonkeyPatch) -> None:
     """Executes runs in this process instead of in workers."""
 
-    def run(self: pool.WorkerPool, tasks: Iterable[pool.Task]) -> Generator[tuple[str, SweepRun, dict[str, Any]]]:
+    def run(
+        self: pool.WorkerPool, tasks: Iterable[pool.Task]
+    ) -> Generator[tuple[str, SweepRun, dict[str, Any]]]:
         yield from ((key, run, measure_run(self.models[run.source], run)) for key, run in tasks)
 
     monkeypatch.setattr(pool.WorkerPool, "run", run)
@@ -114,19 +148,25 @@ def test_only_what_is_new_is_run(in_process: None, tmp_path: Path) -> None:
     second = spectrace.sweep(larger, store=store)
     assert [row["states"] for row in second] == [12, 56, 288] and second.ran == 1
     assert second.rows[:2] == first.rows
-    assert cli.run(shlex.split(first.rows[1]["repeated_by"])[1:]) == 0  # the command of this run alone
+    # the command of this run alone
+    assert cli.run(shlex.split(first.rows[1]["repeated_by"])[1:]) == 0
 
 
 def test_a_higher_limit_repeats_runs_that_hit_the_old_one(in_process: None, tmp_path: Path) -> None:
-    store, run = tmp_path / "runs.sqlite", {**PYTHON_RUN, "sizes": {"RM": 7}}
+    store = tmp_path / "runs.sqlite"
+    run = {**PYTHON_RUN, "sizes": {"RM": 7}}
     first = spectrace.sweep({"run": run, "time_limit": 0.1}, store=store)
     assert [row["stopped_by"] for row in first] == ["time"]
     assert spectrace.sweep({"run": run, "time_limit": 0.05}, store=store).ran == 0
     assert spectrace.sweep({"run": run, "time_limit": 0.15}, store=store).ran == 1
 
 
-def test_a_run_that_kills_its_process_is_a_row(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    """The first run kills its worker, the second hangs beyond its time limit, and the third still runs."""
+def test_a_run_that_kills_its_process_is_a_row(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    """The first run kills its worker, the second hangs beyond its time limit, and the third still
+    runs.
+    """
     broken = """
 from spectrace.tools.sweeps import worker
 import os, signal, time
@@ -144,11 +184,18 @@ main()"""
     found = spectrace.sweep(sweep, store=tmp_path / "runs.sqlite", jobs=1)
     assert [row["verdict"] for row in found] == ["crashed", "unknown", "holds"]
     assert "killed" in found.rows[0]["message"] and found.rows[1]["stopped_by"] == "time"
-    assert f"crashed: {found.rows[0]['message']}\n  spectrace check two_phase_commit -i three" in str(found)
+    assert (
+        f"crashed: {found.rows[0]['message']}\n  spectrace check two_phase_commit -i three"
+        in str(found)
+    )
     assert found.lines()[-1] == "3 runs, 1 failed"
     with RunStore(tmp_path / "runs.sqlite") as store:
         rows = [store.rows(found.plan.runs)[key] for key in found.plan.runs]
-    assert [is_done(run, row, retry=True) for run, row in zip(found.plan.runs.values(), rows)] == [False, True, True]
+    assert [is_done(run, row, retry=True) for run, row in zip(found.plan.runs.values(), rows)] == [
+        False,
+        True,
+        True,
+    ]
 
 
 def test_a_process_that_does_not_start(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -158,9 +205,14 @@ def test_a_process_that_does_not_start(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_a_killed_sweep_resumes(tmp_path: Path) -> None:
-    file, store = tmp_path / "s.toml", tmp_path / "s.sqlite"
-    file.write_text('[[run]]\nspec = "two_phase_commit"\nengine = "python"\nsizes.RM = [1, 2]\nrepeat = 400\n')
-    sweep = subprocess.Popen(command("sweep", file, "--jobs", 1), env=environment(), stdout=subprocess.PIPE)
+    file = tmp_path / "s.toml"
+    store = tmp_path / "s.sqlite"
+    file.write_text(
+        '[[run]]\nspec = "two_phase_commit"\nengine = "python"\nsizes.RM = [1, 2]\nrepeat = 400\n'
+    )
+    sweep = subprocess.Popen(
+        command("sweep", file, "--jobs", 1), env=environment(), stdout=subprocess.PIPE
+    )
     while not _stored(store):
         assert sweep.poll() is None
         time.sleep(0.02)
@@ -180,7 +232,9 @@ def _stored(store: Path) -> int:
 
 
 def test_an_invalid_store_is_refused(tmp_path: Path) -> None:
-    (tmp_path / "text").write_text("this is not a database, but a text that is long enough to be one")
+    (tmp_path / "text").write_text(
+        "this is not a database, but a text that is long enough to be one"
+    )
     with sqlite3.connect(tmp_path / "other") as base:
         base.execute("CREATE TABLE mine (x)")
     for name in ("text", "other", "no/folder"):

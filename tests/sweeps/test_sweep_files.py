@@ -22,7 +22,14 @@ RUN = {"spec": "two_phase_commit", "sizes": {"RM": "1..3"}, "repeat": 2, "symmet
 PLOTS = [
     {"name": "lines", "x": "RM", "y": ["states", "orbits"], "log": "y", "title": MARKUP},
     {"name": "bars", "kind": "bar", "x": "RM", "y": "explore_seconds", "where": {"symmetry": True}},
-    {"name": "fields", "kind": "grid", "x": "RM", "y": "symmetry", "by": "instance", "title": "verdicts"},
+    {
+        "name": "fields",
+        "kind": "grid",
+        "x": "RM",
+        "y": "symmetry",
+        "by": "instance",
+        "title": "verdicts",
+    },
 ]
 
 
@@ -32,11 +39,34 @@ def sweep() -> Sweep:
     plan = read_plan({"title": MARKUP, "run": RUN, "plot": PLOTS})
     rows: list[dict[str, Any]] = []
     for key, run in plan.runs.items():
-        n, symmetry = run.sizes["RM"], run.settings["symmetry"]
-        answer = {"repetition": run.repetition, "verdict": "holds", "property": None, "message": FORMULA, "stopped_by": None}
-        figures = {"orbits" if symmetry else "states": 10**n, "explore_seconds": 0.001 * n * run.repetition}
-        after = {"seconds": 0.1, "started": "", "versions": "1", "machine": MARKUP, "repeated_by": "-x", "key": key}
-        first = {"command": "check", "spec": "two_phase_commit", "instance": "three", "RM": n, "symmetry": symmetry}
+        n = run.sizes["RM"]
+        symmetry = run.settings["symmetry"]
+        answer = {
+            "repetition": run.repetition,
+            "verdict": "holds",
+            "property": None,
+            "message": FORMULA,
+            "stopped_by": None,
+        }
+        figures = {
+            "orbits" if symmetry else "states": 10**n,
+            "explore_seconds": 0.001 * n * run.repetition,
+        }
+        after = {
+            "seconds": 0.1,
+            "started": "",
+            "versions": "1",
+            "machine": MARKUP,
+            "repeated_by": "-x",
+            "key": key,
+        }
+        first = {
+            "command": "check",
+            "spec": "two_phase_commit",
+            "instance": "three",
+            "RM": n,
+            "symmetry": symmetry,
+        }
         rows.append({**first, **answer, **figures, **after})
     return Sweep(rows, plan, len(rows))
 
@@ -54,14 +84,25 @@ def test_csv(sweep: Sweep, tmp_path: Path) -> None:
     """Text that a spreadsheet would run as a formula stays text; numbers stay numbers."""
     sweep.save(tmp_path / "a.csv")
     first, *_ = csv.DictReader(io.StringIO((tmp_path / "a.csv").read_text(encoding="utf-8")))
-    assert first["message"] == "'" + FORMULA and first["repeated_by"] == "'-x" and first["machine"] == MARKUP
-    assert (first["RM"], first["symmetry"], first["states"], first["orbits"]) == ("1", "true", "", "10")
+    assert (
+        first["message"] == "'" + FORMULA
+        and first["repeated_by"] == "'-x"
+        and first["machine"] == MARKUP
+    )
+    assert (first["RM"], first["symmetry"], first["states"], first["orbits"]) == (
+        "1",
+        "true",
+        "",
+        "10",
+    )
 
 
 def test_json_and_columns(sweep: Sweep, tmp_path: Path) -> None:
     sweep.save(tmp_path / "a.json")
     found = json.loads((tmp_path / "a.json").read_text(encoding="utf-8"))["runs"]
-    assert len(found) == len(sweep) == 12 and found[0]["orbits"] == 10 and found[0]["states"] is None
+    assert (
+        len(found) == len(sweep) == 12 and found[0]["orbits"] == 10 and found[0]["states"] is None
+    )
     assert sweep.columns["RM"] == [1] * 4 + [2] * 4 + [3] * 4
     assert {len(column) for column in sweep.columns.values()} == {12}
 
@@ -80,7 +121,10 @@ def test_plots(sweep: Sweep, tmp_path: Path) -> None:
     pytest.importorskip("matplotlib")
     files = sweep.save(tmp_path / "a.svg")
     assert [Path(f).name for f in files] == ["a-lines.svg", "a-bars.svg", "a-fields.svg"]
-    lines, bars, fields = ([t.text for t in ElementTree.parse(f).iter("{http://www.w3.org/2000/svg}text")] for f in files)
+    lines, bars, fields = (
+        [t.text for t in ElementTree.parse(f).iter("{http://www.w3.org/2000/svg}text")]
+        for f in files
+    )
     assert not [t for t in (*lines, *bars, *fields) if t and "mathdefault" in t]
     assert MARKUP in lines and {"states", "states up to symmetry", "number", "100"} <= set(lines)
     assert {"time to explore (ms)", "mean and standard deviation of 2 runs"} <= set(bars)
@@ -89,7 +133,15 @@ def test_plots(sweep: Sweep, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("value", "text"), [(0.01, "0.01"), (800, "800"), (1e4, "10⁴"), (2.5e5, "2.5×10⁵"), (1e-5, "10⁻⁵"), (1000, "1000")]
+    ("value", "text"),
+    [
+        (0.01, "0.01"),
+        (800, "800"),
+        (1e4, "10⁴"),
+        (2.5e5, "2.5×10⁵"),
+        (1e-5, "10⁻⁵"),
+        (1000, "1000"),
+    ],
 )
 def test_labels_of_logarithmic_axes(value: float, text: str) -> None:
     assert _power(value) == text
@@ -100,7 +152,9 @@ def test_rows_that_differ_are_on_different_lines(sweep: Sweep) -> None:
     (plot,) = read_plan({"run": RUN, "plot": {"x": "RM", "y": "explore_seconds"}}).plots
     found = collect_series(plot, sweep.rows)
     assert list(found) == ["symmetry = true", "symmetry = false"]
-    assert found["symmetry = true"][2].count == 2 and found["symmetry = true"][2].value == pytest.approx(0.003)
+    assert found["symmetry = true"][2].count == 2 and found["symmetry = true"][
+        2
+    ].value == pytest.approx(0.003)
 
 
 def test_a_page(sweep: Sweep, tmp_path: Path) -> None:

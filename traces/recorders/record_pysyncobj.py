@@ -1,10 +1,12 @@
-"""Records a run of PySyncObj, as it is installed: some nodes in one process; leaders crash and restart, and are cut off.
+"""Records a run of PySyncObj, as it is installed: some nodes in one process; leaders crash and
+restart, and are cut off.
 
     python traces/recorders/record_pysyncobj.py OUT.ndjson [--seconds 2] [--nodes 3] [--crashes 1] [--cuts 0] [--clients] …
 
-The library is not changed: its nodes get our own transport (an extension point) and are of a subclass that records
-assignments; the journal is wrapped.  One line is one step of one node: a tick, or the handling of one message.  `ops` lists
-what the step did, in order; `post` is the state after it.  traces/pysyncobj/binding.toml says what the lines mean.
+The library is not changed: its nodes get our own transport (an extension point) and are of a
+subclass that records assignments; the journal is wrapped.  One line is one step of one node: a
+tick, or the handling of one message.  `ops` lists what the step did, in order; `post` is the state
+after it.  traces/pysyncobj/binding.toml says what the lines mean.
 Needs pysyncobj and this repository's `spectrace.conformance`, which has no dependencies.
 """
 
@@ -58,7 +60,10 @@ def message(m: dict[str, Any]) -> dict[str, Any]:
 
 
 def field(k: str, v: Any) -> Any:
-    """A field of a message as JSON.  Bytes become their checksum, and a piece of a snapshot [length, is first, is last]."""
+    """A field of a message as JSON.
+
+    Bytes become their checksum, and a piece of a snapshot [length, is first, is last].
+    """
     if k == "entries":
         return [entry(e) for e in v]
     if k == "serialized" and v:
@@ -70,7 +75,8 @@ class Journal:
     """PySyncObj's journal, with every change recorded in `ops`."""
 
     def __init__(self, inner: Any, ops: list[Any]) -> None:
-        self.inner, self.ops = inner, ops
+        self.inner = inner
+        self.ops = ops
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self.inner, name)
@@ -135,7 +141,9 @@ class Member:
     """One member of the cluster: its replica, while it is up, and its log."""
 
     def __init__(self, cluster: Cluster, name: str) -> None:
-        self.cluster, self.name, self.ops = cluster, name, list[Any]()
+        self.cluster = cluster
+        self.name = name
+        self.ops = list[Any]()
         self.log = EventLog(name, cluster.out)
         self.step: Any = None
         self.replica: Any = None
@@ -164,12 +172,17 @@ class Member:
         c = self.cluster
         if not c.compact:
             return {}
-        return {"logCompactionMinEntries": c.compact, "fullDumpFile": str(c.folder / f"{self.name}.dump"), "useFork": False}
+        return {
+            "logCompactionMinEntries": c.compact,
+            "fullDumpFile": str(c.folder / f"{self.name}.dump"),
+            "useFork": False,
+        }
 
     def crash(self) -> None:
         """Nothing is saved: what was not on disk is gone."""
         self.log.event("crash")
-        self.cluster.crashed_replicas = [self.replica, *self.cluster.crashed_replicas]  # never closed
+        # never closed
+        self.cluster.crashed_replicas = [self.replica, *self.cluster.crashed_replicas]
         self.replica = None
         for other in self.cluster.members.values():
             if other.replica:
@@ -188,10 +201,17 @@ class Member:
     def call(self, cid: int) -> None:
         """Submits a client's command, with a callback that records the answer."""
         self.log.event("client_call", cid=cid)
-        self.replica.note(self.cluster.text(cid), callback=lambda _, err: self.ops.append(["client_ret", cid, err]))
+        self.replica.note(
+            self.cluster.text(cid),
+            callback=lambda _, err: self.ops.append(["client_ret", cid, err]),
+        )
 
     def post(self) -> dict[str, Any]:
-        found = {w: plain(w, self.replica.__dict__[n]) for n, w in WATCHED.items() if w not in ("leader", "votes")}
+        found = {
+            w: plain(w, self.replica.__dict__[n])
+            for n, w in WATCHED.items()
+            if w not in ("leader", "votes")
+        }
         log = self.journal()
         return {**found, "last": [log[-1][1], log[-1][2]], "first": log[0][1]}
 
@@ -213,7 +233,12 @@ class Member:
         self.work("tick", lambda: self.replica.doTick(0.0))
 
     def receive(self, header: Any, m: dict[str, Any]) -> None:
-        self.work("recv", lambda: self.wire()._onMessageReceived(Node(header["src"]), m), header, msg=message(m))
+        self.work(
+            "recv",
+            lambda: self.wire()._onMessageReceived(Node(header["src"]), m),
+            header,
+            msg=message(m),
+        )
 
     def work(self, ev: str, run: Any, header: Any = None, **fields: Any) -> None:
         with self.log.step(ev, header, **fields) as self.step:
@@ -239,8 +264,13 @@ class Cluster:
         long: int = 0,
         queue: int = 100_000,
     ) -> None:
-        self.compact, self.batches, self.long, self.queue = compact, batches, long, queue
-        self.out, self.folder, self.rng = out, folder, random.Random(seed)
+        self.compact = compact
+        self.batches = batches
+        self.long = long
+        self.queue = queue
+        self.out = out
+        self.folder = folder
+        self.rng = random.Random(seed)
         self.names = [f"n{i + 1}" for i in range(nodes)]
         self.queues: dict[tuple[str, str], deque[Any]] = {}
         self.crashed_replicas: list[Any] = []
@@ -250,8 +280,13 @@ class Cluster:
             self.members[name] = Member(self, name)
 
     def text(self, n: int) -> str:
-        """The text of command n.  With --long, every fourth is padded, so that it may be sent in pieces."""
-        return f"command {n}".ljust(self.rng.randrange(self.long) if self.long and n % 4 == 0 else 0)
+        """The text of command n.
+
+        With --long, every fourth is padded, so that it may be sent in pieces.
+        """
+        return f"command {n}".ljust(
+            self.rng.randrange(self.long) if self.long and n % 4 == 0 else 0
+        )
 
     def apart(self, a: str, b: str) -> bool:
         return (a in self.isolated) != (b in self.isolated)
@@ -260,11 +295,17 @@ class Cluster:
         return [m for m in self.members.values() if m.replica]
 
     def leader(self) -> Member | None:
-        return next((m for m in self.up() if m.get("raftState") == 2 and m.name not in self.isolated), None)
+        return next(
+            (m for m in self.up() if m.get("raftState") == 2 and m.name not in self.isolated), None
+        )
 
     def run(self, seconds: float, crashes: int, cuts: int, clients: bool) -> None:
-        """Runs the cluster.  At even intervals the leader crashes and restarts, or is cut off and reconnected."""
-        started, n = time.monotonic(), 0
+        """Runs the cluster.
+
+        At even intervals the leader crashes and restarts, or is cut off and reconnected.
+        """
+        started = time.monotonic()
+        n = 0
         faults = [self.crash] * crashes + [self.cut] * cuts
         self.rng.shuffle(faults)
         due = [(seconds * (0.4 + i) / max(1, len(faults)), fault) for i, fault in enumerate(faults)]
@@ -298,7 +339,9 @@ class Cluster:
 
     def deliver(self) -> None:
         """Delivers a random number of messages from the head of each queue."""
-        for (_, to), queue in self.rng.sample(sorted(self.queues.items(), key=lambda x: x[0]), len(self.queues)):
+        for (_, to), queue in self.rng.sample(
+            sorted(self.queues.items(), key=lambda x: x[0]), len(self.queues)
+        ):
             for _ in range(self.rng.randint(0, len(queue))):
                 header, m = queue.popleft()
                 if self.members[to].replica:
@@ -314,15 +357,39 @@ def main() -> None:
     parser.add_argument("--crashes", type=int, default=1, help="of leaders, which restart")
     parser.add_argument("--cuts", type=int, default=0, help="leaders that nobody hears for a while")
     parser.add_argument("--clients", action="store_true", help="commands from clients of all nodes")
-    parser.add_argument("--compact", type=int, default=0, help="entries from which on the log is compacted; 0: never")
-    parser.add_argument("--no-batches", dest="batches", action="store_false", help="a leader sends each command at once")
     parser.add_argument(
-        "--long", type=int, default=0, help="every fourth command has up to so many bytes (above 65,536 it is sent in pieces)"
+        "--compact",
+        type=int,
+        default=0,
+        help="entries from which on the log is compacted; 0: never",
     )
-    parser.add_argument("--queue", type=int, default=100_000, help="so many commands may wait, others are refused")
+    parser.add_argument(
+        "--no-batches",
+        dest="batches",
+        action="store_false",
+        help="a leader sends each command at once",
+    )
+    parser.add_argument(
+        "--long",
+        type=int,
+        default=0,
+        help="every fourth command has up to so many bytes (above 65,536 it is sent in pieces)",
+    )
+    parser.add_argument(
+        "--queue", type=int, default=100_000, help="so many commands may wait, others are refused"
+    )
     args = parser.parse_args()
     with args.out.open("w") as out, tempfile.TemporaryDirectory() as folder:
-        cluster = Cluster(out, Path(folder), args.seed, args.nodes, args.compact, args.batches, args.long, args.queue)
+        cluster = Cluster(
+            out,
+            Path(folder),
+            args.seed,
+            args.nodes,
+            args.compact,
+            args.batches,
+            args.long,
+            args.queue,
+        )
         cluster.run(args.seconds, args.crashes, args.cuts, args.clients)
 
 

@@ -1,4 +1,5 @@
-"""Records a run of ZooKeeper, as it is installed: some servers on loopback, writes and faults, and their TRACE logs.
+"""Records a run of ZooKeeper, as it is installed: some servers on loopback, writes and faults, and
+their TRACE logs.
 
     python traces/recorders/record_zookeeper.py FOLDER [--servers 3] [--play "write 20; kill leader; write 20; start; write 5"]
                                                        [--snap-count 10000]
@@ -14,7 +15,8 @@ A play is a list of commands that run in order:
     wait SECONDS
 
 A follower that is down while more than 500 transactions are written gets a snapshot.
-Needs Java and the jar of ZooKeeper 3.8 (Debian: `zookeeper`, `libslf4j-java`, `liblog4j1.2-java`), and nothing else.
+Needs Java and the jar of ZooKeeper 3.8 (Debian: `zookeeper`, `libslf4j-java`, `liblog4j1.2-java`),
+and nothing else.
 """
 
 from __future__ import annotations
@@ -32,11 +34,15 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-JARS = [Path("/usr/share/java") / name for name in ("zookeeper.jar", "slf4j-log4j12.jar", "log4j-1.2.jar", "netty-all.jar")]
+JARS = [
+    Path("/usr/share/java") / name
+    for name in ("zookeeper.jar", "slf4j-log4j12.jar", "log4j-1.2.jar", "netty-all.jar")
+]
 MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
 OPTIONS = ("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
 PLAY = "write 20; kill leader; write 20; start; write 5"
-# Below the system's ephemeral ports: a server binds one of its ports only when it leads, and all again after a restart.
+# Below the system's ephemeral ports: a server binds one of its ports only when it leads, and all
+# again after a restart.
 PORTS = range(20_000, 32_000)
 LOGGING = """log4j.rootLogger=WARN, TRACEFILE
 log4j.logger.org.apache.zookeeper.server.quorum=TRACE
@@ -114,7 +120,9 @@ class Client:
         """Sets a node, or creates it."""
         name = struct.pack(">i", len(path)) + path.encode() + struct.pack(">i", len(data)) + data
         if self.call(5, name + struct.pack(">i", -1)):
-            acl = struct.pack(">ii", 1, 31) + b"".join(struct.pack(">i", len(x)) + x for x in (b"world", b"anyone"))
+            acl = struct.pack(">ii", 1, 31) + b"".join(
+                struct.pack(">i", len(x)) + x for x in (b"world", b"anyone")
+            )
             self.call(1, name + acl + struct.pack(">i", 0))
 
     def close(self) -> None:
@@ -127,7 +135,8 @@ class Ensemble:
     """Some servers in a folder, each with its log `zkN.log`."""
 
     def __init__(self, folder: Path, servers: int, snap_count: int) -> None:
-        self.folder, self.ids = folder, range(1, servers + 1)
+        self.folder = folder
+        self.ids = range(1, servers + 1)
         ports = free_ports(3 * servers)
         self.port = {i: ports[3 * i - 3] for i in self.ids}
         self.running: dict[int, subprocess.Popen[bytes]] = {}
@@ -143,14 +152,19 @@ class Ensemble:
             (home / "log4j.properties").write_text(LOGGING.format(log=folder / f"zk{i}.log"))
 
     def start(self, only: str = "") -> None:
-        """Starts the servers that are not running.  only: the number of one, or "others" for all but the one killed last."""
+        """Starts the servers that are not running.
+
+        only: the number of one, or "others" for all but the one killed last.
+        """
         for i in self.ids:
             last = only == "others" and i == self.last_killed
             if i not in self.running and only in ("", "others", str(i)) and not last:
                 home = self.folder / f"server{i}"
                 path = ":".join(map(str, [home, *JARS]))
                 command = ["java", *OPTIONS, "-cp", path, MAIN, str(home / "zoo.cfg")]
-                self.running[i] = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+                self.running[i] = subprocess.Popen(
+                    command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
+                )
 
     def kill(self, i: int) -> None:
         self.running.pop(i).kill()
@@ -158,7 +172,10 @@ class Ensemble:
         self.paused.discard(i)
         with (self.folder / f"zk{i}.log").open("a") as log:
             now = time.time()
-            stamp = time.strftime("%Y-%m-%d %H:%M:%S", time.localtime(now)) + f",{int(now * 1000) % 1000:03}"
+            stamp = (
+                time.strftime("%Y-%m-%d %H:%M:%S", time.localtime(now))
+                + f",{int(now * 1000) % 1000:03}"
+            )
             log.write(f"\n{stamp} - INFO  [recorder:Recorder@0] - SIGKILL\n")
 
     def pause(self, i: int) -> None:
@@ -188,10 +205,15 @@ class Ensemble:
 
     def write(self, n: int, timeout: float = 40.0) -> None:
         """Writes n times, through whichever server answers."""
-        end, client = time.monotonic() + timeout, None
+        end = time.monotonic() + timeout
+        client = None
         while n and time.monotonic() < end:
             try:
-                client = client or Client(self.port[next(i for i in list(self.running) if i not in self.paused and self.role(i))])
+                client = client or Client(
+                    self.port[
+                        next(i for i in list(self.running) if i not in self.paused and self.role(i))
+                    ]
+                )
                 client.write(f"/n{n % 3}", str(n).encode())
                 n -= 1
             except (OSError, StopIteration, struct.error):
@@ -212,7 +234,8 @@ def play(ensemble: Ensemble, text: str) -> None:
     """Runs the commands of a play, which the docstring of this module lists."""
     threads = []
     for step in (part.split() for part in text.split(";") if part.strip()):
-        word, arg = step[0], step[1] if len(step) > 1 else ""
+        word = step[0]
+        arg = step[1] if len(step) > 1 else ""
         if word == "write":
             ensemble.write(int(arg))
         elif word in ("burst", "background"):
@@ -238,7 +261,9 @@ def play(ensemble: Ensemble, text: str) -> None:
         t.join()
 
 
-def record(folder: Path, servers: int = 3, text: str = PLAY, snap_count: int = 10_000) -> list[Path]:
+def record(
+    folder: Path, servers: int = 3, text: str = PLAY, snap_count: int = 10_000
+) -> list[Path]:
     """Runs servers in a folder and returns their logs."""
     ensemble = Ensemble(folder.resolve(), servers, snap_count)
     try:

@@ -1,7 +1,7 @@
 """How much work an audit may do.
 
-A budget is given in seconds but spent in counted work (core/semantics/meter.py), so an audit covers the same states in every run and on
-every machine.
+A budget is given in seconds but spent in counted work (core/semantics/meter.py), so an audit covers
+the same states in every run and on every machine.
 """
 
 from __future__ import annotations
@@ -18,7 +18,8 @@ DEFAULT_SECONDS = 0.05
 DEFAULT_SHARE = 0.05  # of the audited search or proof, if that is more than DEFAULT_SECONDS
 UNITS_PER_SECOND = 1_000_000  # what the reference interpreter does on an ordinary machine
 
-# A single operator can be very slow, such as one that lists all subsets.  The clock ends such an audit.
+# A single operator can be very slow, such as one that lists all subsets.  The clock ends such an
+# audit.
 OVERRUN_FACTOR = 20
 OVERRUN_SECONDS = 3.0
 
@@ -34,7 +35,11 @@ class Budget:
     """The time that the user asked for: infinite for `full`, None for the default."""
 
     def units(self, audited_seconds: float = 0.0) -> float:
-        """The work allowed.  `audited_seconds` is the duration of the search or proof, estimated from counts and not measured."""
+        """The work allowed.
+
+        `audited_seconds` is the duration of the search or proof, estimated from counts and not
+        measured.
+        """
         if self.seconds is None:
             return max(DEFAULT_SECONDS, DEFAULT_SHARE * audited_seconds) * UNITS_PER_SECOND
         return self.seconds * UNITS_PER_SECOND
@@ -43,7 +48,11 @@ class Budget:
         """The value of `--audit` for this budget; None for the default."""
         if self.seconds is None:
             return None
-        return "full" if self.seconds == math.inf else f"{self.seconds:f}".rstrip("0").rstrip(".") + "s"
+        return (
+            "full"
+            if self.seconds == math.inf
+            else f"{self.seconds:f}".rstrip("0").rstrip(".") + "s"
+        )
 
 
 def parse_budget(audit: bool | float | str) -> Budget | None:
@@ -70,13 +79,20 @@ def _parse_text(text: str) -> Budget | None:
     try:
         return Budget(settings.parse_duration(word))
     except UsageError:
-        raise arguments.InvalidArgumentError(f"--audit {text}: it takes a time such as 10s, `full` or `off`") from None
+        raise arguments.InvalidArgumentError(
+            f"--audit {text}: it takes a time such as 10s, `full` or `off`"
+        ) from None
 
 
 def deadline(units: float, end: float | None) -> float | None:
-    """When the clock ends an audit of this size that starts now.  `end` is the user's time limit."""
+    """When the clock ends an audit of this size that starts now.
+
+    `end` is the user's time limit.
+    """
     if units == math.inf:
         return end
-    allowed = min(OVERRUN_SECONDS + OVERRUN_FACTOR * units / UNITS_PER_SECOND, arguments.MAX_SECONDS)
+    allowed = min(
+        OVERRUN_SECONDS + OVERRUN_FACTOR * units / UNITS_PER_SECOND, arguments.MAX_SECONDS
+    )
     overrun = time.perf_counter() + allowed
     return overrun if end is None else min(end, overrun)

@@ -1,4 +1,5 @@
-"""`check --crosscheck`: evaluates a sample of the reachable states with the solver's terms and with the machine code.
+"""`check --crosscheck`: evaluates a sample of the reachable states with the solver's terms and with
+the machine code.
 
 Each operator has an implementation for both, so a bug in one shows as a disagreement.
 """
@@ -18,7 +19,9 @@ from spectrace.report import text as report
 from spectrace.report.crosscheck import CrossCheck
 from spectrace.sizing.exploring import explore_with
 
-SAMPLE, EXPLORED = 200, 200_000  # how many states are compared; how many are explored to sample them from
+# how many states are compared; how many are explored to sample them from
+SAMPLE = 200
+EXPLORED = 200_000
 ENCODING_SECONDS = 5.0  # for building the solver's terms
 SECONDS = 10.0  # for the whole comparison
 
@@ -40,7 +43,10 @@ def _crosscheck(instance: Instance) -> CrossCheck:
             _compare(instance, found, end)
     except TimeLimitExceeded:
         if not found.states:
-            found.why_not = f"{report.format_seconds(SECONDS)} were not enough to write it for the solver and to judge one state"
+            found.why_not = (
+                f"{report.format_seconds(SECONDS)} were not enough to write it for the solver and "
+                "to judge one state"
+            )
     except TooLarge as why:
         found.why_not = f"the solver cannot represent this instance: {why}"
     except UnsupportedError as why:
@@ -56,12 +62,16 @@ def _compare(instance: Instance, found: CrossCheck, end: float) -> None:
     from spectrace.engines.smt.evaluator import SymbolicEvaluator as Solver
 
     solver = Solver(instance, time.perf_counter() + ENCODING_SECONDS)
-    program, actions = solver.template.program, solver.actions
+    program = solver.template.program
+    actions = solver.actions
     found.properties = len({p.name for p in program.predicates[: solver.predicates]})
-    found.actions, found.left_out = actions, solver.predicates < len(program.predicates) or actions < len(program.actions)
+    found.actions = actions
+    found.left_out = solver.predicates < len(program.predicates) or actions < len(program.actions)
     if found.left_out and not (found.properties or actions):
         raise TimeLimitExceeded
-    with explore_with(instance, Limits(max_states=EXPLORED, time_limit=seconds_left(end)), False) as (exploration, result):
+    with explore_with(
+        instance, Limits(max_states=EXPLORED, time_limit=seconds_left(end)), False
+    ) as (exploration, result):
         states = list(sample_states(exploration, result.distinct_states, SAMPLE))
         found.chosen = len(states)
         if not states and result.stopped_by:
@@ -81,9 +91,17 @@ def _compare(instance: Instance, found: CrossCheck, end: float) -> None:
                 what = f"{p.name} {'has no value' if p.kind == 'fault' else 'is hit'}"
                 _note(found, what, a, b, state)
             if actions:
-                for action, a, b in zip(program.actions, by_native.enabled, by_solver.enabled, strict=True):
+                for action, a, b in zip(
+                    program.actions, by_native.enabled, by_solver.enabled, strict=True
+                ):
                     _note(found, f"{action.name} is enabled", a, b, state)
-                _note(found, "some action runs into a spec fault", by_native.faulty, by_solver.faulty, state)
+                _note(
+                    found,
+                    "some action runs into a spec fault",
+                    by_native.faulty,
+                    by_solver.faulty,
+                    state,
+                )
 
 
 def _with_fixed_parameters(instance: Instance, state: State) -> State:

@@ -15,7 +15,10 @@ if TYPE_CHECKING:
 
 
 def disagreement(instance: Instance, refuted: Refuted, engine: str) -> AuditError:
-    """The error for a refutation, with its trace.  `engine` names what said `holds`, such as "the search"."""
+    """The error for a refutation, with its trace.
+
+    `engine` names what said `holds`, such as "the search".
+    """
     from spectrace.report import text as report
 
     version = import_module("spectrace").__version__
@@ -26,8 +29,14 @@ def disagreement(instance: Instance, refuted: Refuted, engine: str) -> AuditErro
     ]
     if refuted.trace is not None:
         head = None if refuted.from_start else "from this stored state"
-        lines += ["", *(line.plain.rstrip() for line in report.format_trace(instance, refuted.trace, head)), ""]
-    return AuditError("\n".join(lines), "please report it with the spec; the same request gives the same result")
+        lines += [
+            "",
+            *(line.plain.rstrip() for line in report.format_trace(instance, refuted.trace, head)),
+            "",
+        ]
+    return AuditError(
+        "\n".join(lines), "please report it with the spec; the same request gives the same result"
+    )
 
 
 def add_reproducer(error: AuditError, words: Iterable[str]) -> None:
@@ -36,7 +45,9 @@ def add_reproducer(error: AuditError, words: Iterable[str]) -> None:
     error.hint = f"please report it with the spec and this command: {error.reproducer}"
 
 
-def instance_flags(instance: Instance, sizes: Mapping[str, int | bool | str] | None, faults: str | Sequence[str]) -> list[str]:
+def instance_flags(
+    instance: Instance, sizes: Mapping[str, int | bool | str] | None, faults: str | Sequence[str]
+) -> list[str]:
     """The words of a command line that select an instance."""
     words = [instance.model.source.name, "-i", instance.name]
     for name, value in (sizes or {}).items():

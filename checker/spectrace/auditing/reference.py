@@ -1,6 +1,8 @@
-"""A search by the reference interpreter that tries to refute the claim that all safety properties hold.
+"""A search by the reference interpreter that tries to refute the claim that all safety properties
+hold.
 
-It has no limit of its own: run it under a `Meter`.  After `OutOfWork` its counts are valid, but it cannot continue.
+It has no limit of its own: run it under a `Meter`.  After `OutOfWork` its counts are valid, but it
+cannot continue.
 """
 
 from __future__ import annotations
@@ -13,7 +15,14 @@ from random import Random
 from spectrace.base.errors import BindError
 from spectrace.core.semantics import refinement
 from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
+from spectrace.core.semantics.interpreter import (
+    ActionOutcome,
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+    successors,
+)
 from spectrace.core.semantics.meter import Meter
 from spectrace.core.typed.instance import Instance, Transition
 from spectrace.core.typed.ir import Expr
@@ -34,7 +43,8 @@ class Refuted(Exception):
         super().__init__(finding)
         self.finding = finding
         self.trace = trace
-        self.from_start = from_start  # false if the trace begins in a state that an engine has stored
+        # false if the trace begins in a state that an engine has stored
+        self.from_start = from_start
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,11 +76,15 @@ def state_key(state: State) -> StateKey:
 
 
 class ReferenceSearch:
-    """Checks invariants, step properties, refinement mappings, evaluation errors and deadlocks.  Its methods raise `Refuted`.
+    """Checks invariants, step properties, refinement mappings, evaluation errors and deadlocks.
+    Its methods raise `Refuted`.
 
-    A subclass can check more in the methods that begin with `on_`."""
+    A subclass can check more in the methods that begin with `on_`.
+    """
 
-    def __init__(self, instance: Instance, meter: Meter, deadlock: bool = False, max_depth: int | None = None) -> None:
+    def __init__(
+        self, instance: Instance, meter: Meter, deadlock: bool = False, max_depth: int | None = None
+    ) -> None:
         """`max_depth`: the claim is only about traces of at most this many steps."""
         self.instance = instance
         self.meter = meter
@@ -97,12 +111,18 @@ class ReferenceSearch:
 
     def on_error(self, path: Path, action: Transition, error: EvaluationError) -> None:
         """Called when an action runs into an evaluation error."""
-        raise path.refute(f"{action.name} has a spec fault: {error.text} ({self.instance.model.place(error.node)})")
+        raise path.refute(
+            f"{action.name} has a spec fault: {error.text} "
+            f"({self.instance.model.place(error.node)})"
+        )
 
     # Three ways to reach states
 
     def search(self, pause_at: float = float("inf")) -> None:
-        """Searches breadth first.  It returns early once the meter reads `pause_at`; a later call continues."""
+        """Searches breadth first.
+
+        It returns early once the meter reads `pause_at`; a later call continues.
+        """
         for path in self._initial:
             self._enqueue(path)
             if self.meter.spent >= pause_at:
@@ -161,7 +181,10 @@ class ReferenceSearch:
             self._queue.append(path)
 
     def _take_random_step(self, path: Path, random: Random) -> Path | None:
-        """Takes a step of the first action, in random order, that changes the state.  That is cheaper than trying all."""
+        """Takes a step of the first action, in random order, that changes the state.
+
+        That is cheaper than trying all.
+        """
         enabled = False
         for action in random.sample(self.instance.actions, len(self.instance.actions)):
             outcomes = list(self._outcomes(path, action))

@@ -1,7 +1,7 @@
 """Audits the `holds` of a native search.
 
-The reference interpreter runs the plain instance: no symmetry, no reduction, no guessed capacities.  Each state that it reaches
-must satisfy the properties and be represented among the stored states.
+The reference interpreter runs the plain instance: no symmetry, no reduction, no guessed capacities.
+Each state that it reaches must satisfy the properties and be represented among the stored states.
 """
 
 from __future__ import annotations
@@ -14,7 +14,12 @@ from spectrace.auditing.budget import Budget, deadline
 from spectrace.auditing.disagreement import disagreement
 from spectrace.auditing.reference import Path, ReferenceSearch, Refuted
 from spectrace.auditing.stored import StoredStates
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+)
 from spectrace.core.semantics.interpreter import EvaluationError
 from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
 from spectrace.core.typed.ir import ErrorKind
@@ -30,14 +35,17 @@ SECONDS_PER_TRANSITION = 20e-9
 SECONDS_PER_WORD = 15e-9  # of each successor
 
 PHASES = 3  # breadth first, walks, stored states: each gets this part of the budget
-FINISHING_FACTOR = 2  # the budget is stretched by this much if the whole instance can then be compared
+# the budget is stretched by this much if the whole instance can then be compared
+FINISHING_FACTOR = 2
 UNITS_PER_SAMPLE = 50  # the least work that a stored state causes
 MAX_SAMPLE = 1 << 20
 MIN_WALK_STEPS = 20
 SEED = 0
 
 
-def audit_search(instance: Instance, exploration: Exploration, result: Result, budget: Budget, limits: Limits) -> Result:
+def audit_search(
+    instance: Instance, exploration: Exploration, result: Result, budget: Budget, limits: Limits
+) -> Result:
     """The result with a summary of its audit.  Raises AuditError."""
     words = exploration.compiled.layout.words
     units = budget.units(result.transitions * (SECONDS_PER_TRANSITION + SECONDS_PER_WORD * words))
@@ -52,9 +60,13 @@ def audit_search(instance: Instance, exploration: Exploration, result: Result, b
 
 
 class SearchAudit(ReferenceSearch):
-    """A reference search that also compares what it reaches with the states and counts of a native search."""
+    """A reference search that also compares what it reaches with the states and counts of a native
+    search.
+    """
 
-    def __init__(self, plain: Instance, exploration: Exploration, result: Result, units: float) -> None:
+    def __init__(
+        self, plain: Instance, exploration: Exploration, result: Result, units: float
+    ) -> None:
         super().__init__(plain, Meter(units), exploration.deadlock)
         self.result = result
         self.units = units
@@ -107,7 +119,9 @@ class SearchAudit(ReferenceSearch):
 
     def on_cut(self, path: Path) -> None:
         if self.result.exhaustive:
-            raise path.refute("the bound cuts this state, though the search calls itself exhaustive")
+            raise path.refute(
+                "the bound cuts this state, though the search calls itself exhaustive"
+            )
 
     def on_error(self, path: Path, action: Transition, error: EvaluationError) -> None:
         # The reduction drops useless messages, so they do not count against a declared capacity.
@@ -129,7 +143,9 @@ class SearchAudit(ReferenceSearch):
         self._walk_until_stopped()
 
     def _run_viewed(self) -> None:
-        """A view may lose states, so a violation among those is a warning about the view and no disagreement."""
+        """A view may lose states, so a violation among those is a warning about the view and no
+        disagreement.
+        """
         try:
             self._check_witnesses()
             self._expand_sample(until=self.units / PHASES)
@@ -142,7 +158,9 @@ class SearchAudit(ReferenceSearch):
             self.warnings.append(f"the view hides a violation: without it, {refuted.finding}")
 
     def _can_finish(self) -> bool:
-        """Would the breadth-first search end within the budget, judging by the share of the stored states that it has met?"""
+        """Would the breadth-first search end within the budget, judging by the share of the stored
+        states that it has met?
+        """
         expected = self.meter.spent * self.result.distinct_states / max(1, self.stored.recorded)
         return expected < self.units
 
@@ -177,14 +195,19 @@ class SearchAudit(ReferenceSearch):
             self.walk(random, max_steps)
 
     def _compare_liveness(self) -> None:
-        """Compares the verdicts that need the whole graph.  Each builds it again, so they get a budget of their own."""
+        """Compares the verdicts that need the whole graph.
+
+        Each builds it again, so they get a budget of their own.
+        """
         self._require_witnesses("in every reachable state")
         if not (self.instance.temporal or self.instance.refines_fairly):
             return
         from spectrace.engines.python.graph_checks import check_graph
 
         self.meter.limit = self.meter.spent + FINISHING_FACTOR * self.units
-        verdict = check_graph(self.instance, Result(Verdict.HOLDS, cut=self.result.cut, excluded=self.result.excluded))
+        verdict = check_graph(
+            self.instance, Result(Verdict.HOLDS, cut=self.result.cut, excluded=self.result.excluded)
+        )
         if verdict.verdict is Verdict.VIOLATED:
             raise Refuted(f"{verdict.property} is violated", verdict.trace)
         if verdict.stopped_by == "interrupt":
@@ -198,6 +221,9 @@ class SearchAudit(ReferenceSearch):
         if result.reduced:
             return
         if self.stored.recorded != result.distinct_states:
-            raise Refuted(f"{self.stored.recorded:,} of the {result.distinct_states:,} stored states are reachable")
+            raise Refuted(
+                f"{self.stored.recorded:,} of the {result.distinct_states:,} stored states are "
+                "reachable"
+            )
         if not result.symmetry and self.transitions != result.transitions:
             raise Refuted(f"there are {self.transitions:,} transitions, not {result.transitions:,}")

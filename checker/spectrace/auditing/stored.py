@@ -22,7 +22,9 @@ UNITS_PER_VARIABLE = 4  # likewise, for each variable
 
 
 class StoredStates:
-    """Collects the states that an audit reaches and looks them up together, as the stored ones may be on disk or elsewhere."""
+    """Collects the states that an audit reaches and looks them up together, as the stored ones may
+    be on disk or elsewhere.
+    """
 
     def __init__(self, exploration: Exploration, meter: Meter) -> None:
         assert exploration.search
@@ -40,7 +42,10 @@ class StoredStates:
         return len(self._paths)
 
     def record(self, path: Path) -> None:
-        """Notes that the last state of a path must be represented.  Raises Refuted if it cannot be."""
+        """Notes that the last state of a path must be represented.
+
+        Raises Refuted if it cannot be.
+        """
         self._meter.spend(self._units)
         forgetting = self._exploration.forgetting
         state = forgetting.light(path.state) if forgetting else path.state

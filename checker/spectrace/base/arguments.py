@@ -1,7 +1,8 @@
 """Checks of the arguments of the library, which the command line shares.
 
-`@checked` checks types, by the annotations of a function.  The other functions check ranges.  They take arguments by keyword, and
-the keyword names the flag in errors: `max_states` is `--max-states`.  `None` means that the argument was not given.
+`@checked` checks types, by the annotations of a function.  The other functions check ranges.  They
+take arguments by keyword, and the keyword names the flag in errors: `max_states` is `--max-states`.
+`None` means that the argument was not given.
 """
 
 from __future__ import annotations
@@ -42,7 +43,9 @@ def suggest_name(name: str, known: Iterable[str]) -> str | None:
     from difflib import get_close_matches
 
     names = list(known)
-    close = get_close_matches(name, names, 1, 0.6) or [k for k in names if k.lower() == name.lower()]
+    close = get_close_matches(name, names, 1, 0.6) or [
+        k for k in names if k.lower() == name.lower()
+    ]
     return f"did you mean `{close[0]}`?" if close else None
 
 
@@ -52,10 +55,12 @@ def suggest_name(name: str, known: Iterable[str]) -> str | None:
 def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
     """Decorates a public function, so that a mistake of its caller raises an `Error`.
 
-    Each argument is converted to the type of its annotation (see `_convert`), or raises WrongArgument.  `None` stands for the
-    default, unless that is True or the annotation allows None.  An OSError becomes an `Error` that is still an OSError,
+    Each argument is converted to the type of its annotation (see `_convert`), or raises
+    WrongArgument.  `None` stands for the default, unless that is True or the annotation allows
+    None.  An OSError becomes an `Error` that is still an OSError,
     and so does a Mistake that was raised in its place or `from` it.
-    Annotations are only evaluated for arguments that differ from their defaults."""
+    Annotations are only evaluated for arguments that differ from their defaults.
+    """
     signature = cache(lambda: inspect.signature(function))
 
     @wraps(function)
@@ -74,7 +79,11 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
             return function(*bound.args, **bound.kwargs)
         except UsageError as why:
             cause = why.__cause__ or (why.__context__ if why.__suppress_context__ else None)
-            if type(why) is not UsageError or not isinstance(cause, OSError) or cause is callers_error:
+            if (
+                type(why) is not UsageError
+                or not isinstance(cause, OSError)
+                or cause is callers_error
+            ):
                 raise
             error = system_error(cause, why.text, why.hint)
             error.kind = why.kind
@@ -87,11 +96,17 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
     return call
 
 
-def _argument(function: Callable[..., Any], parameters: Mapping[str, inspect.Parameter], name: str, value: Any) -> Any:
+def _argument(
+    function: Callable[..., Any], parameters: Mapping[str, inspect.Parameter], name: str, value: Any
+) -> Any:
     """The value of one parameter, converted.  Raises InvalidArgumentError."""
     parameter = parameters[name]
     default = parameter.default
-    if value is default or parameter.annotation is parameter.empty or parameter.kind is parameter.VAR_KEYWORD:
+    if (
+        value is default
+        or parameter.annotation is parameter.empty
+        or parameter.kind is parameter.VAR_KEYWORD
+    ):
         return value
     kind = _evaluated(function, parameter.annotation)
     try:
@@ -99,12 +114,21 @@ def _argument(function: Callable[..., Any], parameters: Mapping[str, inspect.Par
             return tuple(convert_argument(name, x, kind) for x in value)
         return convert_argument(name, value, kind)
     except InvalidArgumentError as why:
-        if value is None and default is not parameter.empty and default is not True:  # for a switch it could also mean False
+        # for a switch it could also mean False
+        if value is None and default is not parameter.empty and default is not True:
             return default
-        if isinstance(value, bool | tuple | list) and not value and not default:  # such as progress=False, or sizes=()
+        # such as progress=False, or sizes=()
+        if isinstance(value, bool | tuple | list) and not value and not default:
             return default
         if "sizes" in parameters and name in ("instance", "protocols", "steps"):
-            sizes = next((x for x in (value if isinstance(value, tuple) else [value]) if isinstance(x, Mapping)), None)
+            sizes = next(
+                (
+                    x
+                    for x in (value if isinstance(value, tuple) else [value])
+                    if isinstance(x, Mapping)
+                ),
+                None,
+            )
             why.hint = why.hint if sizes is None else f"did you mean sizes={reprlib.repr(sizes)}?"
         raise
 
@@ -114,7 +138,9 @@ def convert_argument(name: str, value: Any, kind: Any) -> Any:
     found = _convert(value, kind)
     if found is not _NO_FIT:
         return found
-    choices = [x for option in _options(kind) if get_origin(option) is Literal for x in get_args(option)]
+    choices = [
+        x for option in _options(kind) if get_origin(option) is Literal for x in get_args(option)
+    ]
     if choices and isinstance(value, str):
         check_choices(choices, **{name: value})
     raise InvalidArgumentError(f"{name}={reprlib.repr(value)}: it takes {_described(kind)}")
@@ -126,8 +152,9 @@ _NO_FIT: Any = object()
 def _convert(value: Any, kind: Any) -> Any:
     """The value as one of this type, or _NO_FIT.
 
-    Converts scalars of numpy, 1e6 to an int, 0 and 1 to a bool, any path-like object to a Path, and any iterable or a single
-    string to a list."""
+    Converts scalars of numpy, 1e6 to an int, 0 and 1 to a bool, any path-like object to a Path, and
+    any iterable or a single string to a list.
+    """
     options = _options(kind)
     if Any in options or object in options:
         return value
@@ -139,7 +166,8 @@ def _convert(value: Any, kind: Any) -> Any:
         return value if isinstance(value, str | Path) else Path(os.fsdecode(value))
     if type(value) in options:
         return value
-    if isinstance(value, Mapping):  # prefer a mapping type: an iterable type would accept it as a list of its keys
+    # prefer a mapping type: an iterable type would accept it as a list of its keys
+    if isinstance(value, Mapping):
         options = [x for x in options if get_origin(x) in (Mapping, dict)] or options
     for option in options:
         if (found := _convert_to_one(value, option)) is not _NO_FIT:
@@ -149,12 +177,18 @@ def _convert(value: Any, kind: Any) -> Any:
 
 def _convert_to_one(value: Any, kind: Any) -> Any:
     """As `_convert`, for a type that is not a union."""
-    origin, parts = get_origin(kind) or kind, get_args(kind)
+    origin = get_origin(kind) or kind
+    parts = get_args(kind)
     if origin in (Mapping, dict) and parts:
         if not isinstance(value, Mapping):
             return _NO_FIT
-        keys, values = _convert_all(value.keys(), parts[0]), _convert_all(value.values(), parts[1])
-        return _NO_FIT if keys is _NO_FIT or values is _NO_FIT else dict(zip(keys, values, strict=True))
+        keys = _convert_all(value.keys(), parts[0])
+        values = _convert_all(value.values(), parts[1])
+        return (
+            _NO_FIT
+            if keys is _NO_FIT or values is _NO_FIT
+            else dict(zip(keys, values, strict=True))
+        )
     if origin is tuple and parts and ... not in parts:
         if not isinstance(value, tuple | list) or len(value) != len(parts):
             return _NO_FIT
@@ -163,17 +197,32 @@ def _convert_to_one(value: Any, kind: Any) -> Any:
     if origin in (Iterable, Sequence, list) and parts:
         if isinstance(value, range) and parts[0] is int:  # it may be too long for a list
             return value
-        if not isinstance(value, Iterable) or isinstance(value, bytes) or (isinstance(value, Mapping) and origin is not Iterable):
+        if (
+            not isinstance(value, Iterable)
+            or isinstance(value, bytes)
+            or (isinstance(value, Mapping) and origin is not Iterable)
+        ):
             return _NO_FIT
         return _convert_all([value] if isinstance(value, str) else value, parts[0])
     if origin is bool:
         return bool(value) if isinstance(value, int) and value in (0, 1) else _NO_FIT
     if origin in (int, float):
-        if origin is float and not isinstance(value, int | float) and hasattr(value, "as_integer_ratio"):  # Fraction, Decimal
+        # Fraction, Decimal
+        if (
+            origin is float
+            and not isinstance(value, int | float)
+            and hasattr(value, "as_integer_ratio")
+        ):
             return float(value)
         if isinstance(value, bool) or not isinstance(value, int | float):
             return _NO_FIT
-        return value if origin is float else int(value) if isinstance(value, int) or value.is_integer() else _NO_FIT
+        return (
+            value
+            if origin is float
+            else int(value)
+            if isinstance(value, int) or value.is_integer()
+            else _NO_FIT
+        )
     if origin is Literal:
         fits = isinstance(value, str | int) and value in parts
     elif origin is TextIO:
@@ -209,14 +258,23 @@ def _options(kind: Any) -> list[Any]:
     return list(get_args(kind)) if get_origin(kind) in (Union, UnionType) else [kind]
 
 
-_WORDS = {int: "an integer", float: "a number", bool: "True, False", str: "a string", Path: "a path", Callable: "a function"}
+_WORDS = {
+    int: "an integer",
+    float: "a number",
+    bool: "True, False",
+    str: "a string",
+    Path: "a path",
+    Callable: "a function",
+}
 
 
 def _described(kind: Any) -> str:
     """A type in words."""
-    options, words = _options(kind), list[str]()
+    options = _options(kind)
+    words = list[str]()
     for option in options:
-        origin, parts = get_origin(option) or option, get_args(option)
+        origin = get_origin(option) or option
+        parts = get_args(option)
         if origin is Literal:
             words += map(repr, parts)
         elif origin in _WORDS:
@@ -224,9 +282,17 @@ def _described(kind: Any) -> str:
         elif origin is TextIO:
             words.append("an open file")
         elif origin in (Mapping, dict, Iterable, Sequence, list, tuple):
-            inner = ": ".join(map(_described, parts)) if origin in (Mapping, dict) else ", ".join(map(_described, parts))
+            inner = (
+                ": ".join(map(_described, parts))
+                if origin in (Mapping, dict)
+                else ", ".join(map(_described, parts))
+            )
             name = "dict" if origin in (Mapping, dict) else "tuple" if origin is tuple else "list"
-            words.append(f"a {name} ({inner})" if parts and object not in parts and Any not in parts else f"a {name}")
+            words.append(
+                f"a {name} ({inner})"
+                if parts and object not in parts and Any not in parts
+                else f"a {name}"
+            )
         elif origin is not NoneType:
             words.append(f"{'an' if origin.__name__[0] in 'AEIOU' else 'a'} {origin.__name__}")
     return _listed(words, "or")
@@ -237,11 +303,17 @@ def _listed(words: list[str], conjunction: str) -> str:
 
 
 class _NotImported(type):
-    """Stands for a class that a module imports only for type checkers.  Values are matched by the name of their class."""
+    """Stands for a class that a module imports only for type checkers.
+
+    Values are matched by the name of their class.
+    """
 
 
 class _Names(dict[str, Any]):
-    """The namespace in which the annotations of a module are evaluated.  An unknown name becomes a `_NotImported` class."""
+    """The namespace in which the annotations of a module are evaluated.
+
+    An unknown name becomes a `_NotImported` class.
+    """
 
     def __init__(self, module: dict[str, Any]) -> None:
         self.module = module
@@ -253,7 +325,11 @@ class _Names(dict[str, Any]):
 @cache
 def _evaluated(function: Callable[..., Any], annotation: Any) -> Any:
     """The type that an annotation names.  Unlike `typing.get_type_hints`, this needs no imports."""
-    return eval(annotation, {}, _Names(function.__globals__)) if isinstance(annotation, str) else annotation
+    return (
+        eval(annotation, {}, _Names(function.__globals__))
+        if isinstance(annotation, str)
+        else annotation
+    )
 
 
 # ── values ──
@@ -265,7 +341,9 @@ def check_numbers(least: int, most: int | None = None, **given: int | None) -> N
         if value is not None and (value < least or (most is not None and value > most)):
             range_ = f"x>={least}" if most is None else f"{least}<=x<={most}"
             shown = value if abs(value) < 10**100 else "a number of more than 100 digits"
-            raise InvalidArgumentError(f"invalid value for '{_flag(name)}': {shown} is not in the range {range_}")
+            raise InvalidArgumentError(
+                f"invalid value for '{_flag(name)}': {shown} is not in the range {range_}"
+            )
 
 
 def check_choices(known: Iterable[str], **given: str) -> None:
@@ -274,25 +352,38 @@ def check_choices(known: Iterable[str], **given: str) -> None:
     for name, value in given.items():
         if value not in names:
             there = f"there {'are' if names[1:] else 'is'} {_listed(names, 'and')}"
-            raise InvalidArgumentError(f"{_flag(name)} {value}: {there}", suggest_name(value, names))
+            raise InvalidArgumentError(
+                f"{_flag(name)} {value}: {there}", suggest_name(value, names)
+            )
 
 
 def validate_seconds(over: bool = False, **given: float | None) -> float | None:
-    """The value of a single argument that is a time in seconds.  `over`: allow 0 or less.  Raises InvalidArgumentError."""
+    """The value of a single argument that is a time in seconds.
+
+    `over`: allow 0 or less.  Raises InvalidArgumentError.
+    """
     ((name, value),) = given.items()
     if (value := convert_argument(name, value, float | None)) is None:
         return None
     if (isinstance(value, float) and isnan(value)) or (value <= 0 and not over):
-        raise InvalidArgumentError(f"{_flag(name)} {value}: it takes a time in seconds, more than 0", f"for example {name}=30")
+        raise InvalidArgumentError(
+            f"{_flag(name)} {value}: it takes a time in seconds, more than 0",
+            f"for example {name}=30",
+        )
     return float(max(-MAX_SECONDS, min(value, MAX_SECONDS)))
 
 
 def validate_paths(**given: str | Path | Iterable[str | Path]) -> list[str]:
-    """The value of a single argument that is one file or several, as a list of names.  Raises InvalidArgumentError."""
+    """The value of a single argument that is one file or several, as a list of names.
+
+    Raises InvalidArgumentError.
+    """
     ((name, value),) = given.items()
     found = [value] if isinstance(value, str | Path) else list(value)
     if not found:
-        raise InvalidArgumentError(f"{name}={value!r}: it takes the path of a file, or a list of paths")
+        raise InvalidArgumentError(
+            f"{name}={value!r}: it takes the path of a file, or a list of paths"
+        )
     return [str(x) for x in found]
 
 

@@ -1,11 +1,12 @@
 """The cache of compiled code, grammar tables and the models of specs.
 
-An attacker who can write here could run code as the user.  So a file is only read if the user or root owns it, nobody else can
-write to it or to the folders above it, and its checksum, which covers its name, is right.  Without a usable cache everything
-works, but slower, and one line on stderr says so.
+An attacker who can write here could run code as the user.  So a file is only read if the user or
+root owns it, nobody else can write to it or to the folders above it, and its checksum, which covers
+its name, is right.  Without a usable cache everything works, but slower, and one line on stderr
+says so.
 
-The cache lies in SPECTRACE_CACHE_DIR, else XDG_CACHE_HOME, else ~/.cache.  If that cannot be written, it lies in the temporary
-folder.
+The cache lies in SPECTRACE_CACHE_DIR, else XDG_CACHE_HOME, else ~/.cache.  If that cannot be
+written, it lies in the temporary folder.
 """
 
 from __future__ import annotations
@@ -52,7 +53,9 @@ def write(name: str, data: bytes) -> None:
 
 @contextlib.contextmanager
 def lock_entry(name: str) -> Iterator[None]:
-    """An inter-process lock for this name, so that one process builds an expensive entry and the others read it."""
+    """An inter-process lock for this name, so that one process builds an expensive entry and the
+    others read it.
+    """
     with contextlib.ExitStack() as held:
         for folder in _folders():
             with contextlib.suppress(OSError):
@@ -87,11 +90,13 @@ def _warn_once(what: str, problems: list[str]) -> None:
 
     if not _warned and multiprocessing.parent_process() is None:
         with contextlib.suppress(OSError, ValueError, AttributeError):  # stderr may be closed
-            sys.stderr.write(f"warning: {what} ({'; '.join(problems)}); SPECTRACE_CACHE_DIR names another folder\n")
+            sys.stderr.write(
+                f"warning: {what} ({'; '.join(problems)}); SPECTRACE_CACHE_DIR names another folder\n"
+            )
     _warned.append(what)
 
 
-# ── folders ──────────────────────────────────────────────────────────────────────────────────────────────────────────
+# folders
 
 
 def _folders() -> Iterator[Path]:
@@ -120,7 +125,11 @@ def _read_trusted(path: Path) -> bytes:
     number = os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK)
     with os.fdopen(number, "rb") as file:
         status = os.fstat(number)
-        if not stat.S_ISREG(status.st_mode) or not _has_trusted_owner(status) or status.st_mode & WRITABLE_BY_OTHERS:
+        if (
+            not stat.S_ISREG(status.st_mode)
+            or not _has_trusted_owner(status)
+            or status.st_mode & WRITABLE_BY_OTHERS
+        ):
             raise PermissionError(f"others can write {path}")
         with contextlib.suppress(OSError):  # another owner, or a read-only file system
             os.utime(number)
@@ -133,7 +142,9 @@ def _check_folder(folder: Path) -> None:
     while place != os.path.dirname(place):  # not pathlib: this runs for every file that is read
         status = os.stat(place)
         others = status.st_mode & WRITABLE_BY_OTHERS
-        if status.st_mode & stat.S_ISVTX or (others == stat.S_IWGRP and _is_private_group(status.st_gid)):
+        if status.st_mode & stat.S_ISVTX or (
+            others == stat.S_IWGRP and _is_private_group(status.st_gid)
+        ):
             others = 0  # in a sticky folder users can only replace their own files
         if others or not _has_trusted_owner(status):
             raise PermissionError(f"others can write {place}")
@@ -150,23 +161,34 @@ def _is_private_group(group: int) -> bool:
     import pwd
 
     try:
-        user, found = pwd.getpwuid(os.geteuid()), grp.getgrgid(group)
+        user = pwd.getpwuid(os.geteuid())
+        found = grp.getgrgid(group)
     except KeyError:
         return False
-    return (found.gr_gid, found.gr_name) == (user.pw_gid, user.pw_name) and not set(found.gr_mem) - {user.pw_name}
+    return (found.gr_gid, found.gr_name) == (user.pw_gid, user.pw_name) and not set(
+        found.gr_mem
+    ) - {user.pw_name}
 
 
 def _make_folder(folder: Path) -> None:
-    """Makes a folder if it is missing.  Raises PermissionError if another user could write to it."""
-    missing = [] if folder.exists() else [place for place in (folder, *folder.parents) if not place.exists()]
+    """Makes a folder if it is missing.
+
+    Raises PermissionError if another user could write to it.
+    """
+    missing = (
+        []
+        if folder.exists()
+        else [place for place in (folder, *folder.parents) if not place.exists()]
+    )
     _check_folder(missing[-1].parent if missing else folder)
     for place in reversed(missing):
         place.mkdir(mode=0o700, exist_ok=True)
 
 
 def _write(path: Path, data: bytes) -> None:
-    """Writes a file atomically, and evicts old ones if there are more than MAX_FILES.  A process counts the files at its first
-    write, and then after every MAX_FILES / 128 writes."""
+    """Writes a file atomically, and evicts old ones if there are more than MAX_FILES.  A process
+    counts the files at its first write, and then after every MAX_FILES / 128 writes.
+    """
     _make_folder(path.parent)
     number, made = tempfile.mkstemp(dir=path.parent)
     try:

@@ -15,7 +15,9 @@ if TYPE_CHECKING:
     from rich.text import Text
 
 
-BRIEF_LINES, BRIEF_WIDTH = 40, 240  # lines and characters of a brief answer
+# lines and characters of a brief answer
+BRIEF_LINES = 40
+BRIEF_WIDTH = 240
 STATE = re.compile(r" +(?!\d+  )|initially$")  # a line of a behaviour that names no step
 
 
@@ -36,14 +38,18 @@ class StyledLine(str):
 class CommandResult:
     """The answer of a function of the library, and of the command with the same name.
 
-    `str()` is the text that the command prints, `lines()` its lines, and `data()` what it prints with `--json`."""
+    `str()` is the text that the command prints, `lines()` its lines, and `data()` what it prints
+    with `--json`.
+    """
 
     verdict: str
     total: float = 0.0
     """Seconds that the whole request took."""
 
     def __init_subclass__(cls) -> None:
-        """Reports are made on demand, after the library call has returned, and they evaluate the spec."""
+        """Reports are made on demand, after the library call has returned, and they evaluate the
+        spec.
+        """
         deepen_methods(cls)
 
     @property
@@ -60,11 +66,16 @@ class CommandResult:
         raise NotImplementedError
 
     def brief(self) -> list[str]:
-        """The lines that `--brief` prints: of behaviours only the names of the steps, and never more than a page."""
+        """The lines that `--brief` prints: of behaviours only the names of the steps, and never
+        more than a page.
+        """
         return shorten_lines(self.lines())
 
     def draw(self, form: str = "html") -> str:
-        """A picture of the answer as text: "html" (a page), "svg", "mermaid" or "plantuml".  Raises UsageError if it has none."""
+        """A picture of the answer as text: "html" (a page), "svg", "mermaid" or "plantuml".
+
+        Raises UsageError if it has none.
+        """
         raise UsageError("there is no picture of this answer")
 
     def html(self) -> str:
@@ -84,14 +95,19 @@ class CommandResult:
 
 
 def shorten_lines(lines: Sequence[str]) -> list[str]:
-    """At most a page of an answer: drops the states of behaviours, and then the middle if it is still too long."""
-    kept, behaviour = list[str](), False
+    """At most a page of an answer: drops the states of behaviours, and then the middle if it is
+    still too long.
+    """
+    kept = list[str]()
+    behaviour = False
     for line in lines:
         behaviour = line == "initially" or (behaviour and bool(line))
         if not behaviour or not STATE.match(line):
             kept.append(str(line) if len(line) <= BRIEF_WIDTH else f"{line[: BRIEF_WIDTH - 2]} …")
     if len(kept) > BRIEF_LINES:
-        kept[BRIEF_LINES // 2 : 1 - BRIEF_LINES // 2] = [f"… {len(kept) - BRIEF_LINES + 1} lines left out"]
+        kept[BRIEF_LINES // 2 : 1 - BRIEF_LINES // 2] = [
+            f"… {len(kept) - BRIEF_LINES + 1} lines left out"
+        ]
     return kept
 
 
@@ -102,7 +118,10 @@ def embed_page(page: str) -> str:
 
 
 def to_lines(lines: Sequence[Text | str]) -> list[str]:
-    """Converts each Rich text to a `StyledLine`, which keeps its colours.  Plain strings stay as they are."""
+    """Converts each Rich text to a `StyledLine`, which keeps its colours.
+
+    Plain strings stay as they are.
+    """
     return [line if isinstance(line, str) else StyledLine(line) for line in lines]
 
 

@@ -1,7 +1,8 @@
 """Limits on time and memory, for any code in a block.
 
-In the main thread an alarm signal raises `TimeLimitExceeded` or `MemoryLimitExceeded` in the running Python code.  Native searches and solvers have their own
-time-outs; in other threads only those apply.  Blocks can be nested: all limits hold, with one timer.
+In the main thread an alarm signal raises `TimeLimitExceeded` or `MemoryLimitExceeded` in the
+running Python code.  Native searches and solvers have their own time-outs; in other threads only
+those apply.  Blocks can be nested: all limits hold, with one timer.
 
 Where an exception would do harm or be swallowed, it is deferred: the alarm comes again shortly, and
 the end of the block raises what is still deferred.
@@ -30,8 +31,10 @@ MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 
 # Python ignores exceptions in these functions (`cb`: in importlib), or wraps them in another.
 SWALLOWING = ("__del__", "cb", "__set_name__")
-REFCOUNTING = ("z3", "llvmlite", "spectrace.engines.smt.direct")  # these do reference counting of C objects
-# Never raise inside these packages.  Python also ignores exceptions in the callbacks of weak references.
+# these do reference counting of C objects
+REFCOUNTING = ("z3", "llvmlite", "spectrace.engines.smt.direct")
+# Never raise inside these packages.  Python also ignores exceptions in the callbacks of weak
+# references.
 # A module whose import has failed may be impossible to import again.
 PROTECTED = (
     *REFCOUNTING,
@@ -43,7 +46,8 @@ PROTECTED = (
 class TimeLimitExceeded(Error):
     """A time limit was reached."""
 
-    exit, kind = Exit.UNKNOWN, "time"
+    exit = Exit.UNKNOWN
+    kind = "time"
 
     def __init__(self) -> None:
         super().__init__("the time limit came before there was anything to look at")
@@ -55,7 +59,8 @@ class TimeLimitExceeded(Error):
 class MemoryLimitExceeded(Error):
     """A memory limit was reached."""
 
-    exit, kind = Exit.UNKNOWN, "memory"
+    exit = Exit.UNKNOWN
+    kind = "memory"
 
     def __init__(self) -> None:
         super().__init__("the limit on memory came before there was anything to look at")
@@ -89,7 +94,10 @@ def seconds_left(end: float | None) -> float:
 
 
 def cap_timeout(end: float | None, seconds: float | None) -> float | None:
-    """`seconds` (None: unlimited), capped at the time left until `end`.  Raises TimeLimitExceeded."""
+    """`seconds` (None: unlimited), capped at the time left until `end`.
+
+    Raises TimeLimitExceeded.
+    """
     rest = seconds_left(end)
     return seconds if end is None else rest if seconds is None else min(rest, seconds)
 
@@ -101,7 +109,9 @@ def enforce_deadline(end: float | None) -> AbstractContextManager[None]:
 
 @contextmanager
 def enforce_limits(end: float | None, memory: int | None) -> Iterator[None]:
-    """Raises TimeLimitExceeded in the block at the time `end`, and Full when the process uses more than `memory` bytes."""
+    """Raises TimeLimitExceeded in the block at the time `end`, and Full when the process uses more
+    than `memory` bytes.
+    """
     seconds_left(end)
     if (end is None and memory is None) or not _can_set_alarms():
         yield
@@ -112,7 +122,9 @@ def enforce_limits(end: float | None, memory: int | None) -> Iterator[None]:
         try:
             _set_timer()
             yield
-        finally:  # An alarm may come between any two lines.  It raises nothing here, because contextlib is protected.
+        finally:
+            # An alarm may come between any two lines.  It raises nothing here, because contextlib
+            # is protected.
             ACTIVE_LIMITS.remove(watch)
             _raise_deferred_interrupt()
     if watch.deferred:
@@ -138,7 +150,8 @@ def _handling_alarms() -> Iterator[None]:
     try:
         yield
     finally:
-        _set_timer()  # first cancel the timer if no limit is left: the previous handler might kill the process
+        # first cancel the timer if no limit is left: the previous handler might kill the process
+        _set_timer()
         signal.signal(signal.SIGALRM, before)
         if delay:
             rest = delay - (time.perf_counter() - started)
@@ -147,11 +160,14 @@ def _handling_alarms() -> Iterator[None]:
 
 @contextmanager
 def suspend_limits() -> Iterator[None]:
-    """Suspends all limits, for a block that starts processes or threads and has its own timeouts."""
+    """Suspends all limits, for a block that starts processes or threads and has its own
+    timeouts.
+    """
     if not _can_set_alarms():
         yield
         return
-    suspended, ACTIVE_LIMITS[:] = ACTIVE_LIMITS[:], []
+    suspended = ACTIVE_LIMITS[:]
+    ACTIVE_LIMITS[:] = []
     _set_timer()
     try:
         yield
@@ -161,12 +177,18 @@ def suspend_limits() -> Iterator[None]:
 
 
 def memory_in_use() -> int:
-    """The memory that the process uses, in bytes; on systems without /proc, the most that it ever used."""
+    """The memory that the process uses, in bytes; on systems without /proc, the most that it ever
+    used.
+    """
     with suppress(OSError, ValueError, IndexError):
-        return int(Path("/proc/self/statm").read_text(encoding="ascii").split()[1]) * os.sysconf("SC_PAGE_SIZE")
+        return int(Path("/proc/self/statm").read_text(encoding="ascii").split()[1]) * os.sysconf(
+            "SC_PAGE_SIZE"
+        )
     import resource
 
-    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * (1 if sys.platform == "darwin" else 1024)
+    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * (
+        1 if sys.platform == "darwin" else 1024
+    )
 
 
 def memory_limit(memory: int | None) -> int | None:
@@ -191,7 +213,9 @@ def _set_timer() -> None:
 
 @contextmanager
 def interruptible() -> Iterator[None]:
-    """Ctrl-C ends the block even while Python runs a function that would swallow the KeyboardInterrupt."""
+    """Ctrl-C ends the block even while Python runs a function that would swallow the
+    KeyboardInterrupt.
+    """
     main = threading.current_thread() is threading.main_thread()
     if not main or signal.getsignal(signal.SIGINT) is not signal.default_int_handler:
         yield
@@ -249,7 +273,9 @@ def _is_in_handler(frame: FrameType) -> bool:
     return any(caller.f_code is _on_alarm.__code__ for caller in _callers(frame))
 
 
-def _is_protected(frame: FrameType | None, packages: tuple[str, ...], owner: FrameType | None = None) -> bool:
+def _is_protected(
+    frame: FrameType | None, packages: tuple[str, ...], owner: FrameType | None = None
+) -> bool:
     """Could an exception here leave broken data in one of these packages, or be swallowed?
 
     The callers of `owner` do not count: the program may call the library during an import."""
@@ -270,6 +296,11 @@ def _callers(frame: FrameType | None) -> Iterator[FrameType]:
 
 
 def _swallows(frame: FrameType) -> bool:
-    """Would Python print and ignore an exception of this function?  It also does so for callbacks of the garbage collector."""
+    """Would Python print and ignore an exception of this function?
+
+    It also does so for callbacks of the garbage collector.
+    """
     code = frame.f_code
-    return code.co_name in SWALLOWING or any(getattr(callback, "__code__", None) is code for callback in gc.callbacks)
+    return code.co_name in SWALLOWING or any(
+        getattr(callback, "__code__", None) is code for callback in gc.callbacks
+    )

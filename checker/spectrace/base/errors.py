@@ -1,7 +1,7 @@
 """The errors that users of the command line and of the library see.
 
-The front end reports errors in the text of a spec as `Diagnostic`s.  CODES lists all their codes; a code never changes its
-meaning.
+The front end reports errors in the text of a spec as `Diagnostic`s.  CODES lists all their codes; a
+code never changes its meaning.
 """
 
 from __future__ import annotations
@@ -149,12 +149,15 @@ class Diagnostic:
 class SpecErrors(Error):
     """All errors in the text of one spec, in the order of the text."""
 
-    exit, kind = Exit.SPEC, "spec"
+    exit = Exit.SPEC
+    kind = "spec"
 
     def __init__(self, diagnostics: list[Diagnostic]) -> None:
         self.diagnostics = sorted(diagnostics, key=lambda d: (d.span.line, d.span.column, d.code))
         n = sum(d.severity == "error" for d in diagnostics)
-        super().__init__(f"{n} error{'s' * (n != 1)} in {diagnostics[0].source.name}" if diagnostics else "")
+        super().__init__(
+            f"{n} error{'s' * (n != 1)} in {diagnostics[0].source.name}" if diagnostics else ""
+        )
 
     def __str__(self) -> str:
         return self.render()
@@ -195,25 +198,29 @@ class BindError(Error):
 class AssumptionFails(BindError):
     """An `assume`, or a claimed quorum intersection, is false for these sizes."""
 
-    exit, kind = Exit.ASSUMPTION, "assumption"
+    exit = Exit.ASSUMPTION
+    kind = "assumption"
 
 
 class UnsupportedError(Error):
     """An instance that an engine cannot represent, or cannot encode within the time limit."""
 
-    exit, kind = Exit.UNKNOWN, "unable"
+    exit = Exit.UNKNOWN
+    kind = "unable"
 
 
 class NoReplyError(Error):
     """A request that got no answer in time, so its outcome is unknown."""
 
-    exit, kind = Exit.UNKNOWN, "unanswered"
+    exit = Exit.UNKNOWN
+    kind = "unanswered"
 
 
 class AuditError(Error):
     """The reference interpreter refutes a `holds`: a bug in spectrace.  The text has the trace."""
 
-    exit, kind = Exit.DISAGREE, "disagreement"
+    exit = Exit.DISAGREE
+    kind = "disagreement"
 
     reproducer: str | None = None
     """The command that shows it again."""

@@ -44,7 +44,9 @@ VERDICTS = {
 class Error(Exception):
     """Base class of all errors that the caller can correct.
 
-    `text` says what is wrong and `hint` what to do about it.  `exit` is the exit code of a command that fails with it."""
+    `text` says what is wrong and `hint` what to do about it.  `exit` is the exit code of a command
+    that fails with it.
+    """
 
     exit: int = Exit.USAGE
     kind: str = "usage"
@@ -52,7 +54,8 @@ class Error(Exception):
 
     def __init__(self, text: str, hint: str | None = None) -> None:
         super().__init__(text)
-        self.text, self.hint = text, hint
+        self.text = text
+        self.hint = hint
 
     @property
     def place(self) -> str | None:
@@ -73,15 +76,24 @@ class SystemCallError(UsageError, OSError):
         return self.text
 
     def __reduce__(self) -> tuple[object, ...]:
-        return system_error, (OSError(self.errno, self.strerror, self.filename), self.text, self.hint)
+        return system_error, (
+            OSError(self.errno, self.strerror, self.filename),
+            self.text,
+            self.hint,
+        )
 
 
 def system_error(why: OSError, text: str | None = None, hint: str | None = None) -> SystemCallError:
-    """An OSError as an `Error`.  It keeps its built-in class, such as FileNotFoundError, and its errno and file name."""
+    """An OSError as an `Error`.
+
+    It keeps its built-in class, such as FileNotFoundError, and its errno and file name.
+    """
     file = f"{why.filename}: " if why.filename else ""
     builtin = next(base for base in type(why).__mro__ if base.__module__ == "builtins")
     found = _system_class(builtin)(text or f"{file}{(why.strerror or str(why)).lower()}", hint)
-    found.errno, found.strerror, found.filename = why.errno, why.strerror, why.filename
+    found.errno = why.errno
+    found.strerror = why.strerror
+    found.filename = why.filename
     return found
 
 

@@ -1,7 +1,9 @@
-"""A faster `dataclass` for the many small tree classes: classes and objects are created in a third of the time.
+"""A faster `dataclass` for the many small tree classes: classes and objects are created in a third
+of the time.
 
-The standard one generates and compiles up to six methods per class at every start, and `frozen` slows down construction.  Here
-only `__init__` is generated, the other methods are shared, and only the type checker enforces `frozen`.
+The standard one generates and compiles up to six methods per class at every start, and `frozen`
+slows down construction.  Here only `__init__` is generated, the other methods are shared, and only
+the type checker enforces `frozen`.
 """
 
 from __future__ import annotations
@@ -17,12 +19,15 @@ if TYPE_CHECKING:
     from dataclasses import dataclass, replace
 else:
 
-    def dataclass(cls: type | None = None, *, frozen: bool = False, eq: bool = True, **options: bool) -> Any:
+    def dataclass(
+        cls: type | None = None, *, frozen: bool = False, eq: bool = True, **options: bool
+    ) -> Any:
         """Like `dataclasses.dataclass`."""
 
         def make(cls: type) -> type:
             own = vars(cls)
-            cls.__doc__ = cls.__doc__ or cls.__name__  # otherwise `dataclass` generates one from the signature
+            # otherwise `dataclass` generates one from the signature
+            cls.__doc__ = cls.__doc__ or cls.__name__
             made = dataclasses.dataclass(eq=False, repr=False, **options)(cls)
             if eq and "__eq__" not in own:
                 made.__eq__ = equal
@@ -85,7 +90,9 @@ def shown(self: Any) -> str:
 
 
 class Same(Generic[T]):
-    """Wraps an argument of a cached function so that it is compared by identity, not by equality."""
+    """Wraps an argument of a cached function so that it is compared by identity, not by
+    equality.
+    """
 
     def __init__(self, it: T) -> None:
         self.it = it

@@ -1,8 +1,9 @@
 """Atomic writes of users' files.
 
-The new content is written to a file in the same folder, synced, and moved over the old file.  So a full disk, a killed process or
-a power cut leaves either the old file or the new one.  A file that cannot be replaced (IN_PLACE) is overwritten instead, which
-is not atomic.  Logs are not written here, as they are appended to.
+The new content is written to a file in the same folder, synced, and moved over the old file.  So a
+full disk, a killed process or a power cut leaves either the old file or the new one.  A file that
+cannot be replaced (IN_PLACE) is overwritten instead, which is not atomic.  Logs are not written
+here, as they are appended to.
 """
 
 from __future__ import annotations
@@ -17,12 +18,16 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import BinaryIO, cast
 
-# With these errors a file can only be written in place: its folder is read-only, or the file is a mount point.
+# With these errors a file can only be written in place: its folder is read-only, or the file is a
+# mount point.
 IN_PLACE = {errno.EACCES, errno.EPERM, errno.EROFS, errno.EBUSY, errno.EXDEV}
 
 
 def replace(path: Path, content: str | bytes, *, sync: bool = True) -> None:
-    """Writes a file; `-` is standard output.  If this fails, the old file stays.  Raises OSError."""
+    """Writes a file; `-` is standard output.
+
+    If this fails, the old file stays.  Raises OSError.
+    """
     with open_replacement(path, sync=sync) as file:
         file.write(content.encode() if isinstance(content, str) else content)
 
@@ -91,7 +96,9 @@ def flush(descriptor: int) -> None:
 
 
 def sync_folder(folder: Path) -> None:
-    """Writes a folder through to the disk, so that a file that was moved there survives a power cut."""
+    """Writes a folder through to the disk, so that a file that was moved there survives a power
+    cut.
+    """
     with contextlib.suppress(OSError):  # some file systems cannot sync folders
         number = os.open(folder, os.O_RDONLY)
         try:
@@ -123,6 +130,8 @@ def _status(path: Path) -> os.stat_result | None:
 def _create_beside(target: Path, mode: int) -> tuple[int, Path]:
     """Opens a new file in the folder of `target`.
 
-    The system applies the umask to `mode`.  Python can only read the umask by changing it for all threads."""
+    The system applies the umask to `mode`.  Python can only read the umask by changing it for all
+    threads.
+    """
     path = target.with_name(f".{target.name[:100]}.{os.urandom(8).hex()}")
     return os.open(path, os.O_RDWR | os.O_CREAT | os.O_EXCL | os.O_CLOEXEC, mode), path

@@ -13,16 +13,23 @@ MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF32_LE: "utf-32", codecs.BOM
 
 
 def decode_text(data: bytes, errors: str = "strict") -> str:
-    """The text of a file: UTF-8, or the encoding that its first bytes show.  errors: as for `bytes.decode`."""
+    """The text of a file: UTF-8, or the encoding that its first bytes show.
+
+    errors: as for `bytes.decode`.
+    """
     known = next((name for mark, name in MARKS.items() if data.startswith(mark)), None)
-    if known is None and b"\0" in data[:64]:  # UTF-16 without a byte order mark: every other byte of Latin text is 0
+    # UTF-16 without a byte order mark: every other byte of Latin text is 0
+    if known is None and b"\0" in data[:64]:
         known = "utf-16-le" if data[1:64:2].count(0) > data[:64:2].count(0) else "utf-16-be"
     return data.decode(known or "utf-8", errors)
 
 
 @dataclass(frozen=True, slots=True)
 class Span:
-    """A part of a file.  Lines and columns count from 1; `end_column` is one past the last character."""
+    """A part of a file.
+
+    Lines and columns count from 1; `end_column` is one past the last character.
+    """
 
     line: int
     column: int
@@ -44,7 +51,8 @@ class Span:
 
 
 MODULE_MARKER = "#| imported module "
-LINES_PER_MODULE = 10_000_000  # the lines of the n-th imported module are numbered from n * LINES_PER_MODULE
+# the lines of the n-th imported module are numbered from n * LINES_PER_MODULE
+LINES_PER_MODULE = 10_000_000
 
 
 def unpack_source(name: str, text: str) -> Source:
@@ -59,12 +67,19 @@ def unpack_source(name: str, text: str) -> Source:
 
 def line_name(number: int) -> str:
     """A line number for messages that name no file."""
-    return str(number) if number < LINES_PER_MODULE else f"{number % LINES_PER_MODULE} of an imported module"
+    return (
+        str(number)
+        if number < LINES_PER_MODULE
+        else f"{number % LINES_PER_MODULE} of an imported module"
+    )
 
 
 @dataclass(frozen=True)
 class Source:
-    """The name and the text of a file.  imported: the modules from which it imports declarations."""
+    """The name and the text of a file.
+
+    imported: the modules from which it imports declarations.
+    """
 
     name: str
     text: str
@@ -82,7 +97,11 @@ class Source:
         """The text of a line (from 1), without its end; empty past the end."""
         if number > LINES_PER_MODULE:
             there = number // LINES_PER_MODULE - 1
-            return self.imported[there].line(number % LINES_PER_MODULE) if there < len(self.imported) else ""
+            return (
+                self.imported[there].line(number % LINES_PER_MODULE)
+                if there < len(self.imported)
+                else ""
+            )
         return self.lines[number - 1].rstrip("\r") if 0 < number <= len(self.lines) else ""
 
     @property
@@ -92,7 +111,9 @@ class Source:
 
     @property
     def packed(self) -> str:
-        """The text with all imported modules appended as comments: a self-contained form for storing a spec."""
+        """The text with all imported modules appended as comments: a self-contained form for
+        storing a spec.
+        """
         found = [self.text]
         for module in self.imported:
             found += [MODULE_MARKER + module.name, *(f"#|{line}" for line in module.lines)]
@@ -102,8 +123,11 @@ class Source:
         """The file that a span lies in, and the span with that file's own line numbers."""
         if span.line < LINES_PER_MODULE:
             return self, span
-        there, up = span.line // LINES_PER_MODULE, span.line // LINES_PER_MODULE * LINES_PER_MODULE
-        return self.imported[there - 1], Span(span.line - up, span.column, span.end_line - up, span.end_column)
+        there = span.line // LINES_PER_MODULE
+        up = span.line // LINES_PER_MODULE * LINES_PER_MODULE
+        return self.imported[there - 1], Span(
+            span.line - up, span.column, span.end_line - up, span.end_column
+        )
 
     def snippet(self, span: Span) -> str:
         """The text at a span.  If the span has several lines, only the first, followed by " …"."""

@@ -1,10 +1,10 @@
 """Reads specs, and writes the files of commands.
 
-SPEC is `-` (standard input), the path of a file, or the name of a shipped protocol.  The shipped file `specs/PROTOCOL/NAME.spec`
-is called PROTOCOL if both names are the same, else PROTOCOL/NAME.
+SPEC is `-` (standard input), the path of a file, or the name of a shipped protocol.  The shipped
+file `specs/PROTOCOL/NAME.spec` is called PROTOCOL if both names are the same, else PROTOCOL/NAME.
 
-Specs end in `.spec` or `.spectrace`.  Files of PyInstaller and RPM end in `.spec`, too, so in a folder only those that begin with
-`protocol` are specs.
+Specs end in `.spec` or `.spectrace`.  Files of PyInstaller and RPM end in `.spec`, too, so in a
+folder only those that begin with `protocol` are specs.
 """
 
 from __future__ import annotations
@@ -28,12 +28,19 @@ PACKAGE = Path(__file__).resolve().parent.parent
 # The folder with specs/, docs/ and traces/: the package, or the root of a checkout.
 HERE = PACKAGE if (PACKAGE / "specs").is_dir() else PACKAGE.parent.parent
 ENDINGS = (".spec", ".spectrace")
-SPEC_BEGINNING = re.compile(r"(?:[\s\u200b-\u200f\u2060\ufeff]|#[^\r\n\x0b\x0c\x85\u2028\u2029]*+)*+protocol\b(?!\s*[=(.])")
+SPEC_BEGINNING = re.compile(
+    r"(?:[\s\u200b-\u200f\u2060\ufeff]|#[^\r\n\x0b\x0c\x85\u2028\u2029]*+)*+protocol\b(?!\s*[=(.])"
+)
 MODULES = "modules"  # the folder of shipped specs that others import
 RUN_FILE = ".run.toml"  # the ending of the file beside a spec that says how to run it
-SKIPPED_FOLDERS = ("node_modules", "site-packages", "__pycache__")  # folders of third-party or generated files
-ENVIRONMENT_MARKERS = ("pyvenv.cfg", "conda-meta")  # a folder with one of these is a virtual or conda environment
-TEXT_FOR_PATH = "this is the text of a spec, not the name of its file", "write the text to a file, and pass its path"
+# folders of third-party or generated files
+SKIPPED_FOLDERS = ("node_modules", "site-packages", "__pycache__")
+# a folder with one of these is a virtual or conda environment
+ENVIRONMENT_MARKERS = ("pyvenv.cfg", "conda-meta")
+TEXT_FOR_PATH = (
+    "this is the text of a spec, not the name of its file",
+    "write the text to a file, and pass its path",
+)
 
 
 def shipped_folder() -> Path | None:
@@ -58,7 +65,9 @@ def _shipped_in(here: Path | None) -> dict[str, Path]:
 
 
 def run_file(spec: str) -> Path | None:
-    """The file beside a spec that says how to run it: timers and sizes, as `spectrace run` and `compare` read them."""
+    """The file beside a spec that says how to run it: timers and sizes, as `spectrace run` and
+    `compare` read them.
+    """
     path = Path(spec)
     beside = path.with_name(path.stem + RUN_FILE) if path.name else path
     return beside if is_named_spec(path) and beside.is_file() else None
@@ -86,7 +95,9 @@ def find(spec: str) -> Path:
     if _is_text(spec):
         raise UsageError(*TEXT_FOR_PATH)
     if path.is_symlink() and not path.exists():
-        raise UsageError(f"{spec} is a link to {path.readlink()}, which is not there") from not_a_file(spec)
+        raise UsageError(
+            f"{spec} is a link to {path.readlink()}, which is not there"
+        ) from not_a_file(spec)
     known = shipped_specs()
     if found := known.get(spec) or shipped_modules().get(spec):
         return found
@@ -94,7 +105,9 @@ def find(spec: str) -> Path:
         inside = specs_in(path)
         hint = f"it has {', '.join(p.name for p in inside)}" if inside else None
         raise UsageError(f"{spec} is a directory", hint) from not_a_file(spec)
-    raise UsageError(f"no file and no shipped protocol is called `{spec}`", _hint(spec, path, known)) from not_a_file(spec)
+    raise UsageError(
+        f"no file and no shipped protocol is called `{spec}`", _hint(spec, path, known)
+    ) from not_a_file(spec)
 
 
 def _is_text(spec: str) -> bool:
@@ -103,12 +116,17 @@ def _is_text(spec: str) -> bool:
 
 
 def find_abstract_spec(of: str, name: str) -> Path | None:
-    """The file of the abstract spec that the spec `of` calls `name`: a path relative to its folder, a spec in that folder, or a
-    shipped one."""
+    """The file of the abstract spec that the spec `of` calls `name`: a path relative to its folder,
+    a spec in that folder, or a shipped one.
+    """
     folder = Path(of).parent
     if is_named_spec(Path(name)):
         return folder / name if (folder / name).is_file() else None
-    return next((p for p in specs_in(folder) if p.stem == name), None) or shipped_specs().get(name) or shipped_modules().get(name)
+    return (
+        next((p for p in specs_in(folder) if p.stem == name), None)
+        or shipped_specs().get(name)
+        or shipped_modules().get(name)
+    )
 
 
 def shipped_modules() -> dict[str, Path]:
@@ -118,12 +136,15 @@ def shipped_modules() -> dict[str, Path]:
 
 
 def find_module(of: str, name: str) -> Path | None:
-    """The file of the module that the spec `of` imports as `name`: a path relative to its folder, a spec in that folder, or a
-    shipped one."""
+    """The file of the module that the spec `of` imports as `name`: a path relative to its folder, a
+    spec in that folder, or a shipped one.
+    """
     folder = Path(of).parent
     if is_named_spec(Path(name)):
         return folder / name if (folder / name).is_file() else None
-    return next((p for p in specs_in(folder) if p.stem == name), None) or shipped_modules().get(name)
+    return next((p for p in specs_in(folder) if p.stem == name), None) or shipped_modules().get(
+        name
+    )
 
 
 def specs_in(folder: Path) -> list[Path]:
@@ -153,10 +174,15 @@ class SpecSelection:
 
 
 def specs_to_test(specs: list[str]) -> SpecSelection:
-    """The given specs and those below given folders, each once; without any, the shipped ones.  Raises UsageError."""
-    found, known = SpecSelection(), shipped_specs()
+    """The given specs and those below given folders, each once; without any, the shipped ones.
+
+    Raises UsageError.
+    """
+    found = SpecSelection()
+    known = shipped_specs()
     for spec in specs:
-        if os.path.isdir(spec or os.curdir) and spec not in known:  # unlike Path.is_dir, this never raises
+        # unlike Path.is_dir, this never raises
+        if os.path.isdir(spec or os.curdir) and spec not in known:
             inside = list(_below(Path(spec)))
             ours = [path for path in inside if is_spec(path)]
             others = [str(path) for path in inside if path not in ours]
@@ -180,11 +206,17 @@ def specs_to_test(specs: list[str]) -> SpecSelection:
 
 def _identity(spec: str, known: dict[str, Path]) -> str:
     """A key that is equal for two names of the same file."""
-    return spec if spec == "-" else os.path.realpath(known[spec] if spec in known and not os.path.isfile(spec) else spec)
+    return (
+        spec
+        if spec == "-"
+        else os.path.realpath(known[spec] if spec in known and not os.path.isfile(spec) else spec)
+    )
 
 
 def _below(folder: Path) -> Iterator[Path]:
-    """The files below a folder that are named like specs, sorted; without hidden ones and those in environments."""
+    """The files below a folder that are named like specs, sorted; without hidden ones and those in
+    environments.
+    """
     try:
         inside = sorted(folder.iterdir())
     except OSError:  # e.g. no permission
@@ -193,15 +225,19 @@ def _below(folder: Path) -> Iterator[Path]:
         if path.name.startswith(".") or path.name in SKIPPED_FOLDERS:
             continue
         if path.is_dir():
-            if not path.is_symlink() and not any((path / name).exists() for name in ENVIRONMENT_MARKERS):
+            if not path.is_symlink() and not any(
+                (path / name).exists() for name in ENVIRONMENT_MARKERS
+            ):
                 yield from _below(path)
         elif is_named_spec(path):
             yield path
 
 
 def is_spec(path: Path) -> bool:
-    """Is a file that is named like a spec really one?  A `.spec` file must begin with `protocol`, after comments and blank lines.
-    An unreadable file counts as a spec, so that the error is reported."""
+    """Is a file that is named like a spec really one?  A `.spec` file must begin with `protocol`,
+    after comments and blank lines.  An unreadable file counts as a spec, so that the error is
+    reported.
+    """
     if path.suffix.lower() != ENDINGS[0] or not path.is_file():
         return path.is_file() or path.is_symlink()
     try:
@@ -247,7 +283,9 @@ def _text(data: bytes, name: str) -> str:
     except UnicodeDecodeError as why:
         line = data[: why.start].count(b"\n") + 1
         encoding = why.encoding.upper()
-        raise UsageError(f"{name} is not {encoding} text (line {line}, byte {data[why.start]:#04x})") from None
+        raise UsageError(
+            f"{name} is not {encoding} text (line {line}, byte {data[why.start]:#04x})"
+        ) from None
     if not text.strip():
         raise UsageError(f"{name} is empty", "`spectrace new NAME` writes a spec to start from")
     return text
@@ -263,14 +301,19 @@ def write(path: Path, text: str | bytes) -> None:
 
 
 def write_all(files: dict[str, str], output: Path) -> list[str]:
-    """Writes one file to `output`, or several files into the folder `output`.  Returns their paths.  Raises UsageError."""
+    """Writes one file to `output`, or several files into the folder `output`.
+
+    Returns their paths.  Raises UsageError.
+    """
     if len(files) == 1 and not output.is_dir():
         write(output, next(iter(files.values())))
         return [str(output)]
     try:
         output.mkdir(parents=True, exist_ok=True)
     except OSError as why:
-        raise UsageError(f"cannot write into {output}: {(why.strerror or str(why)).lower()}") from None
+        raise UsageError(
+            f"cannot write into {output}: {(why.strerror or str(why)).lower()}"
+        ) from None
     for name, text in files.items():
         write(output / name, text)
     return [str(output / name) for name in files]

@@ -1,4 +1,7 @@
-"""The functions of the library that load, bind and check a spec.  The command line calls them, too."""
+"""The functions of the library that load, bind and check a spec.
+
+The command line calls them, too.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +13,13 @@ from typing import TYPE_CHECKING, Literal
 
 from spectrace.auditing.budget import parse_budget
 from spectrace.base import arguments
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit, seconds_left
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+    seconds_left,
+)
 from spectrace.base.errors import AuditError, UsageError
 from spectrace.checking.options import SearchOptions
 from spectrace.loading.api import bind_within
@@ -57,16 +66,20 @@ def check(
         result = spectrace.check("two_phase_commit", sizes={"RM": 4})
         assert result.verdict == "holds" and result.exhaustive
 
-    max_memory is in bytes, time_limit in seconds; at a limit the verdict is "unknown".  reduce: merge states that differ only
-    in what can no longer matter, so the counts differ from TLC's.  witnesses: names of `reachable` properties whose traces are
-    wanted, in `result.witness_traces`.  faults: in addition to those of the instance, such as "crash(P) <= 1, loss" or a list.
-    every: go on after the first violation; `result.others` has a result for each other property that is false.  watch:
-    expressions whose values the report shows along behaviours.  save: a folder for finished levels.  resume: such a folder, to
-    continue its search.  disk: where the search continues when memory is full: a folder, or True for the cache.  ray: the address
-    of a Ray cluster whose machines share the states, or "local" for several processes on this machine.  audit: how long the
-    reference interpreter tries to refute `holds`: seconds, "full", or False.
+    max_memory is in bytes, time_limit in seconds; at a limit the verdict is "unknown".  reduce:
+    merge states that differ only in what can no longer matter, so the counts differ from TLC's.
+    witnesses: names of `reachable` properties whose traces are wanted, in `result.witness_traces`.
+    faults: in addition to those of the instance, such as "crash(P) <= 1, loss" or a list.  every:
+    go on after the first violation; `result.others` has a result for each other property that is
+    false.  watch: expressions whose values the report shows along behaviours.  save: a folder for
+    finished levels.  resume: such a folder, to continue its search.  disk: where the search
+    continues when memory is full: a folder, or True for the cache.  ray: the address of a Ray
+    cluster whose machines share the states, or "local" for several processes on this machine.
+    audit: how long the reference interpreter tries to refute `holds`: seconds, "full", or False.
 
-    Raises what `bind` does, Unable if the engine cannot represent the instance, and AuditError if the audit refutes `holds`."""
+    Raises what `bind` does, Unable if the engine cannot represent the instance, and AuditError if
+    the audit refutes `holds`.
+    """
     from spectrace.core.instantiate.sizes import removed_sizes
     from spectrace.engines.results import Limits, Result, Verdict
 
@@ -77,10 +90,17 @@ def check(
     try:
         bound, left = bind_within(spec, instance, sizes, limits, faults)
     except (TimeLimitExceeded, MemoryLimitExceeded) as why:
-        return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=why.kind, engine=engine, reporter=_LimitReporter(why))
+        return Result(
+            Verdict.UNKNOWN,
+            exhaustive=False,
+            stopped_by=why.kind,
+            engine=engine,
+            reporter=_LimitReporter(why),
+        )
     from spectrace.report.watch import parse_watched
 
-    shown = parse_watched(bound, watch) if watch else None  # before the search, so that errors show early
+    # before the search, so that errors show early
+    shown = parse_watched(bound, watch) if watch else None
     options = SearchOptions(
         limits=left,
         symmetry=symmetry,
@@ -103,7 +123,9 @@ def check(
         reporter = replace(result.reporter, limits=limits, watched=shown)
         result.reporter = reporter
         if every:
-            result.others = tuple(_further_violations(result, replace(reporter, witnesses=()), options, end))
+            result.others = tuple(
+                _further_violations(result, replace(reporter, witnesses=()), options, end)
+            )
     except AuditError as error:
         from spectrace.auditing.disagreement import add_reproducer, instance_flags
 
@@ -117,13 +139,16 @@ def check(
         result.reporter = replace(reporter, cross=compare(bound))
     former = [name for name in sizes or () if name in removed_sizes(bound.model)]
     result.warnings += [
-        f"{bound.model.name} has no `{name}` any more: the checker makes the room that is needed" for name in former
+        f"{bound.model.name} has no `{name}` any more: the checker makes the room that is needed"
+        for name in former
     ]
     result.total = time.perf_counter() - started
     return result
 
 
-def _further_violations(first: Result, reporter: _Reporter, options: SearchOptions, end: float | None) -> Iterator[Result]:
+def _further_violations(
+    first: Result, reporter: _Reporter, options: SearchOptions, end: float | None
+) -> Iterator[Result]:
     """Explores again without the properties known to be false, until nothing is found."""
     instance = reporter.instance
     disk = options.disk is not False  # the given folder may be in use by the first search
@@ -135,10 +160,15 @@ def _further_violations(first: Result, reporter: _Reporter, options: SearchOptio
         else:
             instance = instance.without(str(result.property))
         if end is not None:
-            options = replace(options, limits=replace(options.limits, time_limit=max(0.001, end - time.perf_counter())))
+            options = replace(
+                options,
+                limits=replace(options.limits, time_limit=max(0.001, end - time.perf_counter())),
+            )
         result = _explore(instance, options)
         if result.verdict != "holds":
-            yield result.with_(reporter=replace(reporter, instance=instance, deadlock=options.deadlock))
+            yield result.with_(
+                reporter=replace(reporter, instance=instance, deadlock=options.deadlock)
+            )
 
 
 @arguments.validate_arguments
@@ -153,8 +183,10 @@ def graph(
 
         page = spectrace.graph("die_hard").html()
 
-    every: each state is a node; by default, those of a large graph that look alike to the properties are merged.  Raises what
-    `bind` does, and Mistake if there are too many states to draw."""
+    every: each state is a node; by default, those of a large graph that look alike to the
+    properties are merged.  Raises what `bind` does, and Mistake if there are too many states to
+    draw.
+    """
     from spectrace.engines.results import Limits
     from spectrace.report.diagrams.state_graph import StateGraph
 
@@ -184,7 +216,9 @@ def explore(
 
         spectrace.explore(spectrace.bind("paxos"), spectrace.Limits(max_states=1000))
 
-    deepest: without a counterexample, `trace` is a shortest path to one of the farthest states (with one thread)."""
+    deepest: without a counterexample, `trace` is a shortest path to one of the farthest states
+    (with one thread).
+    """
     from spectrace.engines.results import Limits
 
     options = SearchOptions(
@@ -227,14 +261,18 @@ def _explore(instance: Instance, options: SearchOptions) -> Result:
         try:
             with enforce_limits(end, memory_limit(limits.max_memory)):
                 result = check_scenarios(
-                    instance, result, limits if end is None else replace(limits, time_limit=seconds_left(end))
+                    instance,
+                    result,
+                    limits if end is None else replace(limits, time_limit=seconds_left(end)),
                 )
         except (TimeLimitExceeded, MemoryLimitExceeded) as why:
             result = result.with_(verdict=Verdict.UNKNOWN, stopped_by=why.kind)
     namer = TraceNamer(instance)
     witnessed = {name: namer.trace(t) for name, t in result.witness_traces.items()}
     audit = result.audit if result.verdict == "holds" else None
-    return result.with_(trace=namer.trace(result.trace), witness_traces=witnessed, reporter=reporter, audit=audit)
+    return result.with_(
+        trace=namer.trace(result.trace), witness_traces=witnessed, reporter=reporter, audit=audit
+    )
 
 
 def _check_witness(instance: Instance, name: str) -> None:
@@ -244,7 +282,9 @@ def _check_witness(instance: Instance, name: str) -> None:
     known = [p.name for p in instance.properties if p.kind == "reachable"]
     if name not in known:
         has = f"it has {', '.join(known)}" if known else "it has none"
-        raise UsageError(f"{instance.model.name} has no `reachable {name}`", suggest_name(name, known) or has)
+        raise UsageError(
+            f"{instance.model.name} has no `reachable {name}`", suggest_name(name, known) or has
+        )
 
 
 @dataclass(frozen=True)
@@ -263,7 +303,9 @@ class _Reporter:
     def __call__(self, result: Result) -> CommandResult:
         from spectrace.report.check import CheckReport
 
-        return CheckReport(result=result, **{n: getattr(self, n) for n in self.__dataclass_fields__})
+        return CheckReport(
+            result=result, **{n: getattr(self, n) for n in self.__dataclass_fields__}
+        )
 
 
 @dataclass(frozen=True)

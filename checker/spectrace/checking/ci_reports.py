@@ -1,7 +1,8 @@
 """Reports of tested specs for other programs: JUnit XML, SARIF, and annotations of GitHub.
 
-Texts and names come from specs and from the file system, so each format gets them escaped, and characters that none can carry are
-spelt out (`\\x1b`).  Files are named relative to the checkout of a CI job, else to the current folder.
+Texts and names come from specs and from the file system, so each format gets them escaped, and
+characters that none can carry are spelt out (`\\x1b`).  Files are named relative to the checkout of
+a CI job, else to the current folder.
 """
 
 from __future__ import annotations
@@ -20,7 +21,8 @@ from spectrace.base.source import Span
 if TYPE_CHECKING:
     from spectrace.checking.testing import Case
 
-CHECKOUTS = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR")  # variables in which GitHub and GitLab name the checkout
+# variables in which GitHub and GitLab name the checkout
+CHECKOUTS = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR")
 UNPRINTABLE = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
 MAX_ANNOTATION = 30_000  # characters of an annotation; GitHub drops what is longer than 64 kB
 OUTCOMES = {  # status of a case → the id, level and description of its rule
@@ -41,7 +43,10 @@ def one_line(text: str) -> str:
 
 @dataclass(frozen=True)
 class CiFinding:
-    """One problem in a spec, and its location.  rule: an error code, or the id of a rule in OUTCOMES."""
+    """One problem in a spec, and its location.
+
+    rule: an error code, or the id of a rule in OUTCOMES.
+    """
 
     rule: str
     level: str
@@ -56,7 +61,11 @@ def collect_findings(cases: Iterable[Case]) -> Iterator[CiFinding]:
     """The errors in the specs, and the instances with an unexpected or unknown result."""
     for case in cases:
         for d in case.diagnostics:
-            lines = [d.message, *([f"expected: {d.expected}"] if d.expected else []), *([f"hint: {d.hint}"] if d.hint else [])]
+            lines = [
+                d.message,
+                *([f"expected: {d.expected}"] if d.expected else []),
+                *([f"hint: {d.hint}"] if d.hint else []),
+            ]
             yield CiFinding(d.code, "error", case.title, "\n".join(lines), d.source.name, d.span)
         if case.status in OUTCOMES and not case.diagnostics:
             rule, level, _ = OUTCOMES[case.status]
@@ -73,7 +82,7 @@ def relative(file: str) -> str:
     return path
 
 
-# ── JUnit ────────────────────────────────────────────────────────────────────────────────────────────────────────────
+# JUnit
 
 
 def junit(found: Sequence[Case]) -> str:
@@ -91,11 +100,20 @@ def junit(found: Sequence[Case]) -> str:
             "skipped": sum(c.status == "skipped" for c in mine),
         }
         seconds = f"{sum(c.seconds for c in mine):.3f}"
-        suite = xml.SubElement(root, "testsuite", {"name": name, "time": seconds, **{k: str(n) for k, n in counts.items()}})
+        suite = xml.SubElement(
+            root,
+            "testsuite",
+            {"name": name, "time": seconds, **{k: str(n) for k, n in counts.items()}},
+        )
         for c in mine:
             place = {"file": printable(relative(file))} if file else {}
             place |= {"line": str(c.line)} if c.line else {}
-            about = {"classname": name, "name": c.instance or "(the spec)", "time": f"{c.seconds:.3f}", **place}
+            about = {
+                "classname": name,
+                "name": c.instance or "(the spec)",
+                "time": f"{c.seconds:.3f}",
+                **place,
+            }
             case = xml.SubElement(suite, "testcase", about)
             if c.status in OUTCOMES:
                 kind = "failure" if c.status == "FAIL" else "error"
@@ -104,19 +122,27 @@ def junit(found: Sequence[Case]) -> str:
             if c.status == "skipped":
                 xml.SubElement(case, "skipped", message="slow")
     xml.indent(root)
-    return '<?xml version="1.0" encoding="UTF-8"?>\n' + xml.tostring(root, encoding="unicode") + "\n"
+    return (
+        '<?xml version="1.0" encoding="UTF-8"?>\n' + xml.tostring(root, encoding="unicode") + "\n"
+    )
 
 
-# ── SARIF ────────────────────────────────────────────────────────────────────────────────────────────────────────────
+# SARIF
 
 
 def sarif(found: Sequence[Case]) -> str:
-    """A SARIF 2.1.0 log.  The steps of a counterexample are a code flow, which viewers show beside the spec."""
+    """A SARIF 2.1.0 log.
+
+    The steps of a counterexample are a code flow, which viewers show beside the spec.
+    """
     import json
 
     all_findings = list(collect_findings(found))
     texts = {rule: text for rule, _, text in OUTCOMES.values()} | CODES
-    rules = [{"id": rule, "shortDescription": _message(texts[rule])} for rule in dict.fromkeys(f.rule for f in all_findings)]
+    rules = [
+        {"id": rule, "shortDescription": _message(texts[rule])}
+        for rule in dict.fromkeys(f.rule for f in all_findings)
+    ]
     log = {
         "$schema": "https://json.schemastore.org/sarif-2.1.0.json",
         "version": "2.1.0",
@@ -132,12 +158,21 @@ def sarif(found: Sequence[Case]) -> str:
 
 
 def _result(f: CiFinding) -> dict[str, Any]:
-    result: dict[str, Any] = {"ruleId": f.rule, "level": f.level, "message": _message(f"{f.title}: {f.text}")}
+    result: dict[str, Any] = {
+        "ruleId": f.rule,
+        "level": f.level,
+        "message": _message(f"{f.title}: {f.text}"),
+    }
     if f.file:
         result["locations"] = [_location(f.file, f.span)]
     if f.steps and f.file:
         steps = [
-            {"location": {**_location(f.file, Span(line, 1, line, 1) if line else None), "message": _message(label)}}
+            {
+                "location": {
+                    **_location(f.file, Span(line, 1, line, 1) if line else None),
+                    "message": _message(label),
+                }
+            }
             for label, line in f.steps
         ]
         result["codeFlows"] = [{"threadFlows": [{"locations": steps}]}]
@@ -152,17 +187,28 @@ def _message(text: str) -> dict[str, str]:
 def _location(file: str, span: Span | None) -> dict[str, Any]:
     region = {"startLine": span.line if span else 1}
     if span and (span.line, span.column) < (span.end_line, span.end_column):
-        region |= {"startColumn": span.column, "endLine": span.end_line, "endColumn": span.end_column}
+        region |= {
+            "startColumn": span.column,
+            "endLine": span.end_line,
+            "endColumn": span.end_column,
+        }
     path = relative(file)
     uri = quote(os.fsencode(path))
-    return {"physicalLocation": {"artifactLocation": {"uri": f"file://{uri}" if os.path.isabs(path) else uri}, "region": region}}
+    return {
+        "physicalLocation": {
+            "artifactLocation": {"uri": f"file://{uri}" if os.path.isabs(path) else uri},
+            "region": region,
+        }
+    }
 
 
-# ── GitHub ───────────────────────────────────────────────────────────────────────────────────────────────────────────
+# GitHub
 
 
 def github(found: Iterable[Case]) -> str:
-    """Workflow commands that make GitHub show errors beside the lines of a pull request; one line each."""
+    """Workflow commands that make GitHub show errors beside the lines of a pull request; one line
+    each.
+    """
     return "".join(_annotation(f) + "\n" for f in collect_findings(found))
 
 
@@ -172,7 +218,8 @@ def _annotation(f: CiFinding) -> str:
     given = {**place, "title": f"spectrace: {f.title}"}
     text = f.text if len(f.text) <= MAX_ANNOTATION else f.text[:MAX_ANNOTATION] + "…"
     return (
-        f"::{f.level} {','.join(f'{name}={_escaped_property(value)}' for name, value in given.items())}::{_escaped_message(text)}"
+        f"::{f.level} "
+        f"{','.join(f'{name}={_escaped_property(value)}' for name, value in given.items())}::{_escaped_message(text)}"
     )
 
 

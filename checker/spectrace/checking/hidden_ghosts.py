@@ -1,7 +1,9 @@
 """Confirms that liveness holds although an instance hides ghosts that fair actions write.
 
-A step that changes only such a ghost satisfies the fairness of its action, so the full protocol may have
-fair behaviours that the instance lacks.  First every step of these actions is counted as taken, which
+A step that changes only such a ghost satisfies the fairness of its action, so the full protocol may
+have
+fair behaviours that the instance lacks.  First every step of these actions is counted as taken,
+which
 at most doubles the states.  Only if that gives a counterexample are the ghosts themselves explored.
 """
 
@@ -24,8 +26,13 @@ MIN_STATE_LIMIT = 200_000
 STATE_LIMIT_FACTOR = 100  # times the states without the ghost
 
 
-def search_and_confirm(instance: Instance, options: SearchOptions, end: float | None) -> tuple[Instance, Result]:
-    """As `run_search`.  A counterexample that needs hidden ghosts comes with an instance that has them."""
+def search_and_confirm(
+    instance: Instance, options: SearchOptions, end: float | None
+) -> tuple[Instance, Result]:
+    """As `run_search`.
+
+    A counterexample that needs hidden ghosts comes with an instance that has them.
+    """
     searched, result = run_search(instance, options, end)
     whole = instance.unhidden
     if whole is None or result.verdict is not Verdict.HOLDS:
@@ -34,31 +41,46 @@ def search_and_confirm(instance: Instance, options: SearchOptions, end: float | 
     if not written:
         return searched, result
 
-    options = replace(options, witnesses=(), deepest=False, save=None, resume=None, disk=False, reduce=False)
+    options = replace(
+        options, witnesses=(), deepest=False, save=None, resume=None, disk=False, reduce=False
+    )
     toggled = with_toggle(searched.model, written.keys())
     _, optimistic = _check_fair_behaviours(instance, toggled, options, None, end)
     if optimistic.verdict is Verdict.HOLDS:
         return searched, result
 
     ghosts = set[str]().union(*written.values())
-    max_states = options.limits.max_states or max(MIN_STATE_LIMIT, STATE_LIMIT_FACTOR * result.distinct_states)
+    max_states = options.limits.max_states or max(
+        MIN_STATE_LIMIT, STATE_LIMIT_FACTOR * result.distinct_states
+    )
     shown = _with_ghosts(whole, instance.name, with_dependencies(whole, ghosts))
     full, exact = _check_fair_behaviours(instance, shown, options, max_states, end)
     if exact.verdict is Verdict.HOLDS:
         return searched, result
     if exact.verdict is Verdict.UNKNOWN:
         names = ", ".join(f"`{name}`" for name in sorted(ghosts))
-        message = f"in a second search with the hidden {names}: a step that changes only a ghost counts for fairness"
-        return searched, result.with_(verdict=Verdict.UNKNOWN, exhaustive=False, stopped_by=exact.stopped_by, message=message)
+        message = (
+            f"in a second search with the hidden {names}: a step that changes only a ghost counts "
+            "for fairness"
+        )
+        return searched, result.with_(
+            verdict=Verdict.UNKNOWN, exhaustive=False, stopped_by=exact.stopped_by, message=message
+        )
     return replace(full, expect=instance.expect), exact
 
 
 def _ghosts_of_fair_actions(instance: Instance, whole: Model) -> dict[int, set[str]]:
-    """The hidden ghosts that fair actions write, by the index of the action; none if fairness decides no verdict."""
+    """The hidden ghosts that fair actions write, by the index of the action; none if fairness
+    decides no verdict.
+    """
     if not instance.refines_fairly and all(t.kind == "recoverable" for t in instance.temporal):
         return {}
     hidden = whole.vars.keys() - instance.model.vars.keys()
-    written = {i: hidden & assigned_variables(a.body) for i, a in enumerate(whole.actions) if instance.actions[i].fair}
+    written = {
+        i: hidden & assigned_variables(a.body)
+        for i, a in enumerate(whole.actions)
+        if instance.actions[i].fair
+    }
     return {i: ghosts for i, ghosts in written.items() if ghosts}
 
 
@@ -70,7 +92,11 @@ def _with_ghosts(whole: Model, name: str, ghosts: set[str]) -> Model:
 
 
 def _check_fair_behaviours(
-    instance: Instance, model: Model, options: SearchOptions, max_states: int | None, end: float | None
+    instance: Instance,
+    model: Model,
+    options: SearchOptions,
+    max_states: int | None,
+    end: float | None,
 ) -> tuple[Instance, Result]:
     """Checks the liveness properties and refinements of an instance on another model."""
     try:

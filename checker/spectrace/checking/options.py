@@ -44,7 +44,11 @@ class SearchOptions:
 
     def flags(self) -> list[str]:
         """The flags of `spectrace check` that repeat this search."""
-        switches = {"--no-symmetry": not self.symmetry, "--reduce": self.reduce, "--no-deadlock": not self.deadlock}
+        switches = {
+            "--no-symmetry": not self.symmetry,
+            "--reduce": self.reduce,
+            "--no-deadlock": not self.deadlock,
+        }
         values = {
             "--threads": self.threads if self.threads > 1 else None,
             "--max-memory": self.limits.max_memory,

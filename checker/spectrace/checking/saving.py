@@ -1,5 +1,6 @@
-"""The folders in which a search saves checkpoints or spills to disk, with the fingerprint that keeps a different search from
-resuming them."""
+"""The folders in which a search saves checkpoints or spills to disk, with the fingerprint that
+keeps a different search from resuming them.
+"""
 
 from __future__ import annotations
 
@@ -20,8 +21,11 @@ if TYPE_CHECKING:
     from spectrace.engines.native.searching.checkpoint import SearchFolder
 
 
-def prepare_folders(instance: Instance, options: SearchOptions) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
-    """The checkpoint folder, and a function that returns the folder for spilling to disk.  Each is None if it is not wanted.
+def prepare_folders(
+    instance: Instance, options: SearchOptions
+) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
+    """The checkpoint folder, and a function that returns the folder for spilling to disk.  Each is
+    None if it is not wanted.
 
     Raises UsageError, Unusable.
     """
@@ -34,10 +38,13 @@ def prepare_folders(instance: Instance, options: SearchOptions) -> tuple[SearchF
     native = options.engine == "native"
     given = save if resume is None else resume
     if save is not None and resume is not None and Path(save) != Path(resume):
-        raise UsageError("--save and --resume name different folders", "--resume FOLDER also saves there")
+        raise UsageError(
+            "--save and --resume name different folders", "--resume FOLDER also saves there"
+        )
     if given is not None and not isinstance(disk, bool) and Path(given) != Path(disk):
         raise UsageError(
-            "--disk names another folder", "a search that is saved goes on from disk in the folder where it is saved"
+            "--disk names another folder",
+            "a search that is saved goes on from disk in the folder where it is saved",
         )
     if given is not None and (options.reduce or not native):
         raise UsageError("only the search of the native engine, without --reduce, can be saved")
@@ -55,17 +62,34 @@ def prepare_folders(instance: Instance, options: SearchOptions) -> tuple[SearchF
         "symmetry": options.symmetry,
         "deadlocks": options.deadlock,
     }
-    must_match = {"the text of the spec": hashlib.sha256(instance.model.source.whole.encode()).hexdigest()}
+    must_match = {
+        "the text of the spec": hashlib.sha256(instance.model.source.whole.encode()).hexdigest()
+    }
     version = import_module("spectrace").__version__
     if given is not None:
-        folder = SearchFolder(Path(given), resume is not None, about, must_match, version, shared=options.ray is not None)
+        folder = SearchFolder(
+            Path(given),
+            resume is not None,
+            about,
+            must_match,
+            version,
+            shared=options.ray is not None,
+        )
         return folder, (lambda: folder) if disk else None
     if isinstance(disk, bool):
         return None, lambda: replace(
-            make_temporary_folder(instance.model.name, about, must_match, version), resumable=not options.reduce
+            make_temporary_folder(instance.model.name, about, must_match, version),
+            resumable=not options.reduce,
         )
     place = SearchFolder(
-        Path(disk), False, about, must_match, version, temporary=True, made=not Path(disk).exists(), resumable=not options.reduce
+        Path(disk),
+        False,
+        about,
+        must_match,
+        version,
+        temporary=True,
+        made=not Path(disk).exists(),
+        resumable=not options.reduce,
     )
     place.check_unused()
     place.hold()()  # lock and release, to fail now and not when memory is full

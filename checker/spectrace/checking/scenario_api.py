@@ -27,17 +27,24 @@ from spectrace.report import text as report
 from spectrace.report.names import TraceNamer
 from spectrace.report.trace import JsonEncoder
 
-NUMBERED = re.compile(r"\s*\d+  +(?=[^\W\d])(.*)")  # a step of a printed behaviour; its changes are on the lines below
+# a step of a printed behaviour; its changes are on the lines below
+NUMBERED = re.compile(r"\s*\d+  +(?=[^\W\d])(.*)")
 
 
 class Scenarios(CommandResult):
     """Which scenarios are possible.
 
-    verdict: of a single scenario "possible", "impossible" or "unknown"; of several "as_expected", "unexpected" or "unknown".
-    found: the result of each.  trace: the behaviour of the first scenario, or its longest possible prefix."""
+    verdict: of a single scenario "possible", "impossible" or "unknown"; of several "as_expected",
+    "unexpected" or "unknown".  found: the result of each.  trace: the behaviour of the first
+    scenario, or its longest possible prefix.
+    """
 
-    def __init__(self, found: Sequence[tuple[Instance, ScenarioOutcome]], seconds: float = 0.0) -> None:
-        self.instances, self.found, self.total = [i for i, _ in found], [f for _, f in found], seconds
+    def __init__(
+        self, found: Sequence[tuple[Instance, ScenarioOutcome]], seconds: float = 0.0
+    ) -> None:
+        self.instances = [i for i, _ in found]
+        self.found = [f for _, f in found]
+        self.total = seconds
 
     @property
     def trace(self) -> Trace | None:
@@ -67,13 +74,24 @@ class Scenarios(CommandResult):
             if f.trace is not None and (len(self.found) == 1 or not f.expected):
                 out += [Text(""), *report.format_trace(i, f.trace)]
                 out += [Text(""), Text(f.message)] if f.status == "impossible" else []
-                strict = f.status == "impossible" and not f.loose and not f.text.startswith("expect ")
-                out += [Text("With `...` before it other steps may come first.", report.DIM)] if strict else []
+                strict = (
+                    f.status == "impossible" and not f.loose and not f.text.startswith("expect ")
+                )
+                out += (
+                    [Text("With `...` before it other steps may come first.", report.DIM)]
+                    if strict
+                    else []
+                )
         return to_lines(out)
 
     def data(self) -> dict[str, Any]:
         told = [_data(i, f) for i, f in zip(self.instances, self.found, strict=True)]
-        return {"verdict": self.verdict, "ok": not self.exit, "scenarios": told, "seconds": self.total}
+        return {
+            "verdict": self.verdict,
+            "ok": not self.exit,
+            "scenarios": told,
+            "seconds": self.total,
+        }
 
     def pictured(self) -> bool:
         return self.found[0].trace is not None
@@ -82,11 +100,17 @@ class Scenarios(CommandResult):
         from spectrace.report.diagrams.diagram import Diagram, diagram_from_trace
         from spectrace.report.diagrams.formats import render_diagram
 
-        i, f = self.instances[0], self.found[0]
+        i = self.instances[0]
+        f = self.found[0]
         claim = f"`{f.text}` cannot follow" if f.status == "impossible" else f.message
-        told: dict[str, Any] = {"title": f"{i.model.name} · {i.name}", "claim": f"{f.status}: {claim}"}
+        told: dict[str, Any] = {
+            "title": f"{i.model.name} · {i.name}",
+            "claim": f"{f.status}: {claim}",
+        }
         told["why"] = [f.message] if f.status == "impossible" else []
-        return render_diagram(diagram_from_trace(i, f.trace, **told) if f.trace else Diagram(**told), form)
+        return render_diagram(
+            diagram_from_trace(i, f.trace, **told) if f.trace else Diagram(**told), form
+        )
 
 
 def verdict_of(f: ScenarioOutcome) -> report.Lines:
@@ -94,14 +118,24 @@ def verdict_of(f: ScenarioOutcome) -> report.Lines:
     name = f"{f.scenario.name} — " if f.scenario.name else ""
     claim = f"`{f.text}` cannot follow" if f.status == "impossible" else f.message
     colour = report.DOUBT if f.status == "unknown" else report.GOOD if f.expected else report.BAD
-    said = [] if f.expected or f.status == "unknown" or not f.scenario.name else [Text("  the spec says otherwise", report.DOUBT)]
+    said = (
+        []
+        if f.expected or f.status == "unknown" or not f.scenario.name
+        else [Text("  the spec says otherwise", report.DOUBT)]
+    )
     head = Text.assemble((f"{f.status}:", colour), f" {name}{claim}")
     broken = [Text.assemble(("  violated:", report.BAD), f" {v.message}") for v in f.violations]
-    return [head, *said, *broken, Text(f"  {report.format_count(f.states, 'state')} looked at", report.DIM)]
+    return [
+        head,
+        *said,
+        *broken,
+        Text(f"  {report.format_count(f.states, 'state')} looked at", report.DIM),
+    ]
 
 
 def _data(i: Instance, f: ScenarioOutcome) -> dict[str, Any]:
-    source, first = i.model.source.name, f.scenario.span
+    source = i.model.source.name
+    first = f.scenario.span
     return {
         "spec": i.model.name,
         "file": source,
@@ -113,7 +147,9 @@ def _data(i: Instance, f: ScenarioOutcome) -> dict[str, Any]:
         "message": f.message,
         "step": f.at + 1 if f.status == "impossible" else None,
         "why": f.why or None,
-        "violations": [{"property": v.property, "step": v.step, "message": v.message} for v in f.violations],
+        "violations": [
+            {"property": v.property, "step": v.step, "message": v.message} for v in f.violations
+        ],
         "states": f.states,
         "stopped_by": f.stopped_by,
         "trace": JsonEncoder(i).trace(f.trace),
@@ -137,13 +173,15 @@ def scenario(
         found = spectrace.scenario("two_phase_commit", ["RM1: Prepare", "...", "TM: DecideCommit"])
         assert found.verdict == "possible", found
 
-    steps: as they are printed, `...` for any steps between, and `expect EXPR` for a condition; or the name of a scenario in the
-    spec.  By default all scenarios of the spec are looked at.  Raises what `bind` does, and SpecErrors for mistakes in the
-    steps."""
+    steps: as they are printed, `...` for any steps between, and `expect EXPR` for a condition; or
+    the name of a scenario in the spec.  By default all scenarios of the spec are looked at.  Raises
+    what `bind` does, and SpecErrors for mistakes in the steps.
+    """
     started = time.perf_counter()
     arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
     limits = Limits(max_states, None, max_memory, time_limit)
-    model, text = model_of(spec), join_steps(steps)
+    model = model_of(spec)
+    text = join_steps(steps)
     declared = {x.name: x for x in model.scenarios}
     if text and text.strip() not in declared:
         from spectrace.language.load import parse_steps
@@ -152,7 +190,9 @@ def scenario(
         more, one = parse_steps(replace(model, network=bound.model.network), text, bound.names)
         with locating_errors(more, False):
             bound = replace(bound, model=replace(bound.model, source=more.source))
-            return Scenarios([(bound, follow_scenario(bound, one, rest))], time.perf_counter() - started)
+            return Scenarios(
+                [(bound, follow_scenario(bound, one, rest))], time.perf_counter() - started
+            )
     chosen = [declared[text.strip()]] if text else list(declared.values())
     if not chosen:
         hint = 'for example: spectrace scenario SPEC "A1: Act" ... "B2: Other"'
@@ -179,6 +219,9 @@ def join_steps(steps: str | Sequence[str]) -> str:
     text = steps if isinstance(steps, str) else "\n".join(steps)
     found = [line for line in text.split("\n") if line.strip()]
     if any(NUMBERED.fullmatch(line) for line in found):
-        kept = [NUMBERED.fullmatch(line) or re.fullmatch(r"\s*((?:\.\.\.|…|expect ).*)", line) for line in found]
+        kept = [
+            NUMBERED.fullmatch(line) or re.fullmatch(r"\s*((?:\.\.\.|…|expect ).*)", line)
+            for line in found
+        ]
         found = [x[1] for x in kept if x]
     return "\n".join(found)

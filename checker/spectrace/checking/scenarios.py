@@ -42,17 +42,19 @@ from spectrace.sizing.widening import (
 COMPILED_FROM = 300  # states that the Python engine explores before compiling pays off
 SAMPLE = 20_000  # states examined to explain why a step is not possible
 EXPLAIN_SECONDS = 1.0  # seconds for that explanation
-FALLBACK_SECONDS = 20.0  # seconds for the Python engine after the native search has hit a spec fault
+# seconds for the Python engine after the native search has hit a spec fault
+FALLBACK_SECONDS = 20.0
 
 
 @dataclass(frozen=True)
 class ScenarioOutcome:
     """The outcome of a scenario.
 
-    status: "possible", "impossible", or "unknown" if a limit was hit or there is no initial state.  trace: the behaviour; if
-    impossible, one that follows a longest prefix.  at: the index of the first line that cannot be followed.  text: that line, or
-    why the status is unknown.  why: the guard that forbids the line.  loose: other steps may come before that line.  cut: the
-    instance's bound excluded some states.
+    status: "possible", "impossible", or "unknown" if a limit was hit or there is no initial state.
+    trace: the behaviour; if impossible, one that follows a longest prefix.  at: the index of the
+    first line that cannot be followed.  text: that line, or why the status is unknown.  why: the
+    guard that forbids the line.  loose: other steps may come before that line.  cut: the instance's
+    bound excluded some states.
     """
 
     scenario: Scenario
@@ -91,58 +93,94 @@ class ScenarioOutcome:
 def follow_scenario(
     instance: Instance, scenario: Scenario, limits: Limits | None = None, start: State | None = None
 ) -> ScenarioOutcome:
-    """Looks for a shortest behaviour that follows a scenario.  start: where it begins.  Raises BindError, Unable."""
+    """Looks for a shortest behaviour that follows a scenario.
+
+    start: where it begins.  Raises BindError, Unable.
+    """
     try:
         return _follow(instance, scenario, limits or Limits(), start)
     except _Overflow as overflow:
         if overflow.is_final:
-            return ScenarioOutcome(scenario, "unknown", text="a value grows without end", stopped_by="size")
+            return ScenarioOutcome(
+                scenario, "unknown", text="a value grows without end", stopped_by="size"
+            )
         return follow_scenario(rebind(instance, UNLIMITED_CAPACITIES), scenario, limits, start)
 
 
 class _Overflow(Exception):
-    """A value exceeded a capacity that the checker has guessed, so its step may well be possible."""
+    """A value exceeded a capacity that the checker has guessed, so its step may well be
+    possible.
+    """
 
     def __init__(self, instance: Instance) -> None:
         super().__init__()
         self.is_final = instance.model.capacities == UNLIMITED_CAPACITIES
 
 
-def _follow(instance: Instance, scenario: Scenario, limits: Limits, start: State | None) -> ScenarioOutcome:
+def _follow(
+    instance: Instance, scenario: Scenario, limits: Limits, start: State | None
+) -> ScenarioOutcome:
     began = time.perf_counter()
-    narrow, instance = with_finite_capacities(instance, start), with_unlimited_capacities(instance)
+    narrow = with_finite_capacities(instance, start)
+    instance = with_unlimited_capacities(instance)
     todo = bind_lines(instance, scenario)
     if not todo:
-        first = None if start is not None else python_search(instance, replace(limits, max_states=1)).result
+        first = (
+            None
+            if start is not None
+            else python_search(instance, replace(limits, max_states=1)).result
+        )
         return (
             ScenarioOutcome(scenario, "unknown", text=first.message)
             if first and _no_start(first)
             else ScenarioOutcome(scenario, "possible")
         )
-    wide, small = (
-        build_scenario_instance(instance, todo, start),
-        build_scenario_instance(narrow, bind_lines(narrow, scenario), start),
-    )
+    wide = build_scenario_instance(instance, todo, start)
+    small = build_scenario_instance(narrow, bind_lines(narrow, scenario), start)
     python_states = min(COMPILED_FROM, limits.max_states or COMPILED_FROM)
     search = python_search(wide, replace(limits, max_states=python_states))
     if search.result.stopped_by != "states" or python_states == limits.max_states:
         return _outcome_of(instance, scenario, todo, search)
-    rest = None if limits.time_limit is None else max(0.0, limits.time_limit - (time.perf_counter() - began))
-    with explore_with(small, replace(limits, time_limit=rest), False, grows=False) as (exploration, result):
+    rest = (
+        None
+        if limits.time_limit is None
+        else max(0.0, limits.time_limit - (time.perf_counter() - began))
+    )
+    with explore_with(small, replace(limits, time_limit=rest), False, grows=False) as (
+        exploration,
+        result,
+    ):
         if more := needed_capacities(small, result):
-            return follow_scenario(widen(narrow, more), scenario, replace(limits, time_limit=rest), start)
+            return follow_scenario(
+                widen(narrow, more), scenario, replace(limits, time_limit=rest), start
+            )
         if result.verdict is not Verdict.SPEC_FAULT:
-            return _outcome_of(instance, scenario, todo, FinishedSearch(result, exploration.states, exploration.trace))
+            return _outcome_of(
+                instance,
+                scenario,
+                todo,
+                FinishedSearch(result, exploration.states, exploration.trace),
+            )
     seconds = min(FALLBACK_SECONDS, FALLBACK_SECONDS if rest is None else rest)
-    return _outcome_of(instance, scenario, todo, python_search(wide, replace(limits, time_limit=seconds)))
+    return _outcome_of(
+        instance, scenario, todo, python_search(wide, replace(limits, time_limit=seconds))
+    )
 
 
 class FaultSkippingExploration(ReferenceSearch):
-    """An exploration that skips faulting steps and continues, whereas the native search stops at the first.
-    It does stop where a value exceeds a guessed capacity."""
+    """An exploration that skips faulting steps and continues, whereas the native search stops at
+    the first.
+    It does stop where a value exceeds a guessed capacity.
+    """
 
     def _add_finding(
-        self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: EvaluationError | None = None
+        self,
+        kind: str,
+        index: int,
+        steps: int,
+        state: Any,
+        text: str = "",
+        fault: EvaluationError | None = None,
     ) -> None:
         if kind != "fault" or (fault and fault.needs):
             super()._add_finding(kind, index, steps, state, text, fault)
@@ -153,12 +191,18 @@ def python_search(product: Instance, limits: Limits) -> FinishedSearch:
     explorer = FaultSkippingExploration(product, limits, deadlock=False)
     result = explorer.run()
     keys = list(explorer.states)
-    return FinishedSearch(result, lambda: (s for _, _, s in explorer.states.values()), lambda n: explorer.trace(keys[n]))
+    return FinishedSearch(
+        result,
+        lambda: (s for _, _, s in explorer.states.values()),
+        lambda n: explorer.trace(keys[n]),
+    )
 
 
 @dataclass(frozen=True)
 class FinishedSearch:
-    """A finished search: its states in order of discovery, and a shortest trace to the state with a given index."""
+    """A finished search: its states in order of discovery, and a shortest trace to the state with a
+    given index.
+    """
 
     result: Result
     states: Callable[[], Iterator[State]]
@@ -174,7 +218,9 @@ def _outcome_of(
         raise _Overflow(instance)
     found = ScenarioOutcome(scenario, "unknown", states=r.distinct_states, stopped_by=r.stopped_by)
     if r.verdict is Verdict.VIOLATED and r.trace:
-        return _with_trace(instance, replace(found, status="possible", stopped_by=None), strip_bookkeeping(r.trace))
+        return _with_trace(
+            instance, replace(found, status="possible", stopped_by=None), strip_bookkeeping(r.trace)
+        )
     if r.verdict is Verdict.UNKNOWN and r.stopped_by:
         return replace(found, text=f"stopped after {r.distinct_states:,} states")
     if _no_start(r):
@@ -187,7 +233,9 @@ def _outcome_of(
     # A condition that never holds has no single reason.
     why = nearest.why if nearest and not (event.cond and todo[at].loose) else ""
     cut = bool(r.cut or r.excluded)
-    found = replace(found, status="impossible", at=at, text=text, why=why, loose=todo[at].loose, cut=cut)
+    found = replace(
+        found, status="impossible", at=at, text=text, why=why, loose=todo[at].loose, cut=cut
+    )
     return found if trace is None else _with_trace(instance, found, trace)
 
 
@@ -206,14 +254,32 @@ def check_scenarios(instance: Instance, result: Result, limits: Limits) -> Resul
         f = follow_scenario(instance, scenario, limits)
         if f.status == "unknown":
             why = f.stopped_by or "event"
-            return result.with_(verdict=Verdict.UNKNOWN, stopped_by=why, message=f"the scenario {scenario.name}: {f.message}")
-        if violation := next((v for v in f.violations if not v.is_fault), None):  # a view can hide it
+            return result.with_(
+                verdict=Verdict.UNKNOWN,
+                stopped_by=why,
+                message=f"the scenario {scenario.name}: {f.message}",
+            )
+        # a view can hide it
+        if violation := next((v for v in f.violations if not v.is_fault), None):
             assert f.trace is not None
             trace = Trace(f.trace.initial, f.trace.steps[: violation.step])
-            return result.with_(verdict=Verdict.VIOLATED, property=violation.property, trace=trace, stopped_by="event")
+            return result.with_(
+                verdict=Verdict.VIOLATED,
+                property=violation.property,
+                trace=trace,
+                stopped_by="event",
+            )
         if not f.expected:
-            text = f.message + ("" if scenario.possible else ", and the spec says that they are not")
-            return result.with_(verdict=Verdict.VIOLATED, property=scenario.name, message=text, trace=f.trace, stopped_by="event")
+            text = f.message + (
+                "" if scenario.possible else ", and the spec says that they are not"
+            )
+            return result.with_(
+                verdict=Verdict.VIOLATED,
+                property=scenario.name,
+                message=text,
+                trace=f.trace,
+                stopped_by="event",
+            )
     return result
 
 
@@ -239,22 +305,26 @@ def _plain(state: State) -> State:
     return {n: v for n, v in state.items() if not n.startswith(LINES)}
 
 
-# ── why not ──────────────────────────────────────────────────────────────────────────────────────────────────────────
+# why not
 
 
 @dataclass(order=True)
 class StepObstacle:
-    """Why a step is disabled in the state with index `state`.  far: a sort key that is larger the further the action gets
-    before it is blocked."""
+    """Why a step is disabled in the state with index `state`.  far: a sort key that is larger the
+    further the action gets before it is blocked.
+    """
 
     far: tuple[int, int, int]
     state: int = field(compare=False)
     why: str = field(compare=False)
 
 
-def _furthest_obstacle(instance: Instance, line: ScenarioLine, at: int, search: FinishedSearch) -> StepObstacle | None:
+def _furthest_obstacle(
+    instance: Instance, line: ScenarioLine, at: int, search: FinishedSearch
+) -> StepObstacle | None:
     """The obstacle in the state where the line gets furthest; the first in case of a tie."""
-    blame, best = ScenarioDiagnosis(instance), None
+    blame = ScenarioDiagnosis(instance)
+    best = None
     with suppress(TimeLimitExceeded), enforce_deadline(time.perf_counter() + EXPLAIN_SECONDS):
         for n, state in enumerate(search.states()):
             if n == SAMPLE:
@@ -271,7 +341,9 @@ class ScenarioDiagnosis:
     """Says why a line of a scenario cannot be followed in a state."""
 
     def __init__(self, instance: Instance) -> None:
-        self.instance, self.display, self.explainer = instance, Display(instance), Explainer(instance)
+        self.instance = instance
+        self.display = Display(instance)
+        self.explainer = Explainer(instance)
 
     def obstacle(self, line: ScenarioLine, state: State, n: int = 0) -> StepObstacle | None:
         event = line.event
@@ -281,7 +353,9 @@ class ScenarioDiagnosis:
                     return None
             except EvaluationError as fault:
                 return StepObstacle((0, 0, 0), n, fault.text)
-            return StepObstacle((0, 0, 0), n, self._why_false(event.cond, EvaluationScope(self.instance, state)))
+            return StepObstacle(
+                (0, 0, 0), n, self._why_false(event.cond, EvaluationScope(self.instance, state))
+            )
         found: StepObstacle | None = None
         ways = [w for _, w in find_candidates(self.instance, event)]
         for way in ways:
@@ -289,7 +363,11 @@ class ScenarioDiagnosis:
                 if stop.kind != "done":
                     here = self._stopped(way, stop, state, n)
                     found = here if found is None or here > found else found
-        return found if ways else StepObstacle((0, 0, 0), n, self._undeclared_fault_text(event.kind, event.process))
+        return (
+            found
+            if ways
+            else StepObstacle((0, 0, 0), n, self._undeclared_fault_text(event.kind, event.process))
+        )
 
     def _stopped(self, way: Candidate, stop: Stop, state: State, n: int) -> StepObstacle:
         s = stop.statement
@@ -300,7 +378,9 @@ class ScenarioDiagnosis:
         if isinstance(s, ir.Require) and reads(s.cond) & way.counters.keys():
             return StepObstacle((3, 0, 0), n, "the step does not make this choice")
         if s is None or s.span is None:
-            return StepObstacle((1, 0, 0), n, "it has stopped, is Byzantine, or the budget of the fault is used up")
+            return StepObstacle(
+                (1, 0, 0), n, "it has stopped, is Byzantine, or the budget of the fault is used up"
+            )
         return StepObstacle((2, s.span.line, s.span.column), n, self._statement_text(stop))
 
     def _statement_text(self, stop: Stop) -> str:
@@ -312,9 +392,15 @@ class ScenarioDiagnosis:
         """The parts of a condition, and the values, that make it false."""
         reason = self.explainer.condition(cond, {}, world)
         parts = list(reason.leaves())
-        told = [f"`{p.text}` is {'true' if p.truth else 'false'}" for p in parts if p.text != reason.text]
+        told = [
+            f"`{p.text}` is {'true' if p.truth else 'false'}"
+            for p in parts
+            if p.text != reason.text
+        ]
         values = dict(pair for r in (reason, *parts) for pair in (*r.bindings, *r.values))
-        return ", as ".join(filter(None, [", and ".join(told), ", ".join(f"{n} = {v}" for n, v in values.items())]))
+        return ", as ".join(
+            filter(None, [", and ".join(told), ", ".join(f"{n} = {v}" for n, v in values.items())])
+        )
 
     def _no_match_text(self, way: Candidate, state: State) -> str:
         """Explains that no matching message exists, or that no step has these values."""
@@ -322,7 +408,11 @@ class ScenarioDiagnosis:
             return "there is none with these values"
         name = way.action.receive.message
         there = self.display.network(state, [name])
-        return f"there is no {name} to receive" if there == "nothing" else f"there is no such {name} to receive, only {there}"
+        return (
+            f"there is no {name} to receive"
+            if there == "nothing"
+            else f"there is no such {name} to receive, only {there}"
+        )
 
     def _undeclared_fault_text(self, kind: str, process: str | None) -> str:
         where = f"the instance {self.instance.name}"

@@ -1,4 +1,6 @@
-"""Runs the search of an instance: chooses the engine, widens capacities as needed, and audits `holds`."""
+"""Runs the search of an instance: chooses the engine, widens capacities as needed, and audits
+`holds`.
+"""
 
 from __future__ import annotations
 
@@ -26,20 +28,27 @@ if TYPE_CHECKING:
 ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
 
 
-def run_search(instance: Instance, options: SearchOptions, end: float | None) -> tuple[Instance, Result]:
+def run_search(
+    instance: Instance, options: SearchOptions, end: float | None
+) -> tuple[Instance, Result]:
     """The instance with the capacities that were needed, and the result.  `end` is the deadline."""
     _reject_conflicts(instance, options)
     warnings = []
     if instance.view:
         if options.threads > 1:
-            warnings.append("one thread was used: with a view, the counts would depend on the order of several")
+            warnings.append(
+                "one thread was used: with a view, the counts would depend on the order of several"
+            )
         options = replace(options, threads=1, disk=False)
     if options.resume is not None:
         from spectrace.engines.native.searching.checkpoint import lacks_checksums
 
         instance = widening.with_saved_capacities(instance, Path(options.resume))
         if lacks_checksums(Path(options.resume)):
-            warnings.append(f"{options.resume} was saved without checksums, so damage to its files could go unnoticed")
+            warnings.append(
+                f"{options.resume} was saved without checksums, "
+                "so damage to its files could go unnoticed"
+            )
     checkpoints = spill = None
     if options.save is not None or options.resume is not None or options.disk is not False:
         from spectrace.checking.saving import prepare_folders
@@ -56,7 +65,9 @@ def run_search(instance: Instance, options: SearchOptions, end: float | None) ->
             attempt = PythonSearch(options).attempt
         else:
             attempt = NativeSearch(options, cluster, checkpoints, spill).attempt
-        instance, result = widening.explore_with_widening(instance, limits, attempt, small=checkpoints is None)
+        instance, result = widening.explore_with_widening(
+            instance, limits, attempt, small=checkpoints is None
+        )
     result.warnings += warnings
     return instance, result
 
@@ -68,11 +79,19 @@ def _reject_conflicts(instance: Instance, options: SearchOptions) -> None:
         raise UsageError("--ray does not go with --reduce, --disk or --engine python")
     if not instance.view:
         return
-    flags = {"reduce": options.reduce, "ray": options.ray, "save": options.save, "resume": options.resume, "disk": names_disk}
+    flags = {
+        "reduce": options.reduce,
+        "ray": options.ray,
+        "save": options.save,
+        "resume": options.resume,
+        "disk": names_disk,
+    }
     for flag, given in flags.items():
         if given:
             hint = "a search with a view runs in memory, in one thread, and merges nothing else"
-            raise UsageError(f"--{flag} does not go with the `view` of the instance {instance.name}", hint)
+            raise UsageError(
+                f"--{flag} does not go with the `view` of the instance {instance.name}", hint
+            )
 
 
 def _connect(options: SearchOptions) -> AbstractContextManager[RayCluster | None]:
@@ -115,7 +134,8 @@ class NativeSearch:
         self.cluster = cluster
         self.checkpoints = checkpoints
         self.spill = spill
-        self._earlier: PreviousSearch | None = None  # the finished levels of the attempt that overflowed
+        # the finished levels of the attempt that overflowed
+        self._earlier: PreviousSearch | None = None
 
     def attempt(self, instance: Instance, limits: Limits, restarted: bool) -> Result:
         try:
@@ -125,10 +145,13 @@ class NativeSearch:
                     return self._conclude(instance, exploration, result, limits)
                 finally:
                     exploration.close()
-        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:  # before the search began, as in the analysis for `reduce`
+        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+            # before the search began, as in the analysis for `reduce`
             return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=limit.kind)
 
-    def _explore(self, instance: Instance, limits: Limits, restarted: bool) -> tuple[Exploration, Result]:
+    def _explore(
+        self, instance: Instance, limits: Limits, restarted: bool
+    ) -> tuple[Exploration, Result]:
         options = self.options
         checkpoints, spill = self._folders(instance, restarted)
         if instance.refinements:
@@ -138,13 +161,25 @@ class NativeSearch:
         if options.reduce:
             from spectrace.engines.reduction.explore import explore_reduced
 
-            return explore_reduced(instance, limits, options.symmetry, options.deadlock, options.threads, options.progress, spill)
+            return explore_reduced(
+                instance,
+                limits,
+                options.symmetry,
+                options.deadlock,
+                options.threads,
+                options.progress,
+                spill,
+            )
         exploration = self._new_exploration(instance)
         exploration.earlier = self._earlier
         self._earlier = None
-        return exploration, exploration.run(limits, options.threads, options.progress, checkpoints, spill)
+        return exploration, exploration.run(
+            limits, options.threads, options.progress, checkpoints, spill
+        )
 
-    def _folders(self, instance: Instance, restarted: bool) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
+    def _folders(
+        self, instance: Instance, restarted: bool
+    ) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
         """The folders for an attempt with the capacities of this instance."""
         capacities = dict(instance.model.capacities)
         continues = self._earlier is not None
@@ -153,7 +188,10 @@ class NativeSearch:
             if restarted and not continues:  # the checkpoint has a narrower layout
                 checkpoints.remove()
             checkpoints = replace(
-                checkpoints, resumes=checkpoints.resumes and not restarted, capacities=capacities, replaces=continues
+                checkpoints,
+                resumes=checkpoints.resumes and not restarted,
+                capacities=capacities,
+                replaces=continues,
             )
         spill = self.spill
         if spill is None:
@@ -175,26 +213,42 @@ class NativeSearch:
             return DistributedExploration(instance, self.cluster, symmetry, deadlock)
         return Exploration(instance, symmetry, deadlock)
 
-    def _conclude(self, instance: Instance, exploration: Exploration, result: Result, limits: Limits) -> Result:
+    def _conclude(
+        self, instance: Instance, exploration: Exploration, result: Result, limits: Limits
+    ) -> Result:
         """Completes the result with everything that needs the stored states."""
         from spectrace.engines.native.graph_checks import check_graph
 
         options = self.options
-        if widening.has_overflowed(result) and result.trace is None:  # not even the initial states fit
+        # not even the initial states fit
+        if widening.has_overflowed(result) and result.trace is None:
             return result
         if exploration.in_memory:
             result.needed, result.growing = widening.measure_usage(exploration, result)
-        if not options.reduce and not instance.view and result.seconds["explore"] > ADVICE_AFTER_SECONDS:
+        if (
+            not options.reduce
+            and not instance.view
+            and result.seconds["explore"] > ADVICE_AFTER_SECONDS
+        ):
             from spectrace.engines.reduction.explore import estimate_gain
 
             result.advice = estimate_gain(exploration)
-        result.witness_traces = {name: exploration.witness(name) for name in options.witnesses if name in result.witnesses}
+        result.witness_traces = {
+            name: exploration.witness(name)
+            for name in options.witnesses
+            if name in result.witnesses
+        }
         result = check_graph(exploration, result, limits)
         if options.audit and result.verdict == "holds":
             from spectrace.auditing.search import audit_search
 
             result = audit_search(instance, exploration, result, options.audit, limits)
-        if options.deepest and result.trace is None and result.distinct_states and options.threads == 1:
+        if (
+            options.deepest
+            and result.trace is None
+            and result.distinct_states
+            and options.threads == 1
+        ):
             result.trace = exploration.trace(result.distinct_states - 1)
         if widening.has_overflowed(result) and not options.reduce and not self.cluster:
             self._earlier = exploration.finished_levels()

@@ -17,7 +17,12 @@ from rich.text import Text
 from spectrace.base import arguments
 from spectrace.base.arguments import suggest_name
 from spectrace.base.command_result import CommandResult, to_lines
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+)
 from spectrace.base.errors import UnsupportedError, UsageError
 from spectrace.base.spec_files import write
 from spectrace.core.semantics.interpreter import State
@@ -43,7 +48,8 @@ class Walks(Sequence[Trace]):
     """A lazy sequence of traces: each is built on access."""
 
     def __init__(self, number: int, made: Callable[[int], Trace]) -> None:
-        self._number, self._made = number, made
+        self._number = number
+        self._made = made
 
     def __len__(self) -> int:
         return self._number
@@ -74,10 +80,11 @@ class Walks(Sequence[Trace]):
 
 @dataclass
 class Simulation(CommandResult):
-    """Random walks.  If one shows something wrong, `result` has its trace; otherwise the verdict of `result` is "unknown".
-    `result` has the same text, data and exit code as the simulation.
+    """Random walks.  If one shows something wrong, `result` has its trace; otherwise the verdict of
+    `result` is "unknown".  `result` has the same text, data and exit code as the simulation.
 
-    traces: all walks, up to the one that found something.  Each is built on access."""
+    traces: all walks, up to the one that found something.  Each is built on access.
+    """
 
     seed: int
     result: Result
@@ -106,17 +113,30 @@ class Simulation(CommandResult):
 
     @property
     def exit(self) -> int:
-        return self.report.exit if self.wrong or self.result.stopped_by or self.result.message else 0
+        return (
+            self.report.exit if self.wrong or self.result.stopped_by or self.result.message else 0
+        )
 
     def lines(self) -> list[str]:
-        instance, r, files = self.report.instance, self.result, self.files
+        instance = self.report.instance
+        r = self.result
+        files = self.files
         seen = (
-            f"{report.format_count(len(self.traces), 'random walk')}, {report.format_count(self.steps, 'step')}, seed {self.seed}"
+            f"{report.format_count(len(self.traces), 'random walk')}, "
+            f"{report.format_count(self.steps, 'step')}, seed {self.seed}"
         )
         lines = [report.format_title(instance)]
-        lines += report.format_walk_failure(r, seen) if self.wrong else report.format_walk_success(seen, r, instance)
+        lines += (
+            report.format_walk_failure(r, seen)
+            if self.wrong
+            else report.format_walk_success(seen, r, instance)
+        )
         lines += [Text(f"  {r.message}")] if r.message and not self.wrong else []
-        lines += [Text(f"  wrote {files[0]}" + (f" … {files[-1]}" if len(files) > 1 else ""))] if files else []
+        lines += (
+            [Text(f"  wrote {files[0]}" + (f" … {files[-1]}" if len(files) > 1 else ""))]
+            if files
+            else []
+        )
         if r.trace is not None:
             lines += [Text(""), *report.format_trace(instance, r.trace)]
         return to_lines(lines + self.report.explain().why())
@@ -142,8 +162,12 @@ class Simulation(CommandResult):
 
     @arguments.validate_arguments
     def save(self, output: str | Path) -> list[str]:
-        """Writes the walk with a violation, or else all walks, as ITF files.  Returns their names."""
-        output, trace = Path(output), self.result.trace
+        """Writes the walk with a violation, or else all walks, as ITF files.
+
+        Returns their names.
+        """
+        output = Path(output)
+        trace = self.result.trace
         todo = [trace] if trace is not None else self.traces
         one = len(todo) == 1 or str(output) == "-"
         files = [output if one else _numbered(output, n) for n in range(1, len(todo) + 1)]
@@ -159,7 +183,8 @@ class Simulation(CommandResult):
 def _numbered(path: Path, n: int) -> Path:
     """`walk.itf.json` → `walk-3.itf.json`"""
     stem, dot, end = path.name.partition(".")
-    return path.with_name(f"{stem}-{n}{dot}{end}") if path.name else path  # `write` reports that this is a folder
+    # `write` reports that this is a folder
+    return path.with_name(f"{stem}-{n}{dot}{end}") if path.name else path
 
 
 @arguments.validate_arguments
@@ -184,11 +209,13 @@ def simulate(
         walks = spectrace.simulate("two_phase_commit", traces=5, seed=1)
         assert walks.verdict == "nothing_found" and len(walks.traces) == 5
 
-    The same seed gives the same walks.  First an action is chosen among those that can change something, then one of its steps.
-    weights: how often actions are chosen, by their names; 1 for the others, so {"Timeout": 0.1} makes time-outs rare.
-    max_memory is in bytes, time_limit in seconds (or both in `limits`).  faults: as for `check`.  engine: "python" is the slow
-    reference engine; "native" falls back to it for instances that machine code cannot represent.  Raises what `bind` does; Late
-    or Full if a limit comes before the first step."""
+    The same seed gives the same walks.  First an action is chosen among those that can change
+    something, then one of its steps.  weights: how often actions are chosen, by their names; 1 for
+    the others, so {"Timeout": 0.1} makes time-outs rare.  max_memory is in bytes, time_limit in
+    seconds (or both in `limits`).  faults: as for `check`.  engine: "python" is the slow reference
+    engine; "native" falls back to it for instances that machine code cannot represent.  Raises what
+    `bind` does; Late or Full if a limit comes before the first step.
+    """
     arguments.check_numbers(0, traces=traces, depth=depth, max_memory=max_memory)
     limits = limits or Limits()
     limits = limits if max_memory is None else replace(limits, max_memory=max_memory)
@@ -209,7 +236,9 @@ def simulate(
     if traces and not found.traces and result.verdict is Verdict.UNKNOWN and not result.stopped_by:
         result.message = "there is no initial state to begin a walk in"
     walks = Walks(len(found.traces), lambda n: namer.trace(found.traces[n]))
-    simulation = partial(Simulation, seed, traces=walks, report=CheckReport(bound, result, deadlock))
+    simulation = partial(
+        Simulation, seed, traces=walks, report=CheckReport(bound, result, deadlock)
+    )
     return simulation(result.with_(reporter=simulation))
 
 
@@ -219,10 +248,14 @@ def _weights(instance: Instance, given: Mapping[str, float]) -> dict[str, float]
     for name, weight in given.items():
         if name not in known:
             raise UsageError(
-                f"{instance.model.name} has no action `{name}`", suggest_name(name, known) or f"it has {', '.join(sorted(known))}"
+                f"{instance.model.name} has no action `{name}`",
+                suggest_name(name, known) or f"it has {', '.join(sorted(known))}",
             )
         if not 0 <= weight <= sys.float_info.max:
-            raise UsageError(f"the weight of {name} is {weight!r}", "a number from 0 on; the other actions have 1")
+            raise UsageError(
+                f"the weight of {name} is {weight!r}",
+                "a number from 0 on; the other actions have 1",
+            )
     return dict(given)
 
 
@@ -279,5 +312,7 @@ def parse_weights(given: Iterable[str]) -> dict[str, float]:
         try:
             found[name.strip()] = float(text)
         except ValueError:
-            raise UsageError(f"--weight {item}: it takes ACTION=W", "for example --weight Timeout=0.1") from None
+            raise UsageError(
+                f"--weight {item}: it takes ACTION=W", "for example --weight Timeout=0.1"
+            ) from None
     return found

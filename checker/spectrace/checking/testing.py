@@ -1,7 +1,8 @@
 """Checks every instance of specs against what it expects, for `spectrace test` and for pytest.
 
-An instance without `expect` should hold.  `states` and `transitions` are counted without symmetry, `orbits` with it, so an
-instance may be explored twice.  An instance that reaches the time or memory limit is neither ok nor wrong: it is unknown.
+An instance without `expect` should hold.  `states` and `transitions` are counted without symmetry,
+`orbits` with it, so an instance may be explored twice.  An instance that reaches the time or memory
+limit is neither ok nor wrong: it is unknown.
 """
 
 from __future__ import annotations
@@ -11,7 +12,13 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit, seconds_left
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+    seconds_left,
+)
 from spectrace.base.errors import AuditError, Diagnostic, SpecErrors, UsageError
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.api import explore
@@ -38,9 +45,11 @@ NOT_IN_JSON = ("interrupted", "refuted", "diagnostics", "steps")  # fields of a 
 class Case:
     """The result of one instance.  status: "ok" | "FAIL" | "unknown" | "skipped".
 
-    expected, found: the verdicts, as text.  cut: how many transitions the bound left out.  file, line: the location to report.
-    counterexample: its text and explanation, if the result is unexpected.  steps: the label of each step of the counterexample,
-    with the line of the action.  diagnostics: the errors of a spec that does not load; `instance` is then empty."""
+    expected, found: the verdicts, as text.  cut: how many transitions the bound left out.  file,
+    line: the location to report.  counterexample: its text and explanation, if the result is
+    unexpected.  steps: the label of each step of the counterexample, with the line of the action.
+    diagnostics: the errors of a spec that does not load; `instance` is then empty.
+    """
 
     spec: str
     instance: str
@@ -71,7 +80,9 @@ class Case:
     @property
     def text(self) -> str:
         """The problems, and the counterexample."""
-        return "\n".join([*self.problems, *([""] if self.counterexample else []), *self.counterexample])
+        return "\n".join(
+            [*self.problems, *([""] if self.counterexample else []), *self.counterexample]
+        )
 
     def data(self) -> dict[str, Any]:
         return {n: getattr(self, n) for n in self.__dataclass_fields__ if n not in NOT_IN_JSON}
@@ -85,14 +96,17 @@ def run_cases(
     limits: Limits | None = None,
     ray: str | None = None,
 ) -> Iterator[Case]:
-    """Checks every instance of the specs, in their order.  A spec with errors is one case that fails.  ray: the address of a
-    cluster where instances are checked at the same time."""
+    """Checks every instance of the specs, in their order.  A spec with errors is one case that
+    fails.  ray: the address of a cluster where instances are checked at the same time.
+    """
     limits = limits or Limits()
     if ray is not None:
         yield from _remote_cases(list(_instances(specs, limits)), slow, threads, limits, ray)
         return
     for found in _instances(specs, limits):
-        yield found if isinstance(found, Case) else run_case(*found, slow, threads, progress, limits)
+        yield (
+            found if isinstance(found, Case) else run_case(*found, slow, threads, progress, limits)
+        )
 
 
 def _instances(specs: Iterable[str], limits: Limits) -> Iterator[Case | tuple[Model, InstanceDecl]]:
@@ -106,7 +120,11 @@ def _instances(specs: Iterable[str], limits: Limits) -> Iterator[Case | tuple[Mo
 
 
 def _remote_cases(
-    found: list[Case | tuple[Model, InstanceDecl]], slow: bool, threads: int, limits: Limits, ray: str
+    found: list[Case | tuple[Model, InstanceDecl]],
+    slow: bool,
+    threads: int,
+    limits: Limits,
+    ray: str,
 ) -> Iterator[Case]:
     from spectrace.checking.distributed.calls import CallFailure, CallPool, RemoteCall
     from spectrace.checking.distributed.cluster import connect
@@ -117,15 +135,23 @@ def _remote_cases(
         models = {id(one[0]): one[0] for one in found if not isinstance(one, Case)}
         sent = {key: cluster.ray.put(serialize(model)) for key, model in models.items()}
         asked = [
-            RemoteCall(n, _remote_case, (sent[id(one[0])], one[1].name, slow, threads, limits), limits.time_limit)
+            RemoteCall(
+                n,
+                _remote_case,
+                (sent[id(one[0])], one[1].name, slow, threads, limits),
+                limits.time_limit,
+            )
             for n, one in enumerate(found)
             if not isinstance(one, Case)
         ]
-        results, next_to_yield = CallPool(cluster, max(1, cluster.threads // threads)).results(asked), 0
+        results = CallPool(cluster, max(1, cluster.threads // threads)).results(asked)
+        next_to_yield = 0
         while next_to_yield < len(found):
             if next_to_yield not in done:
                 n, answer = next(results)
-                done[n] = _failed_case(found[n], answer) if isinstance(answer, CallFailure) else answer
+                done[n] = (
+                    _failed_case(found[n], answer) if isinstance(answer, CallFailure) else answer
+                )
                 continue
             yield done.pop(next_to_yield)
             next_to_yield += 1
@@ -143,27 +169,56 @@ def _failed_case(asked: Any, why: CallFailure) -> Case:
     """The case for a remote check that timed out or failed."""
     model, decl = asked
     status, said = ("unknown", "unknown") if why.late else ("FAIL", "")
-    return Case(model.name, decl.name, status, found=said, problems=[why.why], seconds=why.seconds, file=model.source.name)
+    return Case(
+        model.name,
+        decl.name,
+        status,
+        found=said,
+        problems=[why.why],
+        seconds=why.seconds,
+        file=model.source.name,
+    )
 
 
 def load_for_test(spec: str, limits: Limits) -> Model | Case:
-    """The model of a spec.  If it has errors or no instances, or a limit is reached, a case that reports this."""
+    """The model of a spec.
+
+    If it has errors or no instances, or a limit is reached, a case that reports this.
+    """
     file = "" if spec == "-" else spec
     try:
         with enforce_limits(_end(limits), memory_limit(limits.max_memory)):
             model = load(spec)
     except (TimeLimitExceeded, MemoryLimitExceeded) as why:
-        return Case(spec, "", "unknown", found="unknown", problems=[failure_from(why).message], file=file)
+        return Case(
+            spec, "", "unknown", found="unknown", problems=[failure_from(why).message], file=file
+        )
     except SpecErrors as why:
-        diagnostics, first = why.diagnostics, why.diagnostics[0]
+        diagnostics = why.diagnostics
+        first = why.diagnostics[0]
         problems = [f"{d.source.name}:{d.span.line}: {d.message}" for d in diagnostics]
-        return Case(spec, "", "FAIL", problems=problems, file=first.source.name, line=first.span.line, diagnostics=diagnostics)
+        return Case(
+            spec,
+            "",
+            "FAIL",
+            problems=problems,
+            file=first.source.name,
+            line=first.span.line,
+            diagnostics=diagnostics,
+        )
     except UsageError as why:
         return Case(spec, "", "FAIL", problems=[why.text], file=file)
     except Exception as why:  # the other specs are still tested
         return Case(spec, "", "FAIL", problems=[failure_from(why).message], file=file)
     if not model.instances:
-        return Case(model.name, "", "FAIL", problems=["it has no instance to check"], file=model.source.name, line=1)
+        return Case(
+            model.name,
+            "",
+            "FAIL",
+            problems=["it has no instance to check"],
+            file=model.source.name,
+            line=1,
+        )
     return model
 
 
@@ -179,13 +234,18 @@ def run_case(
     expect = decl.expect or Expect("holds")
     span = (decl.expect.span if decl.expect else None) or decl.span
     found = Case(
-        model.name, decl.name, expected=_expectation_text(expect), file=model.source.name, line=span.line if span else None
+        model.name,
+        decl.name,
+        expected=_expectation_text(expect),
+        file=model.source.name,
+        line=span.line if span else None,
     )
     if decl.slow and not slow:
         found.status = "skipped"
         return found
     limits = limits or Limits()
-    started, end = time.perf_counter(), _end(limits)
+    started = time.perf_counter()
+    end = _end(limits)
     try:
         with enforce_limits(end, memory_limit(limits.max_memory)):
             instance = bind(model, decl.name)
@@ -202,33 +262,52 @@ def run_case(
                 break
     except (TimeLimitExceeded, MemoryLimitExceeded) as why:
         if found.status != "FAIL":
-            found.status, found.found, found.problems = "unknown", "unknown", [failure_from(why).message]
+            found.status = "unknown"
+            found.found = "unknown"
+            found.problems = [failure_from(why).message]
     except AuditError as error:
         summary, *found.counterexample = error.text.splitlines()
         found.status = "FAIL"
         found.problems = [summary]
         found.refuted = True
     except Exception as why:  # the other instances are still tested
-        found.status, found.problems = "FAIL", [failure_from(why).message]
+        found.status = "FAIL"
+        found.problems = [failure_from(why).message]
     found.seconds = time.perf_counter() - started
     return found
 
 
 def _explored(
-    instance: Instance, expect: Expect, limits: Limits, symmetry: bool, threads: int, progress: ProgressCallback | None
+    instance: Instance,
+    expect: Expect,
+    limits: Limits,
+    symmetry: bool,
+    threads: int,
+    progress: ProgressCallback | None,
 ) -> Result:
-    """Explores an instance.  A large search is restarted with `reduce`, unless there is a view or counts of the graph are
-    expected."""
+    """Explores an instance.  A large search is restarted with `reduce`, unless there is a view or
+    counts of the graph are expected.
+    """
     end = _end(limits)
-    if instance.view or expect.counts.keys() - {"length"} or (limits.max_states or MIN_STATES_TO_REDUCE) < MIN_STATES_TO_REDUCE:
+    if (
+        instance.view
+        or expect.counts.keys() - {"length"}
+        or (limits.max_states or MIN_STATES_TO_REDUCE) < MIN_STATES_TO_REDUCE
+    ):
         return explore(instance, limits, symmetry=symmetry, threads=threads, progress=progress)
     first_try = explore(
-        instance, replace(limits, max_states=MIN_STATES_TO_REDUCE), symmetry=symmetry, threads=threads, progress=progress
+        instance,
+        replace(limits, max_states=MIN_STATES_TO_REDUCE),
+        symmetry=symmetry,
+        threads=threads,
+        progress=progress,
     )
     if first_try.stopped_by != "states" or limits.max_states == MIN_STATES_TO_REDUCE:
         return first_try
     rest = limits if end is None else replace(limits, time_limit=seconds_left(end))
-    return explore(instance, rest, symmetry=symmetry, reduce=True, threads=threads, progress=progress)
+    return explore(
+        instance, rest, symmetry=symmetry, reduce=True, threads=threads, progress=progress
+    )
 
 
 def _expectation_text(e: Expect) -> str:
@@ -246,15 +325,18 @@ def symmetry_settings(e: Expect, instance: Instance) -> list[bool]:
 
 
 def _record_result(case: Case, expect: Expect, instance: Instance, r: Result) -> None:
-    case.found, case.cut = verdict_of(r), r.cut
+    case.found = verdict_of(r)
+    case.cut = r.cut
     if r.reduced:
         case.orbits = None
     elif r.symmetry:
         case.orbits = r.distinct_states
     else:
-        case.states, case.transitions = r.distinct_states, r.transitions
+        case.states = r.distinct_states
+        case.transitions = r.transitions
     if r.verdict is Verdict.UNKNOWN and r.stopped_by in ("time", "memory") and not case.problems:
-        case.status, case.problems = "unknown", [report.format_unknown(instance, r)]
+        case.status = "unknown"
+        case.problems = [report.format_unknown(instance, r)]
         return
     case.problems += [p for p in find_mismatches(expect, r) if p not in case.problems]
     if r.verdict is Verdict.UNKNOWN and r.stopped_by is None:
@@ -281,9 +363,13 @@ def _explain(case: Case, instance: Instance, r: Result) -> None:
         case.line = int(r.place.rsplit(":", 1)[1])
     if r.trace is None or case.counterexample:
         return
-    trace, explained = strip_names(r.trace), CheckReport(instance, r).explain()
-    case.counterexample = [line.plain.rstrip() for line in (*report.format_trace(instance, trace), *explained.why())]
-    display, at = Display(instance), {(a.process, a.name): a.span.line for a in instance.actions if a.span}
+    trace = strip_names(r.trace)
+    explained = CheckReport(instance, r).explain()
+    case.counterexample = [
+        line.plain.rstrip() for line in (*report.format_trace(instance, trace), *explained.why())
+    ]
+    display = Display(instance)
+    at = {(a.process, a.name): a.span.line for a in instance.actions if a.span}
     case.steps = [
         (display.label(step, before), at.get((step.process, step.action)))
         for step, before in zip(trace.steps, trace.states, strict=False)

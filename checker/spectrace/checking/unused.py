@@ -24,7 +24,20 @@ from spectrace.core.typed import ir
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Model
 from spectrace.core.typed.traversal import free_names, reads, statements
-from spectrace.core.typed.types import BagOf, Enum, MapOf, Option, Record, Seq, Set, Tuple, Type, Union, children, show
+from spectrace.core.typed.types import (
+    BagOf,
+    Enum,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Tuple,
+    Type,
+    Union,
+    children,
+    show,
+)
 from spectrace.core.typed.values import Value
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.reduction.build import analyse
@@ -33,13 +46,17 @@ from spectrace.loading.api import model_of
 from spectrace.loading.instances import locating_errors
 from spectrace.sizing.exploring import explore_with
 
-MAX_STATES, SECONDS = 100_000, 60.0
+MAX_STATES = 100_000
+SECONDS = 60.0
 Node = tuple[str, ...]  # (variable,) or (message, field)
 
 
 @dataclass(frozen=True)
 class UnusedDeclaration:
-    """An unused declaration.  `kind`: "action", "variable", "field", "member" or "discard".  `why`: what is wrong with it."""
+    """An unused declaration.
+
+    `kind`: "action", "variable", "field", "member" or "discard".  `why`: what is wrong with it.
+    """
 
     kind: str
     name: str
@@ -50,8 +67,9 @@ class UnusedDeclaration:
 
 @dataclass
 class Unused(CommandResult):
-    """What no instance needs.  `partly`: instances that were not fully explored, because they are marked slow or reached the
-    state or time limit."""
+    """What no instance needs.  `partly`: instances that were not fully explored, because they are
+    marked slow or reached the state or time limit.
+    """
 
     model: Model
     found: list[UnusedDeclaration] = field(default_factory=list)
@@ -59,12 +77,22 @@ class Unused(CommandResult):
     verdict: str = "done"
 
     def lines(self) -> list[str]:
-        out = [(f"{f.file}:{f.line}: " if f.line else "") + f"{f.kind} {f.name} {f.why}" for f in self.found]
+        out = [
+            (f"{f.file}:{f.line}: " if f.line else "") + f"{f.kind} {f.name} {f.why}"
+            for f in self.found
+        ]
         out = out or [f"{self.model.name} needs all that it declares"]
-        return out + ([f"not all states were looked at: {', '.join(self.partly)}"] if self.partly and self.found else [])
+        return out + (
+            [f"not all states were looked at: {', '.join(self.partly)}"]
+            if self.partly and self.found
+            else []
+        )
 
     def data(self) -> dict[str, Any]:
-        found = [{"kind": f.kind, "name": f.name, "why": f.why, "file": f.file, "line": f.line} for f in self.found]
+        found = [
+            {"kind": f.kind, "name": f.name, "why": f.why, "file": f.file, "line": f.line}
+            for f in self.found
+        ]
         about = {"spec": self.model.name, "file": self.model.source.name}
         return {**about, "verdict": self.verdict, "unused": found, "incomplete": self.partly}
 
@@ -76,11 +104,14 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
         for found in spectrace.unused("lock_server").found:
             print(found.line, found.kind, found.name, found.why)
 
-    Explores the instances in turn, until every declaration has been used or the time limit (in seconds) is reached."""
+    Explores the instances in turn, until every declaration has been used or the time limit (in
+    seconds) is reached.
+    """
     model = model_of(spec)
     seconds = arguments.validate_seconds(over=True, time_limit=time_limit)
     end = time.perf_counter() + (arguments.MAX_SECONDS if seconds is None else seconds)
-    answer, unseen = Unused(model), _Unseen(model)
+    answer = Unused(model)
+    unseen = _Unseen(model)
     for decl in model.instances.values():
         if not unseen.any_left:
             break
@@ -92,7 +123,10 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
         unseen.mark_needed(instance)
         if unseen.needs_search(instance):
             limits = Limits(max_states=MAX_STATES, time_limit=max(0.1, end - time.perf_counter()))
-            with suppress(UnsupportedError), explore_with(instance, limits, False) as (exploration, result):
+            with (
+                suppress(UnsupportedError),
+                explore_with(instance, limits, False) as (exploration, result),
+            ):
                 unseen.mark_reached(exploration, result.fired)
                 if result.stopped_by not in (None, "event"):
                     answer.partly.append(decl.name)
@@ -102,13 +136,19 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
 
 
 class _Unseen:
-    """The declarations not yet seen in use: actions, variables and message fields (`unread`), and enum members."""
+    """The declarations not yet seen in use: actions, variables and message fields (`unread`), and
+    enum members.
+    """
 
     def __init__(self, model: Model) -> None:
         self.model = model
         self.never_fired = {a.name: a for a in model.actions}
-        self.unread = {(v,) for v in model.vars} | {(m.name, f) for m in model.messages.values() for f, _ in m.payload.fields}
-        self.members: set[tuple[Type, Value]] = {(t, x) for t in model.types.values() if isinstance(t, Enum) for x in t.members}
+        self.unread = {(v,) for v in model.vars} | {
+            (m.name, f) for m in model.messages.values() for f, _ in m.payload.fields
+        }
+        self.members: set[tuple[Type, Value]] = {
+            (t, x) for t in model.types.values() if isinstance(t, Enum) for x in t.members
+        }
 
     @property
     def any_left(self) -> bool:
@@ -120,12 +160,17 @@ class _Unseen:
 
     def needs_search(self, instance: Instance) -> bool:
         """Could exploring this instance show a use of a remaining enum member or action?"""
-        return bool(self.members) or bool(self.never_fired.keys() - find_disabled_actions(instance, self.never_fired))
+        return bool(self.members) or bool(
+            self.never_fired.keys() - find_disabled_actions(instance, self.never_fired)
+        )
 
     def mark_reached(self, exploration: Exploration, fired: dict[str, int]) -> None:
-        """Marks the actions that fired and the enum members that occur in the explored states as used."""
+        """Marks the actions that fired and the enum members that occur in the explored states as
+        used.
+        """
         self.never_fired = {n: a for n, a in self.never_fired.items() if not fired.get(n)}
-        where, seen = exploration.compiled.layout, set[tuple[Type, Value]]()
+        where = exploration.compiled.layout
+        seen = set[tuple[Type, Value]]()
         for name, t in where.types.items():
             if not exploration.search or not any(e in _enums(t) for e, _ in self.members - seen):
                 continue
@@ -142,17 +187,31 @@ class _Unseen:
             yield UnusedDeclaration("action", a.name, "never happens", _line(a))
         for node in sorted(self.unread):
             if len(node) == 1:
-                yield UnusedDeclaration("variable", node[0], "has no effect on anything else", _line(m.vars[node[0]]))
+                yield UnusedDeclaration(
+                    "variable", node[0], "has no effect on anything else", _line(m.vars[node[0]])
+                )
             elif m.handlers.get(node[0]):
-                yield UnusedDeclaration("field", f"{node[1]} of {node[0]}", "is read by nobody", _line(m.messages[node[0]]))
+                yield UnusedDeclaration(
+                    "field",
+                    f"{node[1]} of {node[0]}",
+                    "is read by nobody",
+                    _line(m.messages[node[0]]),
+                )
         for t, x in sorted(self.members, key=repr):
             name = show(t)
-            yield UnusedDeclaration("member", f"{x} of {name}", "is never the value of anything", self._member_line(name, x))
+            yield UnusedDeclaration(
+                "member",
+                f"{x} of {name}",
+                "is never the value of anything",
+                self._member_line(name, x),
+            )
 
     def _member_line(self, enum: str, member: str) -> int | None:
         """Where the member is declared."""
         text = self.model.source.text
-        found = re.search(rf"\benum\s+{re.escape(enum)}\b[^=]*=(?s:.*?)\b{re.escape(member)}\b", text)
+        found = re.search(
+            rf"\benum\s+{re.escape(enum)}\b[^=]*=(?s:.*?)\b{re.escape(member)}\b", text
+        )
         return text.count("\n", 0, found.end()) + 1 if found else None
 
 
@@ -169,7 +228,9 @@ def _line(x: ir.Node) -> int | None:
 
 
 def _needed(instance: Instance) -> set[Node]:
-    """The cone of influence of the properties and guards: the variables and message fields that they depend on."""
+    """The cone of influence of the properties and guards: the variables and message fields that
+    they depend on.
+    """
     needs: dict[Node, set[Node]] = {}
     roots = set[Node]()
     steps = [p.expr for p in instance.properties if p.kind == "step"]
@@ -179,15 +240,25 @@ def _needed(instance: Instance) -> set[Node]:
         fields: dict[str, Node] = {}
         if a.receive:
             declared = instance.messages[a.receive.message].payload.fields
-            fields = {local: (a.receive.message, f) for local, (f, _) in zip(a.receive.fields, declared, strict=True)}
+            fields = {
+                local: (a.receive.message, f)
+                for local, (f, _) in zip(a.receive.fields, declared, strict=True)
+            }
         for s in statements(a.body):
             found = {n for e in expressions(s) for n in _reads(instance, e, fields)}
             if isinstance(s, ir.Assign):
                 needs.setdefault((s.var,), set()).update(found - {(s.var,)})
             elif isinstance(s, ir.Send):
-                for (name, _), e in zip(instance.messages[s.message].payload.fields, s.args, strict=True):
+                for (name, _), e in zip(
+                    instance.messages[s.message].payload.fields, s.args, strict=True
+                ):
                     needs.setdefault((s.message, name), set()).update(_reads(instance, e, fields))
-                roots |= {n for e in (s.to, s.sender) if e is not None for n in _reads(instance, e, fields)}
+                roots |= {
+                    n
+                    for e in (s.to, s.sender)
+                    if e is not None
+                    for n in _reads(instance, e, fields)
+                }
             else:
                 roots |= found
     roots |= {(v.name,) for v in instance.vars.values() if v.hidden}
@@ -201,12 +272,19 @@ def _needed(instance: Instance) -> set[Node]:
 
 
 def _reads(instance: Instance, e: ir.Expr, fields: dict[str, Node]) -> set[Node]:
-    """The variables and message fields that an expression reads.  `fields`: a handler's local name → message field."""
+    """The variables and message fields that an expression reads.
+
+    `fields`: a handler's local name → message field.
+    """
     found: set[Node] = {(v,) for v in reads(e)} | {fields[n] for n in free_names(e) if n in fields}
     for x in subexpressions(e):
         if isinstance(x, ir.Sent):
             declared = instance.messages[x.message].payload.fields
-            found |= {(x.message, f) for (f, _), wanted in zip(declared, x.args, strict=True) if wanted is not None}
+            found |= {
+                (x.message, f)
+                for (f, _), wanted in zip(declared, x.args, strict=True)
+                if wanted is not None
+            }
     return found
 
 
@@ -237,7 +315,9 @@ def _collect_members(v: Value, t: Type, seen: set[tuple[Type, Value]]) -> None:
             for x, e in zip(v, es, strict=True):
                 _collect_members(x, e, seen)
         case Union(vs):
-            _collect_members(v, next(e for e in vs if isinstance(e, Record) and e.name == v.name), seen)
+            _collect_members(
+                v, next(e for e in vs if isinstance(e, Record) and e.name == v.name), seen
+            )
         case Set(e, _) | BagOf(e, _) | Seq(e, _):
             for x in v:
                 _collect_members(x, e, seen)
@@ -247,29 +327,43 @@ def _collect_members(v: Value, t: Type, seen: set[tuple[Type, Value]]) -> None:
 
 
 def _discards(instance: Instance) -> Iterator[tuple[UnusedDeclaration, bool]]:
-    """A finding for each `discard` line (`why` is empty if the line is needed even with `--reduce`), and whether the line ever
-    discards anything."""
+    """A finding for each `discard` line (`why` is empty if the line is needed even with
+    `--reduce`), and whether the line ever discards anything.
+    """
     found = analyse(instance)
     sent = {m.name for c in found.classes for m in c.graph.sent}
     for a in instance.actions:
         if not a.receive or a.receive.discard is None or a.receive.message not in sent:
             continue
-        kind, line = a.receive.message, _line(a.receive.discard)
+        kind = a.receive.message
+        line = _line(a.receive.discard)
         mine = [c for c in found.classes if c.graph.process.name == a.process]
-        pairs = [(x, c.useful[n]) for c in mine for n, some in zip(c.of, c.graph.discarded, strict=True) for x in some]
+        pairs = [
+            (x, c.useful[n])
+            for c in mine
+            for n, some in zip(c.of, c.graph.discarded, strict=True)
+            for x in some
+        ]
         useful = {x in some for x, some in pairs if x.name == kind}
         if mine and not useful:
             yield UnusedDeclaration("discard", a.name, "discards nothing", line), False
         else:
             needed = useful != {False} or kind not in found.kinds
             yield (
-                UnusedDeclaration("discard", a.name, "" if needed else f"is not needed with --reduce in {instance.name}", line),
+                UnusedDeclaration(
+                    "discard",
+                    a.name,
+                    "" if needed else f"is not needed with --reduce in {instance.name}",
+                    line,
+                ),
                 True,
             )
 
 
 def _unneeded_discards(model: Model, end: float) -> list[UnusedDeclaration]:
-    """The `discard` lines that the first instance does not need with `--reduce`, and those that never discard in any instance."""
+    """The `discard` lines that the first instance does not need with `--reduce`, and those that
+    never discard in any instance.
+    """
     if all(a.receive is None or a.receive.discard is None for a in model.actions):
         return []
     said: list[UnusedDeclaration] = []

@@ -38,21 +38,29 @@ def find_violations(instance: Instance, trace: Trace) -> tuple[Violation, ...]:
     return tuple(first.values())
 
 
-def _violations_at(instance: Instance, before: State | None, state: State, step: int) -> Iterator[Violation]:
+def _violations_at(
+    instance: Instance, before: State | None, state: State, step: int
+) -> Iterator[Violation]:
     where = f"after step {step}" if step else "in the initial state"
     for prop in instance.properties:
         if prop.kind in ("invariant", "lemma"):
             yield from _failure(prop, evaluate_property(instance, prop, state), step, where)
     for prop in instance.properties:
         if prop.kind == "step" and before is not None:
-            yield from _failure(prop, evaluate_property(instance, prop, before, state), step, f"in step {step}")
+            yield from _failure(
+                prop, evaluate_property(instance, prop, before, state), step, f"in step {step}"
+            )
     for refinement in instance.refinements:
         yield from _refinement_failure(instance, refinement, before, state, step)
 
 
-def _failure(prop: Property, value: bool | EvaluationError, step: int, where: str) -> Iterator[Violation]:
+def _failure(
+    prop: Property, value: bool | EvaluationError, step: int, where: str
+) -> Iterator[Violation]:
     if isinstance(value, EvaluationError):
-        yield Violation(prop.name, step, f"{prop.name} has no value {where}: {value.text}", is_fault=True)
+        yield Violation(
+            prop.name, step, f"{prop.name} has no value {where}: {value.text}", is_fault=True
+        )
     elif not value:
         yield Violation(prop.name, step, f"{prop.name} is false {where}")
 
@@ -66,7 +74,9 @@ def _refinement_failure(
         source = None if before is None else map_state(instance, refinement, before)
         target = map_state(instance, refinement, state)
     except EvaluationError as fault:
-        yield Violation(name, step, f"the mapping to {name} has no value at {what}: {fault.text}", is_fault=True)
+        yield Violation(
+            name, step, f"the mapping to {name} has no value at {what}: {fault.text}", is_fault=True
+        )
         return
     if not is_abstract_step(refinement, source, target):
         yield Violation(name, step, f"{name} does not allow {what}")

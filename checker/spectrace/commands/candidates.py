@@ -1,6 +1,7 @@
 """Completes the last word of a command line, for the scripts of `spectrace completion`.
 
-Names in specs are found by regular expressions, not by parsing: completion must be fast, and work for a spec with errors.
+Names in specs are found by regular expressions, not by parsing: completion must be fast, and work
+for a spec with errors.
 """
 
 from __future__ import annotations
@@ -15,11 +16,18 @@ from spectrace.base import spec_files
 from spectrace.base.errors import UsageError
 
 SCENARIO = r"(?:impossible +)?scenario +(\w+)"
-NAMES = {"--instance": r"instance +(\w+)", "--witness": r"reachable +(\w+)", "-D": r"(?:sort|param) +(\w+(?: *, *\w+)*)"}
+NAMES = {
+    "--instance": r"instance +(\w+)",
+    "--witness": r"reachable +(\w+)",
+    "-D": r"(?:sort|param) +(\w+(?: *, *\w+)*)",
+}
 
 
 def find_candidates(words: list[str], commands: Iterable[str], command: Any) -> list[str]:
-    """The completions of the last word.  `command`: looks up a command by its name, and returns None if there is none."""
+    """The completions of the last word.
+
+    `command`: looks up a command by its name, and returns None if there is none.
+    """
     *before, word = words or [""]
     if not before:
         return _starting_with(word, [*commands, "--help", "--version"])
@@ -66,11 +74,15 @@ class _Line:
             return _specs(word)
         if parameter is not None and "STEP" in str(parameter.metavar):
             return self._names(SCENARIO, "")
-        pattern = next((NAMES[name] for name in getattr(parameter, "opts", ()) if name in NAMES), None)
+        pattern = next(
+            (NAMES[name] for name in getattr(parameter, "opts", ()) if name in NAMES), None
+        )
         return self._names(pattern, "=" if "-D" in parameter.opts else "") if pattern else ()
 
     def _names(self, pattern: str, end: str) -> Iterator[str]:
-        """The names that match `pattern` in the spec on the command line, each followed by `end`."""
+        """The names that match `pattern` in the spec on the command line, each followed by
+        `end`.
+        """
         for parameter, spec in self.given:
             if _is_spec(parameter) and spec != "-":
                 with suppress(UsageError):

@@ -17,38 +17,75 @@ def command(
     instance: options.Instance = None,
     define: options.Defines = None,
     faults: options.Faults = None,
-    no_symmetry: Annotated[bool, Option("--no-symmetry", help="Tell interchangeable identities apart.")] = False,
+    no_symmetry: Annotated[
+        bool, Option("--no-symmetry", help="Tell interchangeable identities apart.")
+    ] = False,
     reduce: Annotated[
-        bool, Option("--reduce", help="Merge states that differ only in what can no longer matter: other counts, same verdict.")
+        bool,
+        Option(
+            "--reduce",
+            help=(
+                "Merge states that differ only in what can no longer matter: other counts, "
+                "same verdict."
+            ),
+        ),
     ] = False,
     no_deadlock: options.NoDeadlock = False,
     threads: options.Threads = 1,
-    max_states: Annotated[int | None, Option("--max-states", metavar="N", help="Stop at N states.", min=1)] = None,
-    max_depth: Annotated[int | None, Option("--max-depth", metavar="N", help="Stop after N steps.", min=0)] = None,
+    max_states: Annotated[
+        int | None, Option("--max-states", metavar="N", help="Stop at N states.", min=1)
+    ] = None,
+    max_depth: Annotated[
+        int | None, Option("--max-depth", metavar="N", help="Stop after N steps.", min=0)
+    ] = None,
     max_memory: Annotated[
-        str | None, Option("--max-memory", metavar="SIZE", help="Use this much memory, then go on from disk: 500M, 4G.")
+        str | None,
+        Option(
+            "--max-memory",
+            metavar="SIZE",
+            help="Use this much memory, then go on from disk: 500M, 4G.",
+        ),
     ] = None,
     time_limit: options.TimeLimit = None,
     engine: Annotated[
-        str, Option("--engine", metavar="ENGINE", help="native, or python: the slow definition itself.")
+        str,
+        Option("--engine", metavar="ENGINE", help="native, or python: the slow definition itself."),
     ] = "native",
     witness: options.Witness = None,
     crosscheck: Annotated[
-        bool, Option("--crosscheck", help="Let the solver judge a sample of the states, too: it must agree.")
+        bool,
+        Option(
+            "--crosscheck", help="Let the solver judge a sample of the states, too: it must agree."
+        ),
     ] = False,
     audit: options.Audit = None,
     every: Annotated[
-        bool, Option("--all", help="Go on after the first violation, and show each property that is false.")
+        bool,
+        Option(
+            "--all", help="Go on after the first violation, and show each property that is false."
+        ),
     ] = False,
     watch: Annotated[
-        list[str] | None, Option("--watch", metavar="EXPR", help="Show the value of an expression along behaviours.")
+        list[str] | None,
+        Option("--watch", metavar="EXPR", help="Show the value of an expression along behaviours."),
     ] = None,
-    save: Annotated[Path | None, Option("--save", metavar="FOLDER", help="Save finished levels here, to go on later.")] = None,
+    save: Annotated[
+        Path | None,
+        Option("--save", metavar="FOLDER", help="Save finished levels here, to go on later."),
+    ] = None,
     resume: Annotated[
-        Path | None, Option("--resume", metavar="FOLDER", help="Go on with the levels saved here, and save more.")
+        Path | None,
+        Option(
+            "--resume", metavar="FOLDER", help="Go on with the levels saved here, and save more."
+        ),
     ] = None,
     disk: Annotated[
-        str | None, Option("--disk", metavar="FOLDER", help="Go on here when memory is full (default: the cache); `none`: stop.")
+        str | None,
+        Option(
+            "--disk",
+            metavar="FOLDER",
+            help="Go on here when memory is full (default: the cache); `none`: stop.",
+        ),
     ] = None,
     ray: options.Ray = None,
     html: options.Html = None,
@@ -57,8 +94,11 @@ def command(
 ) -> int:
     """Explore every reachable state of an instance.
 
-    Exit codes: 0 holds, 1 usage, 2 spec is wrong, 10 assumption fails, 11 deadlock, 12 violated, 13 liveness violated,
-    20 unknown or a limit was hit, 71 the audit or --crosscheck contradicts the search, 75 spec fault, 130 interrupted."""
+    Exit codes: 0 holds, 1 usage, 2 spec is wrong, 10 assumption fails, 11 deadlock, 12 violated, 13
+    liveness violated,
+    20 unknown or a limit was hit, 71 the audit or --crosscheck contradicts the search, 75 spec
+    fault, 130 interrupted.
+    """
     max_bytes, seconds = options.parse_limits(max_memory, time_limit)
     return options.run_and_print(
         lambda progress: check(

@@ -1,6 +1,7 @@
 """`spectrace completion`: shell scripts that complete commands, flags, specs and instances.
 
-The scripts call `spectrace` with the words so far and `_SPECTRACE_COMPLETE` set; checker/spectrace/commands/candidates.py answers.
+The scripts call `spectrace` with the words so far and `_SPECTRACE_COMPLETE` set;
+checker/spectrace/commands/candidates.py answers.
 """
 
 from __future__ import annotations
@@ -51,7 +52,9 @@ complete -c spectrace -a '(__spectrace)'
 
 
 def command(
-    shell: Annotated[str | None, Argument(metavar="SHELL", help="bash, zsh or fish (default: that of $SHELL).")] = None,
+    shell: Annotated[
+        str | None, Argument(metavar="SHELL", help="bash, zsh or fish (default: that of $SHELL).")
+    ] = None,
     json: options.Json = False,
 ) -> int:
     """Print the script by which a shell completes commands, flags, specs and instances.
@@ -60,7 +63,8 @@ def command(
     name = shell or Path(os.environ.get("SHELL", "bash")).name
     if name not in SCRIPTS:
         raise UsageError(
-            f"there is no completion for `{name}`", suggest_name(name, SCRIPTS) or f"there is one for {', '.join(SCRIPTS)}"
+            f"there is no completion for `{name}`",
+            suggest_name(name, SCRIPTS) or f"there is one for {', '.join(SCRIPTS)}",
         )
     if json:
         print_json({"shell": name, "text": SCRIPTS[name]})

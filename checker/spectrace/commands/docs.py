@@ -15,7 +15,9 @@ from spectrace.tools.manual import docs
 
 
 def command(
-    page: Annotated[str | None, Argument(metavar="PAGE", help="A page, or PAGE#SECTION (default: a list).")] = None,
+    page: Annotated[
+        str | None, Argument(metavar="PAGE", help="A page, or PAGE#SECTION (default: a list).")
+    ] = None,
     json: options.Json = False,
 ) -> int:
     """Print a page of the manual, or list its pages."""

@@ -25,7 +25,9 @@ if TYPE_CHECKING:
     pass
 
 
-def _counterexample(spec: str, instance: str | None, define: list[str] | None, faults: str | None) -> Trace:
+def _counterexample(
+    spec: str, instance: str | None, define: list[str] | None, faults: str | None
+) -> Trace:
     """The behaviour that `check` finds.  Raises UsageError if there is none."""
     result = check(spec, instance, parse_definitions(define or ()), faults=faults or "")
     if result.trace is None:
@@ -36,7 +38,12 @@ def _counterexample(spec: str, instance: str | None, define: list[str] | None, f
 
 def _has_browser() -> bool:
     """Is there a browser that the user would see?"""
-    seen = sys.platform == "darwin" or os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY") or os.environ.get("BROWSER")
+    seen = (
+        sys.platform == "darwin"
+        or os.environ.get("DISPLAY")
+        or os.environ.get("WAYLAND_DISPLAY")
+        or os.environ.get("BROWSER")
+    )
     if not seen or os.environ.get("SSH_CONNECTION"):
         return False
     try:
@@ -48,13 +55,21 @@ def _has_browser() -> bool:
 
 def _choices(text: str) -> list[int]:
     if not re.fullmatch(r"\d{1,9}(\.\d{1,9})*", text):
-        raise UsageError(f"--at {text}: it takes numbers with dots between them", "`explore` prints them: 0.3.1")
+        raise UsageError(
+            f"--at {text}: it takes numbers with dots between them", "`explore` prints them: 0.3.1"
+        )
     return [int(x) for x in text.split(".")]
 
 
 def _command_line(spec: str, given: Sequence[tuple[str, Any]]) -> str:
     """The command line that starts this exploration again."""
-    flags = [x for flag, value in given if value for v in ([value] if isinstance(value, str) else value) for x in (flag, v)]
+    flags = [
+        x
+        for flag, value in given
+        if value
+        for v in ([value] if isinstance(value, str) else value)
+        for x in (flag, v)
+    ]
     return shlex.join(["spectrace", "explore", spec, *flags])
 
 
@@ -67,34 +82,73 @@ def command(
     define: options.Defines = None,
     faults: options.Faults = None,
     start: Annotated[
-        str | None, Option("--from", metavar="FILE[:N]", help="Go on from step N of a trace (ITF), or from line N of a log.")
+        str | None,
+        Option(
+            "--from",
+            metavar="FILE[:N]",
+            help="Go on from step N of a trace (ITF), or from line N of a log.",
+        ),
     ] = None,
     binding: Annotated[
-        str | None, Option("--binding", "-b", metavar="FILE", help="For a log: how lines and spec meet, as in `validate`.")
+        str | None,
+        Option(
+            "--binding",
+            "-b",
+            metavar="FILE",
+            help="For a log: how lines and spec meet, as in `validate`.",
+        ),
     ] = None,
     counterexample: Annotated[
-        bool, Option("--counterexample", help="Begin at the end of the counterexample that `check` finds.")
+        bool,
+        Option(
+            "--counterexample", help="Begin at the end of the counterexample that `check` finds."
+        ),
     ] = False,
-    at: Annotated[str | None, Option("--at", metavar="CHOICES", help="Begin where these choices lead, as in a link.")] = None,
-    terminal: Annotated[bool, Option("--terminal", help="In this terminal (default: if there is no browser).")] = False,
+    at: Annotated[
+        str | None,
+        Option("--at", metavar="CHOICES", help="Begin where these choices lead, as in a link."),
+    ] = None,
+    terminal: Annotated[
+        bool, Option("--terminal", help="In this terminal (default: if there is no browser).")
+    ] = False,
     port: Annotated[
-        int, Option("--port", metavar="N", help="Where the page is served (default: any free port).", min=0, max=65535)
+        int,
+        Option(
+            "--port",
+            metavar="N",
+            help="Where the page is served (default: any free port).",
+            min=0,
+            max=65535,
+        ),
     ] = 0,
-    no_open: Annotated[bool, Option("--no-open", help="Print the address of the page, and open no browser.")] = False,
+    no_open: Annotated[
+        bool, Option("--no-open", help="Print the address of the page, and open no browser.")
+    ] = False,
     json: options.Json = False,
 ) -> int:
     """Run a spec step by step: choose what happens next, in a browser or in the terminal.
 
-    The page is served to this machine only, until Ctrl-C. With --json the state is printed, with what can happen next."""
+    The page is served to this machine only, until Ctrl-C. With --json the state is printed, with
+    what can happen next.
+    """
     if counterexample and start:
         raise UsageError("--counterexample and --from both say where to begin")
     file: str | Trace | None = start
     step = None
     if start and not Path(start).exists() and (parts := re.fullmatch(r"(.+):(\d{1,15})", start)):
-        file, step = parts[1], int(parts[2])
+        file = parts[1]
+        step = int(parts[2])
     if counterexample:
         file = _counterexample(spec, instance, define, faults)
-    run = explorer(spec, instance, parse_definitions(define or ()), start=file, step=step, binding=binding, faults=faults or "")
+    run = explorer(
+        spec,
+        instance,
+        parse_definitions(define or ()),
+        start=file,
+        step=step,
+        binding=binding,
+        faults=faults or "",
+    )
     if at:
         run.go(_choices(at))
     if json:
@@ -107,7 +161,13 @@ def command(
         return 0
     from spectrace.tools.explorer.server import ExplorerServer
 
-    given = [("-i", instance), ("-D", define), ("--faults", faults), ("--from", start), ("--binding", binding)]
+    given = [
+        ("-i", instance),
+        ("-D", define),
+        ("--faults", faults),
+        ("--from", start),
+        ("--binding", binding),
+    ]
     with ExplorerServer(run, _command_line(spec, given), port) as server:
         print_lines([server.address, "Ctrl-C ends it."])
         if not no_open:

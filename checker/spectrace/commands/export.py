@@ -34,7 +34,11 @@ def command(
     define: options.Defines = None,
     witness: options.Witness = None,
     every_state: Annotated[
-        bool, Option("--every-state", help="dot, svg, html: do not merge states that look alike to the properties.")
+        bool,
+        Option(
+            "--every-state",
+            help="dot, svg, html: do not merge states that look alike to the properties.",
+        ),
     ] = False,
     unbounded: Annotated[bool, Option("--unbounded", help="smt2: the proof for any size.")] = False,
     time_limit: Annotated[
@@ -42,14 +46,17 @@ def command(
         Option(
             "--time-limit",
             metavar="TIME",
-            help="smt2: encode and ask our own solver for this time, then write (default: ask for 1m).",
+            help=(
+                "smt2: encode and ask our own solver for this time, then write (default: "
+                "ask for 1m)."
+            ),
         ),
     ] = None,
     output: options.Output = None,
     json: options.Json = False,
 ) -> int:
-    """Write the state graph (dot, svg, html), the counterexample, a witness or a longest behaviour (itf), the questions of a
-    proof by induction (smt2), or a TLA+ module (tla).
+    """Write the state graph (dot, svg, html), the counterexample, a witness or a longest behaviour
+    (itf), the questions of a proof by induction (smt2), or a TLA+ module (tla).
 
     -o names the file, or the folder where there are several.
     """

@@ -15,15 +15,21 @@ from spectrace.report.output import is_stdout, print_lines
 
 
 def command(
-    rules: Annotated[str, Argument(metavar="RULES", help="How lines look and what they are: a TOML file.")],
-    logs: Annotated[list[str], Argument(metavar="LOG...", help="Text logs (.gz too), one for each node.")],
+    rules: Annotated[
+        str, Argument(metavar="RULES", help="How lines look and what they are: a TOML file.")
+    ],
+    logs: Annotated[
+        list[str], Argument(metavar="LOG...", help="Text logs (.gz too), one for each node.")
+    ],
     output: options.Output = None,
     json: options.Json = False,
 ) -> int:
     """Make a log that `validate` can read from text logs, by regular expressions.
 
-    Without -o the events go to standard output, one JSON object a line.  The count for each rule, and warnings, go to
-    standard error."""
+    Without -o the events go to standard output, one JSON object a line.  The count for each rule,
+    and warnings, go to
+    standard error.
+    """
     is_stdout(output, json)  # rejects `-o -` with --json before the work starts
     extracted = extract(rules, logs, output=output)
     code = print_document(extracted, json)

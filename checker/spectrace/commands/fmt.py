@@ -17,12 +17,21 @@ from spectrace.tools.formatting import fmt
 
 def command(
     specs: Annotated[list[str], Argument(metavar="SPEC...", help="Files, or `-`.")],
-    check: Annotated[bool, Option("--check", help="Change nothing; exit code 1 if something would change.")] = False,
+    check: Annotated[
+        bool, Option("--check", help="Change nothing; exit code 1 if something would change.")
+    ] = False,
     output: Annotated[
-        Path | None, Option("-o", "--output", metavar="FILE", help="Where to write (default: in place; `-`: to stdout).")
+        Path | None,
+        Option(
+            "-o",
+            "--output",
+            metavar="FILE",
+            help="Where to write (default: in place; `-`: to stdout).",
+        ),
     ] = None,
     json: options.Json = False,
 ) -> int:
     """Bring specs into their one proper layout, in place."""
-    is_stdout(output or (Path("-") if "-" in specs and not check else None), json)  # rejects --json before the work starts
+    # rejects --json before the work starts
+    is_stdout(output or (Path("-") if "-" in specs and not check else None), json)
     return print_document(fmt(specs, write=not check, output=None if check else output), json)

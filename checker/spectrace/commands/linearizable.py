@@ -21,8 +21,9 @@ if TYPE_CHECKING:
 
 
 def initials(texts: Iterable[str]) -> dict[object, object]:
-    """The values of --initial as the argument `initial`.  Each is VALUE or KEY=VALUE, in JSON or as plain text.  Raises
-    Mistake."""
+    """The values of --initial as the argument `initial`.  Each is VALUE or KEY=VALUE, in JSON or as
+    plain text.  Raises Mistake.
+    """
     found: dict[object, object] = {}
     for text in texts:
         if (value := _decoded(text)) is MISSING and "=" in text:
@@ -51,29 +52,53 @@ def _plain(text: str) -> Any:
 
 def command(
     history: Annotated[
-        str, Argument(metavar="HISTORY", help="What clients asked and were answered (NDJSON, JSON, CSV or EDN), or `-`.")
+        str,
+        Argument(
+            metavar="HISTORY",
+            help="What clients asked and were answered (NDJSON, JSON, CSV or EDN), or `-`.",
+        ),
     ],
     more: Annotated[
-        list[str] | None, Argument(metavar="[HISTORY...]", help="More files of the same history; their lines need times.")
+        list[str] | None,
+        Argument(
+            metavar="[HISTORY...]", help="More files of the same history; their lines need times."
+        ),
     ] = None,
     object: Annotated[
         str | None,
         Option(
             "--object",
             metavar="SPEC",
-            help="What the object does without concurrency (default: a shipped object that has the operations).",
+            help=(
+                "What the object does without concurrency (default: "
+                "a shipped object that has the operations)."
+            ),
         ),
     ] = None,
     instance: options.Instance = None,
     whole: Annotated[bool, Option("--whole", help="One object, not one for each key.")] = False,
-    max_states: Annotated[int, Option("--max-states", metavar="N", help="Stop at N configurations.", min=1)] = MAX_STATES,
+    max_states: Annotated[
+        int, Option("--max-states", metavar="N", help="Stop at N configurations.", min=1)
+    ] = MAX_STATES,
     time_limit: options.TimeLimit = None,
     initial: Annotated[
-        list[str] | None, Option("--initial", metavar="[KEY=]VALUE", help="What there is at first, in JSON (default: nothing).")
+        list[str] | None,
+        Option(
+            "--initial",
+            metavar="[KEY=]VALUE",
+            help="What there is at first, in JSON (default: nothing).",
+        ),
     ] = None,
-    any_initial: Annotated[bool, Option("--any-initial", help="Keys may hold anything at first.")] = False,
+    any_initial: Annotated[
+        bool, Option("--any-initial", help="Keys may hold anything at first.")
+    ] = False,
     uncertainty: Annotated[
-        str, Option("--uncertainty", metavar="TIME", help="The clocks of two clients may differ by this much, as 5ms.")
+        str,
+        Option(
+            "--uncertainty",
+            metavar="TIME",
+            help="The clocks of two clients may differ by this much, as 5ms.",
+        ),
     ] = "0",
     html: options.Html = None,
     brief: options.Brief = False,
@@ -81,8 +106,9 @@ def command(
 ) -> int:
     """Is a history of clients linearizable?
 
-    Exit codes: 0 accepted, 1 usage, a history that cannot be read, 14 rejected, 20 inconclusive: a bound was hit, or no
-    outcome or order is known."""
+    Exit codes: 0 accepted, 1 usage, a history that cannot be read, 14 rejected, 20 inconclusive: a
+    bound was hit, or no outcome or order is known.
+    """
     is_stdout(html, json)  # rejects `--html -` with --json before the work starts
     seconds = parse_duration(time_limit) if time_limit else None
     answer = linearizable(

@@ -10,10 +10,14 @@ from spectrace.tools.catalog import shipped
 def command(json: options.Json = False) -> int:
     """List the shipped protocols.
 
-    Wherever a command takes a SPEC, it takes these names, too.  `spectrace show NAME` lists the instances of one."""
+    Wherever a command takes a SPEC, it takes these names, too.  `spectrace show NAME` lists the
+    instances of one.
+    """
     known = shipped()
     if json:
-        print_json({"protocols": [{"name": name, "description": text} for name, text in known.items()]})
+        print_json(
+            {"protocols": [{"name": name, "description": text} for name, text in known.items()]}
+        )
     else:
         wide = max(map(len, known), default=0)
         print_lines([f"{name:{wide}}  {text}" for name, text in known.items()])

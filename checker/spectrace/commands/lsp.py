@@ -12,9 +12,12 @@ from spectrace.language.settings import parse_duration
 
 def command(
     time_limit: Annotated[
-        str, Option("--time-limit", metavar="TIME", help="Stop a check of an instance after this time.")
+        str,
+        Option("--time-limit", metavar="TIME", help="Stop a check of an instance after this time."),
     ] = "60s",
-    stdio: Annotated[bool, Option("--stdio", help="Speak on standard input and output; the only way there is.")] = False,
+    stdio: Annotated[
+        bool, Option("--stdio", help="Speak on standard input and output; the only way there is.")
+    ] = False,
 ) -> int:
     """Answer an editor in the Language Server Protocol, on stdin and stdout."""
     seconds = parse_duration(time_limit)
@@ -23,5 +26,7 @@ def command(
     except ImportError as why:
         if why.name not in ("pygls", "lsprotocol"):
             raise
-        raise UsageError("the language server needs pygls", "python -m pip install 'spectrace[lsp]'") from None
+        raise UsageError(
+            "the language server needs pygls", "python -m pip install 'spectrace[lsp]'"
+        ) from None
     return serve(seconds)

@@ -22,14 +22,28 @@ if TYPE_CHECKING:
 
 def command(
     name: Annotated[
-        str | None, Argument(metavar="NAME", help="The protocol; the file is NAME.spec, if NAME has no ending.")
+        str | None,
+        Argument(
+            metavar="NAME", help="The protocol; the file is NAME.spec, if NAME has no ending."
+        ),
     ] = None,
     binding: Annotated[
-        str | None, Option("--binding", metavar="TRACE", help="Instead, a binding to start from, for this log.")
+        str | None,
+        Option(
+            "--binding", metavar="TRACE", help="Instead, a binding to start from, for this log."
+        ),
     ] = None,
-    spec: Annotated[str | None, Option("--spec", metavar="SPEC", help="The spec of the binding.")] = None,
+    spec: Annotated[
+        str | None, Option("--spec", metavar="SPEC", help="The spec of the binding.")
+    ] = None,
     output: Annotated[
-        Path | None, Option("-o", "--output", metavar="FILE", help="Where to write the binding (default, or `-`: stdout).")
+        Path | None,
+        Option(
+            "-o",
+            "--output",
+            metavar="FILE",
+            help="Where to write the binding (default, or `-`: stdout).",
+        ),
     ] = None,
     json: options.Json = False,
 ) -> int:
@@ -37,6 +51,15 @@ def command(
     answer = new(name, write=not binding, binding=binding, spec=spec, output=output)
     code = print_document(answer, json)
     if not json and (path := answer.file) and (by := answer.ignored_by):
-        other = f"or take the ending {ENDINGS[1]}, which nobody else uses: `spectrace new {path.with_suffix(ENDINGS[1])}`"
-        print_lines([f"warning: git ignores it, by {by}; `git add -f {path}` adds it all the same,", f"  {other}"], aside=True)
+        other = (
+            f"or take the ending {ENDINGS[1]}, which nobody else uses: "
+            f"`spectrace new {path.with_suffix(ENDINGS[1])}`"
+        )
+        print_lines(
+            [
+                f"warning: git ignores it, by {by}; `git add -f {path}` adds it all the same,",
+                f"  {other}",
+            ],
+            aside=True,
+        )
     return code

@@ -22,26 +22,58 @@ def command(
     instance: options.Instance = None,
     define: options.Defines = None,
     faults: options.Faults = None,
-    method: Annotated[str, Option("--method", metavar="METHOD", help="induction, k-induction, or bmc.")] = "induction",
-    depth: Annotated[int, Option("--depth", metavar="N", help="bmc: look at behaviours of up to N steps.", min=0)] = 20,
-    k: Annotated[int, Option("--k", metavar="K", help="k-induction: how many good states come first.", min=1)] = 2,
-    jobs: Annotated[int, Option("--jobs", metavar="N", help="How many processes.", min=1, max=64)] = 2,
+    method: Annotated[
+        str, Option("--method", metavar="METHOD", help="induction, k-induction, or bmc.")
+    ] = "induction",
+    depth: Annotated[
+        int, Option("--depth", metavar="N", help="bmc: look at behaviours of up to N steps.", min=0)
+    ] = 20,
+    k: Annotated[
+        int, Option("--k", metavar="K", help="k-induction: how many good states come first.", min=1)
+    ] = 2,
+    jobs: Annotated[
+        int, Option("--jobs", metavar="N", help="How many processes.", min=1, max=64)
+    ] = 2,
     timeout: Annotated[
-        str | None, Option("--timeout", metavar="TIME", help="For each query (bmc: in all; --unbounded: each attempt): 30s, 2m.")
+        str | None,
+        Option(
+            "--timeout",
+            metavar="TIME",
+            help="For each query (bmc: in all; --unbounded: each attempt): 30s, 2m.",
+        ),
     ] = None,
     max_states: Annotated[
         int,
-        Option("--max-states", metavar="N", help="How far to look for a counterexample to induction.", min=1),
+        Option(
+            "--max-states",
+            metavar="N",
+            help="How far to look for a counterexample to induction.",
+            min=1,
+        ),
     ] = 1_000_000,
-    unbounded: Annotated[bool, Option("--unbounded", help="For any size of the sorts and any bounds, not one instance.")] = False,
-    find_lemmas: Annotated[bool, Option("--find-lemmas", help="Look for the lemmas that the proof needs.")] = False,
+    unbounded: Annotated[
+        bool,
+        Option("--unbounded", help="For any size of the sorts and any bounds, not one instance."),
+    ] = False,
+    find_lemmas: Annotated[
+        bool, Option("--find-lemmas", help="Look for the lemmas that the proof needs.")
+    ] = False,
     max_memory: options.MaxMemory = None,
     time_limit: Annotated[
-        str | None, Option("--time-limit", metavar="TIME", help="Stop after this time (with --find-lemmas: default 2m).")
+        str | None,
+        Option(
+            "--time-limit",
+            metavar="TIME",
+            help="Stop after this time (with --find-lemmas: default 2m).",
+        ),
     ] = None,
     show: Annotated[
         str | None,
-        Option("--show", metavar="epr", help="epr: do not prove; print the quantifier graph, its cycles, what would break them."),
+        Option(
+            "--show",
+            metavar="epr",
+            help="epr: do not prove; print the quantifier graph, its cycles, what would break them.",
+        ),
     ] = None,
     no_deadlock: options.NoDeadlock = False,
     audit: options.Audit = None,
@@ -50,11 +82,15 @@ def command(
 ) -> int:
     """Prove an instance with a solver, without exploring it.
 
-    induction: what holds at the start and is kept by every action; `lemma` declarations help.  bmc: counterexamples
-    of up to --depth steps.  Exit codes: those of check; 15 not inductive; 20 also if no counterexample has up to
-    --depth steps, or the solver left something open; 71 the audit contradicts the proof."""
+    induction: what holds at the start and is kept by every action; `lemma` declarations help.  bmc:
+    counterexamples
+    of up to --depth steps.  Exit codes: those of check; 15 not inductive; 20 also if no
+    counterexample has up to
+    --depth steps, or the solver left something open; 71 the audit contradicts the proof.
+    """
     max_bytes, seconds = options.parse_limits(max_memory, time_limit)
-    sizes, per_query = parse_definitions(define or ()), parse_duration(timeout) if timeout else None
+    sizes = parse_definitions(define or ())
+    per_query = parse_duration(timeout) if timeout else None
     return options.run_and_print(
         lambda progress: prove(
             spec,

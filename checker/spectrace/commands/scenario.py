@@ -35,13 +35,22 @@ def command(
 ) -> int:
     """Are these steps possible, in this order? If not, which guard forbids them?
 
-    Exit codes: 0 possible (or as the spec says), 1 usage, 2 a step or the spec is wrong, 12 not possible (or not as the spec
-    says), 20 a limit came first."""
+    Exit codes: 0 possible (or as the spec says), 1 usage, 2 a step or the spec is wrong, 12 not
+    possible (or not as the spec says), 20 a limit came first.
+    """
     memory, seconds = options.parse_limits(max_memory, time_limit)
-    given = [line for x in steps or [] for line in (sys.stdin.read().split("\n") if x == "-" else [x])]
+    given = [
+        line for x in steps or [] for line in (sys.stdin.read().split("\n") if x == "-" else [x])
+    ]
     return options.run_and_print(
         lambda _: scenario(
-            spec, given, instance, parse_definitions(define or ()), faults=faults or "", max_memory=memory, time_limit=seconds
+            spec,
+            given,
+            instance,
+            parse_definitions(define or ()),
+            faults=faults or "",
+            max_memory=memory,
+            time_limit=seconds,
         ),
         json,
         html,

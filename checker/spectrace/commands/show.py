@@ -18,13 +18,24 @@ if TYPE_CHECKING:
 
 
 def command(
-    spec: Annotated[str, Argument(metavar="SPEC|TRACE", help="A spec, or a trace (ITF, TLC); with --as also a record of `run`.")],
+    spec: Annotated[
+        str,
+        Argument(
+            metavar="SPEC|TRACE",
+            help="A spec, or a trace (ITF, TLC); with --as also a record of `run`.",
+        ),
+    ],
     form: Annotated[
         str | None,
-        Option("--as", metavar="FORMAT", help="Draw the trace: html (a page), svg, mermaid, plantuml."),
+        Option(
+            "--as", metavar="FORMAT", help="Draw the trace: html (a page), svg, mermaid, plantuml."
+        ),
     ] = None,
     unused: Annotated[
-        bool, Option("--unused", help="Show what the spec declares and no instance needs; at most a minute.")
+        bool,
+        Option(
+            "--unused", help="Show what the spec declares and no instance needs; at most a minute."
+        ),
     ] = False,
     output: options.Output = None,
     json: options.Json = False,

@@ -23,29 +23,48 @@ from spectrace.report.text import ProgressLine
 def command(
     specs: Annotated[
         list[str] | None,
-        Argument(metavar="[SPEC]...", help="Specs, and folders of specs. Default: every shipped protocol."),
+        Argument(
+            metavar="[SPEC]...",
+            help="Specs, and folders of specs. Default: every shipped protocol.",
+        ),
     ] = None,
-    slow: Annotated[bool, Option("--slow", help="Also the instances that are marked slow.")] = False,
+    slow: Annotated[
+        bool, Option("--slow", help="Also the instances that are marked slow.")
+    ] = False,
     threads: options.Threads = 1,
     max_memory: options.MaxMemory = None,
     time_limit: options.TimeLimit = None,
     ray: options.Ray = None,
-    junit: Annotated[Path | None, Option("--junit", metavar="FILE", help="Also write a JUnit report.")] = None,
-    sarif: Annotated[Path | None, Option("--sarif", metavar="FILE", help="Also write a SARIF log, for code scanning.")] = None,
+    junit: Annotated[
+        Path | None, Option("--junit", metavar="FILE", help="Also write a JUnit report.")
+    ] = None,
+    sarif: Annotated[
+        Path | None,
+        Option("--sarif", metavar="FILE", help="Also write a SARIF log, for code scanning."),
+    ] = None,
     github: Annotated[
-        bool, Option("--github", help="Also print annotations for GitHub (default: if GITHUB_ACTIONS is set).")
+        bool,
+        Option(
+            "--github",
+            help="Also print annotations for GitHub (default: if GITHUB_ACTIONS is set).",
+        ),
     ] = False,
     json: options.Json = False,
 ) -> int:
     """Check every instance against what it expects.
 
-    Of a folder, all specs below it are tested.  The limits apply to each instance separately.  Exit code 0: all as expected,
-    1: not, 20: a limit came before a verdict."""
+    Of a folder, all specs below it are tested.  The limits apply to each instance separately.  Exit
+    code 0: all as expected, 1: not, 20: a limit came before a verdict.
+    """
     aside = is_stdout(junit, json) or is_stdout(sarif, json)
     if junit and sarif and is_stdout(junit) and is_stdout(sarif):
-        raise UsageError("--junit and --sarif both write to standard output", "name a file for one of them")
+        raise UsageError(
+            "--junit and --sarif both write to standard output", "name a file for one of them"
+        )
     names = spec_files.specs_to_test(specs or [])
-    ticker, found, limits = ProgressLine(), list[Case](), Limits(None, None, *options.parse_limits(max_memory, time_limit))
+    ticker = ProgressLine()
+    found = list[Case]()
+    limits = Limits(None, None, *options.parse_limits(max_memory, time_limit))
     for case in run_cases(names.specs, slow, threads, ticker, limits, ray):
         ticker.done()
         found.append(case)

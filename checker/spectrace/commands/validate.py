@@ -22,16 +22,30 @@ if TYPE_CHECKING:
 
 def command(
     spec: options.Spec,
-    traces: Annotated[list[str], Argument(metavar="TRACE...", help="Logs (NDJSON, .gz too), an ITF file, or `-`.")],
+    traces: Annotated[
+        list[str], Argument(metavar="TRACE...", help="Logs (NDJSON, .gz too), an ITF file, or `-`.")
+    ],
     binding: Annotated[
         str | None,
-        Option("--binding", "-b", metavar="FILE", help="How lines and spec meet (default: binding.toml beside the trace)."),
+        Option(
+            "--binding",
+            "-b",
+            metavar="FILE",
+            help="How lines and spec meet (default: binding.toml beside the trace).",
+        ),
     ] = None,
     instance: options.Instance = None,
-    follow: Annotated[bool, Option("--follow", "-f", help="Wait for more lines, until Ctrl-C or a rejection.")] = False,
-    coverage: Annotated[bool, Option("--coverage", help="Also what was exercised and compared, and what never.")] = False,
+    follow: Annotated[
+        bool, Option("--follow", "-f", help="Wait for more lines, until Ctrl-C or a rejection.")
+    ] = False,
+    coverage: Annotated[
+        bool, Option("--coverage", help="Also what was exercised and compared, and what never.")
+    ] = False,
     history: Annotated[
-        bool, Option("--history", help="TRACE is what clients saw of the object SPEC: is it linearizable?")
+        bool,
+        Option(
+            "--history", help="TRACE is what clients saw of the object SPEC: is it linearizable?"
+        ),
     ] = False,
     max_memory: options.MaxMemory = None,
     time_limit: options.TimeLimit = None,
@@ -39,20 +53,34 @@ def command(
     brief: options.Brief = False,
     json: options.Json = False,
 ) -> int:
-    """Hold a log of an implementation against a spec; or, with --history, what its clients saw (as `linearizable` does).
+    """Hold a log of an implementation against a spec; or, with --history, what its clients saw (as
+    `linearizable` does).
 
-    Exit codes: 0 accepted, 1 usage, a log or binding that cannot be read, 14 rejected, 20 inconclusive: a bound was hit,
-    130 --follow was ended and all lines so far are explained."""
+    Exit codes: 0 accepted, 1 usage, a log or binding that cannot be read, 14 rejected, 20
+    inconclusive: a bound was hit,
+    130 --follow was ended and all lines so far are explained.
+    """
 
     is_stdout(html, json)  # rejects `--html -` with --json before the work starts
     if history:
         if binding or follow or coverage or max_memory:
-            raise UsageError("--history takes neither --binding, --follow, --coverage nor --max-memory")
+            raise UsageError(
+                "--history takes neither --binding, --follow, --coverage nor --max-memory"
+            )
         return linearizable.command(
-            traces[0], traces[1:], spec, instance, time_limit=time_limit, html=html, brief=brief, json=json
+            traces[0],
+            traces[1:],
+            spec,
+            instance,
+            time_limit=time_limit,
+            html=html,
+            brief=brief,
+            json=json,
         )
     if follow and not Path(traces[0]).exists() and traces != ["-"]:
         sys.stderr.write(f"waiting for {traces[0]}\n")
     max_bytes, seconds = options.parse_limits(max_memory, time_limit)
-    answer = validate(spec, traces, binding, instance, follow=follow, max_memory=max_bytes, time_limit=seconds)
+    answer = validate(
+        spec, traces, binding, instance, follow=follow, max_memory=max_bytes, time_limit=seconds
+    )
     return options.print_result(answer, json, lines=answer.lines(coverage), html=html, brief=brief)

@@ -22,10 +22,15 @@ def command(
     spec: options.Spec,
     instance: options.Instance = None,
     define: options.Defines = None,
-    kinds: Annotated[str, Option("--kinds", metavar="LIST", help="Which changes.")] = ",".join(KINDS),
+    kinds: Annotated[str, Option("--kinds", metavar="LIST", help="Which changes.")] = ",".join(
+        KINDS
+    ),
     no_deadlock: options.NoDeadlock = False,
     max_states: Annotated[
-        int, Option("--max-states", metavar="N", help="Of each changed instance: stop at N states.", min=1)
+        int,
+        Option(
+            "--max-states", metavar="N", help="Of each changed instance: stop at N states.", min=1
+        ),
     ] = MAX_STATES,
     max_memory: options.MaxMemory = None,
     time_limit: options.TimeLimit = None,
@@ -34,9 +39,11 @@ def command(
 ) -> int:
     """Change a spec in small ways, and list the changes that no property notices.
 
-    A `require` or an assignment is left out, a message is not sent, a comparison is moved, a quorum lacks a member.  Changes
-    without any effect on the reachable states and steps do not count.  Exit codes: 0 done, 1 usage, or an instance that does not
-    hold, 20 a limit came before the last change."""
+    A `require` or an assignment is left out, a message is not sent, a comparison is moved, a quorum
+    lacks a member.  Changes without any effect on the reachable states and steps do not count.
+    Exit codes: 0 done, 1 usage, or an instance that does not hold, 20 a limit came before the last
+    change.
+    """
     from spectrace.tools.sweeps.progress import ProgressBar
 
     memory, seconds = options.parse_limits(max_memory, time_limit)

@@ -21,7 +21,9 @@ def remaining_limits(result: Result, limits: Limits | None) -> Limits:
     limits = limits or Limits()
     if limits.time_limit is None:
         return limits
-    return replace(limits, time_limit=max(limits.time_limit - result.seconds.get("total", 0.0), MIN_TIME_LIMIT))
+    return replace(
+        limits, time_limit=max(limits.time_limit - result.seconds.get("total", 0.0), MIN_TIME_LIMIT)
+    )
 
 
 def mark_unfinished(result: Result, stopped_by: str | None) -> Result:
@@ -32,12 +34,18 @@ def mark_unfinished(result: Result, stopped_by: str | None) -> Result:
 def report_liveness_violation(result: Result, t: Temporal, trace: Trace) -> Result:
     """Updates a result without violations with this liveness counterexample."""
     message = "there is no way back" if t.kind == "recoverable" else ""
-    return result.with_(verdict=Verdict.VIOLATED, property=t.name, message=message, trace=trace, stopped_by="event")
+    return result.with_(
+        verdict=Verdict.VIOLATED, property=t.name, message=message, trace=trace, stopped_by="event"
+    )
 
 
 def replay_lasso(instance: Instance, lasso: Lasso, state: Callable[[int], State]) -> Trace:
-    """A lasso as a trace, replayed by the definition.  state: gives the state for a number in the lasso.  Raises Disagreement."""
-    start, states = state(lasso.stem[0]), [state(n) for n in lasso.stem[1:]]
+    """A lasso as a trace, replayed by the definition.
+
+    state: gives the state for a number in the lasso.  Raises Disagreement.
+    """
+    start = state(lasso.stem[0])
+    states = [state(n) for n in lasso.stem[1:]]
     steps = replay_path(instance, start, [(s, frozenset()) for s in states])
     last = steps[-1].state if steps else start
     steps += replay_path(instance, last, [(state(n), conditions) for n, conditions in lasso.cycle])
@@ -46,9 +54,12 @@ def replay_lasso(instance: Instance, lasso: Lasso, state: Callable[[int], State]
     return Trace(start, tuple(steps), loop=loop, fair=fair)
 
 
-def replay_path(instance: Instance, state: State, way: Iterable[tuple[State, frozenset[FairnessCondition]]]) -> list[Step]:
-    """The steps from `state` along `way`, which has for each step the next state and the fairness conditions that the step must
-    fulfil.  Raises Disagreement."""
+def replay_path(
+    instance: Instance, state: State, way: Iterable[tuple[State, frozenset[FairnessCondition]]]
+) -> list[Step]:
+    """The steps from `state` along `way`, which has for each step the next state and the fairness
+    conditions that the step must fulfil.  Raises Disagreement.
+    """
     steps: list[Step] = []
     for after, conditions in way:
         found = next(
@@ -60,14 +71,18 @@ def replay_path(instance: Instance, state: State, way: Iterable[tuple[State, fro
             None,
         )
         if found is None:
-            raise Disagreement(f"no such step leads from {format_state(state)} to {format_state(after)}")
+            raise Disagreement(
+                f"no such step leads from {format_state(state)} to {format_state(after)}"
+            )
         steps.append(found)
         state = after
     return steps
 
 
 def conclude_liveness(result: Result) -> Result:
-    """The result when no liveness violation was found: unknown if the bound cut steps, as a violation may lie beyond it."""
+    """The result when no liveness violation was found: unknown if the bound cut steps, as a
+    violation may lie beyond it.
+    """
     if not (result.cut or result.excluded):
         return result
     return mark_unfinished(result, "bound")

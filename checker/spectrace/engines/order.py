@@ -17,7 +17,9 @@ def nothing_failed(result: Result) -> bool:
     return result.verdict is Verdict.HOLDS
 
 
-def check_state_graph(instance: Instance, result: Result, refinement: Check, liveness: Check, fairness: Check) -> Result:
+def check_state_graph(
+    instance: Instance, result: Result, refinement: Check, liveness: Check, fairness: Check
+) -> Result:
     """The result of a search after an engine's checks of the refinements, the temporal properties
     and the fairness of abstract specs.  Only those are called that the instance needs."""
     if instance.refinements:

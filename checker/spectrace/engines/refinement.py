@@ -16,8 +16,10 @@ from spectrace.engines.results import Result, Trace, Verdict
 
 
 def refinements_to_check(instance: Instance, result: Result) -> tuple[BoundRefinement, ...]:
-    """The refinements to check after a search: all if it found nothing wrong and ended, or reached the limit of states or depth;
-    after a violation or deadlock those that the instance asks for; else none."""
+    """The refinements to check after a search: all if it found nothing wrong and ended, or reached
+    the limit of states or depth; after a violation or deadlock those that the instance asks for;
+    else none.
+    """
     if result.verdict is Verdict.HOLDS or result.stopped_by in ("states", "depth"):
         return instance.refinements
     declared = instance.model.instances.get(instance.name)
@@ -27,12 +29,19 @@ def refinements_to_check(instance: Instance, result: Result) -> tuple[BoundRefin
 
 
 def comes_first(trace: Trace, result: Result) -> bool:
-    """Is this refinement violation reported instead of the search's own result?  Yes, unless its trace is longer."""
+    """Is this refinement violation reported instead of the search's own result?
+
+    Yes, unless its trace is longer.
+    """
     return result.trace is None or len(trace) <= len(result.trace)
 
 
-def run_refinement_check(refinements: Iterable[BoundRefinement], result: Result, check: Callable[[], Result]) -> Result:
-    """The result after the refinements were checked; if a limit comes first, `holds` becomes `unknown`."""
+def run_refinement_check(
+    refinements: Iterable[BoundRefinement], result: Result, check: Callable[[], Result]
+) -> Result:
+    """The result after the refinements were checked; if a limit comes first, `holds` becomes
+    `unknown`.
+    """
     try:
         return check()
     except CapacityExceeded as narrow:  # see checker/spectrace/sizing/widening.py
@@ -56,7 +65,9 @@ def run_refinement_check(refinements: Iterable[BoundRefinement], result: Result,
 
 def report_refinement_violation(result: Result, r: BoundRefinement, trace: Trace) -> Result:
     """Updates the result with this counterexample to a refinement."""
-    return result.with_(verdict=Verdict.VIOLATED, property=r.name, trace=trace, stopped_by="event", exhaustive=False)
+    return result.with_(
+        verdict=Verdict.VIOLATED, property=r.name, trace=trace, stopped_by="event", exhaustive=False
+    )
 
 
 def append_wrong_step(instance: Instance, r: BoundRefinement, way: Trace) -> Trace:

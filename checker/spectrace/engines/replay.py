@@ -1,4 +1,5 @@
-"""Replays the results of an engine by the definition (core/semantics/interpreter.py): traces, violations and faults.
+"""Replays the results of an engine by the definition (core/semantics/interpreter.py): traces,
+violations and faults.
 
 Raises `Disagreement` if the definition does not confirm them.
 """
@@ -9,7 +10,14 @@ from collections.abc import Iterator, Sequence
 
 from spectrace.core.semantics.bounds import restore_oversized
 from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationError, EvaluationScope, evaluate, render, successors
+from spectrace.core.semantics.interpreter import (
+    ActionOutcome,
+    EvaluationError,
+    EvaluationScope,
+    evaluate,
+    render,
+    successors,
+)
 from spectrace.core.typed.instance import Instance, Transition
 from spectrace.core.typed.model import Property
 from spectrace.engines.results import LocatedError, State, Step, Trace
@@ -29,7 +37,15 @@ def outcomes(instance: Instance, state: State) -> Iterator[tuple[Transition, Act
 def as_step(action: Transition, outcome: ActionOutcome) -> Step:
     assert outcome.state is not None
     state = restore_oversized(outcome.state)
-    return Step(action.name, action.kind, action.process, outcome.choices, outcome.received, outcome.sent, state)
+    return Step(
+        action.name,
+        action.kind,
+        action.process,
+        outcome.choices,
+        outcome.received,
+        outcome.sent,
+        state,
+    )
 
 
 def replay_step(instance: Instance, before: State, after: State, action: int | None = None) -> Step:
@@ -40,21 +56,31 @@ def replay_step(instance: Instance, before: State, after: State, action: int | N
             if outcome.state == after:
                 return as_step(a, outcome)
     raise Disagreement(
-        f"no step of {', '.join(a.name for a in tried)} leads from {format_state(before)} to {format_state(after)}"
+        f"no step of {', '.join(a.name for a in tried)} leads from {format_state(before)} to "
+        f"{format_state(after)}"
     )
 
 
-def replay_trace(instance: Instance, states: Sequence[State], actions: Sequence[int | None] = ()) -> Trace:
+def replay_trace(
+    instance: Instance, states: Sequence[State], actions: Sequence[int | None] = ()
+) -> Trace:
     """The behaviour through these states.  Raises Disagreement."""
     if not any(s == states[0] for s in initial_states(instance)):
         raise Disagreement(f"the instance does not start in {format_state(states[0])}")
     return replay_steps(instance, states, actions)
 
 
-def replay_steps(instance: Instance, states: Sequence[State], actions: Sequence[int | None] = ()) -> Trace:
-    """The steps through these states; the first need not be an initial one.  Raises Disagreement."""
+def replay_steps(
+    instance: Instance, states: Sequence[State], actions: Sequence[int | None] = ()
+) -> Trace:
+    """The steps through these states; the first need not be an initial one.
+
+    Raises Disagreement.
+    """
     asked = actions or [None] * (len(states) - 1)
-    found = [replay_step(instance, a, b, c) for a, b, c in zip(states, states[1:], asked, strict=False)]
+    found = [
+        replay_step(instance, a, b, c) for a, b, c in zip(states, states[1:], asked, strict=False)
+    ]
     return Trace(states[0], tuple(found))
 
 
@@ -62,10 +88,12 @@ def format_state(state: State) -> str:
     return ", ".join(f"{n} = {render(v)}" for n, v in state.items())
 
 
-# ── violations ───────────────────────────────────────────────────────────────────────────────────────────────────────
+# violations
 
 
-def evaluate_property(instance: Instance, prop: Property, state: State, after: State | None = None) -> bool | EvaluationError:
+def evaluate_property(
+    instance: Instance, prop: Property, state: State, after: State | None = None
+) -> bool | EvaluationError:
     """The value of a property in a state or on a step, or the fault that evaluating it raises."""
     try:
         return bool(evaluate(prop.expr, {}, EvaluationScope(instance, state, after)))
@@ -73,12 +101,18 @@ def evaluate_property(instance: Instance, prop: Property, state: State, after: S
         return fault
 
 
-def find_errors(instance: Instance, state: State, prop: Property | None = None) -> list[LocatedError]:
+def find_errors(
+    instance: Instance, state: State, prop: Property | None = None
+) -> list[LocatedError]:
     """The spec faults in a state: of a property, or of the actions."""
     if prop is None:
         found = [(o.fault.text, o.fault) for _, o in outcomes(instance, state) if o.fault]
     else:
-        after = [o.state for _, o in outcomes(instance, state) if o.state is not None] if prop.kind == "step" else [None]
+        after = (
+            [o.state for _, o in outcomes(instance, state) if o.state is not None]
+            if prop.kind == "step"
+            else [None]
+        )
         asked = (evaluate_property(instance, prop, state, s) for s in after)
         found = [(f"{prop.name}: {x.text}", x) for x in asked if isinstance(x, EvaluationError)]
     return [LocatedError(text, instance.model.place(x.node), x.kind) for text, x in found]

@@ -32,8 +32,11 @@ class Verdict(enum.StrEnum):
 class Step:
     """One step of a trace.
 
-    choices: the parameters and `choose` names of the action, with their values.  state: the state after the step.
-    process: its kind, such as `RM`.  actor: in a trace of the library, the process as it is printed, such as `RM2`."""
+    choices: the parameters and `choose` names of the action, with their values.  state: the state
+    after the step.
+    process: its kind, such as `RM`.  actor: in a trace of the library, the process as it is
+    printed, such as `RM2`.
+    """
 
     action: str
     kind: str
@@ -60,9 +63,12 @@ class Step:
 class Trace:
     """A behaviour from an initial state.
 
-    `fault`: the spec fault in the step after the last one.  `loop`: the behaviour is endless, and repeats from the
-    state after this many steps; if that is the last state, nothing more happens.  `fair`: why each fairness condition is met:
-    (condition, "taken", n) if step n takes its action, (condition, "impossible", n) if that is disabled after n steps."""
+    `fault`: the spec fault in the step after the last one.  `loop`: the behaviour is endless, and
+    repeats from the
+    state after this many steps; if that is the last state, nothing more happens.  `fair`: why each
+    fairness condition is met: (condition, "taken", n) if step n takes its action, (condition,
+    "impossible", n) if that is disabled after n steps.
+    """
 
     initial: State
     steps: tuple[Step, ...] = ()
@@ -156,17 +162,23 @@ class AuditSummary:
 class Result(LazilyReported):
     """The outcome of exploring an instance.
 
-    transitions: all successors, duplicates included.  depth: the number of steps to the states that are farthest away.
-    cut: the number of transitions that the bound of the instance left out.  excluded: likewise for initial states.
+    transitions: all successors, duplicates included.  depth: the number of steps to the states that
+    are farthest away.
+    cut: the number of transitions that the bound of the instance left out.  excluded: likewise for
+    initial states.
     exhaustive: every reachable state was explored, which a bound, a view or a limit may prevent.
     viewed: the instance has a view, and of the states that are equal in it only one was explored.
-    stopped_by: "event" (a violation, deadlock or fault), "interrupt", a limit ("states", "depth", "memory", "time"), or None;
-    "view" if a `reachable` property has no witness among the states explored under a view.
-    trace: the counterexample.  witnesses: for each `reachable` property, the number of steps to its first witness.
-    reduced: states that differ only in what can no longer matter were merged; obstacles: what prevented further merging.
-    advice: a hint on how to shorten the search.  switched_off: for each action that the instance's parameters disable, the
-    names of those parameters.  others: the further violations, with `check(every=True)`.  levels: the number of states at each
-    finished depth."""
+    stopped_by: "event" (a violation, deadlock or fault), "interrupt", a limit ("states", "depth",
+    "memory", "time"), or None; "view" if a `reachable` property has no witness among the states
+    explored under a view.
+    trace: the counterexample.  witnesses: for each `reachable` property, the number of steps to its
+    first witness.
+    reduced: states that differ only in what can no longer matter were merged; obstacles: what
+    prevented further merging.  advice: a hint on how to shorten the search.  switched_off: for each
+    action that the instance's parameters disable, the names of those parameters.  others: the
+    further violations, with `check(every=True)`.  levels: the number of states at each finished
+    depth.
+    """
 
     verdict: Verdict
     property: str | None = None
@@ -181,7 +193,8 @@ class Result(LazilyReported):
     symmetry: bool = False
     stopped_by: str | None = None
     trace: Trace | None = None
-    witnesses: dict[str, int] = field(default_factory=dict)  # reachable property -> steps to its first witness
+    # reachable property -> steps to its first witness
+    witnesses: dict[str, int] = field(default_factory=dict)
     witness_traces: dict[str, Trace] = field(default_factory=dict)
     fired: dict[str, int] = field(default_factory=dict)  # action -> transitions
     warnings: list[str] = field(default_factory=list)
@@ -196,8 +209,10 @@ class Result(LazilyReported):
     switched_off: dict[str, tuple[str, ...]] = field(default_factory=dict)
     others: tuple[Result, ...] = ()
     levels: list[int] = field(default_factory=list, repr=False)
-    needed: dict[str, int] = field(default_factory=dict, repr=False)  # the largest value of each size that the spec leaves out
-    growing: dict[str, int] = field(default_factory=dict, repr=False)  # the sizes that grew in the last levels
+    # the largest value of each size that the spec leaves out
+    needed: dict[str, int] = field(default_factory=dict, repr=False)
+    # the sizes that grew in the last levels
+    growing: dict[str, int] = field(default_factory=dict, repr=False)
     reporter: Callable[[Any], CommandResult] | None = field(default=None, repr=False, compare=False)
     """Makes the report that the command prints."""
     viewed: bool = False
@@ -216,20 +231,37 @@ class Result(LazilyReported):
         """The result for an evaluation error in the step after `trace`."""
         if trace is not None:
             trace = Trace(trace.initial, trace.steps, error.text)
-        return self.with_(verdict=Verdict.SPEC_FAULT, message=error.text, place=error.place, error_kind=error.kind, trace=trace)
+        return self.with_(
+            verdict=Verdict.SPEC_FAULT,
+            message=error.text,
+            place=error.place,
+            error_kind=error.kind,
+            trace=trace,
+        )
 
     def concluded(self, reachable: Iterable[str]) -> Result:
-        """The result of a search without findings.  `reachable`: the properties that need a witness."""
+        """The result of a search without findings.
+
+        `reachable`: the properties that need a witness.
+        """
         if self.stopped_by:
             return self.with_(verdict=Verdict.UNKNOWN)
         if not self.distinct_states:
-            why = "the bound excludes every initial state" if self.excluded else "there is no initial state"
+            why = (
+                "the bound excludes every initial state"
+                if self.excluded
+                else "there is no initial state"
+            )
             return self.with_(verdict=Verdict.UNKNOWN, message=why)
         missing = [name for name in reachable if name not in self.witnesses]
         if missing and self.viewed:
             return self.with_(verdict=Verdict.UNKNOWN, stopped_by="view")
         if missing:
-            return self.with_(verdict=Verdict.VIOLATED, property=missing[0], message="no reachable state is a witness")
+            return self.with_(
+                verdict=Verdict.VIOLATED,
+                property=missing[0],
+                message="no reachable state is a witness",
+            )
         return self.with_(verdict=Verdict.HOLDS)
 
 
@@ -245,8 +277,9 @@ class LocatedError(NamedTuple):
 class Finding:
     """An error that a search found.
 
-    The one with the smallest `key` is reported: the fewest steps, then invariants before step properties, faults and deadlocks,
-    each in declared order."""
+    The one with the smallest `key` is reported: the fewest steps, then invariants before step
+    properties, faults and deadlocks, each in declared order.
+    """
 
     steps: int
     rank: int
@@ -263,4 +296,15 @@ class Finding:
         return self.steps, self.rank, self.index
 
 
-__all__ = ["AuditSummary", "Finding", "Limits", "LocatedError", "Progress", "Result", "State", "Step", "Trace", "Verdict"]
+__all__ = [
+    "AuditSummary",
+    "Finding",
+    "Limits",
+    "LocatedError",
+    "Progress",
+    "Result",
+    "State",
+    "Step",
+    "Trace",
+    "Verdict",
+]

@@ -1,7 +1,7 @@
 """Type checking of calls: definitions, record constructors, built-ins, and `sent`.
 
-A definition is typed at its first call (or by load.py if it is never called).  Its reads are checked at each call, in the scope
-of the caller.
+A definition is typed at its first call (or by load.py if it is never called).  Its reads are
+checked at each call, in the scope of the caller.
 """
 
 from __future__ import annotations
@@ -20,8 +20,14 @@ from spectrace.language.wording import a_kind, describe, no_method
 FOLDS = ("sum", "min", "max")
 SET_FUNCTIONS = ("only", "union", "intersection")  # `f(e for x in S)` is `f({e for x in S})`
 PYTHON_HINTS = {
-    **dict.fromkeys(["set", "frozenset"], "`{}` is the empty set, and `elems(q)` the set of the elements of a sequence"),
-    **dict.fromkeys(["list", "tuple"], "`sorted(S)` makes a sequence of a set; `reversed`, `zip` and `enumerate` give sequences"),
+    **dict.fromkeys(
+        ["set", "frozenset"],
+        "`{}` is the empty set, and `elems(q)` the set of the elements of a sequence",
+    ),
+    **dict.fromkeys(
+        ["list", "tuple"],
+        "`sorted(S)` makes a sequence of a set; `reversed`, `zip` and `enumerate` give sequences",
+    ),
     **dict.fromkeys(["map", "filter"], "`[f(x) for x in q if c]` maps and filters a sequence"),
     "dict": "a map is `{k: v for k in K}`",
     "all": "`forall x in S. c`",
@@ -45,7 +51,8 @@ class Calls(Gathering):
         if name in self.scope.locals:
             return self._not_callable(e, self.scope.locals[name].what)
         if e.generators and name not in (*FOLDS, *SET_FUNCTIONS):
-            body, g = self.text(e.args[0]), e.generators[0]
+            body = self.text(e.args[0])
+            g = e.generators[0]
             over = f"{g.names[0].name} in {self.text(g.domain)}"
             hint = {
                 "any": f"`exists {over}. {body}`",
@@ -66,7 +73,11 @@ class Calls(Gathering):
         if name in RESERVED or (name in CALLS and not self.names.declares(name)):
             return self.builtin(e)
         if name == "enabled" and not self.names.declares(name):
-            return self.enabled(e, e.args[0]) if self.arity(e, name, ["A(x)"], e.args) else self.placeholder(e.span)
+            return (
+                self.enabled(e, e.args[0])
+                if self.arity(e, name, ["A(x)"], e.args)
+                else self.placeholder(e.span)
+            )
         if name in self.names.symbols and self.names.symbols[name].kind == "record":
             return self.record(e)
         return self._call_out_of_scope(e)
@@ -78,7 +89,8 @@ class Calls(Gathering):
             if len(found) > 1:
                 self.report.error(
                     "E205",
-                    f"`{name}` is a definition of {' and '.join(d.process.name for d in found if d.process)}",
+                    f"`{name}` is a definition of "
+                    f"{' and '.join(d.process.name for d in found if d.process)}",
                     e.name.span,
                     "a name that is used once",
                 )
@@ -88,12 +100,24 @@ class Calls(Gathering):
             self._message_as_value(name, e.name.span)
             return self._failed_call(e)
         if "." in name and not self.names.imports(name):
-            self.report.error("E103", "collections have no methods", e.name.span, None, no_method(name.rpartition(".")[2]))
+            self.report.error(
+                "E103",
+                "collections have no methods",
+                e.name.span,
+                None,
+                no_method(name.rpartition(".")[2]),
+            )
             return self._failed_call(e)
         if name in self.names.symbols:
             return self._not_callable(e, a_kind(self.names.symbols[name].kind))
-        if found or self.names.process_vars(name) or (self.scope.process is not None and name in self.scope.process.vars):
-            return self._not_callable(e, "a definition of another process" if found else "a variable")
+        if (
+            found
+            or self.names.process_vars(name)
+            or (self.scope.process is not None and name in self.scope.process.vars)
+        ):
+            return self._not_callable(
+                e, "a definition of another process" if found else "a variable"
+            )
         if self.scope.process and name in self.scope.process.procedures:
             return self._not_callable(e, "a definition with a block")
         known = [
@@ -104,34 +128,54 @@ class Calls(Gathering):
         ]
         if name == "isinstance" and len(e.args) == 2:
             hint = f"`{self.text(e.args[0])} in {self.text(e.args[1])}` asks which record it is"
-            self.report.error("E203", "unknown definition `isinstance`", e.name.span, "`x in T` for a type T", hint)
+            self.report.error(
+                "E203",
+                "unknown definition `isinstance`",
+                e.name.span,
+                "`x in T` for a type T",
+                hint,
+            )
             return self._failed_call(e)
         if name.startswith(("WF_", "SF_")):
             self.report.error(
-                "E203", "fairness is no formula here", e.name.span, None, "`fair action A`, or `strongly fair action A`"
+                "E203",
+                "fairness is no formula here",
+                e.name.span,
+                None,
+                "`fair action A`, or `strongly fair action A`",
             )
             return self.placeholder(e.span)
         if name in PYTHON_HINTS:
-            self.report.error("E203", f"unknown definition `{name}`", e.name.span, None, PYTHON_HINTS[name])
+            self.report.error(
+                "E203", f"unknown definition `{name}`", e.name.span, None, PYTHON_HINTS[name]
+            )
             return self._failed_call(e)
-        self.report.unknown("E203", "definition", e.name, known, "a definition, a record, or something built in")
+        self.report.unknown(
+            "E203", "definition", e.name, known, "a definition, a record, or something built in"
+        )
         return self._failed_call(e)
 
     def _not_callable(self, e: s.Call, what: str) -> ir.Expr:
-        name, found = e.name.name, self._variable_of(e.name.name)
+        name = e.name.name
+        found = self._variable_of(e.name.name)
         hint = None
         if what == "a definition with a block":
             hint = "a line of its own, `f(…)`, runs its statements; a value is `def f(…) = …`"
-            self.report.error("E210", f"`{name}` is {what} and has no value", e.name.span, "a value", hint)
+            self.report.error(
+                "E210", f"`{name}` is {what} and has no value", e.name.span, "a value", hint
+            )
             return self._failed_call(e)
         if found:
             found.read = True
             if len(e.args) == 1 and isinstance(
-                found.type if found.process is not self.scope.process else found.cell, types.MapOf | types.Seq
+                found.type if found.process is not self.scope.process else found.cell,
+                types.MapOf | types.Seq,
             ):
                 hint = f"an index stands in `[…]`: `{name}[{self.text(e.args[0])}]`"
         expected = "a definition, a record, or something built in"
-        self.report.error("E210", f"`{name}` is {what} and cannot be called", e.name.span, expected, hint)
+        self.report.error(
+            "E210", f"`{name}` is {what} and cannot be called", e.name.span, expected, hint
+        )
         return self._failed_call(e)
 
     def _variable_of(self, name: str) -> Variable | None:
@@ -150,16 +194,22 @@ class Calls(Gathering):
 
     def call_definition(self, d: Definition, args: list[s.Expr], e: s.Expr) -> ir.Expr:
         d.used = True
-        self.names.uses.refer(e.name.span if isinstance(e, s.Call | s.Member) else e.place, d.decl.name.span)
+        self.names.uses.refer(
+            e.name.span if isinstance(e, s.Call | s.Member) else e.place, d.decl.name.span
+        )
         self.define(d)
         inside = self.scope.process is d.process
         params = list(d.params)
         found: list[ir.Expr] = []
-        if d.process and d.process.ident is not None and not inside:  # outside, the process is the first argument
+        # outside, the process is the first argument
+        if d.process and d.process.ident is not None and not inside:
             params.insert(0, (s.Ident(e.span, "self"), d.process.ident))
         if not self.arity(e, d.name, [f"{n.name}: {describe(t)}" for n, t in params], args):
             return self.placeholder(e.span)
-        found = [self.fitted(a, t, f"the argument `{n.name}` of `{d.name}`") for a, (n, t) in zip(args, params, strict=True)]
+        found = [
+            self.fitted(a, t, f"the argument `{n.name}` of `{d.name}`")
+            for a, (n, t) in zip(args, params, strict=True)
+        ]
         if d.process and d.process.ident is not None:
             if inside and d.footprint.uses_self:
                 found.insert(0, ir.Local(d.process.ident, "self", span=e.span))
@@ -172,28 +222,44 @@ class Calls(Gathering):
         """Are there as many arguments as parameters?  An error if not."""
         keyword = next((a for a in args if isinstance(a, s.Keyword)), None)
         if keyword:
-            self.report.error("E209", f"`{name}` takes its arguments by position", keyword.span, f"`{self.text(keyword.value)}`")
+            self.report.error(
+                "E209",
+                f"`{name}` takes its arguments by position",
+                keyword.span,
+                f"`{self.text(keyword.value)}`",
+            )
             return False
         if len(params) == len(args):
             return True
         if isinstance(e, s.Name):
-            self.report.error("E210", f"`{name}` needs arguments", e.span, f"`{name}({', '.join(params)})`")
+            self.report.error(
+                "E210", f"`{name}` needs arguments", e.span, f"`{name}({', '.join(params)})`"
+            )
             return False
         for a in args:
-            if not (isinstance(a, s.Name) and a.name == "_"):  # `_` is checked only once the number of arguments is right
+            # `_` is checked only once the number of arguments is right
+            if not (isinstance(a, s.Name) and a.name == "_"):
                 self.expr(a)
         count = f"{len(params)} argument{'s' * (len(params) != 1)}"
-        self.report.error("E209", f"`{name}` takes {count}, not {len(args)}", e.span, f"`{name}({', '.join(params)})`")
+        self.report.error(
+            "E209",
+            f"`{name}` takes {count}, not {len(args)}",
+            e.span,
+            f"`{name}({', '.join(params)})`",
+        )
         return False
 
     def check_reads(self, d: Definition, at: Span) -> None:
         """Checks that the calling scope may read everything that the definition reads."""
         self.scope.footprint.add(d.footprint, at)
         variables = self.names.by_key
-        own = d.process is not None and d.process is self.scope.process  # if so, only its reads of ghosts remain to be checked
+        # if so, only its reads of ghosts remain to be checked
+        own = d.process is not None and d.process is self.scope.process
         for key in d.footprint.reads:
             v = variables[key]
-            if (v.ghost or not own) and not (self.may_read(v, at, via=d.name) and (own or self._check_own_cell(v, at, d))):
+            if (v.ghost or not own) and not (
+                self.may_read(v, at, via=d.name) and (own or self._check_own_cell(v, at, d))
+            ):
                 return
         if d.footprint.sent and not own and (self.scope.where == "constant" or self.scope.process):
             self.report_not_local(at, f"`{d.name}` asks what was sent, which")
@@ -203,7 +269,9 @@ class Calls(Gathering):
             self._check_enabled_use(at)
 
     def _check_own_cell(self, v: Variable, at: Span, d: Definition) -> bool:
-        """False, with an error, if a process calls a global definition that reads `v` of every identity of that process."""
+        """False, with an error, if a process calls a global definition that reads `v` of every
+        identity of that process.
+        """
         p = self.scope.process
         if p is None or v.process is not p or not v.keyed or v.ghost:
             return True
@@ -225,7 +293,9 @@ class Calls(Gathering):
         d.state = "busy"
         self.names.busy.append(d)
         ident = d.process.ident if d.process else None
-        inner = type(self)(self.names, self.types, Scope("def", d.process, self_type=ident, footprint=d.footprint))
+        inner = type(self)(
+            self.names, self.types, Scope("def", d.process, self_type=ident, footprint=d.footprint)
+        )
         locals_ = [inner.declare(n, t, "the parameter") for n, t in d.params]
         if d.result:
             d.body = inner.fitted(d.decl.body, d.result, f"the result of `{d.name}`")
@@ -239,15 +309,25 @@ class Calls(Gathering):
             other.footprint.add(d.footprint, other.decl.name.span)
 
     def _calls_itself(self, d: Definition) -> None:
-        """Records a recursive call.  A recursive definition needs parameters and a declared result type."""
+        """Records a recursive call.
+
+        A recursive definition needs parameters and a declared result type.
+        """
         row = self.names.busy[self.names.busy.index(d) :]
         way = [f"`{x.name}`" for x in row[1:]]
         through = f", through {', '.join(way)}" if way else ""
         what = f"the definition `{d.name}` calls itself{through}"
         if not d.params:
-            hint = "each call has to come closer to an end, as in `def f(n: 0..9): int = 0 if n == 0 else n + f(n - 1)`"
+            hint = (
+                "each call has to come closer to an end, as in `def f(n: 0..9): "
+                "int = 0 if n == 0 else n + f(n - 1)`"
+            )
             self.report.error(
-                "E212", f"{what}, always with the same result", d.decl.name.span, "a definition with parameters", hint
+                "E212",
+                f"{what}, always with the same result",
+                d.decl.name.span,
+                "a definition with parameters",
+                hint,
             )
         elif d.result is None:
             params = ", ".join(f"{n.name}: {describe(t)}" for n, t in d.params)
@@ -255,7 +335,9 @@ class Calls(Gathering):
             self.report.error("E212", what, d.decl.name.span, expected)
         d.cycle += row
         for x in row:
-            x.footprint.uses_self = x.footprint.uses_self or (x.process is not None and x.process.ident is not None)
+            x.footprint.uses_self = x.footprint.uses_self or (
+                x.process is not None and x.process.ident is not None
+            )
 
     # ── records ──
 
@@ -266,9 +348,14 @@ class Calls(Gathering):
         if not isinstance(t, types.Record):
             return self._failed_call(e)
         args = self._by_name(e, t) if any(isinstance(a, s.Keyword) for a in e.args) else e.args
-        if args is None or not self.arity(e, t.name, [f"{n}: {describe(f)}" for n, f in t.fields], args):
+        if args is None or not self.arity(
+            e, t.name, [f"{n}: {describe(f)}" for n, f in t.fields], args
+        ):
             return self.placeholder(e.span)
-        found = [self.fitted(a, f, f"the field `{n}` of `{t.name}`") for a, (n, f) in zip(args, t.fields, strict=True)]
+        found = [
+            self.fitted(a, f, f"the field `{n}` of `{t.name}`")
+            for a, (n, f) in zip(args, t.fields, strict=True)
+        ]
         return ir.Apply(t, "record", tuple(found), t, span=e.span)
 
     def _by_name(self, e: s.Call, t: types.Record) -> list[s.Expr] | None:
@@ -282,7 +369,10 @@ class Calls(Gathering):
         missing = [n for n, _ in t.fields if n not in given]
         if missing or len(given) != len(e.args):
             self.report.error(
-                "E209", f"`{t.name}` needs each field once, by name", e.span, ", ".join(f"`{n} = …`" for n, _ in t.fields)
+                "E209",
+                f"`{t.name}` needs each field once, by name",
+                e.span,
+                ", ".join(f"`{n} = …`" for n, _ in t.fields),
             )
             return None
         return [given[n] for n, _ in t.fields]
@@ -294,7 +384,11 @@ class Calls(Gathering):
         if e.generators:
             return self._fold(e)
         if name == "sum":
-            return self.sum_of(e.args[0], e.span) if self.arity(e, name, ["numbers"], e.args) else self.placeholder(e.span)
+            return (
+                self.sum_of(e.args[0], e.span)
+                if self.arity(e, name, ["numbers"], e.args)
+                else self.placeholder(e.span)
+            )
         if name == "range" and len(e.args) == 1:
             e = s.Call(e.span, e.name, [s.Number(e.name.span, 0), *e.args])
         if name == "byzantine":
@@ -316,10 +410,17 @@ class Calls(Gathering):
             return self.placeholder(e.span)
         at = e.args[0]
         if not isinstance(at, s.Name) or at.name in self.scope.locals:
-            self.report.error("E208", f"`{self.text(at)}` is no process", at.span, "`byzantine(P)` for a process P")
+            self.report.error(
+                "E208",
+                f"`{self.text(at)}` is no process",
+                at.span,
+                "`byzantine(P)` for a process P",
+            )
             return self.placeholder(e.span)
         if at.name not in self.names.processes:
-            self.report.unknown("E208", "process", at, self.names.processes, "`byzantine(P)` for a process P")
+            self.report.unknown(
+                "E208", "process", at, self.names.processes, "`byzantine(P)` for a process P"
+            )
             return self.placeholder(e.span)
         self.names.use(at.name, at.place)
         self.scope.footprint.byzantine = self.scope.footprint.byzantine or e.span
@@ -362,12 +463,17 @@ class Calls(Gathering):
             return self.placeholder(e.span)
         if len({p.name if p else "" for p, _ in found}) > 1:
             several = " and ".join(dict.fromkeys(p.name for p, _ in found if p))
-            self.report.error("E205", f"`{who.name}` belongs to {several}", who.span, "a name that is used once")
+            self.report.error(
+                "E205", f"`{who.name}` belongs to {several}", who.span, "a name that is used once"
+            )
             return self.placeholder(e.span)
         process, decl = found[0]
-        self.names.uses.refer(who.span, (decl.name if isinstance(decl, s.ActionDecl) else decl.message).span)
+        self.names.uses.refer(
+            who.span, (decl.name if isinstance(decl, s.ActionDecl) else decl.message).span
+        )
         params = [("self", process.ident)] if process and process.ident is not None else []
-        drawn: list[int] = []  # indices of the parameters that range over a quorum; a Model lists them last
+        # indices of the parameters that range over a quorum; a Model lists them last
+        drawn: list[int] = []
         if isinstance(decl, s.ActionDecl):
             for f in decl.params or []:
                 if isinstance(f.type, s.Named) and f.type.name in self.names.quorums:
@@ -387,23 +493,41 @@ class Calls(Gathering):
                 for a, (n, t) in zip(at.args, params, strict=True)
             ]
         args = [a for i, a in enumerate(args) if i not in drawn] + [args[i] for i in drawn]
-        return ir.Enabled(types.BOOL, who.name, process.name if process else None, tuple(args), span=e.span)
+        return ir.Enabled(
+            types.BOOL, who.name, process.name if process else None, tuple(args), span=e.span
+        )
 
     def _name_of(self, x: s.Decl) -> str:
-        return x.name.name if isinstance(x, s.ActionDecl) else x.message.name if isinstance(x, s.Handler) else ""
+        return (
+            x.name.name
+            if isinstance(x, s.ActionDecl)
+            else x.message.name
+            if isinstance(x, s.Handler)
+            else ""
+        )
 
     def _actions_named(self, name: str) -> list[tuple[Process | None, s.ActionDecl | s.Handler]]:
         """The actions and handlers of this name, each with its process."""
         found: list[tuple[Process | None, s.ActionDecl | s.Handler]] = []
-        found += [(None, self.names.global_actions[name])] if name in self.names.global_actions else []
+        found += (
+            [(None, self.names.global_actions[name])] if name in self.names.global_actions else []
+        )
         for p in self.names.processes.values():
-            found += [(p, x) for x in p.decl.members if isinstance(x, s.ActionDecl | s.Handler) and self._name_of(x) == name]
+            found += [
+                (p, x)
+                for x in p.decl.members
+                if isinstance(x, s.ActionDecl | s.Handler) and self._name_of(x) == name
+            ]
         return found
 
     def _check_enabled_use(self, at: Span) -> None:
-        if self.scope.where not in ("property", "step") and (self.scope.where != "def" or self.scope.process):
+        if self.scope.where not in ("property", "step") and (
+            self.scope.where != "def" or self.scope.process
+        ):
             hint = "an action repeats the condition, or a `def` says it for both"
-            self.report.error("E418", "only properties ask what is enabled", at, "what the state says", hint)
+            self.report.error(
+                "E418", "only properties ask what is enabled", at, "what the state says", hint
+            )
 
     def _is_sort(self, name: str) -> bool:
         return name not in self.scope.locals and isinstance(self.names.types.get(name), types.Sort)
@@ -413,14 +537,22 @@ class Calls(Gathering):
         assert e.generators is not None
         body = e.args[0]
         if kind in SET_FUNCTIONS:
-            return self.apply(CALLS[kind][0].name, [self.set_of_all(e.generators, body, e.span)], e, [e], label=f"`{kind}`")
+            return self.apply(
+                CALLS[kind][0].name,
+                [self.set_of_all(e.generators, body, e.span)],
+                e,
+                [e],
+                label=f"`{kind}`",
+            )
         return self.folded(kind, e.generators, body, e.span)
 
     # ── messages ──
 
     def sent(self, e: s.Sent) -> ir.Expr:
         self.scope.footprint.sent = self.scope.footprint.sent or e.span
-        if self.scope.where in ("process", "constant") or (self.scope.where == "def" and self.scope.process):
+        if self.scope.where in ("process", "constant") or (
+            self.scope.where == "def" and self.scope.process
+        ):
             self.report_not_local(e.span, "what was sent")
         m = self.names.messages.get(e.message.name)
         if m is None:
@@ -432,14 +564,18 @@ class Calls(Gathering):
         to, sender = (self.expr(x) if x is not None else None for x in (e.to, e.sender))
         m.sent_sites.append(
             SentSite(
-                e.span, (to.type, to.span or e.span) if to else None, (sender.type, sender.span or e.span) if sender else None
+                e.span,
+                (to.type, to.span or e.span) if to else None,
+                (sender.type, sender.span or e.span) if sender else None,
             )
         )
         args = e.args or []
         if e.args is None and m.fields:
             return ir.Sent(types.BOOL, m.name, (None,) * len(m.fields), to, sender, span=e.span)
         if len(args) != len(m.fields):
-            self._report_field_count(e, m.name, [f"{n}: {describe(t)}" for n, t in m.fields], len(args))
+            self._report_field_count(
+                e, m.name, [f"{n}: {describe(t)}" for n, t in m.fields], len(args)
+            )
             return self.placeholder(e.span)
         found = tuple(self._pattern(a, (n, t)) for a, (n, t) in zip(args, m.fields, strict=True))
         return ir.Sent(types.BOOL, m.name, found, to, sender, span=e.span)
@@ -454,8 +590,9 @@ class Calls(Gathering):
         )
 
     def _pattern(self, a: s.Expr, to: tuple[str, types.Type] | None) -> ir.Expr | None:
-        """Types an argument of `sent`; None for `_`, which matches anything.  to: the name and type of the field.  The value is
-        only compared, so it need not fit that type."""
+        """Types an argument of `sent`; None for `_`, which matches anything.  to: the name and type
+        of the field.  The value is only compared, so it need not fit that type.
+        """
         if isinstance(a, s.Name) and a.name == "_":
             return None
         found = self.expr(a)
@@ -466,7 +603,8 @@ class Calls(Gathering):
             except TypeMismatch:
                 self.report.error(
                     "E303",
-                    f"the field `{to[0]}` is of type `{describe(to[1])}`, but this is of type `{describe(found.type)}`",
+                    f"the field `{to[0]}` is of type `{describe(to[1])}`, "
+                    f"but this is of type `{describe(found.type)}`",
                     a.span,
                     f"`{describe(to[1])}` or `_`",
                 )
@@ -474,6 +612,10 @@ class Calls(Gathering):
 
     def keyword(self, e: s.Keyword) -> ir.Expr:
         self.report.error(
-            "E209", "a named argument", e.span, f"`{self.text(e.value)}`", "only the fields of a record can be named"
+            "E209",
+            "a named argument",
+            e.span,
+            f"`{self.text(e.value)}`",
+            "only the fields of a record can be named",
         )
         return self.placeholder(e.span)

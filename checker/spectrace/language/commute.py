@@ -1,8 +1,10 @@
-"""Checks that the iterations of a `for` commute: any order gives the same state, messages and faults.
+"""Checks that the iterations of a `for` commute: any order gives the same state, messages and
+faults.
 
-An iteration may write a location that no other iteration accesses; add to (or only remove from) a sum or set that the loop does
-not read; and send messages that no other iteration tests for.  A sum that goes both up and down could leave its range in one
-order but not in another, so `sums.py` computes it before the loop.
+An iteration may write a location that no other iteration accesses; add to (or only remove from) a
+sum or set that the loop does not read; and send messages that no other iteration tests for.  A sum
+that goes both up and down could leave its range in one order but not in another, so `sums.py`
+computes it before the loop.
 """
 
 from __future__ import annotations
@@ -33,7 +35,9 @@ class Commute:
         self.sums = Sums(names, self.reads)
 
     def checked(self, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
-        """Checks each loop in `body`, and hoists out the sums that could leave their range midway."""
+        """Checks each loop in `body`, and hoists out the sums that could leave their range
+        midway.
+        """
         out: list[ir.Stmt] = []
         for st in body:
             match st:
@@ -41,12 +45,22 @@ class Commute:
                     out.append(_if(st, self.checked(st.then), self.checked(st.orelse)))
                 case ir.ForAll():
                     sums = self._commutes(st)
-                    inner = self.checked(without_assignments(st.body, set(sums)) if sums else st.body)
+                    inner = self.checked(
+                        without_assignments(st.body, set(sums)) if sums else st.body
+                    )
                     out += [x for before in sums.values() for x in before]
-                    out.append(st if inner is st.body else ir.ForAll(st.name, st.domain, inner, span=st.span))
+                    out.append(
+                        st
+                        if inner is st.body
+                        else ir.ForAll(st.name, st.domain, inner, span=st.span)
+                    )
                 case _:
                     out.append(st)
-        return body if all(a is b for a, b in zip(out, body, strict=False)) and len(out) == len(body) else tuple(out)
+        return (
+            body
+            if all(a is b for a, b in zip(out, body, strict=False)) and len(out) == len(body)
+            else tuple(out)
+        )
 
     def reads(self, e: ir.Expr) -> frozenset[str]:
         """The variables that `e` reads."""
@@ -54,21 +68,35 @@ class Commute:
             case ir.Read():
                 return frozenset((e.var,))
             case ir.Call():
-                return self.definition_reads.get(e.name, frozenset()).union(*map(self.reads, e.args))
+                return self.definition_reads.get(e.name, frozenset()).union(
+                    *map(self.reads, e.args)
+                )
         return frozenset().union(*map(self.reads, children(e)))
 
     def _commutes(self, loop: ir.ForAll) -> dict[str, list[ir.Stmt]]:
-        """Reports order dependences.  Returns, by variable, the statements that replace its updates and go before the loop."""
+        """Reports order dependences.
+
+        Returns, by variable, the statements that replace its updates and go before the loop.
+        """
         inside = list(statements(loop.body))
         name = ir.base_name(loop.name)
         for st in inside:
             match st:
                 case ir.Require():
-                    self._error(st, "`require` in the body of a `for`", "`require` before the `for`, with a quantifier")
+                    self._error(
+                        st,
+                        "`require` in the body of a `for`",
+                        "`require` before the `for`, with a quantifier",
+                    )
                 case ir.Choose():
                     self._error(st, "`choose` in the body of a `for`", "`choose` outside the `for`")
-                case ir.Send() if self.fifo and not (isinstance(st.to, ir.Local) and st.to.name == loop.name):
-                    what = "the order of these messages in the channel would depend on the order of the runs"
+                case ir.Send() if self.fifo and not (
+                    isinstance(st.to, ir.Local) and st.to.name == loop.name
+                ):
+                    what = (
+                        "the order of these messages in the channel would depend on the order of "
+                        "the runs"
+                    )
                     self._error(st, what, f"`send … to {name}`")
         self._messages(loop, inside)
         writes = [st for st in inside if isinstance(st, ir.Assign)]
@@ -86,7 +114,8 @@ class Commute:
         if not sends:
             return
         loop_names = frozenset((loop.name,))
-        places: dict[str, set[int]] = {}  # by message: the positions that hold the loop variable in every send
+        # by message: the positions that hold the loop variable in every send
+        places: dict[str, set[int]] = {}
         for s in sends:
             at = _loop_variable_positions((*s.args, s.to), loop_names)
             places[s.message] = places.get(s.message, at) & at
@@ -105,8 +134,10 @@ class Commute:
     def _network_reads(
         self, e: ir.Expr, loop_names: frozenset[str], seen: frozenset[str] = frozenset()
     ) -> Iterator[tuple[ir.Sent | ir.InFlight, set[int]]]:
-        """Each read of the network in `e`, with the positions of its arguments that are the loop variable.  loop_names: the names
-        that stand for that variable.  seen: the definitions already entered."""
+        """Each read of the network in `e`, with the positions of its arguments that are the loop
+        variable.  loop_names: the names that stand for that variable.  seen: the definitions
+        already entered.
+        """
         match e:
             case ir.InFlight():
                 yield e, set()
@@ -114,7 +145,11 @@ class Commute:
                 yield e, _loop_variable_positions((*e.args, e.to), loop_names)
             case ir.Call() if e.name in self.defs and self.defs[e.name].footprint.sent:
                 d = self.defs[e.name]
-                inner = frozenset(n for (n, _), a in zip(d.locals, e.args, strict=False) if _is_local(a, loop_names))
+                inner = frozenset(
+                    n
+                    for (n, _), a in zip(d.locals, e.args, strict=False)
+                    if _is_local(a, loop_names)
+                )
                 if d.body is not None and e.name not in seen:
                     yield from self._network_reads(d.body, inner, seen | {e.name})
         for c in children(e):
@@ -122,10 +157,15 @@ class Commute:
 
     # variables
 
-    def _variable(self, loop: ir.ForAll, var: str, writes: list[ir.Assign], inside: list[ir.Stmt]) -> list[ir.Stmt]:
-        """Checks one variable that the body writes: it must be indexed by the loop variable, or be a sum that the loop does not
-        read.  Returns the statements to hoist before the loop, if any."""
-        name, user = ir.base_name(loop.name), self.user_name[var]
+    def _variable(
+        self, loop: ir.ForAll, var: str, writes: list[ir.Assign], inside: list[ir.Stmt]
+    ) -> list[ir.Stmt]:
+        """Checks one variable that the body writes: it must be indexed by the loop variable, or be
+        a sum that the loop does not read.  Returns the statements to hoist before the loop, if
+        any.
+        """
+        name = ir.base_name(loop.name)
+        user = self.user_name[var]
         depths = {_loop_index_position(w, loop.name) for w in writes}
         if len(depths) == 1 and None not in depths:
             (depth,) = depths
@@ -137,23 +177,38 @@ class Commute:
                         self._reads_elsewhere(e, var, prefix, user, name)
                 return []
         first = accumulation_kind(writes[0])
-        others = [w for w in writes if accumulation_kind(w) is None or accumulation_kind(w) != first]
+        others = [
+            w for w in writes if accumulation_kind(w) is None or accumulation_kind(w) != first
+        ]
         if first is None or others:
-            blamed = next((w for w in others if _loop_index_position(w, loop.name) is None), writes[0])
+            blamed = next(
+                (w for w in others if _loop_index_position(w, loop.name) is None), writes[0]
+            )
             what = f"what `{user}` is in the end would depend on the order of the runs"
             self._error(blamed, what, self._alternative(var, name))
             return []
         for st in inside:
             for e in expressions(st):
-                if var in self.reads(added_term(e) if isinstance(st, ir.Assign) and st.var == var and e is st.value else e):
-                    self._error(st, f"`{user}` is read here, and other runs change it", f"what does not depend on `{user}`")
+                if var in self.reads(
+                    added_term(e)
+                    if isinstance(st, ir.Assign) and st.var == var and e is st.value
+                    else e
+                ):
+                    self._error(
+                        st,
+                        f"`{user}` is read here, and other runs change it",
+                        f"what does not depend on `{user}`",
+                    )
                     return []
         if first != "add" or self.sums.is_monotonic(loop, writes):
             return []
         try:
             return self.sums.hoisted(loop, writes)
         except CannotHoist:
-            what = f"`{user}` may go up in some runs and down in others: whether it leaves its range would depend on their order"
+            what = (
+                f"`{user}` may go up in some runs and down in others: "
+                "whether it leaves its range would depend on their order"
+            )
             self._error(writes[0], what, f"`{user} += sum(… for {name} in …)`, outside the `for`")
             return []
 
@@ -165,7 +220,9 @@ class Commute:
                 return f"`{self.user_name[var]} += …` only"
         return "a variable with a place for each run"
 
-    def _reads_elsewhere(self, e: ir.Expr, var: str, prefix: AccessPath, user: str, name: str) -> None:
+    def _reads_elsewhere(
+        self, e: ir.Expr, var: str, prefix: AccessPath, user: str, name: str
+    ) -> None:
         """Reports every read of `var` outside this iteration's own location, `prefix`."""
         if _is_part_at(e, var, prefix):
             return
@@ -184,7 +241,11 @@ class Commute:
 
 
 def _if(st: ir.IfStmt, then: tuple[ir.Stmt, ...], orelse: tuple[ir.Stmt, ...]) -> ir.IfStmt:
-    return st if then is st.then and orelse is st.orelse else ir.IfStmt(st.cond, then, orelse, span=st.span)
+    return (
+        st
+        if then is st.then and orelse is st.orelse
+        else ir.IfStmt(st.cond, then, orelse, span=st.span)
+    )
 
 
 def _is_local(e: ir.Expr | str | None, names: frozenset[str]) -> bool:
@@ -192,7 +253,9 @@ def _is_local(e: ir.Expr | str | None, names: frozenset[str]) -> bool:
     return isinstance(inner, ir.Local) and inner.name in names
 
 
-def _loop_variable_positions(fields: tuple[ir.Expr | None, ...], loop_names: frozenset[str]) -> set[int]:
+def _loop_variable_positions(
+    fields: tuple[ir.Expr | None, ...], loop_names: frozenset[str]
+) -> set[int]:
     return {i for i, a in enumerate(fields) if _is_local(a, loop_names)}
 
 

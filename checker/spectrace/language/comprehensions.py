@@ -1,6 +1,8 @@
-"""Comprehensions: `{e for x in S if c}`, `[e for x in s]`, `{k: e for k in K}`, and `sum`, `min` and `max` over a generator.
+"""Comprehensions: `{e for x in S if c}`, `[e for x in s]`, `{k: e for k in K}`, and `sum`, `min`
+and `max` over a generator.
 
-A `for` ranges over a set or a sequence.  Over a sequence it ranges over the indices, so duplicates count.
+A `for` ranges over a set or a sequence.  Over a sequence it ranges over the indices, so duplicates
+count.
 """
 
 from __future__ import annotations
@@ -20,15 +22,18 @@ from spectrace.language.scope import TRUE, element
 from spectrace.language.wording import describe, kind_of, value_of_type
 
 BOUND_NAME = "the bound name"
-RANGES = ("range", "span", "indices")  # operators whose sets of numbers are iterated in ascending order
+# operators whose sets of numbers are iterated in ascending order
+RANGES = ("range", "span", "indices")
 
 
 @dataclass
 class ComprehensionLoop:
     """A typed `for`: the bound name and its domain.  `is_ordered`: the iteration order is defined.
 
-    In a loop over a sequence, `named` is that sequence.  Unless it is a simple expression, the domain refers to it by the name
-    `sequence`, and `around` wraps an expression in the `let` that binds this name."""
+    In a loop over a sequence, `named` is that sequence.  Unless it is a simple expression, the
+    domain refers to it by the name `sequence`, and `around` wraps an expression in the `let` that
+    binds this name.
+    """
 
     name: str
     domain: ir.Expr
@@ -37,12 +42,20 @@ class ComprehensionLoop:
     named: ir.Expr | None = None
 
     def around(self, e: ir.Expr) -> ir.Expr:
-        return ir.Let(e.type, self.sequence, self.named, e, span=e.span) if self.sequence and self.named else e
+        return (
+            ir.Let(e.type, self.sequence, self.named, e, span=e.span)
+            if self.sequence and self.named
+            else e
+        )
 
 
 def as_set(e: ir.Expr) -> ir.Expr:
     """For a sequence, the set of its elements.  Any other expression is returned unchanged."""
-    return ir.Apply(types.Set(e.type.elem), "elems", (e,), span=e.span) if isinstance(e.type, types.Seq) else e
+    return (
+        ir.Apply(types.Set(e.type.elem), "elems", (e,), span=e.span)
+        if isinstance(e.type, types.Seq)
+        else e
+    )
 
 
 def _is_constant(e: ir.Expr) -> bool:
@@ -58,7 +71,12 @@ def _bound(e: ir.Expr) -> int | ir.Expr:
         args = [_bound(a) for a in e.args]
         if all(isinstance(a, int) for a in args):
             return int(TABLE[e.op].meaning(e, *args))
-        return ir.Apply(types.INT, e.op, tuple(ir.Const(types.INT, a) if isinstance(a, int) else a for a in args), span=e.span)
+        return ir.Apply(
+            types.INT,
+            e.op,
+            tuple(ir.Const(types.INT, a) if isinstance(a, int) else a for a in args),
+            span=e.span,
+        )
     return int(e.value) if isinstance(e, ir.Const) else e
 
 
@@ -72,9 +90,13 @@ class Gathering(NameLookup):
             where = self._where(g)
             if rest:
                 inner = self.set_of_all(rest, body, at)
-                return loop.around(ir.Fold(inner.type, "union", loop.name, loop.domain, where, inner, span=at))
+                return loop.around(
+                    ir.Fold(inner.type, "union", loop.name, loop.domain, where, inner, span=at)
+                )
             found = self.expr(body)
-            return loop.around(ir.SetOf(types.Set(found.type), loop.name, loop.domain, where, found, span=at))
+            return loop.around(
+                ir.SetOf(types.Set(found.type), loop.name, loop.domain, where, found, span=at)
+            )
 
     def sequence_of_all(self, generators: list[s.Generator], body: s.Expr, at: Span) -> ir.Expr:
         """[body for … ]"""
@@ -82,15 +104,27 @@ class Gathering(NameLookup):
         with self._generator_scope(g) as loop:
             if not loop.ordered:
                 sortable = is_ordered(element(loop.domain.type))
-                hint = f"in ascending order it is `sorted({self.text(g.domain)})`" if sortable else "a set is `{… for …}`"
-                self.report.error("E306", "a set has no order", g.domain.span, "a sequence, or a range of numbers", hint)
+                hint = (
+                    f"in ascending order it is `sorted({self.text(g.domain)})`"
+                    if sortable
+                    else "a set is `{… for …}`"
+                )
+                self.report.error(
+                    "E306",
+                    "a set has no order",
+                    g.domain.span,
+                    "a sequence, or a range of numbers",
+                    hint,
+                )
             where = self._where(g)
             if rest:
                 inner = self.sequence_of_all(rest, body, at)
             else:
                 one = self.expr(body)
                 inner = ir.Apply(types.Seq(one.type), "seq", (one,), span=body.span)
-            return loop.around(ir.Fold(inner.type, "concat", loop.name, loop.domain, where, inner, span=at))
+            return loop.around(
+                ir.Fold(inner.type, "concat", loop.name, loop.domain, where, inner, span=at)
+            )
 
     def folded(self, kind: str, generators: list[s.Generator], body: s.Expr, at: Span) -> ir.Expr:
         """sum, min or max of body for …"""
@@ -101,14 +135,28 @@ class Gathering(NameLookup):
             return ir.Apply(element(every.type), f"{kind}set", (every,), span=at)
         with self._generator_scope(g) as loop:
             where = self._where(g)
-            found = self.folded(kind, rest, body, at) if rest else self._check_operand(kind, self.expr(body), body)
+            found = (
+                self.folded(kind, rest, body, at)
+                if rest
+                else self._check_operand(kind, self.expr(body), body)
+            )
             t = types.INT if isinstance(found.type, types.Int) or kind == "sum" else found.type
             return loop.around(ir.Fold(t, kind, loop.name, loop.domain, where, found, span=at))
 
     def sum_of(self, items: s.Expr, at: Span) -> ir.Expr:
         """sum(items)"""
         loop, x = self._loop(items, s.Ident(items.span, "x"))
-        return loop.around(ir.Fold(types.INT, "sum", loop.name, loop.domain, TRUE, self._check_operand("sum", x, items), span=at))
+        return loop.around(
+            ir.Fold(
+                types.INT,
+                "sum",
+                loop.name,
+                loop.domain,
+                TRUE,
+                self._check_operand("sum", x, items),
+                span=at,
+            )
+        )
 
     def _check_operand(self, kind: str, found: ir.Expr, body: s.Expr) -> ir.Expr:
         """Checks the operand: `sum` needs a number, `min` and `max` an ordered type."""
@@ -140,11 +188,19 @@ class Gathering(NameLookup):
         """A loop over a set or sequence, and its element."""
         found = self.expr(items)
         if isinstance(found.type, types.Seq):
-            named = found if is_simple(found) else ir.Local(found.type, self.names.fresh("s"), span=found.span)
+            named = (
+                found
+                if is_simple(found)
+                else ir.Local(found.type, self.names.fresh("s"), span=found.span)
+            )
             domain: ir.Expr = ir.Apply(types.Set(types.INT), "indices", (named,), span=found.span)
             i = ir.Local(types.INT, self.names.fresh("i"), span=first.span)
             loop = ComprehensionLoop(
-                i.name, domain, True, named.name if isinstance(named, ir.Local) and named is not found else "", found
+                i.name,
+                domain,
+                True,
+                named.name if isinstance(named, ir.Local) and named is not found else "",
+                found,
             )
             return loop, ir.Apply(found.type.elem, "index", (named, i), span=first.span)
         domain = self.set_domain(found, items)
@@ -152,7 +208,9 @@ class Gathering(NameLookup):
             domain.op in RANGES or (domain.op == "all" and isinstance(domain.attr, types.Int))
         )
         x = ir.Local(element(domain.type), self.names.fresh(first.name), span=first.span)
-        return ComprehensionLoop(x.name, domain, ordered or isinstance(domain.type, types.Unknown)), x
+        return ComprehensionLoop(
+            x.name, domain, ordered or isinstance(domain.type, types.Unknown)
+        ), x
 
     def _bind(self, g: s.Generator, value: ir.Expr) -> None:
         """Binds one name to the element, or several names to the components of a tuple."""
@@ -162,7 +220,11 @@ class Gathering(NameLookup):
         for i, (name, t) in enumerate(zip(g.names, self._components(g, value.type), strict=True)):
             known = not isinstance(t, types.Unknown)
             self.stands_for(
-                name, ir.Apply(t, "item", (value,), i, span=name.span) if known else self.placeholder(name.span), BOUND_NAME
+                name,
+                ir.Apply(t, "item", (value,), i, span=name.span)
+                if known
+                else self.placeholder(name.span),
+                BOUND_NAME,
             )
 
     def _components(self, g: s.Generator, t: types.Type) -> tuple[types.Type, ...]:
@@ -174,7 +236,8 @@ class Gathering(NameLookup):
             domain = self.text(g.domain)
             self.report.error(
                 "E306",
-                f"`{', '.join(names)}` takes tuples of {len(names)} apart, and an element of `{domain}` is {value_of_type(t)}",
+                f"`{', '.join(names)}` takes tuples of {len(names)} apart, "
+                f"and an element of `{domain}` is {value_of_type(t)}",
                 g.names[0].span.to(g.names[-1].span),
                 "one name for each component",
                 f"for several elements write `{' '.join(f'for {n} in {domain}' for n in names)}`",
@@ -185,7 +248,8 @@ class Gathering(NameLookup):
 
     def mapping(self, e: s.Mapping) -> ir.Expr:
         """{k: body for k in K}, or {(a, b): body for a in A for b in B}"""
-        parts, total = list[types.Type](), True
+        parts = list[types.Type]()
+        total = True
         names = [n for g in e.generators for n in g.names]
         for g in e.generators:
             domain = self._keys(g.domain)
@@ -202,36 +266,58 @@ class Gathering(NameLookup):
         local = ir.Local(key, self.names.fresh("_".join(n.name for n in names)), span=names[0].span)
         outer = dict(self.scope.locals)
         for i, (n, t) in enumerate(zip(names, parts, strict=True)):
-            self.stands_for(n, local if len(names) == 1 else ir.Apply(t, "item", (local,), i, span=n.span), BOUND_NAME)
+            self.stands_for(
+                n,
+                local if len(names) == 1 else ir.Apply(t, "item", (local,), i, span=n.span),
+                BOUND_NAME,
+            )
         self._key(e.key, names)
         body = self.expr(e.value)
         self.scope.locals = outer
-        return ir.Mapping(types.MapOf(key, body.type), local.name, body, span=e.span) if total else self.placeholder(e.span)
+        return (
+            ir.Mapping(types.MapOf(key, body.type), local.name, body, span=e.span)
+            if total
+            else self.placeholder(e.span)
+        )
 
     def _keys(self, e: s.Expr) -> ir.Expr:
         """The keys of a map.  A range between constants stands for the type of these numbers."""
         found = self.domain(e)
-        if not (isinstance(found, ir.Apply) and found.op in ("span", "range") and all(map(_is_constant, found.args))):
+        if not (
+            isinstance(found, ir.Apply)
+            and found.op in ("span", "range")
+            and all(map(_is_constant, found.args))
+        ):
             return found
         low, high = found.args
         if found.op == "range":
             high = ir.Apply(types.INT, "sub", (high, ir.Const(types.INT, 1)), span=high.span)
         t = types.Int(_bound(low), _bound(high))
         if isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo > t.hi:
-            self.report.error("E313", f"no number lies in {self.text(e)}", e.span, "the least before the greatest")
+            self.report.error(
+                "E313", f"no number lies in {self.text(e)}", e.span, "the least before the greatest"
+            )
             return self.placeholder(e.span)
         return self._all_of(t, e)
 
     def _not_total(self, e: s.Expr, expected: str) -> None:
         hint = "leave out keys by mapping them to none"
-        self.report.error("E306", "a map has a value for every key of a type", e.span, expected, hint)
+        self.report.error(
+            "E306", "a map has a value for every key of a type", e.span, expected, hint
+        )
 
     def _key(self, key: s.Expr, names: list[s.Ident]) -> None:
         """The key of a map comprehension must be exactly the bound names, in order."""
         items = key.items if isinstance(key, s.TupleOf) and len(names) > 1 else [key]
         if [x.name if isinstance(x, s.Name) else "" for x in items] != [n.name for n in names]:
-            expected = f"`{names[0].name}`" if len(names) == 1 else f"`({', '.join(n.name for n in names)})`"
-            self.report.error("E306", "the keys of a map are the values of a type as they are", key.span, expected)
+            expected = (
+                f"`{names[0].name}`"
+                if len(names) == 1
+                else f"`({', '.join(n.name for n in names)})`"
+            )
+            self.report.error(
+                "E306", "the keys of a map are the values of a type as they are", key.span, expected
+            )
             return
         for x, n in zip(items, names, strict=True):
             self.names.uses.refer(x.place, n.span)

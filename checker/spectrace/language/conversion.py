@@ -72,7 +72,9 @@ class Converter:
             case types.MapOf() as own, types.MapOf():
                 return self._map(x, own, t)
             case types.BagOf(own), types.BagOf(target) if describe(own) == describe(target):
-                raise CannotConvert(f"the elements of a bag need the same `{describe(own)}` in both")
+                raise CannotConvert(
+                    f"the elements of a bag need the same `{describe(own)}` in both"
+                )
         return None
 
     def _enum(self, x: ir.Local, own: types.Enum, t: types.Enum) -> ir.Expr:
@@ -96,7 +98,9 @@ class Converter:
             if not fits(value.type, target):
                 both = f"`{describe(own_types[name])}` and `{describe(target)}`"
                 raise CannotConvert(f"the field `{name}` of `{t.name}` has the types {both}")
-            fields.append(ir.Fit(target, value, f"the field `{name}` of `{t.name}`", span=self.span))
+            fields.append(
+                ir.Fit(target, value, f"the field `{name}` of `{t.name}`", span=self.span)
+            )
         return ir.Apply(t, "record", tuple(fields), t, span=self.span)
 
     def _variants(self, x: ir.Local, t: Type) -> ir.Expr | None:
@@ -143,9 +147,15 @@ def _declarations(t: Type) -> Iterator[types.Enum | types.Record]:
 
 
 def find_clash(t: Type, declared: dict[str, Type]) -> str | None:
-    """The name of a record in t that another spec, with the types `declared`, declares otherwise."""
+    """The name of a record in t that another spec, with the types `declared`, declares
+    otherwise.
+    """
     if isinstance(t, types.Record):
         other = declared.get(t.name)
-        if isinstance(other, types.Record) and other.name == t.name and not same_declaration(t, other):
+        if (
+            isinstance(other, types.Record)
+            and other.name == t.name
+            and not same_declaration(t, other)
+        ):
             return t.name
     return next(filter(None, (find_clash(part, declared) for part in types.children(t))), None)

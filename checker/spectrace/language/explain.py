@@ -1,6 +1,7 @@
 """Turns a parser error into a Diagnostic in the user's terms.
 
-An error that is not in the table COMMON_MISTAKES is explained by listing the tokens that were expected.
+An error that is not in the table COMMON_MISTAKES is explained by listing the tokens that were
+expected.
 """
 
 from __future__ import annotations
@@ -22,44 +23,93 @@ from spectrace.language.pasted import describe_character
 from spectrace.language.raw_lines import open_before
 from spectrace.language.syntax import DECLARATIONS, MEMBERS, STATEMENTS
 
-OPERANDS = ("NAME", "NUMBER", "NOT", "LPAR", "FORALL", "EXISTS", "SELF", "SENT", "TRUE", "FALSE", "NONE")
+OPERANDS = (
+    "NAME",
+    "NUMBER",
+    "NOT",
+    "LPAR",
+    "FORALL",
+    "EXISTS",
+    "SELF",
+    "SENT",
+    "TRUE",
+    "FALSE",
+    "NONE",
+)
 
 # Hints for keywords of other languages at the start of a line.
 SYNONYMS = {
-    **dict.fromkeys(["when", "guard", "await", "assert", "precondition"], "did you mean `require`?"),
+    **dict.fromkeys(
+        ["when", "guard", "await", "assert", "precondition"], "did you mean `require`?"
+    ),
     **dict.fromkeys(["const", "constant", "constants", "parameter"], "did you mean `param`?"),
     **dict.fromkeys(["variable", "variables", "vars", "state"], "did you mean `var`?"),
     **dict.fromkeys(["struct", "class", "datatype"], "did you mean `record`?"),
     **dict.fromkeys(["property", "safety", "always", "theorem"], "did you mean `invariant`?"),
     **dict.fromkeys(["broadcast", "emit"], "did you mean `send`?"),
     **dict.fromkeys(["func", "function", "fn", "let", "pred", "predicate"], "did you mean `def`?"),
-    **dict.fromkeys(["while", "loop"], "`for x in S` runs once for every element; `steps` repeat actions by `while`"),
-    **dict.fromkeys(["VARIABLE", "VARIABLES"], "`var x: T = …` declares a variable with its initial value"),
-    **dict.fromkeys(["CONSTANT", "CONSTANTS"], "`param n: int` is a number that instances set, `sort Node` a set of identities"),
-    **dict.fromkeys(["Init", "init", "initially"], "a variable has its initial value where it is declared: `var x: T = …`"),
-    **dict.fromkeys(["Next", "Spec"], "each `action` is a step of the protocol; no formula puts them together"),
-    **dict.fromkeys(["EXTENDS", "LOCAL"], "everything built in is there; `spectrace guide` lists it"),
+    **dict.fromkeys(
+        ["while", "loop"],
+        "`for x in S` runs once for every element; `steps` repeat actions by `while`",
+    ),
+    **dict.fromkeys(
+        ["VARIABLE", "VARIABLES"], "`var x: T = …` declares a variable with its initial value"
+    ),
+    **dict.fromkeys(
+        ["CONSTANT", "CONSTANTS"],
+        "`param n: int` is a number that instances set, `sort Node` a set of identities",
+    ),
+    **dict.fromkeys(
+        ["Init", "init", "initially"],
+        "a variable has its initial value where it is declared: `var x: T = …`",
+    ),
+    **dict.fromkeys(
+        ["Next", "Spec"], "each `action` is a step of the protocol; no formula puts them together"
+    ),
+    **dict.fromkeys(
+        ["EXTENDS", "LOCAL"], "everything built in is there; `spectrace guide` lists it"
+    ),
     **dict.fromkeys(["UNCHANGED", "unchanged", "frame"], "what is not assigned stays as it is"),
-    **dict.fromkeys(["temporal", "ltl", "eventually", "fairness"], "`liveness NAME: always eventually P`, and `fair action`"),
+    **dict.fromkeys(
+        ["temporal", "ltl", "eventually", "fairness"],
+        "`liveness NAME: always eventually P`, and `fair action`",
+    ),
     **dict.fromkeys(["val", "pure"], "`def f(a: T) = …` names a value"),
     **dict.fromkeys(
-        ["macro", "inline", "procedure", "call"], "`def f(a: T)` and a block names statements, and a line `f(x)` runs them"
+        ["macro", "inline", "procedure", "call"],
+        "`def f(a: T)` and a block names statements, and a line `f(x)` runs them",
     ),
-    **dict.fromkeys(["nondet", "any", "pick", "oneof", "with"], "`choose x in S` chooses any element"),
+    **dict.fromkeys(
+        ["nondet", "any", "pick", "oneof", "with"], "`choose x in S` chooses any element"
+    ),
     **dict.fromkeys(
         ["proctype", "active", "machine", "actor", "role", "fair_process"],
         "`process NAME` has a process for each identity of the sort NAME",
     ),
-    **dict.fromkeys(["from", "use", "include", "INSTANCE"], "`import queue` brings the names `queue.put` and so on"),
+    **dict.fromkeys(
+        ["from", "use", "include", "INSTANCE"],
+        "`import queue` brings the names `queue.put` and so on",
+    ),
     **dict.fromkeys(["module", "MODULE", "spec"], "`protocol NAME` begins a spec"),
-    **dict.fromkeys(["break", "continue", "goto"], "an action is one step; `break` and `continue` stand between `steps`"),
-    **dict.fromkeys(["view", "VIEW"], "`view x, y` in an instance: only these values tell its states apart"),
-    **dict.fromkeys(["constraint", "CONSTRAINT", "ACTION_CONSTRAINT"], "`bound EXPR` in an instance; with primes it cuts steps"),
+    **dict.fromkeys(
+        ["break", "continue", "goto"],
+        "an action is one step; `break` and `continue` stand between `steps`",
+    ),
+    **dict.fromkeys(
+        ["view", "VIEW"], "`view x, y` in an instance: only these values tell its states apart"
+    ),
+    **dict.fromkeys(
+        ["constraint", "CONSTRAINT", "ACTION_CONSTRAINT"],
+        "`bound EXPR` in an instance; with primes it cuts steps",
+    ),
     "return": "an action returns nothing; what others shall know is sent",
 }
 
 IN_STEPS = {  # hints for a wrong first word directly inside `steps`
-    **dict.fromkeys(["require", "when", "wait", "receive"], "`await EXPR` waits for a condition, `on M` for a message"),
+    **dict.fromkeys(
+        ["require", "when", "wait", "receive"],
+        "`await EXPR` waits for a condition, `on M` for a message",
+    ),
     **dict.fromkeys(["goto", "return"], "`if`, `while` and `break` say which step is next"),
     **dict.fromkeys(["loop", "repeat", "forever"], "write `while true`"),
     **dict.fromkeys(["step", "atomic", "label"], "write `action`"),
@@ -67,7 +117,8 @@ IN_STEPS = {  # hints for a wrong first word directly inside `steps`
 }
 
 # fmt: off
-# Regex for the text before the error (its group is underlined too), regex for the text at the error, message, hint.
+# Regex for the text before the error (its group is underlined too), regex for the text at the
+# error, message, hint.
 COMMON_MISTAKES: list[tuple[str, str, str, str]] = [
     (r"\b([WS]F_)[^#]*$", r"", "fairness is no formula here", "`fair action A`, or `strongly fair action A`"),
     (r"(&)$", r"&", "`&&` is not an operator", "write `and`"),
@@ -152,7 +203,11 @@ def explain(source: Source, error: Exception) -> Diagnostic:
     if isinstance(error, BadIndent):
         columns = ", ".join(map(str, error.wanted[:-1])) + f" or {error.wanted[-1]}"
         return Diagnostic(
-            "E104", "this indentation is that of no line above", error.span, source, f"{columns} blanks before the first word"
+            "E104",
+            "this indentation is that of no line above",
+            error.span,
+            source,
+            f"{columns} blanks before the first word",
         )
     assert isinstance(error, UnexpectedInput)
     if isinstance(error, UnexpectedCharacters):
@@ -168,9 +223,12 @@ def accepted(e: UnexpectedInput) -> frozenset[str]:
 
 
 def _common_mistake(source: Source, line: int, column: int) -> tuple[str, str, Span] | None:
-    """The first entry of COMMON_MISTAKES that matches here: message, hint, and the span to underline."""
+    """The first entry of COMMON_MISTAKES that matches here: message, hint, and the span to
+    underline.
+    """
     text = source.line(line)
-    before, here = text[: column - 1], text[column - 1 :]
+    before = text[: column - 1]
+    here = text[column - 1 :]
     for left, right, message, hint in COMMON_MISTAKES:
         found = re.match(right, here)
         if found and (behind := re.search(left, before)):
@@ -192,13 +250,16 @@ def _character(source: Source, e: UnexpectedCharacters) -> Diagnostic:
 def _token(source: Source, e: UnexpectedToken) -> Diagnostic:
     token: Token = e.token
     accepts = accepted(e)
-    line, column = token.line or 1, token.column or 1
+    line = token.line or 1
+    column = token.column or 1
     first = not source.line(line)[: column - 1].strip()
     if accepts == {"_INDENT"}:
         return _no_block(source, line, first)
     if first and token.type not in ("_NL", "$END") and not open_before(source, line):
         return _first_word(source, token, accepts)
-    slip = _common_mistake(source, line, column if token.type != "_NL" else _code_end(source.line(line)))
+    slip = _common_mistake(
+        source, line, column if token.type != "_NL" else _code_end(source.line(line))
+    )
     if slip:
         return Diagnostic("E103", slip[0], slip[2], source, None, slip[1])
     before = (e.token_history or [None])[-1]
@@ -210,7 +271,9 @@ def _token(source: Source, e: UnexpectedToken) -> Diagnostic:
 def _reserved(source: Source, word: Token) -> Diagnostic:
     """A reserved word used as a name.  The parser only notices at the next token."""
     at = Span(word.line or 1, word.column or 1, word.end_line or 1, word.end_column or 1)
-    return Diagnostic("E103", f"`{word}` cannot stand here", at, source, "an expression", reserved_word_hint(word))
+    return Diagnostic(
+        "E103", f"`{word}` cannot stand here", at, source, "an expression", reserved_word_hint(word)
+    )
 
 
 def _code_end(text: str) -> int:
@@ -219,40 +282,84 @@ def _code_end(text: str) -> int:
 
 
 def _no_block(source: Source, line: int, first: bool) -> Diagnostic:
-    """The error for a missing block.  Its header is the last line with code before the error.  first: the error is at the
-    first word of its line."""
+    """The error for a missing block.  Its header is the last line with code before the error.
+    first: the error is at the first word of its line.
+    """
     number = line - 1 if first else line
     while number > 1 and not re.sub(r"#.*", "", source.line(number)).strip():
         number -= 1
     text = re.sub(r"\s*#.*", "", source.line(number))
     at = Span(number, len(text) - len(text.lstrip()) + 1, number, len(text.rstrip()) + 1)
     process = text.split()[:1] == ["process"] or text.split()[:2] == ["single", "process"]
-    expected = "indented variables, actions and `on …` below it" if process else "indented statements below it"
+    expected = (
+        "indented variables, actions and `on …` below it"
+        if process
+        else "indented statements below it"
+    )
     if "scenario" in text.split()[:2]:
-        return Diagnostic("E105", "the block is missing", at, source, "indented steps below it", "`...` stands for any steps")
-    return Diagnostic("E105", "the block is missing", at, source, expected, None if process else "`pass` does nothing")
+        return Diagnostic(
+            "E105",
+            "the block is missing",
+            at,
+            source,
+            "indented steps below it",
+            "`...` stands for any steps",
+        )
+    return Diagnostic(
+        "E105",
+        "the block is missing",
+        at,
+        source,
+        expected,
+        None if process else "`pass` does nothing",
+    )
 
 
 def _first_word(source: Source, token: Token, accepts: frozenset[str]) -> Diagnostic:
     """The error for a line that starts with an unexpected word."""
-    line, column = token.line or 1, token.column or 1
-    above = next((n for n in range(line - 1, 0, -1) if re.sub(r"#.*", "", source.line(n)).strip()), 0)
+    line = token.line or 1
+    column = token.column or 1
+    above = next(
+        (n for n in range(line - 1, 0, -1) if re.sub(r"#.*", "", source.line(n)).strip()), 0
+    )
     indent = len(source.line(above)) - len(source.line(above).lstrip()) if above else 0
     at = Span(line, column, line, token.end_column or column + 1)
     if column - 1 > indent and "_NL" in accepts:
-        expected = f"{indent} blanks before a new line of the block" if indent else "no blanks before a declaration"
+        expected = (
+            f"{indent} blanks before a new line of the block"
+            if indent
+            else "no blanks before a declaration"
+        )
         expected += f", or the rest of line {above}"
-        return Diagnostic("E104", f"this line is indented deeper than line {above}, so it continues it", at, source, expected)
+        return Diagnostic(
+            "E104",
+            f"this line is indented deeper than line {above}, so it continues it",
+            at,
+            source,
+            expected,
+        )
     if token.type in ("_INDENT",) or (column > 1 and accepts & {"SORT", "PROTOCOL"}):
         return Diagnostic(
-            "E104", "this line is indented, but no line above opens a block", at, source, "no blanks before a declaration"
+            "E104",
+            "this line is indented, but no line above opens a block",
+            at,
+            source,
+            "no blanks before a declaration",
         )
     word = source.line(above).split("#")[0].strip() if above else ""
     if word in ("either", "or") and "WHILE" not in accepts:
         start = source.line(above).index(word) + 1
-        text, other = f"a line cannot begin with `{word}` here", "`choose` takes any element; `either` stands between `steps`"
-        return Diagnostic("E103", text, Span(above, start, above, start + len(word)), source, None, other)
-    if "_NL" not in accepts and above and "_DEDENT" not in accepts and not accepts & {"SORT", "REQUIRE", "ON"}:
+        text = f"a line cannot begin with `{word}` here"
+        other = "`choose` takes any element; `either` stands between `steps`"
+        return Diagnostic(
+            "E103", text, Span(above, start, above, start + len(word)), source, None, other
+        )
+    if (
+        "_NL" not in accepts
+        and above
+        and "_DEDENT" not in accepts
+        and not accepts & {"SORT", "REQUIRE", "ON"}
+    ):
         end = _code_end(source.line(above))
         return Diagnostic(
             "E103",
@@ -262,13 +369,19 @@ def _first_word(source: Source, token: Token, accepts: frozenset[str]) -> Diagno
             words(accepts),
             "go on in the next line inside brackets, or indented deeper",
         )
-    known = [w for w in (DECLARATIONS if column == 1 else [*MEMBERS, *STATEMENTS]) if w.upper() in accepts]
+    known = [
+        w
+        for w in (DECLARATIONS if column == 1 else [*MEMBERS, *STATEMENTS])
+        if w.upper() in accepts
+    ]
     near = get_close_matches(token, known or DECLARATIONS, 1, 0.7)
     hint = SYNONYMS.get(re.sub(r"^[WS]F_.*", "fairness", token))
     hint = hint or (f"did you mean `{near[0]}`?" if near else _misplaced(token))
     if {"WHILE", "EITHER"} <= accepts:
         hint = IN_STEPS.get(token) or "statements stand inside an `action` or `on`"
-    return Diagnostic("E103", f"a line cannot begin with `{token}` here", at, source, words(accepts), hint)
+    return Diagnostic(
+        "E103", f"a line cannot begin with `{token}` here", at, source, words(accepts), hint
+    )
 
 
 def _misplaced(token: str) -> str | None:
@@ -285,18 +398,35 @@ def _misplaced(token: str) -> str | None:
 
 
 def _other(source: Source, token: Token, accepts: frozenset[str]) -> Diagnostic:
-    line, column = token.line or 1, token.column or 1
+    line = token.line or 1
+    column = token.column or 1
     text = source.line(line)
     before = re.match(r"\s*(\w+)\s+$", text[: column - 1])
-    if before and before.group(1).upper() not in accepts and "FIELD" in accepts and token.type in OPERANDS:
+    if (
+        before
+        and before.group(1).upper() not in accepts
+        and "FIELD" in accepts
+        and token.type in OPERANDS
+    ):
         return _unknown_word(source, line, before.group(1), before.start(1) + 1, accepts)
     if token.type in ("_NL", "$END"):
         end = _code_end(text)
         hint = _unfinished_line_hint(accepts)
-        if "COLONEQUAL" in accepts or any(terminal_text(t) == ":=" for t in accepts if t.startswith("__")):
+        if "COLONEQUAL" in accepts or any(
+            terminal_text(t) == ":=" for t in accepts if t.startswith("__")
+        ):
             word = text.split("#")[0].strip()
-            hint = SYNONYMS.get(word) or (f"`{word}()` runs the block of a definition" if word.isidentifier() else hint)
-        return Diagnostic("E103", "the line ends too early", Span(line, end, line, end + 1), source, words(accepts), hint)
+            hint = SYNONYMS.get(word) or (
+                f"`{word}()` runs the block of a definition" if word.isidentifier() else hint
+            )
+        return Diagnostic(
+            "E103",
+            "the line ends too early",
+            Span(line, end, line, end + 1),
+            source,
+            words(accepts),
+            hint,
+        )
     at = Span(line, column, token.end_line or line, token.end_column or column + 1)
     if token.type in ("_INDENT", "_DEDENT"):
         return Diagnostic("E104", "the indentation changes here", at, source, words(accepts))
@@ -322,8 +452,12 @@ def _unfinished_line_hint(accepts: frozenset[str]) -> str | None:
     return None
 
 
-def _unknown_word(source: Source, line: int, word: str, column: int, accepts: frozenset[str]) -> Diagnostic:
-    """`requre x > 3`: a misspelt keyword was parsed as a variable, so the error comes at the next token."""
+def _unknown_word(
+    source: Source, line: int, word: str, column: int, accepts: frozenset[str]
+) -> Diagnostic:
+    """`requre x > 3`: a misspelt keyword was parsed as a variable, so the error comes at the next
+    token.
+    """
     near = get_close_matches(word, STATEMENTS, 1, 0.7)
     hint = SYNONYMS.get(word) or (f"did you mean `{near[0]}`?" if near else _misplaced(word))
     at = Span(line, column, line, column + len(word))
@@ -346,23 +480,33 @@ PUNCTUATION = {
     "QUOTE": "'", "LBRACE": "{", "RBRACE": "}", "FIELD": ".",
 }
 
-# Name of a group; the terminals that identify it; the terminals that it covers, which are not listed separately.
+# Name of a group; the terminals that identify it; the terminals that it covers, which are not
+# listed separately.
 GROUPS: list[tuple[str, str, str]] = [
     ("a declaration", "SORT PARAM INVARIANT",
-     "IMPORT STEPS PROTOCOL SORT PARAM TYPE ENUM RECORD QUORUM NETWORK MESSAGE ASSUME VAR GHOST DURABLE DEF ACTION PROCESS SINGLE"
-     " INVARIANT LEMMA STEP REACHABLE RECOVERABLE LIVENESS REFINES TERMINAL INSTANCE SCENARIO IMPOSSIBLE JOINTLY STRONGLY FAIR"
+     "IMPORT STEPS PROTOCOL SORT PARAM TYPE ENUM RECORD QUORUM NETWORK MESSAGE ASSUME VAR GHOST "
+     "DURABLE DEF ACTION PROCESS SINGLE"
+     " INVARIANT LEMMA STEP REACHABLE RECOVERABLE LIVENESS REFINES TERMINAL INSTANCE SCENARIO "
+     "IMPOSSIBLE JOINTLY STRONGLY FAIR"
      " $END"),
     ("a variable, definition, action or `on …`", "ON DURABLE",
      "IMPORT STEPS VAR GHOST DURABLE DEF ACTION ON JOINTLY STRONGLY FAIR _DEDENT"),
     ("a step, `if`, `while` or `either`", "WHILE EITHER",
-     "WHILE EITHER AWAIT BREAK CONTINUE IF PASS ACTION ON JOINTLY STRONGLY FAIR _DEDENT ELIF ELSE OR"),
+     (
+         "WHILE EITHER AWAIT BREAK CONTINUE IF PASS ACTION ON JOINTLY STRONGLY FAIR _DEDENT ELIF "
+         "ELSE OR"
+     )),
     ("a statement", "REQUIRE SEND",
-     "REQUIRE LET CHOOSE IF FOR PASS SEND NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB LBRACE _DEDENT ELIF ELSE"),
+     (
+         "REQUIRE LET CHOOSE IF FOR PASS SEND NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB "
+         "LBRACE _DEDENT ELIF ELSE"
+     )),
     ("an expression", "NAME FORALL", "NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB LBRACE NOT MINUS FORALL EXISTS ENABLED"),
     ("a value", "NAME SELF", "NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB LBRACE"),
     ("a type", "MAP SEQ", "NAME NUMBER MAP SET SEQ BAG LPAR MINUS"),
     ("an operator", "AND PLUS",
-     "AND OR IMPLIES NOT IN SUBSET PLUS MINUS STAR PERCENT VBAR AMPERSAND LESSTHAN MORETHAN IF WITH FIELD LSQB QUOTE"
+     "AND OR IMPLIES NOT IN SUBSET PLUS MINUS STAR PERCENT VBAR AMPERSAND LESSTHAN MORETHAN IF "
+     "WITH FIELD LSQB QUOTE"
      " __== __!= __<= __>= __// __.."),
     ("an operator", "PLUS STAR", "PLUS MINUS STAR PERCENT __//"),
     ("an item", "FAULT BOUND", "FAULT BOUND VIEW HIDE VOLATILE DURABLE SLOW EXPECT NAME"),
@@ -381,7 +525,9 @@ def words(accepts: frozenset[str]) -> str:
             left -= set(members.split())
             out.append(name)
     out += sorted(_word(t) for t in left)
-    return ", ".join(out[:-1]) + (" or " if len(out) > 1 else "") + out[-1] if out else "nothing more"
+    return (
+        ", ".join(out[:-1]) + (" or " if len(out) > 1 else "") + out[-1] if out else "nothing more"
+    )
 
 
 def _word(terminal: str) -> str:
@@ -395,7 +541,9 @@ def _word(terminal: str) -> str:
     }
     if terminal in special:
         return special[terminal]
-    text = terminal[2:] if terminal.startswith("__") else PUNCTUATION.get(terminal, terminal.lower())
+    text = (
+        terminal[2:] if terminal.startswith("__") else PUNCTUATION.get(terminal, terminal.lower())
+    )
     return f"`{text}`"
 
 

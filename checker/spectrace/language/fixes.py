@@ -1,6 +1,7 @@
 """Automatic fixes: replacement text for the span of a diagnostic.
 
-They are taken from hints that name a replacement.  A fix is offered only if it removes the error and causes no new one.
+They are taken from hints that name a replacement.  A fix is offered only if it removes the error
+and causes no new one.
 """
 
 from __future__ import annotations
@@ -24,13 +25,18 @@ MAX_FIXES = 20  # per text, because each fix is verified by loading the text aga
 
 def suggest_fixes(found: Iterable[Diagnostic]) -> Iterator[str | None]:
     """For each diagnostic, the replacement for its span, or None."""
-    all_, tried, errors = list(found), 0, dict[str, list[Diagnostic]]()  # by file
+    # by file
+    all_ = list(found)
+    tried = 0
+    errors = dict[str, list[Diagnostic]]()
     tabs = any(d.code == "E101" for d in all_)  # tabs were expanded, so spans do not match the file
     for d in all_:
         text = None if tabs or tried >= MAX_FIXES else proposed_replacement(d)
         if text is not None:
             tried += 1
-            before = errors.get(d.source.name) or errors.setdefault(d.source.name, _errors(d.source))
+            before = errors.get(d.source.name) or errors.setdefault(
+                d.source.name, _errors(d.source)
+            )
             text = text if _removes_error(d, text, before) else None
         yield text
 
@@ -44,8 +50,10 @@ def proposed_replacement(d: Diagnostic) -> str | None:
         return None
     text: str = next(filter(None, match.groups()))
     line = d.source.line(d.span.line)
-    before, after = line[: d.span.column - 1][-1:], line[d.span.end_column - 1 :][:1]
-    return " " * _joined(before, text[:1]) + text + " " * _joined(text[-1:], after)  # `!a` is `not a`
+    before = line[: d.span.column - 1][-1:]
+    after = line[d.span.end_column - 1 :][:1]
+    # `!a` is `not a`
+    return " " * _joined(before, text[:1]) + text + " " * _joined(text[-1:], after)
 
 
 def _joined(a: str, b: str) -> bool:

@@ -95,8 +95,10 @@ class Flow:
         self.definition_reads = {d.key: frozenset(d.footprint.reads) for d in names.all_defs()}
 
     def check(self, body: tuple[ir.Stmt, ...], inside: Procedure | None = None) -> None:
-        """Reports values that are overwritten unread.  `inside`: the definition whose body this is; None for an action.  Both
-        assignments must stand in this body: overwriting what a called definition assigned is allowed."""
+        """Reports values that are overwritten unread.  `inside`: the definition whose body this is;
+        None for an action.  Both assignments must stand in this body: overwriting what a called
+        definition assigned is allowed.
+        """
         self.inside = inside
         self._find_overwrites(body, {}, set())
 
@@ -108,14 +110,20 @@ class Flow:
             case ir.Read():
                 return frozenset((e.var,))
             case ir.Call():
-                return self.definition_reads.get(e.name, frozenset()).union(*map(self.reads, e.args))
+                return self.definition_reads.get(e.name, frozenset()).union(
+                    *map(self.reads, e.args)
+                )
         return frozenset().union(*map(self.reads, children(e)))
 
     # ── assigned twice ──
 
-    def _find_overwrites(self, body: tuple[ir.Stmt, ...], pending: dict[str, Span], seen: set[str]) -> dict[str, Span]:
-        """`pending`: the variables that were assigned as a whole and not read since, with the assignment's span.  Returns what is
-        pending after `body`, and adds the variables it reads to `seen`."""
+    def _find_overwrites(
+        self, body: tuple[ir.Stmt, ...], pending: dict[str, Span], seen: set[str]
+    ) -> dict[str, Span]:
+        """`pending`: the variables that were assigned as a whole and not read since, with the
+        assignment's span.  Returns what is pending after `body`, and adds the variables it reads to
+        `seen`.
+        """
         pending = dict(pending)
         for st in body:
             looked = {name for e in expressions(st) for name in self.reads(e)}
@@ -123,33 +131,49 @@ class Flow:
             for name in looked:
                 pending.pop(name, None)
             match st:
-                case ir.Assign() if self._assigns_whole(st) and st.span and not isinstance(st.value.type, Unknown):
+                case ir.Assign() if (
+                    self._assigns_whole(st) and st.span and not isinstance(st.value.type, Unknown)
+                ):
                     if st.var in pending:
                         self._report_overwrite(st.var, pending[st.var], st.span)
                     pending[st.var] = st.span
                 case ir.IfStmt():
                     pending = self._after_branches(st, pending, seen)
                 case ir.ForAll():
-                    pending = {k: v for k, v in self._find_overwrites(st.body, pending, seen).items() if k in pending}
+                    pending = {
+                        k: v
+                        for k, v in self._find_overwrites(st.body, pending, seen).items()
+                        if k in pending
+                    }
         return pending
 
-    def _after_branches(self, st: ir.IfStmt, pending: dict[str, Span], outer: set[str]) -> dict[str, Span]:
-        """What is pending on every path after an `if`.  A default that one branch overrides is fine; one that both do is not."""
+    def _after_branches(
+        self, st: ir.IfStmt, pending: dict[str, Span], outer: set[str]
+    ) -> dict[str, Span]:
+        """What is pending on every path after an `if`.
+
+        A default that one branch overrides is fine; one that both do is not.
+        """
         seen: set[str] = set()
-        then, orelse = self._find_overwrites(st.then, {}, seen), self._find_overwrites(st.orelse, {}, seen)
+        then = self._find_overwrites(st.then, {}, seen)
+        orelse = self._find_overwrites(st.orelse, {}, seen)
         outer |= seen
         before = {k: v for k, v in pending.items() if k not in seen}
         for name in before.keys() & then.keys() & orelse.keys():
             self._report_overwrite(name, before[name], then[name])
-        left, right = {**before, **then}, {**before, **orelse}
+        left = {**before, **then}
+        right = {**before, **orelse}
         return {k: left[k] for k in left.keys() & right.keys()}
 
     def _report_overwrite(self, var: str, first: Span, at: Span) -> None:
-        if {self.procedure_at_line.get(first.line), self.procedure_at_line.get(at.line)} != {self.inside}:
+        if {self.procedure_at_line.get(first.line), self.procedure_at_line.get(at.line)} != {
+            self.inside
+        }:
             return
         self.report.error(
             "E406",
-            f"`{self.user_name[var]}` is assigned again, and nobody has looked at what line {first.line} assigned",
+            f"`{self.user_name[var]}` is assigned again, and nobody has looked at what line "
+            f"{first.line} assigned",
             at,
             "one assignment on each path",
             f"drop that in line {first.line}",
@@ -157,4 +181,6 @@ class Flow:
 
     def _assigns_whole(self, st: ir.Assign) -> bool:
         """Is the whole variable assigned (in a process: the whole entry for `self`)?"""
-        return not st.path or (len(st.path) == 1 and isinstance(st.path[0], ir.Local) and st.path[0].name == "self")
+        return not st.path or (
+            len(st.path) == 1 and isinstance(st.path[0], ir.Local) and st.path[0].name == "self"
+        )

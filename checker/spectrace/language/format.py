@@ -1,7 +1,9 @@
-"""The formatter: indents by 4 spaces, separates groups by a blank line, breaks long lines and keeps comments in place.
+"""The formatter: indents by 4 spaces, separates groups by a blank line, breaks long lines and keeps
+comments in place.
 
-The text is split into units (a declaration, a member, a statement, a line of an instance).  A comment on its own line stays
-before its unit; a trailing comment stays after the same words.  Formatting is idempotent.
+The text is split into units (a declaration, a member, a statement, a line of an instance).  A
+comment on its own line stays before its unit; a trailing comment stays after the same words.
+Formatting is idempotent.
 """
 
 from __future__ import annotations
@@ -14,7 +16,18 @@ from spectrace.base.source import Source
 from spectrace.language import syntax as s
 from spectrace.language.parse import not_too_deep, parse
 from spectrace.language.pasted import normalize
-from spectrace.language.pretty import INDENT, WIDTH, Break, Doc, Group, IfBroken, Line, Nest, Text, lay_out
+from spectrace.language.pretty import (
+    INDENT,
+    WIDTH,
+    Break,
+    Doc,
+    Group,
+    IfBroken,
+    Line,
+    Nest,
+    Text,
+    lay_out,
+)
 from spectrace.language.unparse import (
     NO_WITH,
     NOTHING,
@@ -44,7 +57,15 @@ GROUPS: list[tuple[type[s.Decl], ...]] = [
     (s.InstanceDecl,),
     (s.ScenarioDecl,),
 ]
-BLOCKS = (s.ProcessDecl, s.StepsDecl, s.ProcedureDecl, s.ActionDecl, s.Handler, s.Restart, s.ScenarioDecl)
+BLOCKS = (
+    s.ProcessDecl,
+    s.StepsDecl,
+    s.ProcedureDecl,
+    s.ActionDecl,
+    s.Handler,
+    s.Restart,
+    s.ScenarioDecl,
+)
 
 
 @dataclass(frozen=True)
@@ -61,7 +82,14 @@ def comments_of(text: str) -> list[Comment]:
     for number, line in enumerate(text.split("\n"), 1):
         for found in re.finditer(r'"[^"]*"|#.*', line):
             if found.group(0).startswith("#"):
-                out.append(Comment(number, found.start(), found.group(0).rstrip(), not line[: found.start()].strip()))
+                out.append(
+                    Comment(
+                        number,
+                        found.start(),
+                        found.group(0).rstrip(),
+                        not line[: found.start()].strip(),
+                    )
+                )
     return out
 
 
@@ -85,7 +113,11 @@ class Formatter:
         self.comments = comments_of(source.text)
         lines = source.text.split("\n")
         self.blank = {n for n, line in enumerate(lines, 1) if not line.strip()}
-        self.code = [n for n, line in enumerate(lines, 1) if re.sub(r'"[^"]*"', '"', line).split("#")[0].strip()]
+        self.code = [
+            n
+            for n, line in enumerate(lines, 1)
+            if re.sub(r'"[^"]*"', '"', line).split("#")[0].strip()
+        ]
         self.out: list[str] = []
         self.written = 0  # the last source line written so far
 
@@ -125,14 +157,16 @@ class Formatter:
             self.written = max(self.written, last)
 
     def comments_before(self, line: int, indent: int, blank: bool) -> bool:
-        """Writes the comments above a source line.  Returns whether the last one is directly above it.  `blank`: put a blank line
-        before the comments that are directly above it."""
+        """Writes the comments above a source line.  Returns whether the last one is directly above
+        it.  `blank`: put a blank line before the comments that are directly above it.
+        """
         above = []
         while self.comments and self.comments[0].line < line:
             above.append(self.comments.pop(0))
         for i, c in enumerate(above):
             joined = (
-                all(b.line == a.line + 1 for a, b in zip(above[i:], above[i + 1 :], strict=False)) and above[-1].line == line - 1
+                all(b.line == a.line + 1 for a, b in zip(above[i:], above[i + 1 :], strict=False))
+                and above[-1].line == line - 1
             )
             first = joined and (i == 0 or above[i - 1].line != c.line - 1)
             if (blank and first) or (c.line - 1 in self.blank):
@@ -141,7 +175,9 @@ class Formatter:
         return bool(above) and above[-1].line == line - 1
 
     def block_end(self, indent: int, outer: int) -> None:
-        """Writes the comments after the last unit of a block that are indented deeper than its head, which is at `outer`."""
+        """Writes the comments after the last unit of a block that are indented deeper than its
+        head, which is at `outer`.
+        """
         until = next((n for n in self.code if n > self.written), 10**9)
         mine = []
         for c in self.comments:
@@ -172,10 +208,17 @@ class Formatter:
                 for x in d.doc:
                     self.unit([word(f'"{x.text}"', x)], indent + INDENT, x.span.line)
             case s.ProcessDecl():
-                self.open([word(f"{'single ' if d.single else ''}process {d.name.name}", d)], indent, line, blank)
+                self.open(
+                    [word(f"{'single ' if d.single else ''}process {d.name.name}", d)],
+                    indent,
+                    line,
+                    blank,
+                )
                 before: s.Decl | None = None
                 for m in d.members:
-                    self.declaration(m, indent + INDENT, before is not None and needs_blank_line(before, m))
+                    self.declaration(
+                        m, indent + INDENT, before is not None and needs_blank_line(before, m)
+                    )
                     before = m
                 self.block_end(indent + INDENT, indent)
             case s.StepsDecl():
@@ -183,15 +226,31 @@ class Formatter:
                 self.open([word(head, d), *self.fields(d.params, d)], indent, line, blank)
                 self.stages(d.body, indent)
             case s.ProcedureDecl():
-                self.open([word(f"def {d.name.name}", d), *self.fields(d.params, d)], indent, line, blank)
+                self.open(
+                    [word(f"def {d.name.name}", d), *self.fields(d.params, d)], indent, line, blank
+                )
                 self.block(d.body, indent)
             case s.ActionDecl():
-                self.open([word(f"{fairness(d.fair)}action {d.name.name}", d), *self.fields(d.params, d)], indent, line, blank)
+                self.open(
+                    [word(f"{fairness(d.fair)}action {d.name.name}", d), *self.fields(d.params, d)],
+                    indent,
+                    line,
+                    blank,
+                )
                 self.block(d.body, indent)
             case s.Handler():
-                fields = [] if d.fields is None else [word(f"({', '.join(f.name for f in d.fields)})", d)]
+                fields = (
+                    []
+                    if d.fields is None
+                    else [word(f"({', '.join(f.name for f in d.fields)})", d)]
+                )
                 sender = [word(f" from {d.sender.name}", d)] if d.sender else []
-                self.open([word(f"{fairness(d.fair)}on {d.message.name}", d), *fields, *sender], indent, line, blank)
+                self.open(
+                    [word(f"{fairness(d.fair)}on {d.message.name}", d), *fields, *sender],
+                    indent,
+                    line,
+                    blank,
+                )
                 self.block(d.body, indent)
             case s.Restart():
                 self.open([word(f"{fairness(d.fair)}on restart", d)], indent, line, blank)
@@ -205,7 +264,17 @@ class Formatter:
                 self.instance(d, indent, blank)
             case s.ScenarioDecl():
                 within = f" in {', '.join(i.name for i in d.instances)}" if d.instances else ""
-                self.open([word(f"{'' if d.possible else 'impossible '}scenario {d.name.name}{within}", d)], indent, line, blank)
+                self.open(
+                    [
+                        word(
+                            f"{'' if d.possible else 'impossible '}scenario {d.name.name}{within}",
+                            d,
+                        )
+                    ],
+                    indent,
+                    line,
+                    blank,
+                )
                 for e in d.events:
                     self.unit(event(e), indent + INDENT, e.span.line)
                 self.block_end(indent + INDENT, indent)
@@ -220,14 +289,20 @@ class Formatter:
                 case s.StepIf():
                     for i, (cond, then) in enumerate(x.arms):
                         at = cond.span.line if i else x.span.line
-                        self.open([Text("elif " if i else "if ", cond.span.line), *head_expr(cond)], indent, at)
+                        self.open(
+                            [Text("elif " if i else "if ", cond.span.line), *head_expr(cond)],
+                            indent,
+                            at,
+                        )
                         self.stages(then, indent)
                     if x.orelse is not None:
                         at = x.else_at.line if x.else_at else x.span.line
                         self.open([Text("else", at)], indent, at)
                         self.stages(x.orelse, indent)
                 case s.StepWhile():
-                    self.open([Text("while ", x.cond.span.line), *head_expr(x.cond)], indent, x.span.line)
+                    self.open(
+                        [Text("while ", x.cond.span.line), *head_expr(x.cond)], indent, x.span.line
+                    )
                     self.stages(x.body, indent)
                 case s.StepEither():
                     for i, then in enumerate(x.choices):
@@ -263,27 +338,55 @@ class Formatter:
             case s.RecordDecl():
                 return [word(f"record {d.name.name}", d), *self.fields(d.fields, d)]
             case s.QuorumDecl():
-                head = f"quorum {d.name.name}{f'({d.binder.name})' if d.binder else ''} of {d.sort.name}"
-                where: list[Doc] = [Nest([Break(), word("where ", d.predicate), *expr(d.predicate)])] if d.predicate else []
-                meets: list[Doc] = [word(f" meets {', '.join(o.name for o in d.meets)}", d.meets[-1])] if d.meets else []
+                head = (
+                    f"quorum {d.name.name}{f'({d.binder.name})' if d.binder else ''} of "
+                    f"{d.sort.name}"
+                )
+                where: list[Doc] = (
+                    [Nest([Break(), word("where ", d.predicate), *expr(d.predicate)])]
+                    if d.predicate
+                    else []
+                )
+                meets: list[Doc] = (
+                    [word(f" meets {', '.join(o.name for o in d.meets)}", d.meets[-1])]
+                    if d.meets
+                    else []
+                )
                 return [Group([word(head, d), *where, *meets])]
             case s.NetworkDecl():
                 return [word(f"network {d.kind.name}", d), *capacity(d.capacity)]
             case s.MessageDecl():
-                return [word(f"message {d.name.name}", d), *self.fields(d.fields, d), *capacity(d.capacity)]
+                return [
+                    word(f"message {d.name.name}", d),
+                    *self.fields(d.fields, d),
+                    *capacity(d.capacity),
+                ]
             case s.AssumeDecl():
                 return [word("assume ", d), Nest(expr(d.expr))]
             case s.VarDecl():
                 head = f"{d.kind} {d.name.name}: {type_text(d.type)}"
                 if d.init is None or d.where is None:
                     return with_value(head, "in" if d.choice else "=", d.init, d)
-                parts: list[Doc] = [*expr(d.init, 0, NO_WITH), Break(), word("where ", d.where), *expr(d.where)]
+                parts: list[Doc] = [
+                    *expr(d.init, 0, NO_WITH),
+                    Break(),
+                    word("where ", d.where),
+                    *expr(d.where),
+                ]
                 return [word(f"{head} in ", d), Group([Nest(parts)], is_split([d.init, d.where]))]
             case s.DefDecl():
                 result = [Text(f": {type_text(d.result)}", d.result.span.line)] if d.result else []
-                return [word(f"def {d.name.name}", d), *self.fields(d.params, d), *result, *body(" =", d.body, d.span.end_line)]
+                return [
+                    word(f"def {d.name.name}", d),
+                    *self.fields(d.params, d),
+                    *result,
+                    *body(" =", d.body, d.span.end_line),
+                ]
             case s.PropertyDecl():
-                return [word(f"{d.kind}{f' {d.name.name}' if d.name else ''}", d), *body(":", d.expr, d.span.end_line)]
+                return [
+                    word(f"{d.kind}{f' {d.name.name}' if d.name else ''}", d),
+                    *body(":", d.expr, d.span.end_line),
+                ]
             case s.LivenessDecl():
                 return [word(f"liveness {d.name.name}", d), *temporal(d)]
         raise AssertionError(d)
@@ -291,7 +394,13 @@ class Formatter:
     def fields(self, fields: list[s.Field] | None, node: s.Node) -> list[Doc]:
         if fields is None:
             return []
-        return brackets("(", [[word(f"{f.name.name}: {type_text(f.type)}", f)] for f in fields], ")", node.span, fields)
+        return brackets(
+            "(",
+            [[word(f"{f.name.name}: {type_text(f.type)}", f)] for f in fields],
+            ")",
+            node.span,
+            fields,
+        )
 
     def mapped(self, head: str, d: s.RefinesDecl | s.ImportDecl, indent: int, blank: bool) -> None:
         """Writes an `import` or `refines` with its `name = value` lines."""
@@ -306,14 +415,26 @@ class Formatter:
         """Writes an instance.  Items stay on their source lines as long as they fit."""
         rows: list[list[s.Item]] = [[]]
         for item in d.items:
-            text = self.row(f"instance {d.name.name}: " if len(rows) == 1 else " " * INDENT, [*rows[-1], item])
+            text = self.row(
+                f"instance {d.name.name}: " if len(rows) == 1 else " " * INDENT, [*rows[-1], item]
+            )
             above = rows[-1][-1].span.end_line if rows[-1] else d.span.end_line
-            after_view = bool(rows[-1]) and isinstance(rows[-1][-1], s.ViewItem)  # a view would parse the item as an expression
-            if item.span.line > above or after_view or (len(text) > WIDTH and (rows[-1] or len(rows) == 1)):
+            # a view would parse the item as an expression
+            after_view = bool(rows[-1]) and isinstance(rows[-1][-1], s.ViewItem)
+            if (
+                item.span.line > above
+                or after_view
+                or (len(text) > WIDTH and (rows[-1] or len(rows) == 1))
+            ):
                 rows.append([])
             rows[-1].append(item)
         first = self.row(f"instance {d.name.name}: ", rows[0]).rstrip()
-        self.unit([Text(first, max([d.span.line, *(x.span.end_line for x in rows[0])]))], indent, d.span.line, blank)
+        self.unit(
+            [Text(first, max([d.span.line, *(x.span.end_line for x in rows[0])]))],
+            indent,
+            d.span.line,
+            blank,
+        )
         self.head = self.out[-1]
         for row in rows[1:]:
             lines = [Text(self.row("", row), n) for n in (row[0].span.line, row[-1].span.end_line)]
@@ -341,7 +462,11 @@ class Formatter:
             case s.If():
                 for i, (cond, then) in enumerate(x.arms):
                     keyword = "elif" if i else "if"
-                    self.open([Text(f"{keyword} ", cond.span.line), *head_expr(cond)], indent, cond.span.line if i else line)
+                    self.open(
+                        [Text(f"{keyword} ", cond.span.line), *head_expr(cond)],
+                        indent,
+                        cond.span.line if i else line,
+                    )
                     self.block(then, indent)
                 if x.orelse is not None:
                     at = x.else_at.line if x.else_at else line
@@ -409,12 +534,17 @@ def with_trailing_comment(text: str, c: Comment) -> str:
 
 
 def with_value(head: str, sign: str, value: s.Expr | None, node: s.Node) -> list[Doc]:
-    """`head`, `sign` and the value, as in `var x: T = e`.  Breaks the line after the sign only if it must."""
+    """`head`, `sign` and the value, as in `var x: T = e`.
+
+    Breaks the line after the sign only if it must.
+    """
     return [word(head, node), *(body(f" {sign}", value, value.span.line) if value else [])]
 
 
 def body(sign: str, value: s.Expr, line: int) -> list[Doc]:
-    """`sign` (from this source line), then the expression on the same line or indented on the next."""
+    """`sign` (from this source line), then the expression on the same line or indented on the
+    next.
+    """
     return [Text(sign, line), Group([Nest([Break(), *expr(value)])], value.span.line > line)]
 
 
@@ -437,11 +567,24 @@ def temporal(d: s.LivenessDecl) -> list[Doc]:
 
 
 def head_expr(e: s.Expr) -> list[Doc]:
-    """The expression in a block header.  It is bracketed if it spans lines, as indented lines would start the block."""
+    """The expression in a block header.
+
+    It is bracketed if it spans lines, as indented lines would start the block.
+    """
     line = e.span.line
     inner = expr(e)
     broken = any(isinstance(d, Group) and d.broken for d in inner) or inner_span(e).line > line
-    return [Group([IfBroken("(", line), Nest([Break(""), *inner]), Break(""), IfBroken(")", e.span.end_line)], broken)]
+    return [
+        Group(
+            [
+                IfBroken("(", line),
+                Nest([Break(""), *inner]),
+                Break(""),
+                IfBroken(")", e.span.end_line),
+            ],
+            broken,
+        )
+    ]
 
 
 def filled_names(head: str, names: list[s.Ident]) -> list[Doc]:
@@ -478,7 +621,9 @@ def event(e: s.Event) -> list[Doc]:
     docs: list[Doc] = [word(start + (e.name.name if e.name else ""), e)]
     docs += arguments(e.args, e) if e.args is not None else []
     forged = "Byzantine " * (e.forged and e.kind == "handler")
-    more = (f" to {who(e.to)}" if e.to else "") + (f" from {forged}{who(e.sender)}" if e.sender else "")
+    more = (f" to {who(e.to)}" if e.to else "") + (
+        f" from {forged}{who(e.sender)}" if e.sender else ""
+    )
     docs += [Text(more, e.span.end_line)] if more else []
     for i, c in enumerate(e.chosen):
         docs += [word(", " if i else ", choosing ", c), Nest(expr(c, 0, NO_WITH))]
@@ -509,7 +654,9 @@ def item_text(item: s.Item) -> str:
         case s.AsksItem():
             return f"asks {item.name.name}"
         case s.FairItem():
-            return f"{fairness(item.fair) or 'unfair '}{'on ' if item.handler else ''}{item.name.name}"
+            return (
+                f"{fairness(item.fair) or 'unfair '}{'on ' if item.handler else ''}{item.name.name}"
+            )
         case s.ExpectItem():
             return f"expect {item.verdict.name}{f' {item.name.name}' if item.name else ''}"
     raise AssertionError(item)

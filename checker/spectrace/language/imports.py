@@ -1,7 +1,7 @@
 """`import`: copies the declarations of another spec into this tree, under names like `queue.push`.
 
-The importer supplies the module's sorts and parameters.  The module's line numbers are shifted beyond the importer's
-(Source.place), so spans stay unique.
+The importer supplies the module's sorts and parameters.  The module's line numbers are shifted
+beyond the importer's (Source.place), so spans stay unique.
 """
 
 from __future__ import annotations
@@ -26,7 +26,8 @@ NOT_IMPORTED = (
     *(s.Protocol, s.InstanceDecl, s.PropertyDecl, s.LivenessDecl, s.RefinesDecl, s.ScenarioDecl),
     *(s.SortDecl, s.ParamDecl, s.ActionDecl, s.StepsDecl),
 )
-GLOBAL = (s.TypeDecl, s.EnumDecl, s.RecordDecl, s.QuorumDecl, s.AssumeDecl)  # stay global even if a process imports the module
+# stay global even if a process imports the module
+GLOBAL = (s.TypeDecl, s.EnumDecl, s.RecordDecl, s.QuorumDecl, s.AssumeDecl)
 Read = Callable[[Path], Source]
 
 
@@ -36,15 +37,28 @@ def read_file(path: Path) -> Source:
 
 
 class Imports:
-    """Expands the imports of one tree.  `above`, in the methods: the chain of importing files, to detect cycles."""
+    """Expands the imports of one tree.
 
-    def __init__(self, source: Source, report: Report, parse: Callable[[Source], Parsed], read: Read = read_file) -> None:
-        self.source, self.report, self.parse, self.read = source, report, parse, read
+    `above`, in the methods: the chain of importing files, to detect cycles.
+    """
+
+    def __init__(
+        self,
+        source: Source,
+        report: Report,
+        parse: Callable[[Source], Parsed],
+        read: Read = read_file,
+    ) -> None:
+        self.source = source
+        self.report = report
+        self.parse = parse
+        self.read = read
         self.known = list(source.imported)  # the modules' texts, if a model is being reloaded
         self.found: list[Source] = []
         self.written: list[str] = []  # each module's name as written in its `import`
         self.dependencies: list[Dependency] = []
-        self._own: _Qualified | None = None  # rewrites `queue.items` for the imports of the outermost file
+        # rewrites `queue.items` for the imports of the outermost file
+        self._own: _Qualified | None = None
 
     def expanded(self, tree: s.File) -> s.File:
         """The tree with its imports expanded.  Adds the modules to the report's source."""
@@ -57,15 +71,24 @@ class Imports:
         return self._own.copy(e) if self._own else e
 
     def mark_external(self, uses: Uses) -> None:
-        """Drops the uses inside modules, and marks references to a module's names as pointing to another file."""
+        """Drops the uses inside modules, and marks references to a module's names as pointing to
+        another file.
+        """
         for at, to in list(uses.found.items()):
             if at.line > LINES_PER_MODULE:
                 del uses.found[at]
             elif isinstance(to, Span) and to.line > LINES_PER_MODULE:
-                uses.found[at] = ExternalDecl(self.written[to.line // LINES_PER_MODULE - 1], self.report.source.snippet(to))
+                uses.found[at] = ExternalDecl(
+                    self.written[to.line // LINES_PER_MODULE - 1], self.report.source.snippet(to)
+                )
 
     def _expand(self, tree: s.File, file: str, above: tuple[Path, ...]) -> s.File:
-        imports = [x for d in tree.decls for x in (d.members if isinstance(d, s.ProcessDecl) else [d]) if _is_import(x)]
+        imports = [
+            x
+            for d in tree.decls
+            for x in (d.members if isinstance(d, s.ProcessDecl) else [d])
+            if _is_import(x)
+        ]
         if not imports:
             return tree
         here = set(declared(tree.decls))
@@ -75,7 +98,13 @@ class Imports:
             assert isinstance(d, s.ImportDecl)
             if d.called in here or d.called in aliases:
                 hint = "`import … as NAME` gives it another name"
-                self._error("E201", f"`{d.called}` is already the name of something here", d.spec.span, "another name", hint)
+                self._error(
+                    "E201",
+                    f"`{d.called}` is already the name of something here",
+                    d.spec.span,
+                    "another name",
+                    hint,
+                )
                 duplicates.append(d)
             aliases.setdefault(d.called, d)
         decls: list[s.Decl] = []
@@ -93,17 +122,25 @@ class Imports:
                 decls.append(replace(d, members=members))
             else:
                 decls += self._module(d, tree, file, above) if isinstance(d, s.ImportDecl) else [d]
-        known = {n for d in decls for n in declared([d, *(d.members if isinstance(d, s.ProcessDecl) else [])])}
+        known = {
+            n
+            for d in decls
+            for n in declared([d, *(d.members if isinstance(d, s.ProcessDecl) else [])])
+        }
         qualified = _Qualified(aliases, known)
         self._own = qualified if len(above) == 1 else self._own
         return replace(tree, decls=qualified.copy(decls))
 
-    def _error(self, code: str, text: str, at: Span, expected: str | None = None, hint: str | None = None) -> None:
+    def _error(
+        self, code: str, text: str, at: Span, expected: str | None = None, hint: str | None = None
+    ) -> None:
         self.report.error(code, text, at, expected, hint)
 
     # ── one module ──
 
-    def _module(self, d: s.ImportDecl, tree: s.File, file: str, above: tuple[Path, ...]) -> list[s.Decl]:
+    def _module(
+        self, d: s.ImportDecl, tree: s.File, file: str, above: tuple[Path, ...]
+    ) -> list[s.Decl]:
         """The declarations of a module, renamed and instantiated for the importer."""
         source = self._text(d, file, above)
         if source is None:
@@ -119,7 +156,9 @@ class Imports:
             self.report.errors += [x for x in parsed.problems if x not in self.report.errors]
             self.report.unparsed_names |= {d.called}
             return []
-        inner = self._expand(moved(parsed.tree, down), source.name, (*above, Path(source.name).resolve()))
+        inner = self._expand(
+            moved(parsed.tree, down), source.name, (*above, Path(source.name).resolve())
+        )
         for x in inner.decls:
             if isinstance(x, s.ProcessDecl | s.MessageDecl | s.NetworkDecl):
                 text = f"`{d.written}` has processes or messages, and cannot be imported"
@@ -132,14 +171,21 @@ class Imports:
     def _text(self, d: s.ImportDecl, file: str, above: tuple[Path, ...]) -> Source | None:
         if self.known:
             return self.known.pop(0)
-        path, at = spec_files.find_module(file, d.written), d.spec.span
+        path = spec_files.find_module(file, d.written)
+        at = d.spec.span
         if path is None:
             known = [
                 *spec_files.shipped_modules(),
-                *(p.stem for p in spec_files.specs_in(Path(file).parent) if p.resolve() not in above),
+                *(
+                    p.stem
+                    for p in spec_files.specs_in(Path(file).parent)
+                    if p.resolve() not in above
+                ),
             ]
             expected = 'the name of a spec beside this one or of a shipped module, or a path: `"../queue.spec"`'
-            self._error("E701", f"there is no module `{d.written}`", at, expected, nearest(d.written, known))
+            self._error(
+                "E701", f"there is no module `{d.written}`", at, expected, nearest(d.written, known)
+            )
             return None
         if path.resolve() in above:
             self._error("E702", f"`{d.written}` imports itself", at, "another spec")
@@ -157,16 +203,26 @@ class Imports:
         lines: dict[str, s.Mapped] = {}
         for line in d.items:
             if line.name.name in lines:
-                self._error("E508", f"`{line.name.name}` is given twice", line.name.span, "one value")
+                self._error(
+                    "E508", f"`{line.name.name}` is given twice", line.name.span, "one value"
+                )
             elif line.name.name not in (*sorts, *params):
                 self.report.unknown(
-                    "E705", "name", line.name, [*sorts, *params], f"a sort or a parameter of {d.written}", d.written
+                    "E705",
+                    "name",
+                    line.name,
+                    [*sorts, *params],
+                    f"a sort or a parameter of {d.written}",
+                    d.written,
                 )
             lines.setdefault(line.name.name, line)
         kept = [x for x in module.decls if not isinstance(x, NOT_IMPORTED)]
         names = {name: f"{d.called}.{name}" for name in declared(kept)}
-        here, at, left = set(declared(tree.decls)), d.spec.span, list[str]()
-        values, defaults = dict[str, s.Expr](), dict[str, s.Expr]()
+        here = set(declared(tree.decls))
+        at = d.spec.span
+        left = list[str]()
+        values = dict[str, s.Expr]()
+        defaults = dict[str, s.Expr]()
         ranges: list[s.Decl] = []
         for name in (*sorts, *params):
             if name in lines:
@@ -175,15 +231,27 @@ class Imports:
                     values[name] = s.Name(values[name].span, ".".join(written))
                 if name in sorts and isinstance(v := values[name], s.Binary) and v.op == "..":
                     called = s.Ident(lines[name].name.span, f"{d.called}.{name}")
-                    ranges.append(s.TypeDecl(lines[name].span, called, s.Range(v.span, v.left, v.right)))
+                    ranges.append(
+                        s.TypeDecl(lines[name].span, called, s.Range(v.span, v.left, v.right))
+                    )
                     values[name] = s.Name(v.span, called.name)
                 if name in sorts and not isinstance(values[name], s.Name):
-                    self._error("E204", f"`{name}` is a sort", values[name].span, "a range, or the name of a sort or type")
+                    self._error(
+                        "E204",
+                        f"`{name}` is a sort",
+                        values[name].span,
+                        "a range, or the name of a sort or type",
+                    )
                     values[name] = s.Name(at, "bool")
                 t = params[name].type if name in params else None
                 number = isinstance(t, s.Range) or (isinstance(t, s.Named) and t.name == "int")
                 if number and isinstance(values[name], s.Literal):
-                    self._error("E503", f"`{name}` is a number, and this is none", values[name].span, "a number")
+                    self._error(
+                        "E503",
+                        f"`{name}` is a number, and this is none",
+                        values[name].span,
+                        "a number",
+                    )
                     values[name] = s.Number(at, 1)
             elif name in here:
                 values[name] = s.Name(at, name)
@@ -194,12 +262,15 @@ class Imports:
                 values[name] = s.Name(at, "bool") if name in sorts else s.Number(at, 1)
         for _ in defaults:  # they may depend on one another
             for name, default in defaults.items():
-                values[name] = _Module(names, {n: v for n, v in values.items() if n != name}, set()).copy(default)
+                values[name] = _Module(
+                    names, {n: v for n, v in values.items() if n != name}, set()
+                ).copy(default)
         if left:
             what = " and ".join(f"`{n}`" for n in left)
             text = f"{what} of {d.written} {'is' if len(left) == 1 else 'are'} left open"
             self._error("E704", text, at, ", ".join(f"`{n} = …`" for n in left))
-        # The given values use these names, so a local name of the module that equals one is renamed.
+        # The given values use these names, so a local name of the module that equals one is
+        # renamed.
         clash = {n.name for v in values.values() for n in nodes(v) if isinstance(n, s.Name)}
         constants = {x.name.name for x in tree.decls if isinstance(x, s.ParamDecl)}
         for name, param in params.items():
@@ -292,7 +363,11 @@ class _Moved(Copy):
     def copy(self, x: Any) -> Any:
         if isinstance(x, Span):
             down = self.down
-            return x if x is s.NOWHERE else Span(x.line + down, x.column, x.end_line + down, x.end_column)
+            return (
+                x
+                if x is s.NOWHERE
+                else Span(x.line + down, x.column, x.end_line + down, x.end_column)
+            )
         if isinstance(x, s.Listed):
             return s.Listed(self.copy(x.span), [self.copy(part) for part in x])
         return super().copy(x)
@@ -303,10 +378,14 @@ def moved(tree: s.File, down: int) -> s.File:
 
 
 class _Module(Copy):
-    """Instantiates a module: renames what it declares, and substitutes values for its sorts and parameters."""
+    """Instantiates a module: renames what it declares, and substitutes values for its sorts and
+    parameters.
+    """
 
     def __init__(self, names: dict[str, str], values: dict[str, s.Expr], clash: set[str]) -> None:
-        self.names, self.values, self.clash = names, values, clash
+        self.names = names
+        self.values = values
+        self.clash = clash
 
     def node(self, x: s.Node) -> Any:
         match x:
@@ -335,16 +414,24 @@ class _Qualified(Copy):
     """Rewrites the member access `queue.items` to a single name."""
 
     def __init__(self, aliases: dict[str, s.ImportDecl], known: set[str]) -> None:
-        self.aliases, self.known = aliases, known
+        self.aliases = aliases
+        self.known = known
 
     def node(self, x: s.Node) -> Any:
         """Takes the longest declared name: `jobs.items.length` may be a field of `jobs.items`."""
         if isinstance(x, s.ResetItem) and x.process and x.process.name in self.aliases:
-            return replace(x, process=None, name=s.Ident(x.name.span, f"{x.process.name}.{x.name.name}"))
+            return replace(
+                x, process=None, name=s.Ident(x.name.span, f"{x.process.name}.{x.name.name}")
+            )
         names = s.chain(x) if isinstance(x, s.Member) else []
-        if names and names[0] in self.aliases and (len(names) == 2 or ".".join(names) in self.known):
+        if (
+            names
+            and names[0] in self.aliases
+            and (len(names) == 2 or ".".join(names) in self.known)
+        ):
             return s.Name(x.span, ".".join(names), inside=x.name.span)  # type: ignore[attr-defined]
-        if len(names) > 2 and names[1] in self.aliases and names[0] not in self.aliases:  # `Process.queue.items`
+        # `Process.queue.items`
+        if len(names) > 2 and names[1] in self.aliases and names[0] not in self.aliases:
             name = ".".join(names[1:])
             if len(names) == 3 or name in self.known:
                 process = s.Name(x.span, names[0])

@@ -1,7 +1,8 @@
-"""Types expressions, from syntax tree to core.  This file has literals, operators, indexing, updates and binders; RULES lists all
-rules.
+"""Types expressions, from syntax tree to core.  This file has literals, operators, indexing,
+updates and binders; RULES lists all rules.
 
-After an error a node has the type Unknown, which is compatible with everything, so one mistake gives one message.
+After an error a node has the type Unknown, which is compatible with everything, so one mistake
+gives one message.
 """
 
 from __future__ import annotations
@@ -20,7 +21,15 @@ from spectrace.language.scope import FALSE, TRUE, as_members, element, retype_em
 from spectrace.language.wording import describe, fits, value_of_type
 
 COMPARE = {"==": "eq", "!=": "ne", "<": "lt", "<=": "le", ">": "gt", ">=": "ge"}
-ARITHMETIC = {"+": "add", "-": "sub", "*": "mul", "//": "div", "%": "mod", "|": "union", "&": "inter"}
+ARITHMETIC = {
+    "+": "add",
+    "-": "sub",
+    "*": "mul",
+    "//": "div",
+    "%": "mod",
+    "|": "union",
+    "&": "inter",
+}
 MAX_CHAIN = 30  # a longer chain of one associative operator becomes a balanced tree
 
 
@@ -52,7 +61,13 @@ class Infer(Calls):
             return ir.Local(self.scope.self_type, "self", span=e.span)
         own = self.scope.process
         hint = f"`{own.name}` is single: there is only one" if own else None
-        self.report.error("E407", "`self` is the identity of a process, and there is none here", e.span, "an identity", hint)
+        self.report.error(
+            "E407",
+            "`self` is the identity of a process, and there is none here",
+            e.span,
+            "an identity",
+            hint,
+        )
         return self.placeholder(e.span)
 
     def tuple_of(self, e: s.TupleOf) -> ir.Expr:
@@ -95,27 +110,44 @@ class Infer(Calls):
         return self.apply("neg", [self.expr(e.operand)], e, [e.operand], label="`-`")
 
     def binary(self, e: s.Binary) -> ir.Expr:
-        """Types a left-associative chain of operators of one precedence in a loop: it may be too long for recursion."""
+        """Types a left-associative chain of operators of one precedence in a loop: it may be too
+        long for recursion.
+        """
         row = [e]
-        while e.op != "implies" and isinstance(e.left, s.Binary) and s.PRECEDENCE[e.left.op] == s.PRECEDENCE[e.op]:
+        while (
+            e.op != "implies"
+            and isinstance(e.left, s.Binary)
+            and s.PRECEDENCE[e.left.op] == s.PRECEDENCE[e.op]
+        ):
             e = e.left
             row.append(e)
         row.reverse()
-        if len(row) > MAX_CHAIN and len({x.op for x in row}) == 1 and e.op in ("and", "or", "+", "|", "&", "*"):
-            return self._balanced(row, [self.expr(x) for x in (e.left, *(x.right for x in row))], 0, len(row) + 1)
+        if (
+            len(row) > MAX_CHAIN
+            and len({x.op for x in row}) == 1
+            and e.op in ("and", "or", "+", "|", "&", "*")
+        ):
+            return self._balanced(
+                row, [self.expr(x) for x in (e.left, *(x.right for x in row))], 0, len(row) + 1
+            )
         found = self.expr(e.left)
         for x in row:
             found = self._binary_operation(x, found, self.expr(x.right))
         return found
 
-    def _balanced(self, row: list[s.Binary], values: list[ir.Expr], start: int, end: int) -> ir.Expr:
+    def _balanced(
+        self, row: list[s.Binary], values: list[ir.Expr], start: int, end: int
+    ) -> ir.Expr:
         """A balanced tree of one associative operator over values[start:end]."""
         if end - start == 1:
             return values[start]
         middle = (start + end) // 2
-        left, right = self._balanced(row, values, start, middle), self._balanced(row, values, middle, end)
+        left = self._balanced(row, values, start, middle)
+        right = self._balanced(row, values, middle, end)
         first = row[start - 1].right if start else row[0].left
-        return self._binary_operation(replace(row[middle - 1], span=first.span.to(row[end - 2].right.span)), left, right)
+        return self._binary_operation(
+            replace(row[middle - 1], span=first.span.to(row[end - 2].right.span)), left, right
+        )
 
     def _binary_operation(self, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
         if e.op in ("and", "or", "implies"):
@@ -148,19 +180,29 @@ class Infer(Calls):
             return "`A subset B` compares sets"
         sort = next(iter(types.sorts_in(t)), None)
         inside = (
-            "" if isinstance(without_option(t), types.Sort) or sort is None else f", and `{describe(t)}` contains a `{sort.name}`"
+            ""
+            if isinstance(without_option(t), types.Sort) or sort is None
+            else f", and `{describe(t)}` contains a `{sort.name}`"
         )
         return f"identities have no order{inside}" if sort else None
 
     def joined(
-        self, left: ir.Expr, right: ir.Expr, at: Span, what: str, e: s.Binary | None = None, hint: str | None = None
+        self,
+        left: ir.Expr,
+        right: ir.Expr,
+        at: Span,
+        what: str,
+        e: s.Binary | None = None,
+        hint: str | None = None,
     ) -> types.Type | None:
-        """The common type of two values.  Reports an error and returns None if there is none.  e: the comparison, if the
-        values are only compared.  what: the start of the error message."""
+        """The common type of two values.  Reports an error and returns None if there is none.  e:
+        the comparison, if the values are only compared.  what: the start of the error message.
+        """
         try:
             return comparison_type(left.type, right.type) if e else join(left.type, right.type)
         except TypeMismatch:
-            a, b = describe(left.type), describe(right.type)
+            a = describe(left.type)
+            b = describe(right.type)
             self.report.error(
                 "E303",
                 f"{what} `{a}` and `{b}`",
@@ -199,7 +241,11 @@ class Infer(Calls):
                 )
                 return self.placeholder(e.span)
         elif not isinstance(t, types.Unknown):
-            hint = f"`{self.text(e.left)} in keys({self.text(e.right)})`" if isinstance(t, types.MapOf) else None
+            hint = (
+                f"`{self.text(e.left)} in keys({self.text(e.right)})`"
+                if isinstance(t, types.MapOf)
+                else None
+            )
             self.report.error(
                 "E306",
                 f"`{self.text(e.right)}` is {value_of_type(t)}",
@@ -227,24 +273,39 @@ class Infer(Calls):
                 t = self.text(node)
                 one = f"{{{t}}}" if isinstance(a, types.Set) else f"[{t}]"
                 kind = "set" if isinstance(a, types.Set) else "sequence"
-                self.report.error("E302", f"`{op}` between a {kind} and an element", node.span, f"a {kind}", f"write `{one}`")
+                self.report.error(
+                    "E302",
+                    f"`{op}` between a {kind} and an element",
+                    node.span,
+                    f"a {kind}",
+                    f"write `{one}`",
+                )
                 return self.placeholder(e.span)
         return None
 
     def ternary(self, e: s.Ternary) -> ir.Expr:
         cond = self.boolean(e.cond, "the condition")
-        then, orelse = self.expr(e.then), self.expr(e.orelse)
+        then = self.expr(e.then)
+        orelse = self.expr(e.orelse)
         then, orelse = retype_empty(then, orelse.type), retype_empty(orelse, then.type)
-        t = self.joined(then, orelse, e.span, "the two branches are of types", hint=self._with_hint(e))
-        return ir.If(t, cond, then, orelse, span=e.span) if t is not None else self.placeholder(e.span)
+        t = self.joined(
+            then, orelse, e.span, "the two branches are of types", hint=self._with_hint(e)
+        )
+        return (
+            ir.If(t, cond, then, orelse, span=e.span) if t is not None else self.placeholder(e.span)
+        )
 
     def _with_hint(self, e: s.Ternary) -> str | None:
         """A hint for `r with f = v if c else r`, which parses as `r with f = (v if c else r)`."""
         whole = self.updates.get(id(e))
         if whole is None or e.inside:
             return None
-        updated, cond = self.report.source.snippet(whole.span.to(e.then.span)), self.text(e.cond)
-        return f"`with` takes all of this as the new value; `({updated}) if {cond} else {self.text(e.orelse)}` updates or not"
+        updated = self.report.source.snippet(whole.span.to(e.then.span))
+        cond = self.text(e.cond)
+        return (
+            f"`with` takes all of this as the new value; `({updated}) if {cond} else "
+            f"{self.text(e.orelse)}` updates or not"
+        )
 
     # ── parts and updates ──
 
@@ -264,7 +325,8 @@ class Infer(Calls):
 
     def no_index(self, t: types.Type, base: s.Expr) -> None:
         """Reports that a value of this type cannot be indexed."""
-        text, hint = self.text(base), None
+        text = self.text(base)
+        hint = None
         own = self.scope.process
         if own and isinstance(base, s.Name) and base.name in own.vars and own.vars[base.name].keyed:
             self.report.error(
@@ -280,7 +342,11 @@ class Infer(Calls):
         if isinstance(t, types.BagOf):
             hint = f"how often it holds x is `count({text}, x)`"
         self.report.error(
-            "E307", f"`{text}` is {value_of_type(t)} and has no index", base.span, "a map, a sequence, or a tuple", hint
+            "E307",
+            f"`{text}` is {value_of_type(t)} and has no index",
+            base.span,
+            "a map, a sequence, or a tuple",
+            hint,
         )
 
     def _component(self, e: s.Index, base: ir.Expr, t: types.Tuple) -> ir.Expr:
@@ -303,14 +369,28 @@ class Infer(Calls):
             return self.apply("slice", [base, low, self.expr(e.high)], e, parts, label="a slice")
         # typed again, so that its binders get fresh names
         again = self.expr(e.base) if isinstance(base.type, types.Seq) else base
-        return self.apply("slice", [base, low, ir.Apply(types.INT, "len", (again,), span=e.span)], e, parts, label="a slice")
+        return self.apply(
+            "slice",
+            [base, low, ir.Apply(types.INT, "len", (again,), span=e.span)],
+            e,
+            parts,
+            label="a slice",
+        )
 
     def _warn_of_negative(self, base: s.Expr, *positions: s.Expr | None) -> None:
         """Warns of `q[-1]`."""
         for at in positions:
             if isinstance(at, s.Unary) and isinstance(at.operand, s.Number) and at.operand.value:
-                hint = f"write `len({self.text(base)}) - {at.operand.value}`; the last element is `last({self.text(base)})`"
-                self.report.warning("W606", "a negative position is a fault, and Python counts it from the end", at.span, hint)
+                hint = (
+                    f"write `len({self.text(base)}) - {at.operand.value}`; "
+                    f"the last element is `last({self.text(base)})`"
+                )
+                self.report.warning(
+                    "W606",
+                    "a negative position is a fault, and Python counts it from the end",
+                    at.span,
+                    hint,
+                )
 
     def with_(self, e: s.With) -> ir.Expr:
         found = self.expr(e.base)
@@ -320,7 +400,8 @@ class Infer(Calls):
         return found
 
     def _updated(self, base: ir.Expr, u: s.Update, e: s.With) -> ir.Expr:
-        t, span = base.type, e.base.span.to(u.span)
+        t = base.type
+        span = e.base.span.to(u.span)
         if isinstance(u.key, s.Ident):
             if not isinstance(t, types.Record) or u.key.name not in dict(t.fields):
                 self.no_field(t, u.key, self.text(e.base))
@@ -329,28 +410,41 @@ class Infer(Calls):
             self.names.uses.refer_to_field(u.key.span, t, u.key.name)
             value = self.fitted(u.value, dict(t.fields)[u.key.name], f"`{u.key.name}`")
             return ir.Apply(t, "with_field", (base, value), u.key.name, span=span)
-        if isinstance(t, types.Tuple) and isinstance(u.key, s.Number) and u.key.value < len(t.elems):
+        if (
+            isinstance(t, types.Tuple)
+            and isinstance(u.key, s.Number)
+            and u.key.value < len(t.elems)
+        ):
             value = self.fitted(u.value, t.elems[u.key.value], f"component {u.key.value}")
             return ir.Apply(t, "with_item", (base, value), u.key.value, span=span)
         return self._with_index(base, u, e, span)
 
     def _with_index(self, base: ir.Expr, u: s.Update, e: s.With, span: Span) -> ir.Expr:
-        t, key_at = base.type, u.key
+        t = base.type
+        key_at = u.key
         assert isinstance(key_at, s.Expr)
         if not isinstance(t, types.MapOf | types.Seq):
             if not isinstance(t, types.Unknown):
                 self.no_index(t, e.base)
             return self.placeholder(span)
-        key = self.fitted(key_at, t.key, "the index") if isinstance(t, types.MapOf) else self.expr(key_at)
+        key = (
+            self.fitted(key_at, t.key, "the index")
+            if isinstance(t, types.MapOf)
+            else self.expr(key_at)
+        )
         value = self.fitted(u.value, t.val if isinstance(t, types.MapOf) else t.elem, "the element")
-        return self.apply("with_index", [base, key, value], e, [e.base, key_at, u.value], label="an index")
+        return self.apply(
+            "with_index", [base, key, value], e, [e.base, key_at, u.value], label="an index"
+        )
 
     # ── binders ──
 
     def quantified(self, e: s.Quantified) -> ir.Expr:
         return self._quantified(e, [(b, n) for b in e.binders for n in b.names], e.body)
 
-    def _quantified(self, e: s.Quantified, todo: list[tuple[s.Binder, s.Ident]], body: s.Expr) -> ir.Expr:
+    def _quantified(
+        self, e: s.Quantified, todo: list[tuple[s.Binder, s.Ident]], body: s.Expr
+    ) -> ir.Expr:
         if not todo:
             return self.boolean(body, f"the body of `{e.kind}`")
         binder, name = todo[0]
@@ -391,7 +485,9 @@ class Infer(Calls):
         return self.sequence_of_all(e.generators, e.body, e.span)
 
     def listing(self, e: s.Listing) -> ir.Expr:
-        self.report.error("E306", "a map has a value for every key of a type", e.span, "`{k: … for k in T}`")
+        self.report.error(
+            "E306", "a map has a value for every key of a type", e.span, "`{k: … for k in T}`"
+        )
         return self.placeholder(e.span)
 
 

@@ -13,16 +13,28 @@ from spectrace.language.scope import TRUE, LocalName
 
 
 def desugar_identity_params(tree: s.File) -> s.File:
-    """Rewrites `param root: Node`, for a sort Node, to a read-only variable that starts as any identity.  Several such parameters
-    get distinct identities.  Unlike a fixed identity, this keeps the symmetry of the sort."""
-    sorts: dict[str, list[str]] = {n.name: [] for d in tree.decls if isinstance(d, s.SortDecl) for n in d.names}
+    """Rewrites `param root: Node`, for a sort Node, to a read-only variable that starts as any
+    identity.  Several such parameters get distinct identities.  Unlike a fixed identity, this keeps
+    the symmetry of the sort.
+    """
+    sorts: dict[str, list[str]] = {
+        n.name: [] for d in tree.decls if isinstance(d, s.SortDecl) for n in d.names
+    }
 
     def changed(d: s.Decl) -> s.Decl:
-        if isinstance(d, s.ParamDecl) and isinstance(d.type, s.Named) and d.type.name in sorts and d.default is None:
-            at, earlier = d.type.span, sorts[d.type.name]
+        if (
+            isinstance(d, s.ParamDecl)
+            and isinstance(d.type, s.Named)
+            and d.type.name in sorts
+            and d.default is None
+        ):
+            at = d.type.span
+            earlier = sorts[d.type.name]
             among: s.Expr = s.Name(at, d.type.name)
             if earlier:
-                among = s.Binary(at, "-", among, s.SetOf(at, [s.Name(s.NOWHERE, name) for name in earlier]), at)
+                among = s.Binary(
+                    at, "-", among, s.SetOf(at, [s.Name(s.NOWHERE, name) for name in earlier]), at
+                )
             earlier.append(d.name.name)
             return s.VarDecl(d.span, "param", d.name, d.type, among, True)
         return d
@@ -31,8 +43,12 @@ def desugar_identity_params(tree: s.File) -> s.File:
 
 
 def initial_value(infer: Infer, v: Variable) -> ir.Expr:
-    """The initial value of a variable, or the set of possible ones.  `infer` has the scope of an action of its process."""
-    d, scope = v.decl, infer.scope
+    """The initial value of a variable, or the set of possible ones.
+
+    `infer` has the scope of an action of its process.
+    """
+    d = v.decl
+    scope = infer.scope
     scope.ghosts = v.ghost
     if d.init is None:
         if not isinstance(v.cell, Unknown):
@@ -68,9 +84,15 @@ def check_cycles(names: Names) -> None:
         if v in way:
             circle = way[way.index(v) :]
             if not done & {x.key for x in circle}:
-                through = f", through {', '.join(f'`{x.name}`' for x in circle[1:])}" if circle[1:] else ""
+                through = (
+                    f", through {', '.join(f'`{x.name}`' for x in circle[1:])}"
+                    if circle[1:]
+                    else ""
+                )
                 text = f"the initial value of `{v.name}` depends on itself{through}"
-                names.report.error("E405", text, v.decl.name.span, "a value that can be known first")
+                names.report.error(
+                    "E405", text, v.decl.name.span, "a value that can be known first"
+                )
             done.update(x.key for x in circle)
         elif v.key not in done:
             for key in v.after:

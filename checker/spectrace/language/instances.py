@@ -25,8 +25,9 @@ COUNTS = ("states", "orbits", "transitions", "length", "depth")
 
 
 class Instances:
-    """Reads the instances of one file, once everything else is known.  defaults: the parameters that have a default.
-    properties: the kind of each property, by its name."""
+    """Reads the instances of one file, once everything else is known.  defaults: the parameters
+    that have a default.  properties: the kind of each property, by its name.
+    """
 
     def __init__(
         self,
@@ -37,8 +38,13 @@ class Instances:
         properties: dict[str, str],
         actions: list[str],
     ) -> None:
-        self.names, self.types, self.report = names, types, names.report
-        self.sorts, self.defaults, self.properties, self.actions = sorts, defaults, properties, actions
+        self.names = names
+        self.types = types
+        self.report = names.report
+        self.sorts = sorts
+        self.defaults = defaults
+        self.properties = properties
+        self.actions = actions
 
     def read(self, d: s.InstanceDecl) -> m.InstanceDecl:
         self.sizes: dict[str, ir.Expr] = {}
@@ -122,11 +128,18 @@ class Instances:
             self._size(item)
         elif name in self.names.params:
             self.sizes[name] = value_of(
-                self._constant("the value of a parameter"), item.value, f"`{name}`", self.names.params[name]
+                self._constant("the value of a parameter"),
+                item.value,
+                f"`{name}`",
+                self.names.params[name],
             )
         else:
             self.report.unknown(
-                "E502", "sort or parameter", item.name, [*self.sorts, *self.names.params], "a sort or a parameter"
+                "E502",
+                "sort or parameter",
+                item.name,
+                [*self.sorts, *self.names.params],
+                "a sort or a parameter",
             )
 
     def _size(self, item: s.Setting) -> None:
@@ -144,21 +157,39 @@ class Instances:
             )
         value = literal(item.value)
         if value is not None and value < 1:
-            self.report.error("E504", f"the sort `{name}` has at least 1 identity", item.value.span, "a positive number")
+            self.report.error(
+                "E504",
+                f"the sort `{name}` has at least 1 identity",
+                item.value.span,
+                "a positive number",
+            )
         self.sizes[name] = found
 
     def _names_of(self, sort: str, e: s.SetOf) -> None:
-        """Reads `Node = {a, b, c}`: the names by which the identities are shown.  Their number is the size of the sort."""
+        """Reads `Node = {a, b, c}`: the names by which the identities are shown.
+
+        Their number is the size of the sort.
+        """
         found: list[str] = []
         for x in e.items:
             if not isinstance(x, s.Name):
-                self.report.error("E503", "an identity is shown by a name", x.span, f"names, as in `{sort} = {{a, b, c}}`")
+                self.report.error(
+                    "E503",
+                    "an identity is shown by a name",
+                    x.span,
+                    f"names, as in `{sort} = {{a, b, c}}`",
+                )
             elif x.name in found:
                 self._report_duplicate(f"the identity `{x.name}`", x)
             else:
                 found.append(x.name)
         if not e.items:
-            self.report.error("E504", f"the sort `{sort}` has at least 1 identity", e.span, "a positive number, or names")
+            self.report.error(
+                "E504",
+                f"the sort `{sort}` has at least 1 identity",
+                e.span,
+                "a positive number, or names",
+            )
         self.display[sort] = tuple(found)
         self.sizes[sort] = ir.Const(INT, len(e.items), span=e.span)
 
@@ -177,10 +208,15 @@ class Instances:
     # ── faults and bounds ──
 
     def _fault(self, item: s.FaultItem, before: list[m.FaultDecl]) -> list[m.FaultDecl]:
-        kind, target = item.kind.name, item.target
+        kind = item.kind.name
+        target = item.target
         if kind not in FAULTS:
             self.report.unknown(
-                "E506", "fault", item.kind, FAULTS, "crash(P), stop(P), byzantine(P), loss, loss(M), or duplication"
+                "E506",
+                "fault",
+                item.kind,
+                FAULTS,
+                "crash(P), stop(P), byzantine(P), loss, loss(M), or duplication",
             )
             return []
         process = kind in PROCESS_FAULTS
@@ -194,13 +230,19 @@ class Instances:
             self.report.unknown("E506", what, target, known, f"a {what}")
             return []
         if target:
-            self._refer(target, None if process else self.names.messages[target.name].decl.name.span)
+            self._refer(
+                target, None if process else self.names.messages[target.name].decl.name.span
+            )
         if any((f.kind, f.target) == (kind, target.name if target else None) for f in before):
-            self._report_duplicate(f"`fault {kind}`" if target is None else f"`fault {kind}({target.name})`", item)
+            self._report_duplicate(
+                f"`fault {kind}`" if target is None else f"`fault {kind}({target.name})`", item
+            )
         budget = value_of(self._constant("a budget"), item.budget, "a budget", INT)
         value = literal(item.budget)
         if value is not None and value < 0:
-            self.report.error("E504", "a budget cannot be negative", item.budget.span, "a number from 0")
+            self.report.error(
+                "E504", "a budget cannot be negative", item.budget.span, "a number from 0"
+            )
         return [m.FaultDecl(kind, target.name if target else None, budget, span=item.span)]
 
     def _reset(self, item: s.ResetItem) -> list[str]:
@@ -228,7 +270,10 @@ class Instances:
             )
         elif item.name.name in self.names.symbols:
             self.report.error(
-                "E507", f"`{item.name.name}` is not a variable of a process, so no crash touches it", item.name.span, expected
+                "E507",
+                f"`{item.name.name}` is not a variable of a process, so no crash touches it",
+                item.name.span,
+                expected,
             )
         else:
             self.report.unknown("E507", "variable", item.name, known, expected)
@@ -236,29 +281,44 @@ class Instances:
 
     def _hide(self, item: s.ResetItem) -> list[str]:
         """The ghosts of this name; without a process before it, those of all processes."""
-        among = [v for v in self.names.all_vars() if not item.process or (v.process and v.process.name == item.process.name)]
+        among = [
+            v
+            for v in self.names.all_vars()
+            if not item.process or (v.process and v.process.name == item.process.name)
+        ]
         found = [v for v in among if v.name == item.name.name]
         if not found:
-            self.report.unknown("E511", "ghost", item.name, [v.name for v in among if v.ghost], "a ghost")
+            self.report.unknown(
+                "E511", "ghost", item.name, [v.name for v in among if v.ghost], "a ghost"
+            )
         elif not all(v.ghost for v in found):
             hint = "`ghost` declares a variable that no step depends on"
-            self.report.error("E511", f"`{item.name.name}` is no ghost", item.name.span, "a ghost", hint)
+            self.report.error(
+                "E511", f"`{item.name.name}` is no ghost", item.name.span, "a ghost", hint
+            )
         else:
             self._refer(item.name, found[0].decl.name.span)
         return [v.key for v in found]
 
     def _bound(self, item: s.BoundItem, again: bool) -> tuple[ir.Expr | None, ir.Expr | None]:
-        """Splits a bound into a condition on states and one on steps.  Conjuncts with a prime belong to the latter."""
+        """Splits a bound into a condition on states and one on steps.
+
+        Conjuncts with a prime belong to the latter.
+        """
         if again:
             self._report_duplicate("`bound`", item)
         if not any(isinstance(x, s.Prime) for x in nodes(item.expr)):
-            return Infer(self.names, self.types, Scope("property")).boolean(item.expr, "a bound"), None
+            return Infer(self.names, self.types, Scope("property")).boolean(
+                item.expr, "a bound"
+            ), None
         found: dict[str, ir.Expr] = {}
         for e in reversed(list(conjuncts(item.expr))):
             kind = "step" if any(isinstance(x, s.Prime) for x in nodes(e)) else "property"
             part = Infer(self.names, self.types, Scope(kind)).boolean(e, "a bound")
             rest = found.get(kind)
-            found[kind] = part if rest is None else ir.If(BOOL, part, rest, FALSE, span=item.expr.span)
+            found[kind] = (
+                part if rest is None else ir.If(BOOL, part, rest, FALSE, span=item.expr.span)
+            )
         return found.get("property"), found.get("step")
 
     def _view(self, item: s.ViewItem, d: s.InstanceDecl) -> list[ir.Expr]:
@@ -280,10 +340,18 @@ class Instances:
         if before:
             self._report_duplicate("`network`", item)
         if kind not in NETWORKS:
-            self.report.error("E203", f"unknown network `{kind}`", item.kind.span, "set, bag, or fifo", nearest(kind, NETWORKS))
+            self.report.error(
+                "E203",
+                f"unknown network `{kind}`",
+                item.kind.span,
+                "set, bag, or fifo",
+                nearest(kind, NETWORKS),
+            )
             return None
         handlers = [h for message in self.names.messages.values() for _, h in message.handlers]
-        first = next((h.body[0].span.line for h in handlers if isinstance(h.body[0], s.Discard)), None)
+        first = next(
+            (h.body[0].span.line for h in handlers if isinstance(h.body[0], s.Discard)), None
+        )
         if kind != "set" and first:
             text = f"a {kind} network forgets what is received, and line {first} says `discard`"
             self.report.error("E420", text, item.span, "a spec without `discard`")
@@ -294,24 +362,40 @@ class Instances:
         known = self._whole_graph_properties()
         if item.name.name not in known:
             self.report.unknown(
-                "E505", "property", item.name, known, "a `liveness`, `recoverable` or `refines` property of this file"
+                "E505",
+                "property",
+                item.name,
+                known,
+                "a `liveness`, `recoverable` or `refines` property of this file",
             )
 
     def _fair(self, item: s.FairItem) -> list[tuple[str, str, m.Fairness | None]]:
-        """An instance's override of the fairness of an action, a handler, a process or a `steps` block."""
+        """An instance's override of the fairness of an action, a handler, a process or a `steps`
+        block.
+        """
         name = item.name.name
         names = self.names
         steps = dict.fromkeys(names.steps.values())
-        kinds: dict[str, Collection[str]] = {"process": names.processes, "steps": steps, "action": self.actions}
+        kinds: dict[str, Collection[str]] = {
+            "process": names.processes,
+            "steps": steps,
+            "action": self.actions,
+        }
         if item.handler:
             kinds = {"on": names.messages}
         kind = next((k for k, known in kinds.items() if name in known), None)
         if kind is None:
             what = "message" if item.handler else "action or process"
             expected = f"{'a' if item.handler else 'an'} {what}"
-            self.report.unknown("E510", what, item.name, [n for known in kinds.values() for n in known], expected)
+            self.report.unknown(
+                "E510", what, item.name, [n for known in kinds.values() for n in known], expected
+            )
             return []
-        places = [self.names.messages[name].decl.name.span] if kind == "on" else self.names.actions.get(name, [])
+        places = (
+            [self.names.messages[name].decl.name.span]
+            if kind == "on"
+            else self.names.actions.get(name, [])
+        )
         for other in places[1:]:  # all actions of this name count as one symbol
             self.names.uses.refer(other, places[0])
         self._refer(item.name, places[0] if places else None)
@@ -321,7 +405,8 @@ class Instances:
     # ── expectations ──
 
     def _expect(self, item: s.ExpectItem) -> None:
-        verdict, name = item.verdict, item.name
+        verdict = item.verdict
+        name = item.name
         if self.expect:
             self._report_duplicate("`expect`", item)
         self.expect = item
@@ -330,21 +415,35 @@ class Instances:
             if verdict.name in self.properties:
                 hint = f"`expect violates {verdict.name}`"
             self.report.error(
-                "E509", f"unknown verdict `{verdict.name}`", verdict.span, "holds, violates NAME, deadlock, or fault", hint
+                "E509",
+                f"unknown verdict `{verdict.name}`",
+                verdict.span,
+                "holds, violates NAME, deadlock, or fault",
+                hint,
             )
         elif verdict.name == "violates" and name is None:
             self.report.error("E509", "which property?", verdict.span, "`expect violates NAME`")
         elif verdict.name != "violates" and name is not None:
-            self.report.error("E509", f"`expect {verdict.name}` takes no name", name.span, "the end of the clause")
+            self.report.error(
+                "E509", f"`expect {verdict.name}` takes no name", name.span, "the end of the clause"
+            )
         elif name and name.name not in self.properties:
-            self.report.unknown("E505", "property", name, self.properties, "a property of this file")
+            self.report.unknown(
+                "E505", "property", name, self.properties, "a property of this file"
+            )
         elif name:
             self._refer(name, self.names.properties.get(name.name))
 
     def _count(self, item: s.CountItem) -> None:
         what = item.what.name
         if what not in COUNTS:
-            self.report.error("E509", f"unknown count `{what}`", item.what.span, ", ".join(COUNTS), nearest(what, COUNTS))
+            self.report.error(
+                "E509",
+                f"unknown count `{what}`",
+                item.what.span,
+                ", ".join(COUNTS),
+                nearest(what, COUNTS),
+            )
         elif what in self.counts:
             self._report_duplicate(f"`{what}`", item)
         else:
@@ -380,14 +479,27 @@ def value_of(infer: Infer, e: s.Expr, name: str, t: Type) -> ir.Expr:
     """The value of a parameter (or the like) of type t."""
     found = infer.expr(e)
     alike = (Int, Bool, Enum)
-    same = next((type(t) is k and isinstance(found.type, k) for k in alike if isinstance(t, k)), True)
+    same = next(
+        (type(t) is k and isinstance(found.type, k) for k in alike if isinstance(t, k)), True
+    )
     if isinstance(t, Enum) and isinstance(found.type, Enum):
         same = same_declaration(t, found.type)
     if not same and not isinstance(found.type, Unknown):
         infer.report.error(
-            "E503", f"{name} is of type `{describe(t)}`, but this is of type `{describe(found.type)}`", e.span, f"`{describe(t)}`"
+            "E503",
+            f"{name} is of type `{describe(t)}`, but this is of type `{describe(found.type)}`",
+            e.span,
+            f"`{describe(t)}`",
         )
     value = literal(e)
-    if value is not None and isinstance(t, Int) and isinstance(t.lo, int) and isinstance(t.hi, int) and not t.lo <= value <= t.hi:
-        infer.report.error("E503", f"{name} must lie in {t.lo}..{t.hi}", e.span, f"a number from {t.lo} to {t.hi}")
+    if (
+        value is not None
+        and isinstance(t, Int)
+        and isinstance(t.lo, int)
+        and isinstance(t.hi, int)
+        and not t.lo <= value <= t.hi
+    ):
+        infer.report.error(
+            "E503", f"{name} must lie in {t.lo}..{t.hi}", e.span, f"a number from {t.lo} to {t.hi}"
+        )
     return found

@@ -1,8 +1,8 @@
 """Layout: which line breaks are tokens, and where blocks begin and end.
 
-An indented line opens a block if the previous line starts with one of BLOCK_HEADS, or is a `def` without `=`; otherwise it is a
-continuation line.  Line breaks inside brackets are ignored.  Tokens are passed on without lookahead, because the lexer depends on
-the parser's state.
+An indented line opens a block if the previous line starts with one of BLOCK_HEADS, or is a `def`
+without `=`; otherwise it is a continuation line.  Line breaks inside brackets are ignored.  Tokens
+are passed on without lookahead, because the lexer depends on the parser's state.
 """
 
 from __future__ import annotations
@@ -15,14 +15,20 @@ from lark.lark import PostLex
 from spectrace.base.source import Span
 from spectrace.language.syntax import DECLARATIONS, MEMBERS
 
-STATEMENT_HEADS = frozenset(["DEF", "ACTION", "ON", "IF", "ELIF", "ELSE", "FOR", "JOINTLY", "STRONGLY", "FAIR"])
+STATEMENT_HEADS = frozenset(
+    ["DEF", "ACTION", "ON", "IF", "ELIF", "ELSE", "FOR", "JOINTLY", "STRONGLY", "FAIR"]
+)
 SCENARIO_HEADS = frozenset(["SCENARIO", "IMPOSSIBLE"])
-CONTROL_HEADS = frozenset(["IF", "ELIF", "ELSE", "WHILE", "EITHER", "OR"])  # between the actions of `steps`
+# between the actions of `steps`
+CONTROL_HEADS = frozenset(["IF", "ELIF", "ELSE", "WHILE", "EITHER", "OR"])
 OTHER_HEADS = frozenset(["PROTOCOL", "IMPORT", "STEPS", "PROCESS", "SINGLE", "REFINES", "INSTANCE"])
 BLOCK_HEADS = CONTROL_HEADS | (STATEMENT_HEADS - {"DEF"}) | SCENARIO_HEADS | OTHER_HEADS
-NAMING_HEADS = STATEMENT_HEADS | SCENARIO_HEADS  # in their blocks, a keyword of DECLARATION_WORDS starts a line as a plain name
+# in their blocks, a keyword of DECLARATION_WORDS starts a line as a plain name
+NAMING_HEADS = STATEMENT_HEADS | SCENARIO_HEADS
 BRACKETS = {"(": 1, "[": 1, "{": 1, ")": -1, "]": -1, "}": -1}
-DECLARATION_WORDS = frozenset(w.upper() for w in (*DECLARATIONS, *MEMBERS, "await", "break", "continue", "either", "while"))
+DECLARATION_WORDS = frozenset(
+    w.upper() for w in (*DECLARATIONS, *MEMBERS, "await", "break", "continue", "either", "while")
+)
 
 
 class BadIndent(Exception):
@@ -30,7 +36,8 @@ class BadIndent(Exception):
 
     def __init__(self, span: Span, wanted: list[int]) -> None:
         super().__init__(span)
-        self.span, self.wanted = span, wanted
+        self.span = span
+        self.wanted = wanted
 
 
 class IndentationLayout(PostLex):
@@ -39,7 +46,11 @@ class IndentationLayout(PostLex):
     always_accept = ("_NL",)
 
     def process(self, stream: Iterator[Token]) -> Iterator[Token]:
-        levels, heads, depth, first, valued = [0], [""], 0, "", False
+        levels = [0]
+        heads = [""]
+        depth = 0
+        first = ""
+        valued = False
         for token in stream:
             if token.type != "_NL":
                 if not first and token.type in DECLARATION_WORDS and heads[-1] in NAMING_HEADS:
@@ -57,11 +68,15 @@ class IndentationLayout(PostLex):
                     yield from _line_end(token, indent, levels)
                     heads[len(levels) :] = []
                     heads += [inner] * (len(levels) - len(heads))
-                    first, valued = "", False
+                    first = ""
+                    valued = False
 
 
 def _line_end(token: Token, indent: int, levels: list[int]) -> Iterator[Token]:
-    """Yields the end of a logical line, then _INDENT or _DEDENT tokens for the next line.  Raises BadIndent."""
+    """Yields the end of a logical line, then _INDENT or _DEDENT tokens for the next line.
+
+    Raises BadIndent.
+    """
     yield token
     if indent > levels[-1]:
         levels.append(indent)

@@ -1,4 +1,6 @@
-"""From text to Model: parses, resolves names, types the bodies, and runs the whole-spec checks.  This file fixes their order."""
+"""From text to Model: parses, resolves names, types the bodies, and runs the whole-spec checks.
+This file fixes their order.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +38,10 @@ from spectrace.language.unused import warn_unused
 
 @dataclass
 class Reading:
-    """The result of reading a text.  If it has errors, `model` has only the readable parts and is for display only."""
+    """The result of reading a text.
+
+    If it has errors, `model` has only the readable parts and is for display only.
+    """
 
     tree: s.File
     source: Source
@@ -53,7 +58,9 @@ class Reading:
 def load_model(source: Source, above: tuple[Path, ...] = (), refined: bool = True) -> m.Model:
     """The model a text declares.  Raises SpecErrors with everything that is wrong with it.
 
-    above: the chain of specs that refine this one.  refined: whether to read its own abstract specs, which are in other files."""
+    above: the chain of specs that refine this one.  refined: whether to read its own abstract
+    specs, which are in other files.
+    """
     found = read_text(source, above, load_file if refined else None)
     if found.errors:
         raise SpecErrors(found.errors)
@@ -72,8 +79,9 @@ def read_text(
     parse: Callable[[Source], Parsed] = read_once,
     module: Read = read_file,
 ) -> Reading:
-    """Reads a text and collects its errors.  load: reads its abstract specs (None: skip them).  module: reads its imports.
-    Raises SpecErrors only if the text is nested too deeply."""
+    """Reads a text and collects its errors.  load: reads its abstract specs (None: skip them).
+    module: reads its imports.  Raises SpecErrors only if the text is nested too deeply.
+    """
     report = Report(source)
     with not_too_deep(source, lambda: report.at):
         read = parse(source)
@@ -87,17 +95,24 @@ def read_text(
     errors: list[Diagnostic] = [*read.problems, *report.errors]
     if report.placeholders and not errors:
         what = "this has no value: it is a part of `none`, `{}` or `[]`"
-        errors = [Diagnostic("E307", what, span, read.source) for span in dict.fromkeys(report.placeholders)]
+        errors = [
+            Diagnostic("E307", what, span, read.source)
+            for span in dict.fromkeys(report.placeholders)
+        ]
     return Reading(read.tree, read.source, loader.names, loader.types, model, errors)
 
 
 class Loader:
     """Makes the model of one syntax tree; errors go to the report."""
 
-    def __init__(self, tree: s.File, source: Source, report: Report, read: Read = read_file) -> None:
+    def __init__(
+        self, tree: s.File, source: Source, report: Report, read: Read = read_file
+    ) -> None:
         self.imports = Imports(source, report, read_once, read)
         tree = desugar_awaits(desugar_identity_params(self.imports.expanded(tree)))
-        self.tree, self.source, self.report = desugar_steps(tree, report), report.source, report
+        self.tree = desugar_steps(tree, report)
+        self.source = report.source
+        self.report = report
         self.resolver = Resolver(self.tree, self.source, report)
         self.names: Names = self.resolver.resolve()
         self.names.steps = steps_by_span(tree)
@@ -129,17 +144,32 @@ class Loader:
         properties, terminal = self._properties()
         assumes = tuple(self._assume(d) for d in each(self.tree, s.AssumeDecl))
         messages = Network(names, self.types).declare()
-        sorts = tuple(n for n, t in names.types.items() if isinstance(t, Sort) and names.symbols[n].kind == "sort")
+        sorts = tuple(
+            n
+            for n, t in names.types.items()
+            if isinstance(t, Sort) and names.symbols[n].kind == "sort"
+        )
         temporal = self._temporal()
         kinds = {p.name: p.kind for p in properties}
         kinds |= {t.name: t.kind for t in temporal}
         kinds |= {d.name.name: "refines" for d in each(self.tree, s.RefinesDecl)}
         kinds |= {d.name.name: "scenario" for d in each(self.tree, s.ScenarioDecl)}
-        refined = tuple(r for d in each(self.tree, s.RefinesDecl) if refinements and (r := refinements.read(d)))
+        refined = tuple(
+            r for d in each(self.tree, s.RefinesDecl) if refinements and (r := refinements.read(d))
+        )
         defaults = {n for n, p in params.items() if p.default is not None}
-        reader = Instances(names, self.types, sorts, defaults, kinds, [a.name for a in self.actions if not a.receive])
+        reader = Instances(
+            names,
+            self.types,
+            sorts,
+            defaults,
+            kinds,
+            [a.name for a in self.actions if not a.receive],
+        )
         instances = {d.name.name: reader.read(d) for d in each(self.tree, s.InstanceDecl)}
-        scenarios = ScenarioReader(names, self.types, self.actions, self.restarts, messages, instances)
+        scenarios = ScenarioReader(
+            names, self.types, self.actions, self.restarts, messages, instances
+        )
         declared_scenarios = tuple(scenarios.read(d) for d in each(self.tree, s.ScenarioDecl))
         network = self._network()
         warn_unused(names)
@@ -155,13 +185,21 @@ class Loader:
             messages=messages,
             vars=variables,
             processes={
-                p.name: m.ProcessDecl(p.name, p.ident, self.restarts.get(p.name, ()), span=p.decl.span)
+                p.name: m.ProcessDecl(
+                    p.name, p.ident, self.restarts.get(p.name, ()), span=p.decl.span
+                )
                 for p in names.processes.values()
             },
             actions=tuple(self.actions),
             defs={
                 **{
-                    d.key: m.Def(d.key, d.locals, d.body or TRUE, d.process.name if d.process else None, span=d.decl.span)
+                    d.key: m.Def(
+                        d.key,
+                        d.locals,
+                        d.body or TRUE,
+                        d.process.name if d.process else None,
+                        span=d.decl.span,
+                    )
                     for d in names.all_defs()
                 },
                 **quorums[1],
@@ -171,7 +209,9 @@ class Loader:
             assumes=assumes,
             terminal=terminal,
             instances=instances,
-            warnings=tuple(sorted(self.report.warnings, key=lambda d: (d.span.line, d.span.column))),
+            warnings=tuple(
+                sorted(self.report.warnings, key=lambda d: (d.span.line, d.span.column))
+            ),
             temporal=temporal,
             refinements=refined,
             scenarios=declared_scenarios,
@@ -192,7 +232,11 @@ class Loader:
             name = d.name.name
             if name in self.names.params and name not in found:
                 t = self.names.params[name]
-                default = value_of(self.infer("constant", what="a default"), d.default, f"`{name}`", t) if d.default else None
+                default = (
+                    value_of(self.infer("constant", what="a default"), d.default, f"`{name}`", t)
+                    if d.default
+                    else None
+                )
                 found[name] = m.ParamDecl(name, t, default, span=d.span)
         return found
 
@@ -202,20 +246,35 @@ class Loader:
             return m.NetworkDecl(self.names.network, span=decl.span if decl else None)
         cap = self.types.capacity(decl.capacity)
         return m.NetworkDecl(
-            self.names.network, ir.Const(INT, cap, span=decl.capacity.span) if isinstance(cap, int) else cap, span=decl.span
+            self.names.network,
+            ir.Const(INT, cap, span=decl.capacity.span) if isinstance(cap, int) else cap,
+            span=decl.span,
         )
 
     def _variable(self, v: Variable) -> m.VarDecl:
-        d, p = v.decl, v.process
+        d = v.decl
+        p = v.process
         init = initial_value(self.infer("process" if p else "action", p), v)
-        process, durable = p.name if p else None, d.kind == "durable"
+        process = p.name if p else None
+        durable = d.kind == "durable"
         declared = m.VarDecl(
-            v.key, v.type, v.cell, init, d.choice, process, durable, v.ghost, v.after, d.kind == "param", span=d.name.span
+            v.key,
+            v.type,
+            v.cell,
+            init,
+            d.choice,
+            process,
+            durable,
+            v.ghost,
+            v.after,
+            d.kind == "param",
+            span=d.name.span,
         )
         return replace(declared, counter=d.span in self.names.steps)
 
     def _quorums(self) -> tuple[dict[str, m.Quorum], dict[str, m.Def]]:
-        quorums, defs = {}, {}
+        quorums = {}
+        defs = {}
         for name, d in self.names.quorums.items():
             sort = self.names.types.get(d.sort.name)
             self.names.use(d.sort.name, d.sort.span)
@@ -224,7 +283,9 @@ class Loader:
                 if sort is None:
                     self.report.unknown("E214", "sort", d.sort, sorts, "a sort")
                 else:
-                    self.report.error("E214", f"`{d.sort.name}` is not a sort", d.sort.span, "a sort")
+                    self.report.error(
+                        "E214", f"`{d.sort.name}` is not a sort", d.sort.span, "a sort"
+                    )
                 sort = Sort(d.sort.name)
             for other in d.meets:
                 self.names.use(other.name, other.span)
@@ -232,14 +293,20 @@ class Loader:
                     self.report.unknown("E214", "quorum", other, self.names.quorums, "a quorum")
                 elif self.names.quorums[other.name].sort.name != d.sort.name:
                     self.report.error(
-                        "E214", f"`{other.name}` is a quorum of another sort", other.span, f"a quorum of `{d.sort.name}`"
+                        "E214",
+                        f"`{other.name}` is a quorum of another sort",
+                        other.span,
+                        f"a quorum of `{d.sort.name}`",
                     )
             quorums[name], defs[name] = self._quorum(d, sort)
         return quorums, defs
 
     def _quorum(self, d: s.QuorumDecl, sort: Sort) -> tuple[m.Quorum, m.Def]:
-        """The declaration of a family of quorums, and a definition whose value is the set of all its quorums."""
-        infer, members = self.infer("constant", what="a quorum"), Set(sort)
+        """The declaration of a family of quorums, and a definition whose value is the set of all
+        its quorums.
+        """
+        infer = self.infer("constant", what="a quorum")
+        members = Set(sort)
         binder = d.binder or s.Ident(d.name.span, "q")
         if (d.binder is None) != (d.predicate is None):
             self.report.error(
@@ -278,11 +345,14 @@ class Loader:
         )
 
     def _properties(self) -> tuple[list[m.Property], ir.Expr | None]:
-        found, terminal = [], None
+        found = []
+        terminal = None
         for p in (p for p in each(self.tree, s.PropertyDecl) if p.kind != "recoverable"):
             self.report.at = p.name.span if p.name else p.expr.span
             infer = self.infer("step" if p.kind == "step" else "property")
-            expr = infer.boolean(p.expr, f"the {p.kind} `{p.name.name}`" if p.name else "`terminal`")
+            expr = infer.boolean(
+                p.expr, f"the {p.kind} `{p.name.name}`" if p.name else "`terminal`"
+            )
             if p.name is None:
                 terminal = expr
             else:
@@ -303,12 +373,17 @@ class Loader:
 
     def _liveness(self, d: s.LivenessDecl) -> m.Temporal:
         self.report.at = d.name.span
-        infer, binders = self.infer("property"), []
+        infer = self.infer("property")
+        binders = []
         for b in d.binders:
             domain = self.infer("constant", what="the set of an outer `forall`").binder_domain(b)
             for name in b.names:
-                binders.append((infer.declare(name, element(domain.type), "the bound name").name, domain))
-        first = infer.boolean(d.first, f"what stands {f'after `{d.kind}`' if d.then is None else 'before `leads_to`'}")
+                binders.append(
+                    (infer.declare(name, element(domain.type), "the bound name").name, domain)
+                )
+        first = infer.boolean(
+            d.first, f"what stands {f'after `{d.kind}`' if d.then is None else 'before `leads_to`'}"
+        )
         then = infer.boolean(d.then, f"what stands after `{d.kind}`") if d.then else None
         return m.Temporal(d.kind, d.name.name, tuple(binders), first, then, span=d.name.span)
 
@@ -326,7 +401,9 @@ class Loader:
                     case s.Handler():
                         self._handler(member, process)
                     case s.Restart():
-                        self.restarts[process.name] = self._statements(self.infer("process", process), member.body)
+                        self.restarts[process.name] = self._statements(
+                            self.infer("process", process), member.body
+                        )
 
     def _statements(self, infer: Infer, body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
         return Statements(infer).block(body)
@@ -346,7 +423,8 @@ class Loader:
         params: list[tuple[str, Type]] = []
         choices: list[ir.Stmt] = []
         for f in d.params or []:
-            if isinstance(f.type, s.Named) and f.type.name in self.names.quorums:  # a choice among the quorums of the family
+            # a choice among the quorums of the family
+            if isinstance(f.type, s.Named) and f.type.name in self.names.quorums:
                 domain = infer.symbol(s.Name(f.type.span, f.type.name))
                 local = infer.declare(f.name, element(domain.type), "the parameter")
                 choices.append(ir.Choose(local.name, local.type, domain, TRUE, span=f.span))
@@ -355,8 +433,11 @@ class Loader:
                 params.append((local.name, local.type))
         body = (*choices, *self._statements(infer, d.body))
         owner = process.name if process else None
-        fair, drawn = _fair(d.fair), len(choices)
-        action = m.Action(d.name.name, tuple(params), body, owner, None, fair, drawn, span=d.name.span)
+        fair = _fair(d.fair)
+        drawn = len(choices)
+        action = m.Action(
+            d.name.name, tuple(params), body, owner, None, fair, drawn, span=d.name.span
+        )
         self.actions.append(replace(action, steps=self.names.steps.get(d.span)))
 
     def _handler(self, h: s.Handler, process: Process) -> None:
@@ -377,26 +458,39 @@ class Loader:
             before = sum(p is process for p, _ in msg.handlers[:-1])
             name = f"on {msg.name}" + (f"#{before + 1}" if before else "")
             receive = m.Receive(msg.name, tuple(fields), sender.name if sender else None, discard)
-            action = m.Action(name, (), body, process.name, receive, _fair(h.fair), span=h.message.span)
+            action = m.Action(
+                name, (), body, process.name, receive, _fair(h.fair), span=h.message.span
+            )
             self.actions.append(replace(action, steps=self.names.steps.get(h.span)))
 
     def _discard(self, infer: Infer, h: s.Handler) -> tuple[ir.Expr | None, tuple[ir.Stmt, ...]]:
-        """The `discard` condition of a handler, if any, and its body, which then starts with the negated condition as a guard."""
+        """The `discard` condition of a handler, if any, and its body, which then starts with the
+        negated condition as a guard.
+        """
         first = h.body[0]
         if not isinstance(first, s.Discard):
             return None, self._statements(infer, h.body)
         if self.names.network != "set":
-            self.report.error("E420", f"`discard` in a {self.names.network} network, which forgets what is received", first.span)
+            self.report.error(
+                "E420",
+                f"`discard` in a {self.names.network} network, which forgets what is received",
+                first.span,
+            )
         useless = infer.boolean(first.cond, "what makes a message useless")
         guard = ir.Require(ir.Apply(BOOL, "not", (useless,)), span=first.span)
         return useless, (guard, *self._statements(infer, h.body[1:]))
 
     def _fields(self, h: s.Handler, infer: Infer) -> list[str]:
         """The local names of the fields, bound by position."""
-        msg, names = self.names.messages.get(h.message.name), h.fields or []
+        msg = self.names.messages.get(h.message.name)
+        names = h.fields or []
         types = [t for _, t in msg.fields] if msg else [Unknown()] * len(names)
         if msg and len(names) != len(types):
-            wanted = f"on {msg.name}({', '.join(n for n, _ in msg.fields)})" if msg.fields else f"on {msg.name}"
+            wanted = (
+                f"on {msg.name}({', '.join(n for n, _ in msg.fields)})"
+                if msg.fields
+                else f"on {msg.name}"
+            )
             count = f"{len(types)} field{'s' * (len(types) != 1)}"
             self.report.error(
                 "E411",
@@ -408,11 +502,16 @@ class Loader:
             types = [Unknown()] * len(names)
         found = []
         for n, t in zip(names, types, strict=True):
-            found.append(infer.declare(n, t, "the field").name if n.name != "_" else self.names.fresh("_"))
+            found.append(
+                infer.declare(n, t, "the field").name if n.name != "_" else self.names.fresh("_")
+            )
         return found
 
     def _sender_type(self, h: s.Handler) -> Type:
-        """The identity type of the only process that sends this message, else Unknown.  network.py reports the errors."""
+        """The identity type of the only process that sends this message, else Unknown.
+
+        network.py reports the errors.
+        """
         senders = self.senders.get(h.message.name, [])
         return senders[0].ident if len(senders) == 1 and senders[0].ident is not None else Unknown()
 
@@ -426,13 +525,17 @@ class Loader:
         return found
 
     def _flows(self) -> None:
-        flow, loops = Flow(self.names), Commute(self.names)
+        flow = Flow(self.names)
+        loops = Commute(self.names)
         for procedure, block in self.procedures:
             flow.check(block, procedure)
             loops.checked(block)
         for body in [*(a.body for a in self.actions), *self.restarts.values()]:
             flow.check(body)
-        self.actions = [a if (b := loops.checked(a.body)) is a.body else replace(a, body=b) for a in self.actions]
+        self.actions = [
+            a if (b := loops.checked(a.body)) is a.body else replace(a, body=b)
+            for a in self.actions
+        ]
         self.restarts = {name: loops.checked(body) for name, body in self.restarts.items()}
 
     def _check_addresses(self) -> None:
@@ -460,34 +563,58 @@ def sent(node: object) -> Iterator[str]:
                 yield from sent(x)
 
 
-def parse_expr_in(model: m.Model, text: str, scope: str = "constant", name: str = "<argument>") -> ir.Expr:
-    """Parses and types a standalone expression, as after `-D`.  scope: "constant" (numbers, bools, enum members, parameters,
-    sizes) or "property" (also the state).  Raises SpecErrors."""
+def parse_expr_in(
+    model: m.Model, text: str, scope: str = "constant", name: str = "<argument>"
+) -> ir.Expr:
+    """Parses and types a standalone expression, as after `-D`.  scope: "constant" (numbers, bools,
+    enum members, parameters, sizes) or "property" (also the state).  Raises SpecErrors.
+    """
     return Phrases(model).read(text, scope, name)
 
 
-def parse_steps(model: m.Model, text: str, given: IdentityNames, name: str = "<steps>") -> tuple[m.Model, m.Scenario]:
-    """A scenario given on its own, as lines.  `given`: the names of identities.  The returned model has a source with these
-    lines, so that reasons can quote them.  Raises SpecErrors, whose places are in `text`."""
+def parse_steps(
+    model: m.Model, text: str, given: IdentityNames, name: str = "<steps>"
+) -> tuple[m.Model, m.Scenario]:
+    """A scenario given on its own, as lines.  `given`: the names of identities.  The returned model
+    has a source with these lines, so that reasons can quote them.  Raises SpecErrors, whose places
+    are in `text`.
+    """
     from spectrace.language.recover import recover
 
     lines = text.split("\n")
     first = len(model.source.lines) + 1
-    joined = "\n".join([model.source.text, "scenario steps", *(f"    {line.strip()}" for line in lines)])
+    joined = "\n".join(
+        [model.source.text, "scenario steps", *(f"    {line.strip()}" for line in lines)]
+    )
     whole = replace(model.source, text=joined)
-    shown, problems = Source(name, "\n".join(f"    {line.strip()}" for line in lines)), list[Diagnostic]()
+    shown = Source(name, "\n".join(f"    {line.strip()}" for line in lines))
+    problems = list[Diagnostic]()
     with not_too_deep(shown):
         part = Source(whole.name, "\n" * (first - 1) + "\n".join(whole.lines[first - 1 :]))
         tree, problems, unparsed_names = recover(part)
         loader = Loader(read_once(model.source).tree, model.source, Report(model.source))
         report = loader.names.report = loader.types.report = Report(whole, unparsed_names)
-        reader = ScenarioReader(loader.names, loader.types, model.actions, _restarts(model), model.messages, model.instances)
+        reader = ScenarioReader(
+            loader.names,
+            loader.types,
+            model.actions,
+            _restarts(model),
+            model.messages,
+            model.instances,
+        )
         reader.given = given
         reader.networks = {model.network.kind}
-        events = tuple(reader.event(e) for d in tree.decls if isinstance(d, s.ScenarioDecl) for e in d.events)
+        events = tuple(
+            reader.event(e) for d in tree.decls if isinstance(d, s.ScenarioDecl) for e in d.events
+        )
     if errors := [*problems, *report.errors]:
-        moved = (replace(d.span, line=d.span.line - first, end_line=d.span.end_line - first) for d in errors)
-        raise SpecErrors([replace(d, span=at, source=shown) for d, at in zip(errors, moved, strict=True)])
+        moved = (
+            replace(d.span, line=d.span.line - first, end_line=d.span.end_line - first)
+            for d in errors
+        )
+        raise SpecErrors(
+            [replace(d, span=at, source=shown) for d, at in zip(errors, moved, strict=True)]
+        )
     return replace(model, source=whole), m.Scenario("", events, span=Span(first, 1, first, 1))
 
 
@@ -501,23 +628,37 @@ class Phrases:
     def __init__(self, model: m.Model) -> None:
         self.loader = Loader(read_once(model.source).tree, model.source, Report(model.source))
 
-    def read(self, text: str, scope: str = "constant", name: str = "<argument>", names: dict[str, Type] | None = None) -> ir.Expr:
-        """A typed expression.  `names`: additional names in scope (possibly `self`) with their types; each becomes a Local of the
-        same name.  Raises SpecErrors."""
+    def read(
+        self,
+        text: str,
+        scope: str = "constant",
+        name: str = "<argument>",
+        names: dict[str, Type] | None = None,
+    ) -> ir.Expr:
+        """A typed expression.  `names`: additional names in scope (possibly `self`) with their
+        types; each becomes a Local of the same name.  Raises SpecErrors.
+        """
         from spectrace.language.parse import parse_expression
 
         source = Source(name, text)
-        loader, given = self.loader, dict(names or {})
+        loader = self.loader
+        given = dict(names or {})
         report = loader.names.report = Report(source)
         place = Scope(scope, self_type=given.pop("self", None), what="this")
         nowhere = Span(1, 1, 1, 1)
-        place.locals = {n: LocalName(ir.Local(t, n), "a name of the binding", nowhere) for n, t in given.items()}
+        place.locals = {
+            n: LocalName(ir.Local(t, n), "a name of the binding", nowhere) for n, t in given.items()
+        }
         infer = Infer(loader.names, loader.types, place)
         infer.report = loader.types.report = report
         with not_too_deep(source):
             found = infer.expr(loader.imports.qualified(parse_expression(source)))
         if report.errors or report.placeholders:
             raise SpecErrors(
-                report.errors or [Diagnostic("E307", "this has no value", span, source) for span in report.placeholders]
+                report.errors
+                or [
+                    Diagnostic("E307", "this has no value", span, source)
+                    for span in report.placeholders
+                ]
             )
         return found

@@ -1,6 +1,7 @@
 """Name lookup: what a name refers to in its scope, and whether it may be read there.
 
-Every variable that an expression reads is looked up here; so locality, ghosts and primes are checked here, too.
+Every variable that an expression reads is looked up here; so locality, ghosts and primes are
+checked here, too.
 """
 
 from __future__ import annotations
@@ -44,7 +45,8 @@ class NameLookup(Typing):
 
     def symbol(self, e: s.Name) -> ir.Expr:
         """A global name as a value."""
-        names, symbol = self.names, self.names.symbols[e.name]
+        names = self.names
+        symbol = self.names.symbols[e.name]
         names.use(e.name, e.place)
         match symbol.kind:
             case "param":
@@ -62,16 +64,26 @@ class NameLookup(Typing):
                 return self.call_definition(names.defs[e.name], [], e)
             case "process":
                 self.report.error(
-                    "E211", f"`{e.name}` is a process, not a value", e.span, "a value", f"a variable of it is `{e.name}.x`"
+                    "E211",
+                    f"`{e.name}` is a process, not a value",
+                    e.span,
+                    "a value",
+                    f"a variable of it is `{e.name}.x`",
                 )
         return self.placeholder(e.span)
 
     def _all_of(self, t: Type, e: s.Expr) -> ir.Expr:
         """A type name as the set of all its values."""
         if isinstance(t, Int) and t.lo is None:
-            self.report.error("E308", "`int` has no bounds", e.span, "a type with finitely many values")
+            self.report.error(
+                "E308", "`int` has no bounds", e.span, "a type with finitely many values"
+            )
             return self.placeholder(e.span)
-        return self.placeholder(e.span) if isinstance(t, Unknown) else ir.Apply(Set(t), "all", (), t, span=e.span)
+        return (
+            self.placeholder(e.span)
+            if isinstance(t, Unknown)
+            else ir.Apply(Set(t), "all", (), t, span=e.span)
+        )
 
     def _out_of_scope(self, e: s.Name) -> ir.Expr:
         """A name that is not in scope: a variable of a process, `in_flight`, or an error."""
@@ -82,7 +94,11 @@ class NameLookup(Typing):
             here = " and ".join(v.process.name for v in found if v.process)
             hint = f"say which: `{found[0].key}`"
             self.report.error(
-                "E205", f"`{e.name}` is a variable of {here}", e.span, f"{' or '.join(f'`{v.key}`' for v in found)}", hint
+                "E205",
+                f"`{e.name}` is a variable of {here}",
+                e.span,
+                f"{' or '.join(f'`{v.key}`' for v in found)}",
+                hint,
             )
             for v in found:
                 v.read = True
@@ -92,23 +108,42 @@ class NameLookup(Typing):
             return self.in_flight(e)
         elif e.name in BUILT_IN:
             usage = CALLS[e.name][0].call if e.name in CALLS else f"{e.name}(…)"
-            self.report.error("E210", f"`{e.name}` is built in and needs arguments", e.span, f"`{usage}`")
+            self.report.error(
+                "E210", f"`{e.name}` is built in and needs arguments", e.span, f"`{usage}`"
+            )
         elif e.name == "_":
-            self.report.error("E203", "`_` stands for anything only in the fields of `sent` and `on`", e.span, "a value")
+            self.report.error(
+                "E203",
+                "`_` stands for anything only in the fields of `sent` and `on`",
+                e.span,
+                "a value",
+            )
         else:
-            self.report.unknown("E203", "name", e, self.visible(), "a variable, parameter, definition, or bound name")
+            self.report.unknown(
+                "E203",
+                "name",
+                e,
+                self.visible(),
+                "a variable, parameter, definition, or bound name",
+            )
         return self.placeholder(e.span)
 
     def in_flight(self, e: s.Name) -> ir.Expr:
         """The number of messages in the network."""
         self.scope.footprint.sent = self.scope.footprint.sent or e.span
-        if self.scope.where in ("process", "constant") or (self.scope.where == "def" and self.scope.process):
+        if self.scope.where in ("process", "constant") or (
+            self.scope.where == "def" and self.scope.process
+        ):
             self.report_not_local(e.span, "how many messages are in flight")
         return ir.InFlight(INT, span=e.span)
 
     def _message_as_value(self, name: str, at: Span) -> None:
         sent = f"sent {name}(…)" if self.names.messages[name].fields else f"sent {name}"
-        hint = f"`on {name}` receives one" if self.scope.process else f"whether one was sent is `{sent}`"
+        hint = (
+            f"`on {name}` receives one"
+            if self.scope.process
+            else f"whether one was sent is `{sent}`"
+        )
         self.report.error("E211", f"`{name}` is a message, not a value", at, "a value", hint)
 
     def visible(self) -> Iterable[str]:
@@ -126,7 +161,9 @@ class NameLookup(Typing):
     # ── variables ──
 
     def read(self, v: Variable, e: s.Expr) -> ir.Expr:
-        """Reads a variable: inside its own process the cell of `self`, elsewhere the whole variable."""
+        """Reads a variable: inside its own process the cell of `self`, elsewhere the whole
+        variable.
+        """
         v.read = True
         self.names.uses.refer(e.name.span if isinstance(e, s.Member) else e.place, v.decl.name.span)
         primed = self.primed is e
@@ -142,11 +179,15 @@ class NameLookup(Typing):
 
     def may_read(self, v: Variable, at: Span, via: str = "") -> bool:
         """Is reading this variable allowed here?  `via`: the definition that reads it."""
-        where, own = self.scope.where, self.scope.process
+        where = self.scope.where
+        own = self.scope.process
         how = f"`{via}` reads `{v.name}`, which" if via else f"`{v.name}`"
         if where == "constant":
             self.report.error(
-                "E311", f"{how} is a variable, but {self.scope.what} is constant", at, "parameters, sizes, and numbers"
+                "E311",
+                f"{how} is a variable, but {self.scope.what} is constant",
+                at,
+                "parameters, sizes, and numbers",
             )
         elif v.ghost and where in ("action", "process") and not self.scope.ghosts:
             self.report.error(
@@ -156,10 +197,18 @@ class NameLookup(Typing):
                 "a variable that is not a ghost",
                 "ghosts are read in properties and in assignments to ghosts",
             )
-        elif own and v.process is not own and not v.ghost and v.decl.kind != "param" and where in ("process", "def"):
+        elif (
+            own
+            and v.process is not own
+            and not v.ghost
+            and v.decl.kind != "param"
+            and where in ("process", "def")
+        ):
             whose = f"a variable of {v.process.name}" if v.process else "a global variable"
             hint = (
-                f"let {v.process.name} send it in a message" if v.process else "keep it in the process, or send it in a message"
+                f"let {v.process.name} send it in a message"
+                if v.process
+                else "keep it in the process, or send it in a message"
             )
             self.report.error(
                 "E401",
@@ -175,7 +224,10 @@ class NameLookup(Typing):
     def report_not_local(self, at: Span, what: str) -> None:
         if self.scope.where == "constant":
             self.report.error(
-                "E311", f"{what} depends on the state, but {self.scope.what} is constant", at, "parameters, sizes, and numbers"
+                "E311",
+                f"{what} depends on the state, but {self.scope.what} is constant",
+                at,
+                "parameters, sizes, and numbers",
             )
             return
         name = self.scope.process.name if self.scope.process else "a process"
@@ -190,16 +242,24 @@ class NameLookup(Typing):
     # ── x.y ──
 
     def member(self, e: s.Member) -> ir.Expr:
-        if isinstance(e.base, s.Name) and e.base.name not in self.scope.locals and e.base.name in self.names.processes:
+        if (
+            isinstance(e.base, s.Name)
+            and e.base.name not in self.scope.locals
+            and e.base.name in self.names.processes
+        ):
             return self._of_process(self.names.processes[e.base.name], e)
         base = self.expr(e.base)
         t = base.type
         if isinstance(t, Record) and e.name.name in dict(t.fields):
             self.names.uses.refer_to_field(e.name.span, t, e.name.name)
             return ir.Apply(dict(t.fields)[e.name.name], "field", (base,), e.name.name, span=e.span)
-        if isinstance(t, Union) and (having := [r for r in t.variants if e.name.name in dict(r.fields)]):
+        if isinstance(t, Union) and (
+            having := [r for r in t.variants if e.name.name in dict(r.fields)]
+        ):
             self.names.uses.refer_to_field(e.name.span, having[0], e.name.name)
-            return self.apply("shape_field", [base], e, [e.base], e.name.name, label=f"`.{e.name.name}`")
+            return self.apply(
+                "shape_field", [base], e, [e.base], e.name.name, label=f"`.{e.name.name}`"
+            )
         self.no_field(t, e.name, self.text(e.base))
         return self.placeholder(e.span)
 
@@ -214,13 +274,22 @@ class NameLookup(Typing):
                 f"one of {fields}",
                 nearest(name.name, [f for f, _ in t.fields]),
             )
-        elif isinstance(t, Union) and (having := next((r for r in t.variants if name.name in dict(r.fields)), None)):
+        elif isinstance(t, Union) and (
+            having := next((r for r in t.variants if name.name in dict(r.fields)), None)
+        ):
             text = f"`{text}` is one of several records, and a new value is made as a whole"
-            self.report.error("E307", text, name.span, f"`{having.name}({', '.join(f'{f} = …' for f, _ in having.fields)})`")
+            self.report.error(
+                "E307",
+                text,
+                name.span,
+                f"`{having.name}({', '.join(f'{f} = …' for f, _ in having.fields)})`",
+            )
         elif isinstance(t, Union):
             every = dict.fromkeys(f for r in t.variants for f, _ in r.fields)
             expected = f"one of {', '.join(f'`{f}`' for f in every)}"
-            self.report.error("E206", f"none of `{describe(t)}` has a field `{name.name}`", name.span, expected)
+            self.report.error(
+                "E206", f"none of `{describe(t)}` has a field `{name.name}`", name.span, expected
+            )
         elif not isinstance(t, Unknown):
             hint = (
                 f"it may be none; `the({text}).{name.name}` is the field of its value"
@@ -228,7 +297,11 @@ class NameLookup(Typing):
                 else None
             )
             self.report.error(
-                "E307", f"`{text}` is {value_of_type(t)} and has no fields", name.span, "a record before the `.`", hint
+                "E307",
+                f"`{text}` is {value_of_type(t)} and has no fields",
+                name.span,
+                "a record before the `.`",
+                hint,
             )
 
     def qualified(self, e: s.Expr) -> bool:
@@ -247,7 +320,8 @@ class NameLookup(Typing):
             if self.scope.process is p and v.keyed:
                 self.report.error(
                     "E401",
-                    f"`{p.name}.{v.name}` are the variables of all, and each {p.name} sees only its own",
+                    f"`{p.name}.{v.name}` are the variables of all, "
+                    f"and each {p.name} sees only its own",
                     e.span,
                     f"`{v.name}`, which is that of `self`",
                 )
@@ -256,7 +330,9 @@ class NameLookup(Typing):
             return self.read(v, e)
         if e.name.name in p.defs:
             return self.call_definition(p.defs[e.name.name], [], e)
-        self.report.unknown("E203", "variable", e.name, [*p.vars, *p.defs], f"a variable of {p.name}", p.name)
+        self.report.unknown(
+            "E203", "variable", e.name, [*p.vars, *p.defs], f"a variable of {p.name}", p.name
+        )
         return self.placeholder(e.span)
 
     # ── primes ──
@@ -281,18 +357,28 @@ class NameLookup(Typing):
             wrong = isinstance(found.type, Unknown) or len(self.report.errors) > errors
             if found == plain and not wrong:
                 expected = "a prime on a variable, or on what looks at one"
-                self.report.error("E408", f"`{self.text(root)}` is not a variable", root.span, expected)
+                self.report.error(
+                    "E408", f"`{self.text(root)}` is not a variable", root.span, expected
+                )
             return replace(found, span=e.span)
-        before, self.primed = self.primed, root
+        before = self.primed
+        self.primed = root
         found = self.expr(e.base)
         self.primed = before
         return replace(found, span=e.span)
 
     def _primed(self, x: ir.Expr, e: s.Prime) -> ir.Expr:
-        """Primes an expression: every variable in it, and in the definitions that it calls, is read after the step."""
+        """Primes an expression: every variable in it, and in the definitions that it calls, is read
+        after the step.
+        """
         if isinstance(x, ir.Read | ir.Sent | ir.InFlight | ir.Enabled | ir.Byzantine | ir.Call):
             if x.primed:
-                self.report.error("E408", "a prime inside of a prime", e.span, "one prime, on the whole or on its parts")
+                self.report.error(
+                    "E408",
+                    "a prime inside of a prime",
+                    e.span,
+                    "one prime, on the whole or on its parts",
+                )
                 return x
             x = replace(x, primed=True)
         if isinstance(x, ir.Call):

@@ -1,4 +1,6 @@
-"""Caches models and instances between runs (cache.py), since building them takes longer than a small search."""
+"""Caches models and instances between runs (cache.py), since building them takes longer than a
+small search.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +28,8 @@ MODELS_IN_MEMORY = 64  # models that are also kept in memory
 
 def model_of(source: Source, refined: bool = True) -> Model:
     """The model of a text.  refined: whether to read its abstract specs.  Raises SpecErrors."""
-    if source.imported or (not refined and "refines" in source.text):  # use the stored modules, not the current files
+    # use the stored modules, not the current files
+    if source.imported or (not refined and "refines" in source.text):
         return _stored_model(source, refined)
     found = _cached_model(source)
     if not _is_current(found):
@@ -36,8 +39,9 @@ def model_of(source: Source, refined: bool = True) -> Model:
 
 
 def _stored_model(source: Source, refined: bool) -> Model:
-    """The model of a source that embeds its modules, or is read without its abstract specs.  Cached, as every node of a cluster
-    loads it."""
+    """The model of a source that embeds its modules, or is read without its abstract specs.
+    Cached, as every node of a cluster loads it.
+    """
     name = f"stored model {code_version()} {refined} {source.name}\0{source.packed}"
     if (known := cache.read(name)) is not None:
         found: Model = unpickle_spec(known)
@@ -62,7 +66,10 @@ def pickle_spec(made: object) -> bytes:
 
 
 def unpickle_spec(data: bytes) -> Any:
-    """The object that `pickle_spec` was given.  Advances the counter of fresh names past those that the object uses."""
+    """The object that `pickle_spec` was given.
+
+    Advances the counter of fresh names past those that the object uses.
+    """
     made, names = pickle.loads(data)
     advance_name_counter(at_least=names)
     return made
@@ -83,7 +90,9 @@ def _cached_model(source: Source) -> Model:
 
 
 def _is_current(model: Model) -> bool:
-    """Does every `import` and `refines` behind a cached model still lead to the same file and text?"""
+    """Does every `import` and `refines` behind a cached model still lead to the same file and
+    text?
+    """
     for dependency in model.dependencies:
         find = find_module if dependency.word == "import" else find_abstract_spec
         path = find(dependency.user, dependency.written)
@@ -96,9 +105,14 @@ def _is_current(model: Model) -> bool:
 
 
 def instance_of(
-    source: Source, instance: str | None, sizes: Mapping[str, int | bool | str], bind: Callable[[], Instance]
+    source: Source,
+    instance: str | None,
+    sizes: Mapping[str, int | bool | str],
+    bind: Callable[[], Instance],
 ) -> Instance:
-    """The result of `bind`, cached by the spec's text, the instance's name and the overridden sizes."""
+    """The result of `bind`, cached by the spec's text, the instance's name and the overridden
+    sizes.
+    """
     given = sorted(sizes.items(), key=repr)
     if not all(type(x) in (int, bool, str) for item in given for x in item):
         return bind()

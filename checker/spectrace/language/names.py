@@ -1,7 +1,8 @@
 """The symbol tables of one protocol, and the report that collects its errors.
 
-`resolve` fills Names once; `infer` and later passes only look names up (and record uses, for warnings).  One table holds all
-global names except those of messages, actions, properties and instances, which never occur as values.
+`resolve` fills Names once; `infer` and later passes only look names up (and record uses, for
+warnings).  One table holds all global names except those of messages, actions, properties and
+instances, which never occur as values.
 """
 
 from __future__ import annotations
@@ -23,39 +24,64 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
 
-MAX_COMPARED = 500  # limits "did you mean": the candidates for one name, and the errors that get a hint
+# limits "did you mean": the candidates for one name, and the errors that get a hint
+MAX_COMPARED = 500
 
 
 class Report:
-    """Collects diagnostics.  `unparsed_names`: names in text that failed to parse or to import.  They are not reported as
-    unknown."""
+    """Collects diagnostics.  `unparsed_names`: names in text that failed to parse or to import.
+    They are not reported as unknown.
+    """
 
     def __init__(self, source: Source, unparsed_names: frozenset[str] = frozenset()) -> None:
-        self.source, self.unparsed_names = source, unparsed_names
+        self.source = source
+        self.unparsed_names = unparsed_names
         self.errors: list[Diagnostic] = []
         self.at: Span | None = None  # the declaration that is being checked
         self._codes_at: dict[Span, set[str]] = {}  # codes by place
-        self.placeholders: list[Span] = []  # the places of placeholder expressions (`Typing.placeholder`)
+        # the places of placeholder expressions (`Typing.placeholder`)
+        self.placeholders: list[Span] = []
         self.warnings: list[Diagnostic] = []
 
-    def error(self, code: str, message: str, span: Span, expected: str | None = None, hint: str | None = None) -> None:
+    def error(
+        self,
+        code: str,
+        message: str,
+        span: Span,
+        expected: str | None = None,
+        hint: str | None = None,
+    ) -> None:
         said = self._codes_at.setdefault(span, set())
-        hides = code == "E202" and span.line > LINES_PER_MODULE  # a module's locals may shadow names of its importer
+        # a module's locals may shadow names of its importer
+        hides = code == "E202" and span.line > LINES_PER_MODULE
         if code not in said and not hides and not (said and code == "E202"):
             said.add(code)
             source, at = self.source.place(span)
             self.errors.append(Diagnostic(code, message, at, source, expected, hint))
 
     def unknown(
-        self, code: str, kind: str, at: s.Ident | s.Name | s.Named, known: Iterable[str], expected: str, of: str = ""
+        self,
+        code: str,
+        kind: str,
+        at: s.Ident | s.Name | s.Named,
+        known: Iterable[str],
+        expected: str,
+        of: str = "",
     ) -> None:
         """Reports an unknown name, and suggests the closest known one."""
         if at.name not in self.unparsed_names:
             hint = nearest(at.name, known) if len(self.errors) < MAX_COMPARED else None
-            self.error(code, f"unknown {kind} `{at.name}`{f' of {of}' if of else ''}", at.span, expected, hint)
+            self.error(
+                code,
+                f"unknown {kind} `{at.name}`{f' of {of}' if of else ''}",
+                at.span,
+                expected,
+                hint,
+            )
 
     def warning(self, code: str, message: str, span: Span, hint: str | None = None) -> None:
-        if span.line < LINES_PER_MODULE:  # no warnings in imported modules: other specs may use the rest
+        # no warnings in imported modules: other specs may use the rest
+        if span.line < LINES_PER_MODULE:
             self.warnings.append(Diagnostic(code, message, span, self.source, None, hint))
 
 
@@ -75,8 +101,12 @@ def nearest(name: str, known: Iterable[str]) -> str | None:
     """A hint at the known name that was probably meant."""
     names = [k for k in known if k != name]
     if len(names) > MAX_COMPARED:  # fuzzy matching is slow
-        names = [k for k in names if k[:1] == name[:1] and abs(len(k) - len(name)) < 3][:MAX_COMPARED]
-    close = [k for k in names if k.lower() == SYNONYMS.get(name.lower(), name.lower())] or get_close_matches(name, names, 1, 0.6)
+        names = [k for k in names if k[:1] == name[:1] and abs(len(k) - len(name)) < 3][
+            :MAX_COMPARED
+        ]
+    close = [
+        k for k in names if k.lower() == SYNONYMS.get(name.lower(), name.lower())
+    ] or get_close_matches(name, names, 1, 0.6)
     return f"did you mean `{close[0]}`?" if close else None
 
 
@@ -94,8 +124,10 @@ class Process:
 
 @dataclass(eq=False)
 class Variable:
-    """`key`: its name in the model.  `cell`: the declared type.  `type`: the type in the model, which is a map from identities
-    to `cell` if its process has identities.  `after`: the variables on which its initial value depends."""
+    """`key`: its name in the model.  `cell`: the declared type.  `type`: the type in the model,
+    which is a map from identities to `cell` if its process has identities.  `after`: the variables
+    on which its initial value depends.
+    """
 
     name: str
     key: str
@@ -118,7 +150,9 @@ class Variable:
 
 @dataclass
 class Footprint:
-    """What an expression reads, each with the place of the first read: variables, `sent`, `byzantine`, `enabled`; also `self`."""
+    """What an expression reads, each with the place of the first read: variables, `sent`,
+    `byzantine`, `enabled`; also `self`.
+    """
 
     reads: dict[str, Span] = field(default_factory=dict)
     sent: Span | None = None
@@ -151,7 +185,8 @@ class Definition:
     locals: tuple[tuple[str, Type], ...] = ()
     body: ir.Expr | None = None
     used: bool = False
-    cycle: list[Definition] = field(default_factory=list)  # the definitions through which it calls itself
+    # the definitions through which it calls itself
+    cycle: list[Definition] = field(default_factory=list)
 
     @property
     def type(self) -> Type:
@@ -172,7 +207,10 @@ class Procedure:
 
 @dataclass(eq=False)
 class Message:
-    """A message type, with the places where it is sent, handled and tested by `sent`.  These are added as bodies are typed."""
+    """A message type, with the places where it is sent, handled and tested by `sent`.
+
+    These are added as bodies are typed.
+    """
 
     name: str
     decl: s.MessageDecl
@@ -184,7 +222,9 @@ class Message:
 
 @dataclass
 class SendSite:
-    """One `send`: from which process (None: a global action), to which type of identity (None: everyone)."""
+    """One `send`: from which process (None: a global action), to which type of identity (None:
+    everyone).
+    """
 
     span: Span
     process: Process | None
@@ -194,7 +234,9 @@ class SendSite:
 
 @dataclass
 class SentSite:
-    """One `sent`, with the type and place of its `to` and of its `from`; None for one that is left out."""
+    """One `sent`, with the type and place of its `to` and of its `from`; None for one that is left
+    out.
+    """
 
     span: Span
     to: tuple[Type, Span] | None
@@ -203,7 +245,10 @@ class SentSite:
 
 @dataclass
 class Symbol:
-    """A global name.  kind: sort, param, type, enum, member, record, quorum, var, def, procedure, process."""
+    """A global name.
+
+    kind: sort, param, type, enum, member, record, quorum, var, def, procedure, process.
+    """
 
     kind: str
     name: str
@@ -233,7 +278,8 @@ class Names:
     busy: list[Definition] = field(default_factory=list)  # definitions whose bodies are being typed
     uses: Uses = field(default_factory=Uses)
     properties: dict[str, Span] = field(default_factory=dict)  # where they are declared
-    global_actions: dict[str, s.ActionDecl] = field(default_factory=dict)  # those outside of any process
+    # those outside of any process
+    global_actions: dict[str, s.ActionDecl] = field(default_factory=dict)
     actions: dict[str, list[Span]] = field(default_factory=dict)  # action name → its declarations
     steps: dict[Span, str] = field(default_factory=dict)  # see `steps_by_span`
 
@@ -258,7 +304,10 @@ class Names:
         return [*self.defs.values(), *(d for p in self.processes.values() for d in p.defs.values())]
 
     def all_procedures(self) -> list[Procedure]:
-        return [*self.procedures.values(), *(d for p in self.processes.values() for d in p.procedures.values())]
+        return [
+            *self.procedures.values(),
+            *(d for p in self.processes.values() for d in p.procedures.values()),
+        ]
 
     def declares(self, name: str) -> bool:
         """Is this a global name, a message, or a variable or definition of a process?"""

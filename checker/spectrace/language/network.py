@@ -1,6 +1,7 @@
 """Whole-file checks of each message: its senders, handlers and addressees must be consistent.
 
-Type checking has recorded every `send`, `on` and `sent`.  This module compares the sites of each message.
+Type checking has recorded every `send`, `on` and `sent`.  This module compares the sites of each
+message.
 """
 
 from __future__ import annotations
@@ -17,16 +18,21 @@ from spectrace.language.wording import describe
 
 
 class Network:
-    """Checks the messages of one file and builds their declarations, which suit all its networks."""
+    """Checks the messages of one file and builds their declarations, which suit all its
+    networks.
+    """
 
     def __init__(self, names: Names, types: TypeReader) -> None:
-        self.names, self.types, self.report = names, types, names.report
+        self.names = names
+        self.types = types
+        self.report = names.report
 
     def declare(self) -> dict[str, m.MessageDecl]:
         return {name: self._message(message) for name, message in self.names.messages.items()}
 
     def _message(self, msg: Message) -> m.MessageDecl:
-        to, sender = self._addressee(msg), self._sender(msg)
+        to = self._addressee(msg)
+        sender = self._sender(msg)
         for kind in self.names.networks:
             if kind != "set":
                 self._one_receiver(msg, kind)
@@ -34,7 +40,8 @@ class Network:
             for site in [x for x in msg.sends if x.process is None]:
                 self.report.error(
                     "E414",
-                    f"no process sends `{msg.name}` here: a fifo channel leads from one process to another",
+                    f"no process sends `{msg.name}` here: a fifo channel leads from one process "
+                    "to another",
                     site.span,
                     "`send` in an action of a process",
                 )
@@ -43,8 +50,14 @@ class Network:
         cap: ir.Expr | None = None
         if msg.decl.capacity:
             found = self.types.capacity(msg.decl.capacity)
-            cap = ir.Const(INT, found, span=msg.decl.capacity.span) if isinstance(found, int) else found
-        return m.MessageDecl(msg.name, Record(msg.name, tuple(msg.fields)), to, sender, cap, span=msg.decl.span)
+            cap = (
+                ir.Const(INT, found, span=msg.decl.capacity.span)
+                if isinstance(found, int)
+                else found
+            )
+        return m.MessageDecl(
+            msg.name, Record(msg.name, tuple(msg.fields)), to, sender, cap, span=msg.decl.span
+        )
 
     # ── to ──
 
@@ -55,7 +68,8 @@ class Network:
             if first and site.to is None:
                 self.report.error(
                     "E412",
-                    f"`{msg.name}` is sent without `to` here, and with it in line {first.span.line}",
+                    f"`{msg.name}` is sent without `to` here, and with it in line "
+                    f"{first.span.line}",
                     site.span,
                     "always `to`, or never",
                     "declare two messages",
@@ -73,14 +87,18 @@ class Network:
         return self._receiving(msg, first)
 
     def _receiving(self, msg: Message, site: SendSite) -> Type | None:
-        """The identity type of the receivers.  Checks that every process with a handler has identities of the type of `to`."""
+        """The identity type of the receivers.
+
+        Checks that every process with a handler has identities of the type of `to`.
+        """
         assert site.to is not None and site.to_span is not None
         at = site.to_span
         for process, handler in msg.handlers:
             if process.ident is None:
                 self.report.error(
                     "E416",
-                    f"`{msg.name}` is sent `to` an identity, but {process.name}, which handles it, is single",
+                    f"`{msg.name}` is sent `to` an identity, but {process.name}, "
+                    "which handles it, is single",
                     handler.message.span,
                     "a process with identities",
                     "a single process is reached without `to`",
@@ -95,7 +113,12 @@ class Network:
         idents = [p.ident for p, _ in msg.handlers if p.ident is not None]
         everyone = [p.ident for p in self.names.processes.values() if p.ident is not None]
         if not msg.handlers and not any(same_identity_kind(t, site.to) for t in everyone):
-            self.report.error("E416", f"no process has identities of type `{describe(site.to)}`", at, "the identity of a process")
+            self.report.error(
+                "E416",
+                f"no process has identities of type `{describe(site.to)}`",
+                at,
+                "the identity of a process",
+            )
         if not isinstance(site.to, Int):
             return idents[0] if idents else site.to
         if ranges := ranges_of(p for p, _ in msg.handlers):
@@ -109,16 +132,27 @@ class Network:
 
     def _sender(self, msg: Message) -> Type | None:
         """The identity type of the sender, if the spec asks for it with `from`."""
-        asked = [h.sender.span for _, h in msg.handlers if h.sender] + [x.sender[1] for x in msg.sent_sites if x.sender]
+        asked = [h.sender.span for _, h in msg.handlers if h.sender] + [
+            x.sender[1] for x in msg.sent_sites if x.sender
+        ]
         kinds = {site.process.name if site.process else "": site for site in msg.sends}
         return self._asked_sender(msg, asked[0], kinds) if asked else None
 
     def _asked_sender(self, msg: Message, asked: Span, kinds: dict[str, SendSite]) -> Type | None:
-        """The sender's identity type for a message used with `from`.  Exactly one kind of process must send it."""
-        name, process = msg.name, next(iter(kinds.values())).process if kinds else None
-        problem, expected, hint = "", "a message that one kind of process sends", None
+        """The sender's identity type for a message used with `from`.
+
+        Exactly one kind of process must send it.
+        """
+        name = msg.name
+        process = next(iter(kinds.values())).process if kinds else None
+        problem = ""
+        expected = "a message that one kind of process sends"
+        hint = None
         if "" in kinds:
-            asked, problem = kinds[""].span, f"no process sends `{name}` here, but line {asked.line} asks who sent it"
+            asked, problem = (
+                kinds[""].span,
+                f"no process sends `{name}` here, but line {asked.line} asks who sent it",
+            )
             expected = "`send` in an action of a process"
         elif len(kinds) > 1:
             problem = f"`{name}` is sent by {' and '.join(kinds)}: `from` cannot tell"
@@ -126,21 +160,27 @@ class Network:
         elif process is None and name not in self.report.unparsed_names:
             problem = f"nobody sends `{name}`"
         elif process and process.ident is None:
-            problem, expected = f"`{name}` is sent by {process.name}, which is single and has no identity", "no `from`"
+            problem = f"`{name}` is sent by {process.name}, which is single and has no identity"
+            expected = "no `from`"
         if problem:
             self.report.error("E413", problem, asked, expected, hint)
         return process.ident if process and not problem else None
 
     def _check_parties(self, msg: Message, to: Type | None, sender: Type | None) -> None:
-        """Checks p and q in `sent M to p from q` against the message's addressee and sender types."""
+        """Checks p and q in `sent M to p from q` against the message's addressee and sender
+        types.
+        """
         for look in msg.sent_sites:
             if look.to and to is None:
-                self.report.error("E416", f"`{msg.name}` is never sent `to` anyone", look.to[1], "no `to`")
+                self.report.error(
+                    "E416", f"`{msg.name}` is never sent `to` anyone", look.to[1], "no `to`"
+                )
             for asked, have, word in ((look.to, to, "to"), (look.sender, sender, "from")):
                 if asked and have is not None and not same_identity_kind(asked[0], have):
                     self.report.error(
                         "E303",
-                        f"`{msg.name}` is sent `{word}` a `{describe(have)}`, but this is of type `{describe(asked[0])}`",
+                        f"`{msg.name}` is sent `{word}` a `{describe(have)}`, "
+                        f"but this is of type `{describe(asked[0])}`",
                         asked[1],
                         f"`{describe(have)}`",
                     )
@@ -170,7 +210,9 @@ class Network:
         if not msg.sends:
             self.report.warning("W604", f"nobody sends `{msg.name}`", name.span)
         elif not msg.handlers and not msg.sent_sites and self.names.networks == ["set"]:
-            self.report.warning("W605", f"nobody handles `{msg.name}` or asks whether it was sent", name.span)
+            self.report.warning(
+                "W605", f"nobody handles `{msg.name}` or asks whether it was sent", name.span
+            )
 
 
 def same_identity_kind(a: Type | None, b: Type | None) -> bool:

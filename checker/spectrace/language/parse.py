@@ -1,4 +1,7 @@
-"""Text to syntax tree.  A valid text is parsed in one go; any other goes to recover.py, which finds all errors."""
+"""Text to syntax tree.
+
+A valid text is parsed in one go; any other goes to recover.py, which finds all errors.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +32,9 @@ def parse(source: Source) -> s.File:
 
 @contextmanager
 def not_too_deep(source: Source, place: Callable[[], Span | None] = lambda: None) -> Iterator[None]:
-    """Turns RecursionError into SpecErrors, located at the span that `place` returns, or else at the longest line."""
+    """Turns RecursionError into SpecErrors, located at the span that `place` returns, or else at
+    the longest line.
+    """
     try:
         with limit_call_depth(READ_DEPTH):
             yield
@@ -37,13 +42,16 @@ def not_too_deep(source: Source, place: Callable[[], Span | None] = lambda: None
         number = max(range(len(source.lines)), key=lambda i: len(source.lines[i])) + 1
         at = place() or Span(number, 1, number, len(source.line(number)) + 1)
         hint = "name parts of it by definitions"
-        raise SpecErrors([Diagnostic("E109", "this is nested too deeply", at, source, hint=hint)]) from None
+        raise SpecErrors(
+            [Diagnostic("E109", "this is nested too deeply", at, source, hint=hint)]
+        ) from None
 
 
 @dataclass(frozen=True)
 class Parsed:
-    """The result of parsing with error recovery.  `unparsed_names`: the names in the parts that did not parse.  `source`: the
-    text as it was parsed: normalized, and with tabs expanded."""
+    """The result of parsing with error recovery.  `unparsed_names`: the names in the parts that did
+    not parse.  `source`: the text as it was parsed: normalized, and with tabs expanded.
+    """
 
     tree: s.File
     problems: list[Diagnostic]
@@ -52,7 +60,8 @@ class Parsed:
     warnings: tuple[Diagnostic, ...] = ()
 
 
-CleanParse = tuple[s.File, list[tuple[str, Span, str]]]  # a tree and its warnings (text, place, hint)
+# a tree and its warnings (text, place, hint)
+CleanParse = tuple[s.File, list[tuple[str, Span, str]]]
 
 
 def _parse_cleanly(text: str) -> CleanParse | None:
@@ -65,11 +74,15 @@ def _parse_cleanly(text: str) -> CleanParse | None:
     return None if builder.problems else (tree, builder.notes)
 
 
-def parse_all(source: Source, parse_cleanly: Callable[[str], CleanParse | None] = _parse_cleanly) -> Parsed:
+def parse_all(
+    source: Source, parse_cleanly: Callable[[str], CleanParse | None] = _parse_cleanly
+) -> Parsed:
     """Reads a text, or as much of it as can be read."""
     cleaned, tab_errors = without_tabs(normalize(source))
     if found := parse_cleanly(cleaned.text):
-        warnings = tuple(Diagnostic("W606", text, at, cleaned, None, hint) for text, at, hint in found[1])
+        warnings = tuple(
+            Diagnostic("W606", text, at, cleaned, None, hint) for text, at, hint in found[1]
+        )
         return Parsed(found[0], tab_errors, frozenset(), cleaned, warnings)
     from spectrace.language.recover import recover  # only broken texts need it
 
@@ -81,8 +94,10 @@ _cached_parse = lru_cache(maxsize=128)(_parse_cleanly)
 
 
 def read_once(source: Source) -> Parsed:
-    """Like `parse_all`, but cached by text, so the tree must not be changed.  The same text is often read again: for the
-    expressions of a binding, as a module or an abstract spec, and under another file name in each record."""
+    """Like `parse_all`, but cached by text, so the tree must not be changed.  The same text is
+    often read again: for the expressions of a binding, as a module or an abstract spec, and under
+    another file name in each record.
+    """
     return parse_all(source, _cached_parse)
 
 

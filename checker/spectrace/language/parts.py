@@ -1,4 +1,6 @@
-"""Incremental parsing for editors, which parse after every keystroke: only changed declarations are parsed again."""
+"""Incremental parsing for editors, which parse after every keystroke: only changed declarations are
+parsed again.
+"""
 
 from __future__ import annotations
 
@@ -24,12 +26,18 @@ MAX_BROKEN = 5  # with this many broken declarations, parse the text as a whole
 def parse_parts(source: Source) -> Parsed:
     """Like `parse_all`, but with a cache of declarations."""
     cleaned, tab_errors = without_tabs(normalize(source))
-    decls, notes, problems, unparsed_names, broken = list[s.Decl](), list[Diagnostic](), list[Diagnostic](), set[str](), 0
+    decls = list[s.Decl]()
+    notes = list[Diagnostic]()
+    problems = list[Diagnostic]()
+    unparsed_names = set[str]()
+    broken = 0
     for start, lines in chunks(cleaned.text):
         found = _part(start, "\n".join(lines))
         if found:
             decls += found[0]
-            notes += [Diagnostic("W606", text, at, cleaned, None, hint) for text, at, hint in found[1]]
+            notes += [
+                Diagnostic("W606", text, at, cleaned, None, hint) for text, at, hint in found[1]
+            ]
             continue
         broken += 1
         if broken >= MAX_BROKEN:
@@ -39,7 +47,11 @@ def parse_parts(source: Source) -> Parsed:
         problems += chunk.found
         unparsed_names |= chunk.unparsed_names
     return Parsed(
-        s.File(s.NOWHERE, decls), tab_errors + problems, frozenset(unparsed_names), cleaned, () if broken else tuple(notes)
+        s.File(s.NOWHERE, decls),
+        tab_errors + problems,
+        frozenset(unparsed_names),
+        cleaned,
+        () if broken else tuple(notes),
     )
 
 
@@ -53,7 +65,8 @@ def _part(start: int, text: str) -> Part | None:
     return found[1] if found[0] == start else _moved(found[1], start - found[0])
 
 
-FIRST_PARSES: dict[str, tuple[int, Part | None]] = {}  # by text: the line at which it was first parsed, and the result
+# by text: the line at which it was first parsed, and the result
+FIRST_PARSES: dict[str, tuple[int, Part | None]] = {}
 
 
 def _first_parse(text: str, start: int) -> tuple[int, Part | None]:
@@ -78,7 +91,9 @@ def _moved(x: Any, down: int) -> Any:
     """A copy of a tree with its spans shifted by `down` lines."""
     kind = type(x)
     if kind is Span:
-        return x if x is s.NOWHERE else Span(x.line + down, x.column, x.end_line + down, x.end_column)
+        return (
+            x if x is s.NOWHERE else Span(x.line + down, x.column, x.end_line + down, x.end_column)
+        )
     if kind is list or kind is tuple:
         return kind([_moved(part, down) for part in x])
     if kind is s.Listed:

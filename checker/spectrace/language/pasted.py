@@ -1,7 +1,8 @@
 """Normalizes characters that web pages, PDFs, chats and word processors put into pasted text.
 
-All line ends become newlines.  Outside of strings and comments, look-alikes (Unicode spaces, curly quotes, long dashes) become
-their ASCII forms, and invisible characters are dropped.  A tab is an error, as its width is ambiguous.
+All line ends become newlines.  Outside of strings and comments, look-alikes (Unicode spaces, curly
+quotes, long dashes) become their ASCII forms, and invisible characters are dropped.  A tab is an
+error, as its width is ambiguous.
 """
 
 from __future__ import annotations
@@ -15,7 +16,9 @@ from spectrace.base.source import Source, Span
 BLANKS = "\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000"
 INVISIBLE = "\u00ad\u180e\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufe00-\ufe0f\ufeff"
 DASHES = "\u2010-\u2015\u2212\ufe58\ufe63\uff0d"
-DOUBLE_QUOTES, SINGLE_QUOTES = "“”„‟«»″＂", "‘’‚‛′´＇"  # the look-alikes are intentional
+# the look-alikes are intentional
+DOUBLE_QUOTES = "“”„‟«»″＂"
+SINGLE_QUOTES = "‘’‚‛′´＇"
 LINE_ENDS = re.compile("\r\n?|[\x0b\x0c\x85\u2028\u2029]")
 PASTED = re.compile(
     f'(?P<kept>"[^"\n]*"|#[^\n]*)|[{DOUBLE_QUOTES}](?P<text>[^"{DOUBLE_QUOTES}\n]*)[{DOUBLE_QUOTES}]'
@@ -47,13 +50,18 @@ def replacement(found: re.Match[str]) -> str:
 
 
 def describe_character(char: str) -> tuple[str, str | None]:
-    """The description of a character that the language does not use, and a hint on what to write instead."""
+    """The description of a character that the language does not use, and a hint on what to write
+    instead.
+    """
     if char.isascii() and char.isprintable():
         return f"`{char}`", None
     name = unicodedata.name(char, f"U+{ord(char):04X}").lower()
     plain = unicodedata.normalize("NFKC", char)
     sign = SIGNS.get(char) or (plain if plain != char and plain.isascii() else None)
-    return f"`{char}` ({name})" if char.isprintable() else f"U+{ord(char):04X}", f"write `{sign}`" if sign else None
+    return (
+        f"`{char}` ({name})" if char.isprintable() else f"U+{ord(char):04X}",
+        f"write `{sign}`" if sign else None,
+    )
 
 
 def without_tabs(source: Source) -> tuple[Source, list[Diagnostic]]:
@@ -61,7 +69,8 @@ def without_tabs(source: Source) -> tuple[Source, list[Diagnostic]]:
     if "\t" not in source.text:
         return source, []
     number, line = next((n, x) for n, x in enumerate(source.lines, 1) if "\t" in x)
-    column, more = line.index("\t") + 1, sum("\t" in x for x in source.lines) - 1
+    column = line.index("\t") + 1
+    more = sum("\t" in x for x in source.lines) - 1
     message = "a tab" + (f" (and in {more} more line{'s' * (more > 1)})" if more else "")
     at = Span(number, column, number, column + 1)
     return Source(source.name, source.text.expandtabs(4)), [

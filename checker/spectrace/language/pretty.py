@@ -1,7 +1,7 @@
 """Laying out text: documents with places where a line may break, and the lines they become.
 
-A group stays on one line if it fits and was on one line in the source; otherwise all its own breaks are taken. Each Text records
-its source line, so that comments can be put back where they were.
+A group stays on one line if it fits and was on one line in the source; otherwise all its own breaks
+are taken. Each Text records its source line, so that comments can be put back where they were.
 """
 
 from __future__ import annotations
@@ -22,7 +22,10 @@ class Text:
 
 @dataclass(frozen=True, slots=True)
 class Break:
-    """A possible line break.  It is written as the text `flat` if the group around it stays on one line."""
+    """A possible line break.
+
+    It is written as the text `flat` if the group around it stays on one line.
+    """
 
     flat: str = " "
 
@@ -106,7 +109,9 @@ class _Layout:
                     else:
                         line.text += d.flat
                 case Nest():
-                    self.put(d.docs, indent + INDENT, broken, self._rest(docs[i + 1 :], broken, after))
+                    self.put(
+                        d.docs, indent + INDENT, broken, self._rest(docs[i + 1 :], broken, after)
+                    )
                 case Group():
                     rest = self._rest(docs[i + 1 :], broken, after)
                     self.put(d.docs, indent, not self._fits(d, rest), rest)
@@ -123,8 +128,9 @@ class _Layout:
 
 
 def lead(docs: Sequence[Doc], may_end: bool) -> tuple[int, bool]:
-    """The width up to the first possible line break, and whether there is one.  `may_end`: the breaks of `docs` itself count as
-    possible; those of a nested group always do."""
+    """The width up to the first possible line break, and whether there is one.  `may_end`: the
+    breaks of `docs` itself count as possible; those of a nested group always do.
+    """
     total = 0
     for d in docs:
         match d:

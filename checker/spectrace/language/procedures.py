@@ -15,16 +15,28 @@ Running = tuple[Procedure, ...]  # the stack of definitions that are being inlin
 
 
 class Procedures:
-    """Inlines the calls in one action.  `translate(running, body)` translates a block while the definitions in `running`
-    are being inlined."""
+    """Inlines the calls in one action.  `translate(running, body)` translates a block while the
+    definitions in `running`
+    are being inlined.
+    """
 
-    def __init__(self, infer: Infer, running: Running, translate: Callable[[Running, list[s.Stmt]], tuple[ir.Stmt, ...]]) -> None:
-        self.infer, self.names, self.report = infer, infer.names, infer.report
-        self.running, self.translate = running, translate
+    def __init__(
+        self,
+        infer: Infer,
+        running: Running,
+        translate: Callable[[Running, list[s.Stmt]], tuple[ir.Stmt, ...]],
+    ) -> None:
+        self.infer = infer
+        self.names = infer.names
+        self.report = infer.report
+        self.running = running
+        self.translate = translate
 
     def run(self, stmt: s.Run, out: list[ir.Stmt]) -> None:
         """Adds the statements of the definition that is called."""
-        d, call, scope = self._called(stmt.call), stmt.call, self.infer.scope
+        d = self._called(stmt.call)
+        call = stmt.call
+        scope = self.infer.scope
         if d is None:
             for a in call.args:
                 self.infer.expr(a)
@@ -34,50 +46,92 @@ class Procedures:
         if d in self.running:
             circle = self.running[self.running.index(d) :]
             if not any(x.circular for x in circle):
-                through = f", through {', '.join(f'`{x.name}`' for x in circle[1:])}" if circle[1:] else ""
+                through = (
+                    f", through {', '.join(f'`{x.name}`' for x in circle[1:])}"
+                    if circle[1:]
+                    else ""
+                )
                 text = f"the definition `{d.name}` calls itself{through}"
                 self.report.error("E212", text, d.decl.name.span, "a block without recursion")
             for x in circle:
                 x.circular = True
             return
-        if not self.infer.arity(call, d.name, [f"{n.name}: {describe(t)}" for n, t in d.params], call.args):
+        if not self.infer.arity(
+            call, d.name, [f"{n.name}: {describe(t)}" for n, t in d.params], call.args
+        ):
             return
-        args = [self.infer.fitted(a, t, f"`{n.name}` of `{d.name}`") for a, (n, t) in zip(call.args, d.params, strict=True)]
-        outer, scope.locals, warnings = scope.locals, {}, len(self.report.warnings)
+        args = [
+            self.infer.fitted(a, t, f"`{n.name}` of `{d.name}`")
+            for a, (n, t) in zip(call.args, d.params, strict=True)
+        ]
+        outer = scope.locals
+        scope.locals = {}
+        warnings = len(self.report.warnings)
         for (name, t), value in zip(d.params, args, strict=True):
-            out.append(ir.LetStmt(self.infer.declare(name, t, "the parameter").name, value, span=call.span))
+            out.append(
+                ir.LetStmt(self.infer.declare(name, t, "the parameter").name, value, span=call.span)
+            )
         out += self.translate((*self.running, d), d.decl.body)
         scope.locals = outer
         del self.report.warnings[warnings:]  # reported once, at the definition
 
     def _called(self, call: s.Call) -> Procedure | None:
         """The definition that is called.  If there is none, reports an error and returns None."""
-        name, own = call.name.name, self.infer.scope.process
+        name = call.name.name
+        own = self.infer.scope.process
         known = own.procedures if own else self.names.procedures
         if name in known:
             return known[name]
         expected = "a definition with a block, or another statement"
         elsewhere = next((d for d in self.names.all_procedures() if d.name == name), None)
         if elsewhere and own:
-            whose = f"belongs to {elsewhere.process.name}" if elsewhere.process else "is for global actions"
-            self.report.error("E421", f"`{name}` {whose}", call.name.span, expected, f"declare it inside `process {own.name}`")
+            whose = (
+                f"belongs to {elsewhere.process.name}"
+                if elsewhere.process
+                else "is for global actions"
+            )
+            self.report.error(
+                "E421",
+                f"`{name}` {whose}",
+                call.name.span,
+                expected,
+                f"declare it inside `process {own.name}`",
+            )
         elif elsewhere and elsewhere.process:
             text = f"`{name}` belongs to {elsewhere.process.name}, and this is no step of a process"
             self.report.error("E421", text, call.name.span, expected)
         elif call.generators or self._is_value(name):
             text = f"`{name}(…)` is a value, and nothing is done with it"
-            self.report.error("E421", text, call.span, expected, "`x := …` stores a value, `require …` needs it to be true")
+            self.report.error(
+                "E421",
+                text,
+                call.span,
+                expected,
+                "`x := …` stores a value, `require …` needs it to be true",
+            )
         elif name in self.names.messages:
-            self.report.error("E421", f"`{name}` is a message", call.name.span, expected, f"write `send {name}`")
+            self.report.error(
+                "E421", f"`{name}` is a message", call.name.span, expected, f"write `send {name}`"
+            )
         elif "." in name and not self.names.imports(name):
-            self.report.error("E103", "collections have no methods", call.name.span, None, no_method(name.rpartition(".")[2]))
+            self.report.error(
+                "E103",
+                "collections have no methods",
+                call.name.span,
+                None,
+                no_method(name.rpartition(".")[2]),
+            )
         else:
             self.report.unknown("E203", "definition", call.name, known, expected)
         return None
 
     def _is_value(self, name: str) -> bool:
         own = self.infer.scope.process
-        return name in BUILT_IN or name in self.names.symbols or (own is not None and (name in own.defs or name in own.vars))
+        return (
+            name in BUILT_IN
+            or name in self.names.symbols
+            or (own is not None and (name in own.defs or name in own.vars))
+        )
 
 
 __all__ = ["Procedures"]

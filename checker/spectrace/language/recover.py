@@ -1,8 +1,9 @@
 """Error recovery: parses as much of a broken text as possible, and reports all syntax errors.
 
-The text is split into top-level declarations, and the failing ones are found by bisection.  In each, the offending line is
-reported and replaced by a harmless line of the same kind, and the declaration is parsed again.  Line numbers are preserved, so
-spans stay valid.  Names in discarded lines are returned as `unparsed_names`: later checks report no errors about them.
+The text is split into top-level declarations, and the failing ones are found by bisection.  In
+each, the offending line is reported and replaced by a harmless line of the same kind, and the
+declaration is parsed again.  Line numbers are preserved, so spans stay valid.  Names in discarded
+lines are returned as `unparsed_names`: later checks report no errors about them.
 """
 
 from __future__ import annotations
@@ -36,9 +37,12 @@ MAX_REPAIRS = 40  # errors in one declaration before it is abandoned
 MAX_ERRORS = 100  # errors in a text before the rest is skipped: it may not be a spec at all
 
 
-def recover(source: Source, broken: bool = False) -> tuple[s.File, list[Diagnostic], frozenset[str]]:
-    """The declarations that parse, the diagnostics, and the names in the discarded lines.  `broken`: the whole text is known
-    to have an error."""
+def recover(
+    source: Source, broken: bool = False
+) -> tuple[s.File, list[Diagnostic], frozenset[str]]:
+    """The declarations that parse, the diagnostics, and the names in the discarded lines.
+    `broken`: the whole text is known to have an error.
+    """
     decls: list[s.Decl] = []
     found: list[Diagnostic] = []
     unparsed_names: set[str] = set()
@@ -46,7 +50,13 @@ def recover(source: Source, broken: bool = False) -> tuple[s.File, list[Diagnost
     while parts:
         part = parts.pop()
         if len(found) >= MAX_ERRORS:
-            unparsed_names |= {word for p in [part, *parts] for _, lines in p for line in lines for word in WORD.findall(line)}
+            unparsed_names |= {
+                word
+                for p in [part, *parts]
+                for _, lines in p
+                for line in lines
+                for word in WORD.findall(line)
+            }
             found.append(_too_many_errors(source, part[0][0]))
             break
         if len(part) == 1:
@@ -63,7 +73,9 @@ def recover(source: Source, broken: bool = False) -> tuple[s.File, list[Diagnost
 
 
 def _without_follow_ups(source: Source, found: list[Diagnostic]) -> list[Diagnostic]:
-    """Drops follow-up errors: if a reserved word was declared as a name, each use of it fails too."""
+    """Drops follow-up errors: if a reserved word was declared as a name, each use of it fails
+    too.
+    """
     names = {source.snippet(d.span) for d in found if d.code == "E107"}
 
     def follows(d: Diagnostic) -> bool:
@@ -76,7 +88,9 @@ def _without_follow_ups(source: Source, found: list[Diagnostic]) -> list[Diagnos
 def _parse_cleanly(part: list[tuple[int, list[str]]]) -> list[s.Decl] | None:
     """The declarations of several chunks, or None if any has an error."""
     try:
-        tree, builder = run("\n" * (part[0][0] - 1) + "\n".join(line for _, lines in part for line in lines) + "\n")
+        tree, builder = run(
+            "\n" * (part[0][0] - 1) + "\n".join(line for _, lines in part for line in lines) + "\n"
+        )
     except (UnexpectedInput, BadIndent):
         return None
     assert isinstance(tree, s.File)
@@ -86,7 +100,9 @@ def _parse_cleanly(part: list[tuple[int, list[str]]]) -> list[s.Decl] | None:
 def _too_many_errors(source: Source, line: int) -> Diagnostic:
     at = Span(line, 1, line, len(source.line(line)) + 1)
     what = f"more than {MAX_ERRORS} faults: from here on the text was not read"
-    return Diagnostic("E103", what, at, source, "a spec", "`spectrace new NAME` writes one to start from")
+    return Diagnostic(
+        "E103", what, at, source, "a spec", "`spectrace new NAME` writes one to start from"
+    )
 
 
 def chunks(text: str) -> list[tuple[int, list[str]]]:
@@ -117,7 +133,9 @@ class Chunk:
     """One top-level declaration that may be broken."""
 
     def __init__(self, source: Source, start: int, lines: list[str]) -> None:
-        self.source, self.start, self.lines = source, start, list(lines)
+        self.source = source
+        self.start = start
+        self.lines = list(lines)
         self.found: list[Diagnostic] = []
         self.unparsed_names: set[str] = set()
 
@@ -128,7 +146,10 @@ class Chunk:
                 tree, builder = run("\n" * (self.start - 1) + "\n".join(self.lines) + "\n")
             except (UnexpectedInput, BadIndent) as e:
                 if attempt or not self._repair_brackets():
-                    self._report_and_repair(self._next_builder_problem() or explain(Source(self.source.name, self._text()), e))
+                    self._report_and_repair(
+                        self._next_builder_problem()
+                        or explain(Source(self.source.name, self._text()), e)
+                    )
                 continue
             assert isinstance(tree, s.File)
             while d := self._next_builder_problem(builder):
@@ -150,7 +171,9 @@ class Chunk:
         return "\n" * (self.start - 1) + "\n".join(self.lines) + "\n"
 
     def _record(self, found: list[Diagnostic]) -> None:
-        self.found += [Diagnostic(d.code, d.message, d.span, self.source, d.expected, d.hint) for d in found]
+        self.found += [
+            Diagnostic(d.code, d.message, d.span, self.source, d.expected, d.hint) for d in found
+        ]
 
     # ── brackets ──
 
@@ -158,7 +181,8 @@ class Chunk:
         """Reports unmatched brackets and repairs their lines.  True if there were any."""
         wrong = False
         for line in self.logical():
-            if len(self.found) >= MAX_ERRORS or line.end > len(self.lines):  # a repair may have discarded the remaining lines
+            # a repair may have discarded the remaining lines
+            if len(self.found) >= MAX_ERRORS or line.end > len(self.lines):
                 break
             span = self._unmatched(line)
             if span:
@@ -189,7 +213,10 @@ class Chunk:
         return stack[-1][1] if stack else None
 
     def logical(self) -> list[LogicalLine]:
-        """The logical lines.  An indented line is a continuation, unless the line above opens a block."""
+        """The logical lines.
+
+        An indented line is a continuation, unless the line above opens a block.
+        """
         out: list[LogicalLine] = []
         for i, line in enumerate(self.lines):
             text = code(line)
@@ -197,14 +224,20 @@ class Chunk:
                 continue
             indent = len(text) - len(text.lstrip())
             last = out[-1] if out else None
-            if last and (text.lstrip()[0] in ")]}" or (indent > last.indent and not self._begins_block(last, text))):
+            if last and (
+                text.lstrip()[0] in ")]}"
+                or (indent > last.indent and not self._begins_block(last, text))
+            ):
                 last.end = i + 1
             else:
                 out.append(LogicalLine(i, i + 1, indent))
         return out
 
     def _begins_block(self, head: LogicalLine, text: str) -> bool:
-        """Does this indented line begin a block?  While a bracket of the head is open, only if it starts like a statement."""
+        """Does this indented line begin a block?
+
+        While a bracket of the head is open, only if it starts like a statement.
+        """
         if not BLOCK_HEAD.match(self.lines[head.start].lstrip()):
             return False
         return not self._unmatched(head) or bool(STATEMENT_START.match(text.lstrip()))
@@ -236,7 +269,10 @@ class Chunk:
             self._replace(line, "")
 
     def _drop_misindented(self, line: LogicalLine, at: int) -> None:
-        """Discards the wrongly indented line with index `at`.  If it was taken as a continuation of `line`, the rest is kept."""
+        """Discards the wrongly indented line with index `at`.
+
+        If it was taken as a continuation of `line`, the rest is kept.
+        """
         if line.start == at:
             self._drop(line)
         else:
@@ -304,7 +340,10 @@ class Chunk:
 
     def _has_block(self, line: LogicalLine) -> bool:
         """Is the next logical line indented further?"""
-        return any(x.start >= line.end and x.indent > line.indent for x in self.logical()[self.logical_index(line) + 1 :][:1])
+        return any(
+            x.start >= line.end and x.indent > line.indent
+            for x in self.logical()[self.logical_index(line) + 1 :][:1]
+        )
 
     def logical_index(self, line: LogicalLine) -> int:
         return next(i for i, x in enumerate(self.logical()) if x.start == line.start)
@@ -318,7 +357,10 @@ class Chunk:
 
     def _drop(self, line: LogicalLine) -> None:
         """Removes a line together with its block."""
-        end = next((x.start for x in self.logical() if x.start >= line.end and x.indent <= line.indent), len(self.lines))
+        end = next(
+            (x.start for x in self.logical() if x.start >= line.end and x.indent <= line.indent),
+            len(self.lines),
+        )
         self._replace(LogicalLine(line.start, end, line.indent), "")
 
 

@@ -1,7 +1,8 @@
 """`refines`: loads the abstract spec and reads the mapping of its sorts, parameters and variables.
 
-A mapping expression is typed in the scope of a property, and may also name the types of the abstract spec.  If both specs declare
-an enum member or record of the same name, the expected type decides which is meant, and a value of this spec's type is converted.
+A mapping expression is typed in the scope of a property, and may also name the types of the
+abstract spec.  If both specs declare an enum member or record of the same name, the expected type
+decides which is meant, and a value of this spec's type is converted.
 """
 
 from __future__ import annotations
@@ -29,14 +30,23 @@ from spectrace.language.scope import Scope, retype
 from spectrace.language.typenames import TypeReader
 from spectrace.language.uses import NOWHERE, ExternalDecl
 
-Load = Callable[[Path, tuple[Path, ...]], m.Model]  # loads an abstract spec, given the chain of specs that refine it
+# loads an abstract spec, given the chain of specs that refine it
+Load = Callable[[Path, tuple[Path, ...]], m.Model]
 
 
 class Refinements:
-    """Reads the refinements of one file.  `above`: the specs being loaded; each refines the next, and the last this one."""
+    """Reads the refinements of one file.
 
-    def __init__(self, names: Names, reader: TypeReader, above: tuple[Path, ...], load: Load) -> None:
-        self.names, self.reader, self.report, self.load = names, reader, names.report, load
+    `above`: the specs being loaded; each refines the next, and the last this one.
+    """
+
+    def __init__(
+        self, names: Names, reader: TypeReader, above: tuple[Path, ...], load: Load
+    ) -> None:
+        self.names = names
+        self.reader = reader
+        self.report = names.report
+        self.load = load
         self.here = Path(names.source.name)
         self.above = (*above, self.here.resolve())
 
@@ -54,12 +64,20 @@ class Refinements:
         if path.resolve() in self.above:
             way = [f"`{p.stem}`" for p in self.above[self.above.index(path.resolve()) :]]
             through = f", through {', '.join(way[1:])}" if way[1:] else ""
-            self.report.error("E702", f"`{path.stem}` refines itself{through}", at, "a more abstract spec")
+            self.report.error(
+                "E702", f"`{path.stem}` refines itself{through}", at, "a more abstract spec"
+            )
             return None
         try:
             found = self.load(path, self.above)
         except UsageError as why:
-            self.report.error("E701", why.text, at, "the name of a shipped protocol, or the path of a spec", why.hint)
+            self.report.error(
+                "E701",
+                why.text,
+                at,
+                "the name of a shipped protocol, or the path of a spec",
+                why.hint,
+            )
             return None
         except SpecErrors as inner:
             self.report.errors += [x for x in inner.diagnostics if x not in self.report.errors]
@@ -75,11 +93,17 @@ class Refinements:
         found = spec_files.find_abstract_spec(self.names.source.name, d.written)
         if found is None and spec_files.is_named_spec(Path(d.written)):
             path = self.here.parent / d.written
-            expected, known = "a path that begins in the folder of this spec", [p.name for p in spec_files.specs_in(path.parent)]
-            self.report.error("E701", f"there is no file {path}", d.spec.span, expected, nearest(path.name, known))
+            expected = "a path that begins in the folder of this spec"
+            known = [p.name for p in spec_files.specs_in(path.parent)]
+            self.report.error(
+                "E701", f"there is no file {path}", d.spec.span, expected, nearest(path.name, known)
+            )
         elif found is None:
             expected = 'the name of a spec beside this one or of a shipped protocol, or a path: `"../lock/lock.spec"`'
-            known = [*spec_files.shipped_specs(), *(p.stem for p in spec_files.specs_in(self.here.parent))]
+            known = [
+                *spec_files.shipped_specs(),
+                *(p.stem for p in spec_files.specs_in(self.here.parent)),
+            ]
             self.report.unknown("E701", "spec", s.Ident(d.spec.span, d.written), known, expected)
         return found
 
@@ -88,7 +112,11 @@ class Mapping:
     """Reads the lines of one refinement."""
 
     def __init__(self, of: Refinements, d: s.RefinesDecl, spec: m.Model) -> None:
-        self.names, self.reader, self.report, self.d, self.spec = of.names, of.reader, of.report, d, spec
+        self.names = of.names
+        self.reader = of.reader
+        self.report = of.report
+        self.d = d
+        self.spec = spec
         self.lines: dict[str, s.Mapped] = {}
         self.unmapped: list[str] = []
         self.sorts: dict[str, Type] = {}
@@ -97,10 +125,13 @@ class Mapping:
     def read(self) -> m.RefinementDecl:
         spec = self.spec
         variables = {name: v for name, v in spec.vars.items() if not v.ghost}
-        known, uses = [*spec.sorts, *spec.params, *variables], self.names.uses
+        known = [*spec.sorts, *spec.params, *variables]
+        uses = self.names.uses
         for x in self.d.items:
             if x.name.name in self.lines:
-                self.report.error("E508", f"`{x.name.name}` is given twice", x.name.span, "one value")
+                self.report.error(
+                    "E508", f"`{x.name.name}` is given twice", x.name.span, "one value"
+                )
             elif x.name.name not in known:
                 expected = f"a sort, a parameter or a variable of {self.d.name.name}"
                 self.report.unknown("E705", "name", x.name, known, expected, self.d.name.name)
@@ -115,32 +146,53 @@ class Mapping:
         self._check_complete()
         uses.mark_external(self.d.written, self.report.source)
         uses.refer(self.d.spec.span, ExternalDecl(self.d.written, ""))
-        return m.RefinementDecl(self.d.name.name, self.d.written, spec, self.sorts, self.params, mapping, span=self.d.span)
+        return m.RefinementDecl(
+            self.d.name.name,
+            self.d.written,
+            spec,
+            self.sorts,
+            self.params,
+            mapping,
+            span=self.d.span,
+        )
 
     def _check_complete(self) -> None:
         if self.unmapped and not any(n in self.report.unparsed_names for n in self.unmapped):
             what = " and ".join(f"`{n}`" for n in self.unmapped)
-            text = f"{what} of {self.d.name.name} {'is' if len(self.unmapped) == 1 else 'are'} left open"
-            self.report.error("E704", text, self.d.spec.span, ", ".join(f"`{n} = …`" for n in self.unmapped))
+            text = (
+                f"{what} of {self.d.name.name} {'is' if len(self.unmapped) == 1 else 'are'} left "
+                "open"
+            )
+            self.report.error(
+                "E704", text, self.d.spec.span, ", ".join(f"`{n} = …`" for n in self.unmapped)
+            )
 
     # ── sorts and parameters ──
 
     def _sort(self, name: str) -> Type:
         """The type to which a sort of the abstract spec is mapped."""
         line = self.lines.get(name)
-        called = line.value.name if line and isinstance(line.value, s.Name) else None if line else name
+        called = (
+            line.value.name if line and isinstance(line.value, s.Name) else None if line else name
+        )
         self.names.use(called or "", line.value.span if line else None)
         found = self.names.types.get(called) if called else None
         if found is None and line:
             types_ = list(self.names.types)
             if isinstance(line.value, s.Name):
-                self.report.unknown("E204", "type", line.value, types_, "the name of a sort or type")
+                self.report.unknown(
+                    "E204", "type", line.value, types_, "the name of a sort or type"
+                )
             else:
-                self.report.error("E204", f"`{name}` is a sort", line.value.span, "the name of a sort or type")
+                self.report.error(
+                    "E204", f"`{name}` is a sort", line.value.span, "the name of a sort or type"
+                )
         elif found is None:
             self.unmapped.append(name)
         elif clash := find_clash(found, self.spec.types):
-            text = f"`{name}` holds the record `{clash}`, and {self.d.name.name} has another `{clash}`"
+            text = (
+                f"`{name}` holds the record `{clash}`, and {self.d.name.name} has another `{clash}`"
+            )
             at = line.value.span if line else self.d.spec.span
             self.report.error("E201", text, at, "another name for one of the records")
         return found or types.Unknown()
@@ -149,7 +201,9 @@ class Mapping:
         line = self.lines.get(name)
         if line or name in self.names.params:
             e = line.value if line else s.Name(self.d.spec.span, name)
-            infer = MappingTyping(self.names, self.reader, Scope("constant", what="the value of a parameter"))
+            infer = MappingTyping(
+                self.names, self.reader, Scope("constant", what="the value of a parameter")
+            )
             infer.expect(e, p.type)
             infer.partial = True  # only the value that an instance gives must be a member
             self.params[name] = value_of(infer, e, f"`{name}`", p.type)
@@ -159,14 +213,23 @@ class Mapping:
     # ── variables ──
 
     def _variable(self, name: str, v: m.VarDecl) -> ir.Expr:
-        line, t = self.lines.get(name), self.translated(v.type)
+        line = self.lines.get(name)
+        t = self.translated(v.type)
         e = line.value if line else s.Name(self.d.spec.span, name)
-        if line is None and not (name in self.names.vars or name in self.names.defs or self.names.process_vars(name)):
+        if line is None and not (
+            name in self.names.vars or name in self.names.defs or self.names.process_vars(name)
+        ):
             self.unmapped.append(name)
             return ir.Const(types.Unknown(), None)
-        infer = MappingTyping(self.extended, TypeReader(self.extended, self.reader.decls), Scope("property"))
+        infer = MappingTyping(
+            self.extended, TypeReader(self.extended, self.reader.decls), Scope("property")
+        )
         infer.expect(e, t)
-        found = infer.expr(e) if has_unknown(t) else infer.fitted(e, t, f"`{name}` of {self.d.name.name}")
+        found = (
+            infer.expr(e)
+            if has_unknown(t)
+            else infer.fitted(e, t, f"`{name}` of {self.d.name.name}")
+        )
         self.names.counter = self.extended.counter
         return found
 
@@ -196,8 +259,11 @@ class Mapping:
         return e
 
     def _extend(self) -> None:
-        """Sets `extended`: the names of this spec, plus the abstract spec's types and enum members that do not clash."""
-        names, more = self.names, dict[str, tuple[str, Type]]()
+        """Sets `extended`: the names of this spec, plus the abstract spec's types and enum members
+        that do not clash.
+        """
+        names = self.names
+        more = dict[str, tuple[str, Type]]()
         for name, t in self.spec.types.items():
             kind = {Enum: "enum", types.Record: "record", types.Sort: "sort"}.get(type(t), "type")
             more[name] = kind, self.translated(t)
@@ -207,7 +273,8 @@ class Mapping:
             names,
             symbols=names.symbols | {n: Symbol(kind, n, NOWHERE) for n, (kind, _) in more.items()},
             types=names.types | {n: t for n, (kind, t) in more.items() if kind != "member"},
-            members=names.members | {n: t for n, (kind, t) in more.items() if kind == "member" and isinstance(t, Enum)},
+            members=names.members
+            | {n: t for n, (kind, t) in more.items() if kind == "member" and isinstance(t, Enum)},
         )
 
 
@@ -260,16 +327,27 @@ def has_unknown(t: Type) -> bool:
 
 
 def expected_types(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
-    """Pushes the expected type t into `e`.  Yields id(node) and type for each record constructor and each
-    innermost expression that forms part of the value."""
+    """Pushes the expected type t into `e`.  Yields id(node) and type for each record constructor
+    and each
+    innermost expression that forms part of the value.
+    """
     match e, t:
         case _, types.Option(inner):
             yield from expected_types(e, inner)
         case s.Call(), types.Record(name, fields) if e.name.name == name:
             yield id(e), t
             for i, a in enumerate(e.args):
-                key = a.name.name if isinstance(a, s.Keyword) else fields[i][0] if i < len(fields) else ""
-                yield from expected_types(a.value if isinstance(a, s.Keyword) else a, dict(fields).get(key, types.Unknown()))
+                key = (
+                    a.name.name
+                    if isinstance(a, s.Keyword)
+                    else fields[i][0]
+                    if i < len(fields)
+                    else ""
+                )
+                yield from expected_types(
+                    a.value if isinstance(a, s.Keyword) else a,
+                    dict(fields).get(key, types.Unknown()),
+                )
         case s.Ternary(), _:
             yield from expected_types(e.then, t)
             yield from expected_types(e.orelse, t)

@@ -1,7 +1,8 @@
-"""Enters the declarations of a file into the symbol tables: types, variables, messages, processes, definitions.
+"""Enters the declarations of a file into the symbol tables: types, variables, messages, processes,
+definitions.
 
-There are two passes: the first enters every name (so that order does not matter, and duplicates are found), the second reads the
-types.  Bodies are left to infer.py.
+There are two passes: the first enters every name (so that order does not matter, and duplicates are
+found), the second reads the types.  Bodies are left to infer.py.
 """
 
 from __future__ import annotations
@@ -14,13 +15,24 @@ from spectrace.base.source import Source
 from spectrace.core.typed.operators import CALLS
 from spectrace.core.typed.types import INT, Bool, Enum, Int, MapOf, Sort, Type, Unknown
 from spectrace.language import syntax as s
-from spectrace.language.names import Definition, Message, Names, Procedure, Process, Report, Symbol, Variable, nearest
+from spectrace.language.names import (
+    Definition,
+    Message,
+    Names,
+    Procedure,
+    Process,
+    Report,
+    Symbol,
+    Variable,
+    nearest,
+)
 from spectrace.language.typenames import TypeReader
 from spectrace.language.wording import a_kind, describe
 
 D = TypeVar("D", bound=s.Decl)
 
-# No definition can have these names.  Other built-in operators can be shadowed, so that a new operator breaks no existing spec.
+# No definition can have these names.  Other built-in operators can be shadowed, so that a new
+# operator breaks no existing spec.
 RESERVED = frozenset(
     [
         "len",
@@ -53,7 +65,8 @@ class Resolver:
     """Fills `names` from the declarations of `tree`."""
 
     def __init__(self, tree: s.File, source: Source, report: Report) -> None:
-        self.tree, self.report = tree, report
+        self.tree = tree
+        self.report = report
         self.names = Names(source, report)
         decls: dict[str, s.TypeDecl | s.RecordDecl] = {}
         for d in tree.decls:
@@ -96,7 +109,9 @@ class Resolver:
                 case s.RecordDecl():
                     self._enter("record", d.name)
                     self._distinct([f.name for f in d.fields], "field")
-                    self.names.uses.fields |= {(d.name.name, f.name.name): f.name.span for f in d.fields}
+                    self.names.uses.fields |= {
+                        (d.name.name, f.name.name): f.name.span for f in d.fields
+                    }
                 case s.QuorumDecl():
                     if self._enter("quorum", d.name):
                         self.names.quorums[d.name.name] = d
@@ -118,7 +133,8 @@ class Resolver:
         if before:
             self.report.error(
                 "E201",
-                f"`{name.name}` is already {a_kind(before.kind)}, declared in line {before.span.line}",
+                f"`{name.name}` is already {a_kind(before.kind)}, "
+                f"declared in line {before.span.line}",
                 name.span,
                 "another name",
             )
@@ -130,11 +146,17 @@ class Resolver:
         seen: set[str] = set()
         for n in names:
             if n.name in seen and n.name != "_":
-                self.report.error("E201", f"two {what}s are called `{n.name}`", n.span, "another name")
+                self.report.error(
+                    "E201", f"two {what}s are called `{n.name}`", n.span, "another name"
+                )
             seen.add(n.name)
 
     def _enum(self, d: s.EnumDecl) -> None:
-        members = [m for m in d.members if (d.steps and m.name in self.names.members) or self._enter("member", m)]
+        members = [
+            m
+            for m in d.members
+            if (d.steps and m.name in self.names.members) or self._enter("member", m)
+        ]
         t = Enum(d.name.name, tuple(m.name for m in members))
         if self._enter("enum", d.name):
             self.names.types[d.name.name] = t
@@ -146,26 +168,39 @@ class Resolver:
     def _params(self) -> None:
         for d in each(self.tree, s.ParamDecl):
             if self.names.symbols[d.name.name].span == d.name.span:
-                self.names.params[d.name.name] = INT  # a placeholder while the types of parameters are read
+                # a placeholder while the types of parameters are read
+                self.names.params[d.name.name] = INT
         for d in each(self.tree, s.ParamDecl):
             t = self.types.read(d.type, stored=False)
             if not isinstance(t, Int | Bool | Enum | Unknown):
                 self.report.error(
-                    "E311", f"a parameter cannot be of type {describe(t)}", d.type.span, "int, a range, bool, or an enum"
+                    "E311",
+                    f"a parameter cannot be of type {describe(t)}",
+                    d.type.span,
+                    "int, a range, bool, or an enum",
                 )
                 t = Unknown()
             if self.names.symbols[d.name.name].span == d.name.span:
                 self.names.params[d.name.name] = t
 
     def _check_duplicates(self) -> None:
-        protocols, networks = each(self.tree, s.Protocol), each(self.tree, s.NetworkDecl)
+        protocols = each(self.tree, s.Protocol)
+        networks = each(self.tree, s.NetworkDecl)
         for what, again in (("protocol", protocols[1:]), ("network", networks[1:])):
             for d in again:
                 self.report.error("E201", f"a second `{what}`", d.span, f"one `{what}` in a file")
         for p in [p for p in each(self.tree, s.PropertyDecl) if p.kind == "terminal"][1:]:
-            self.report.error("E201", "a second `terminal`", p.span, "one `terminal` in a file", "join the two by `or`")
+            self.report.error(
+                "E201",
+                "a second `terminal`",
+                p.span,
+                "one `terminal` in a file",
+                "join the two by `or`",
+            )
         properties = [
-            p for p in self.tree.decls if isinstance(p, s.PropertyDecl | s.LivenessDecl | s.RefinesDecl | s.ScenarioDecl)
+            p
+            for p in self.tree.decls
+            if isinstance(p, s.PropertyDecl | s.LivenessDecl | s.RefinesDecl | s.ScenarioDecl)
         ]
         self._distinct([p.name for p in properties if p.name], "propertie")
         self.names.properties = {p.name.name: p.name.span for p in reversed(properties) if p.name}
@@ -175,12 +210,16 @@ class Resolver:
             self._network(n)
         items = (x for d in each(self.tree, s.InstanceDecl) for x in d.items)
         kinds = [x.kind.name for x in items if isinstance(x, s.NetworkItem)]
-        self.names.networks = [k for k in dict.fromkeys([self.names.network, *kinds]) if k in NETWORKS]
+        self.names.networks = [
+            k for k in dict.fromkeys([self.names.network, *kinds]) if k in NETWORKS
+        ]
 
     def _network(self, d: s.NetworkDecl) -> None:
         if d.kind.name not in NETWORKS:
             hint = nearest(d.kind.name, NETWORKS)
-            self.report.error("E203", f"unknown network `{d.kind.name}`", d.kind.span, "set, bag, or fifo", hint)
+            self.report.error(
+                "E203", f"unknown network `{d.kind.name}`", d.kind.span, "set, bag, or fifo", hint
+            )
             return
         self.names.network = d.kind.name
 
@@ -189,7 +228,9 @@ class Resolver:
             name = d.name.name
             if name in self.names.messages or name in self.types.decls:
                 what = "message" if name in self.names.messages else "type"
-                self.report.error("E201", f"`{name}` is already a {what}", d.name.span, "another name")
+                self.report.error(
+                    "E201", f"`{name}` is already a {what}", d.name.span, "another name"
+                )
                 continue
             self._distinct([f.name for f in d.fields or []], "field")
             fields = [(f.name.name, self.types.read(f.type)) for f in d.fields or []]
@@ -198,9 +239,13 @@ class Resolver:
     def _processes(self) -> None:
         for d in each(self.tree, s.ProcessDecl):
             if d.name.name in self.names.processes:
-                self.report.error("E201", f"a second process `{d.name.name}`", d.name.span, "another name")
+                self.report.error(
+                    "E201", f"a second process `{d.name.name}`", d.name.span, "another name"
+                )
                 continue
-            p = self.names.processes[d.name.name] = Process(d.name.name, d, None if d.single else self._ident(d))
+            p = self.names.processes[d.name.name] = Process(
+                d.name.name, d, None if d.single else self._ident(d)
+            )
             self._members(p)
 
     def _ident(self, d: s.ProcessDecl) -> Type:
@@ -210,16 +255,24 @@ class Resolver:
         t = self.types.declared(name.name)
         if isinstance(t, Sort | Enum | Unknown) or (isinstance(t, Int) and t.lo is not None):
             return t
-        expected = "the name of a sort, an enum, or a range type: one process for each of its values"
+        expected = (
+            "the name of a sort, an enum, or a range type: one process for each of its values"
+        )
         kinds = [n for n, k in self.names.types.items() if isinstance(k, Sort | Enum | Int)]
-        hint = nearest(name.name, kinds) or f"declare `sort {name.name}`, or write `single process {name.name}`"
+        hint = (
+            nearest(name.name, kinds)
+            or f"declare `sort {name.name}`, or write `single process {name.name}`"
+        )
         if t is None:
             if name.name not in self.report.unparsed_names:
-                self.report.error("E208", f"no identities are called `{name.name}`", name.span, expected, hint)
+                self.report.error(
+                    "E208", f"no identities are called `{name.name}`", name.span, expected, hint
+                )
         else:
             self.report.error(
                 "E208",
-                f"`{name.name}` is {a_kind(self.names.symbols[name.name].kind)}, which cannot identify processes",
+                f"`{name.name}` is {a_kind(self.names.symbols[name.name].kind)}, "
+                "which cannot identify processes",
                 name.span,
                 expected,
             )
@@ -228,24 +281,33 @@ class Resolver:
     def _members(self, p: Process) -> None:
         seen: dict[str, s.Ident] = {}
         for m in p.decl.members:
-            if isinstance(m, s.VarDecl | s.DefDecl | s.ProcedureDecl) and self._own_name(p, m.name, seen):
+            if isinstance(m, s.VarDecl | s.DefDecl | s.ProcedureDecl) and self._own_name(
+                p, m.name, seen
+            ):
                 self._declare_own(p, m)
         self._distinct([m.name for m in p.decl.members if isinstance(m, s.ActionDecl)], "action")
         for r in [m for m in p.decl.members if isinstance(m, s.Restart)][1:]:
-            self.report.error("E201", "a second `on restart`", r.span, "one `on restart` in a process")
+            self.report.error(
+                "E201", "a second `on restart`", r.span, "one `on restart` in a process"
+            )
 
     def _own_name(self, p: Process, name: s.Ident, seen: dict[str, s.Ident]) -> bool:
-        """Adds the name of a member to `seen` if it is free, and says whether it was.  Another process may use the name too, but
-        it must not be a global name."""
+        """Adds the name of a member to `seen` if it is free, and says whether it was.  Another
+        process may use the name too, but it must not be a global name.
+        """
         before = self.names.symbols.get(name.name)
         if name.name in seen:
             self.report.error(
-                "E201", f"`{name.name}` is already declared in line {seen[name.name].span.line}", name.span, "another name"
+                "E201",
+                f"`{name.name}` is already declared in line {seen[name.name].span.line}",
+                name.span,
+                "another name",
             )
         elif before:
             self.report.error(
                 "E201",
-                f"`{name.name}` is already {a_kind(before.kind)}, declared in line {before.span.line}",
+                f"`{name.name}` is already {a_kind(before.kind)}, "
+                f"declared in line {before.span.line}",
                 name.span,
                 "another name",
             )
@@ -267,7 +329,11 @@ class Resolver:
     def _global_var(self, d: s.VarDecl) -> None:
         if d.kind == "durable":
             self.report.error(
-                "E417", "a global variable does not crash, so it is not durable", d.span, "`var`", "declare it inside a process"
+                "E417",
+                "a global variable does not crash, so it is not durable",
+                d.span,
+                "`var`",
+                "declare it inside a process",
             )
         t = self.types.read(d.type)
         if self.names.symbols[d.name.name].span == d.name.span:
@@ -276,7 +342,9 @@ class Resolver:
     def _define(self, d: s.DefDecl, p: Process | None) -> None:
         if d.name.name in RESERVED:
             if p:
-                self.report.error("E201", f"`{d.name.name}` is built in", d.name.span, "another name")
+                self.report.error(
+                    "E201", f"`{d.name.name}` is built in", d.name.span, "another name"
+                )
             return
         self._distinct([f.name for f in d.params or []], "parameter")
         params = [(f.name, self.types.read(f.type, stored=False)) for f in d.params or []]
@@ -289,7 +357,12 @@ class Resolver:
 
     def _procedure(self, d: s.ProcedureDecl, p: Process | None) -> None:
         self._distinct([f.name for f in d.params or []], "parameter")
-        made = Procedure(d.name.name, d, p, [(f.name, self.types.read(f.type, stored=False)) for f in d.params or []])
+        made = Procedure(
+            d.name.name,
+            d,
+            p,
+            [(f.name, self.types.read(f.type, stored=False)) for f in d.params or []],
+        )
         if p:
             p.procedures[d.name.name] = made
         elif self.names.symbols[d.name.name].span == d.name.span:

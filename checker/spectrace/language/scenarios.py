@@ -1,7 +1,7 @@
 """Scenarios: steps written as a trace prints them, including the names of identities.
 
-Elsewhere in a spec the identities of a sort have no names, as they are interchangeable.  Here `RM2` is the second of the sort RM,
-and a name that the instance gives to an identity is that identity.
+Elsewhere in a spec the identities of a sort have no names, as they are interchangeable.  Here `RM2`
+is the second of the sort RM, and a name that the instance gives to an identity is that identity.
 """
 
 from __future__ import annotations
@@ -36,7 +36,11 @@ class ScenarioTyping(Infer):
     def expr(self, e: s.Expr) -> ir.Expr:
         if isinstance(e, s.Listing) and (t := self.maps.get(id(e))):
             return self._map(e, t)
-        if isinstance(e, s.Name) and e.name not in self.scope.locals and (found := self.identity(e.name)):
+        if (
+            isinstance(e, s.Name)
+            and e.name not in self.scope.locals
+            and (found := self.identity(e.name))
+        ):
             self.refer(e.place, found)
             return ir.Const(Sort(found.sort), found, span=e.span)
         return super().expr(e)
@@ -44,7 +48,9 @@ class ScenarioTyping(Infer):
     def _map(self, e: s.Listing, t: types.MapOf) -> ir.Expr:
         """A map literal as traces print it.  The last value also applies to all unlisted keys."""
         key = ir.Local(t.key, self.names.fresh("key"))
-        pairs = [(self.fitted(k, t.key, "a key"), self.fitted(v, t.val, "a value")) for k, v in e.pairs]
+        pairs = [
+            (self.fitted(k, t.key, "a key"), self.fitted(v, t.val, "a value")) for k, v in e.pairs
+        ]
         body = pairs[-1][1]
         for k, v in reversed(pairs[:-1]):
             body = ir.If(t.val, ir.Apply(types.BOOL, "eq", (key, k)), v, body)
@@ -53,7 +59,9 @@ class ScenarioTyping(Infer):
     def refer(self, at: Span, found: Id) -> None:
         """Notes that `RM2` names the sort RM, for editors."""
         if found.sort not in self.given:
-            self.names.use(found.sort, Span(at.line, at.column, at.line, at.column + len(found.sort)))
+            self.names.use(
+                found.sort, Span(at.line, at.column, at.line, at.column + len(found.sort))
+            )
 
     def identity(self, name: str) -> Id | None:
         """The identity that is printed as `name`, unless the spec declares that name."""
@@ -82,8 +90,13 @@ class ScenarioReader:
         messages: Mapping[str, m.MessageDecl],
         instances: Mapping[str, m.InstanceDecl],
     ) -> None:
-        self.names, self.types, self.report = names, types, names.report
-        self.actions, self.restarts, self.messages, self.instances = list(actions), restarts, messages, instances
+        self.names = names
+        self.types = types
+        self.report = names.report
+        self.actions = list(actions)
+        self.restarts = restarts
+        self.messages = messages
+        self.instances = instances
         self.given: IdentityNames = {}
         self.networks = {names.network}  # of the instances that the current scenario is about
 
@@ -91,10 +104,14 @@ class ScenarioReader:
         self.report.at = d.span
         for i in d.instances:
             if i.name not in self.instances:
-                self.report.unknown("E502", "instance", i, self.instances, "an instance of this file")
+                self.report.unknown(
+                    "E502", "instance", i, self.instances, "an instance of this file"
+                )
             elif at := self.instances[i.name].span:
                 self.names.uses.refer(i.span, at)
-        where = [i.name for i in d.instances if i.name in self.instances] or list(self.instances)[:1]
+        where = [i.name for i in d.instances if i.name in self.instances] or list(self.instances)[
+            :1
+        ]
         self.given = self.instances[where[0]].names if where else {}
         own = self.names.network
         self.networks = {self.instances[name].network or own for name in where} or {own}
@@ -120,18 +137,30 @@ class ScenarioReader:
             case "crash" | "stop":
                 faults = (f for i in self.instances.values() for f in i.faults)
                 process, identity = self._who(e.who, {f.target for f in faults if f.kind == e.kind})
-                chosen = self._chosen(e, [x for name in self._possible_processes(process) for x in self._crash_choices(name)])
+                chosen = self._chosen(
+                    e,
+                    [
+                        x
+                        for name in self._possible_processes(process)
+                        for x in self._crash_choices(name)
+                    ],
+                )
                 return made(e.kind, process=process, identity=identity, chosen=chosen)
         return self._message(e)
 
     # ── who ──
 
-    def _who(self, w: s.Who | None, able: Collection[str | None], unique: bool = True) -> tuple[str | None, ir.Expr | None]:
+    def _who(
+        self, w: s.Who | None, able: Collection[str | None], unique: bool = True
+    ) -> tuple[str | None, ir.Expr | None]:
         """The kind of process and its identity; None where unspecified.  Several kinds can have the
-        same identities: then it is one of those in `able`, which must be the only one if `unique`."""
+        same identities: then it is one of those in `able`, which must be the only one if
+        `unique`.
+        """
         if w is None or w.name.name == ANY:
             return None, None
-        name, processes = w.name.name, self.names.processes
+        name = w.name.name
+        processes = self.names.processes
         if name in processes and processes[name].ident is None and w.number is None:
             self.names.use(name)
             self.names.uses.refer(w.name.span, processes[name].decl.name.span)
@@ -146,17 +175,29 @@ class ScenarioReader:
             kinds = [p.name for p in processes.values() if p.ident == t]
             kinds = [kind for kind in kinds if kind in able] or kinds
             if unique and len(kinds) > 1:
-                self.report.error("E205", f"`{name}` is an identity of {' and of '.join(kinds)}", w.span, "`_`")
+                self.report.error(
+                    "E205", f"`{name}` is an identity of {' and of '.join(kinds)}", w.span, "`_`"
+                )
             if kinds:
-                self.infer().refer(w.name.span, found) if found else self.names.use(name, w.name.span)
+                self.infer().refer(w.name.span, found) if found else self.names.use(
+                    name, w.name.span
+                )
                 return kinds[0], ir.Const(t, found or name, span=w.span)
         self._report_unknown_process(w)
         return None, None
 
     def _report_unknown_process(self, w: s.Who) -> None:
         shown = w.name.name if w.number is None else f"{w.name.name} {w.number}"
-        known = [name for p in self.names.processes.values() for name in self._example_names(p.name, p.ident)]
-        expected = f"a process as it is printed: {', '.join(known[:4])}" if known else "an action without a process"
+        known = [
+            name
+            for p in self.names.processes.values()
+            for name in self._example_names(p.name, p.ident)
+        ]
+        expected = (
+            f"a process as it is printed: {', '.join(known[:4])}"
+            if known
+            else "an action without a process"
+        )
         if w.name.name not in self.report.unparsed_names:
             self.report.error("E208", f"no process is called `{shown}`", w.span, expected)
 
@@ -188,31 +229,61 @@ class ScenarioReader:
         if len(found) > 1:
             of = [a.process or "no process" for a in found]
             whose = [self.names.processes[a.process] for a in found if a.process]
-            hint = f"say who: {' or '.join(f'`{self._example_names(p.name, p.ident)[0]}: {e.name.name}`' for p in whose)}"
-            self.report.error("E205", f"`{e.name.name}` is an action of {' and of '.join(of)}", e.name.span, "one of them", hint)
+            hint = (
+                "say who: "
+                f"{' or '.join(f'`{self._example_names(p.name, p.ident)[0]}: {e.name.name}`' for p in whose)}"
+            )
+            self.report.error(
+                "E205",
+                f"`{e.name.name}` is an action of {' and of '.join(of)}",
+                e.name.span,
+                "one of them",
+                hint,
+            )
         a = found[0]
         if a.span:
             self.names.uses.refer(e.name.span, a.span)
         params = [(ir.base_name(n), t) for n, t in a.params]
         given = self._given(e, e.name, params)
         chosen = self._chosen(e, _choices(a.body))
-        return m.ScenarioEvent(e.kind, a.name, a.process, identity, given, chosen=chosen, span=e.span)
+        return m.ScenarioEvent(
+            e.kind, a.name, a.process, identity, given, chosen=chosen, span=e.span
+        )
 
-    def _no_action(self, e: s.Event, name: s.Ident, process: str | None, named: list[m.Action]) -> None:
+    def _no_action(
+        self, e: s.Event, name: s.Ident, process: str | None, named: list[m.Action]
+    ) -> None:
         if name.name in self.names.messages:
             who = f"{e.who.name.name}" if e.who else self._receiver(name.name)
             hint = f"`{who} receives {name.name}`"
-            self.report.error("E203", f"`{name.name}` is a message, not an action", name.span, "an action", hint)
+            self.report.error(
+                "E203", f"`{name.name}` is a message, not an action", name.span, "an action", hint
+            )
         elif named and process:
             whose = named[0].process
-            text = f"`{name.name}` is an action of {whose}" if whose else f"`{name.name}` is an action without a process"
-            self.report.error("E203", f"{text}, not of {process}", name.span, f"an action of {process}")
+            text = (
+                f"`{name.name}` is an action of {whose}"
+                if whose
+                else f"`{name.name}` is an action without a process"
+            )
+            self.report.error(
+                "E203", f"{text}, not of {process}", name.span, f"an action of {process}"
+            )
         else:
             known = [a.name for a in self.actions if not a.receive and process in (None, a.process)]
-            self.report.unknown("E203", "action", name, known, "an action" + (f" of {process}" if process else ""))
+            self.report.unknown(
+                "E203", "action", name, known, "an action" + (f" of {process}" if process else "")
+            )
 
     def _receiver(self, message: str) -> str:
-        of = next((a.process for a in self.actions if a.receive and a.receive.message == message and a.process), None)
+        of = next(
+            (
+                a.process
+                for a in self.actions
+                if a.receive and a.receive.message == message and a.process
+            ),
+            None,
+        )
         return self._example_names(of, self.names.processes[of].ident)[0] if of else ANY
 
     def _check_arguments(self, e: s.Event) -> None:
@@ -226,32 +297,50 @@ class ScenarioReader:
 
     def _message(self, e: s.Event) -> m.ScenarioEvent:
         assert e.name
-        name, known = e.name.name, self.names.messages.get(e.name.name)
+        name = e.name.name
+        known = self.names.messages.get(e.name.name)
         senders = self._senders(name)
         receivers = {a.process for a in self.actions if a.receive and a.receive.message == name}
         process, identity = self._who(e.who, receivers if e.kind == "handler" else senders)
         if known is None:
             actions = [a for a in self.actions if not a.receive and a.name == name]
             if actions:
-                self.report.error("E207", f"`{name}` is an action, not a message", e.name.span, "a message")
+                self.report.error(
+                    "E207", f"`{name}` is an action, not a message", e.name.span, "a message"
+                )
             else:
                 self.report.unknown("E207", "message", e.name, self.names.messages, "a message")
             self._check_arguments(e)
             return m.ScenarioEvent("handler", name, span=e.span)
         self.names.uses.refer(e.name.span, known.decl.name.span)
-        handlers = [a for a in self.actions if a.receive and a.receive.message == name and process in (None, a.process)]
+        handlers = [
+            a
+            for a in self.actions
+            if a.receive and a.receive.message == name and process in (None, a.process)
+        ]
         if e.kind == "handler" and not handlers:
             self.report.error(
-                "E416", f"{process or 'nobody'} does not receive `{name}`", e.name.span, "a message that it handles"
+                "E416",
+                f"{process or 'nobody'} does not receive `{name}`",
+                e.name.span,
+                "a message that it handles",
             )
         given = self._given(e, e.name, known.fields)
         chosen = self._chosen(e, [x for a in handlers for x in _choices(a.body)])
         to = self._endpoint(e.to, receivers, f"receive `{name}`")
         sender = self._endpoint(e.sender, senders, f"send `{name}`")
-        if e.sender and not e.forged and sender is not None and self.networks != {"fifo"} and self._sender(name) is None:
+        if (
+            e.sender
+            and not e.forged
+            and sender is not None
+            and self.networks != {"fifo"}
+            and self._sender(name) is None
+        ):
             text = f"in this network nobody can tell who has sent `{name}`"
             self.report.error("E413", text, e.sender.span, "the message without `from`")
-        return m.ScenarioEvent(e.kind, name, process, identity, given, to, sender, e.forged, chosen, span=e.span)
+        return m.ScenarioEvent(
+            e.kind, name, process, identity, given, to, sender, e.forged, chosen, span=e.span
+        )
 
     def _sender(self, name: str) -> Type | None:
         return self.messages[name].sender if name in self.messages else None
@@ -273,27 +362,54 @@ class ScenarioReader:
 
     # ── values ──
 
-    def _given(self, e: s.Event, name: s.Ident, params: list[tuple[str, Type]]) -> tuple[tuple[int, ir.Expr], ...]:
-        """The values that the step gives for parameters or fields, by position or by name, as pairs (position, value)."""
+    def _given(
+        self, e: s.Event, name: s.Ident, params: list[tuple[str, Type]]
+    ) -> tuple[tuple[int, ir.Expr], ...]:
+        """The values that the step gives for parameters or fields, by position or by name, as pairs
+        (position, value).
+        """
         given = e.args
         if given is None:
             return ()
-        what = f"{name.name}({', '.join(f'{n}: {describe(t)}' for n, t in params)})" if params else name.name
+        what = (
+            f"{name.name}({', '.join(f'{n}: {describe(t)}' for n, t in params)})"
+            if params
+            else name.name
+        )
         named = [a for a in given if isinstance(a, s.Keyword)]
         if not named and len(given) != len(params):
             count = f"{len(params)} value{'s' * (len(params) != 1)}"
-            hint = "`_` stands for any value, and without brackets the step may have any" if params else None
-            self.report.error("E209", f"`{name.name}` is printed with {count}, not {len(given)}", e.span, f"`{what}`", hint)
+            hint = (
+                "`_` stands for any value, and without brackets the step may have any"
+                if params
+                else None
+            )
+            self.report.error(
+                "E209",
+                f"`{name.name}` is printed with {count}, not {len(given)}",
+                e.span,
+                f"`{what}`",
+                hint,
+            )
             self._check_arguments(e)
             return ()
-        places, found = [n for n, _ in params], []
+        places = [n for n, _ in params]
+        found = []
         for i, a in enumerate(given):
-            value, at = a, i
+            value = a
+            at = i
             if isinstance(a, s.Keyword):
                 if a.name.name not in places:
-                    self.report.unknown("E206", "field", a.name, places, f"one of {', '.join(places)}" if places else "no field")
+                    self.report.unknown(
+                        "E206",
+                        "field",
+                        a.name,
+                        places,
+                        f"one of {', '.join(places)}" if places else "no field",
+                    )
                     continue
-                value, at = a.value, places.index(a.name.name)
+                value = a.value
+                at = places.index(a.name.name)
             if at < len(params) and (x := self._pattern_value(value, *params[at])) is not None:
                 found.append((at, x))
         return tuple(found)
@@ -305,7 +421,8 @@ class ScenarioReader:
 
     def _chosen(self, e: s.Event, known: list[tuple[str, Type]]) -> tuple[tuple[str, ir.Expr], ...]:
         """The values that the step's `choosing` clause gives."""
-        found, names = [], dict(known)
+        found = []
+        names = dict(known)
         for c in e.chosen:
             if c.name.name not in names:
                 expected = f"one of {', '.join(names)}" if names else "a step without `choosing`"
@@ -317,7 +434,9 @@ class ScenarioReader:
     def _crash_choices(self, process: str) -> list[tuple[str, Type]]:
         """The names and types of the choices that a crash and restart can make."""
         variables = self.names.processes[process].vars.values()
-        return [(v.key, v.cell) for v in variables if v.decl.choice] + _choices(self.restarts.get(process, ()))
+        return [(v.key, v.cell) for v in variables if v.decl.choice] + _choices(
+            self.restarts.get(process, ())
+        )
 
 
 def _maps(e: s.Expr, t: Type) -> Iterator[tuple[int, types.MapOf]]:

@@ -1,6 +1,8 @@
-"""Scopes, and the helpers of all typing rules: fitting a value to a declared type, binding names, applying operators.
+"""Scopes, and the helpers of all typing rules: fitting a value to a declared type, binding names,
+applying operators.
 
-`Typing` is the base of `Infer` (lookup.py, calls.py and infer.py add the rules); it handles no syntax itself.
+`Typing` is the base of `Infer` (lookup.py, calls.py and infer.py add the rules); it handles no
+syntax itself.
 """
 
 from __future__ import annotations
@@ -16,7 +18,21 @@ from spectrace.base.source import Span
 from spectrace.core.typed import ir
 from spectrace.core.typed.operators import TABLE
 from spectrace.core.typed.subtyping import TypeMismatch
-from spectrace.core.typed.types import BOOL, BagOf, Bool, Enum, Int, MapOf, Option, Seq, Set, Sort, Tuple, Type, Unknown
+from spectrace.core.typed.types import (
+    BOOL,
+    BagOf,
+    Bool,
+    Enum,
+    Int,
+    MapOf,
+    Option,
+    Seq,
+    Set,
+    Sort,
+    Tuple,
+    Type,
+    Unknown,
+)
 from spectrace.core.typed.values import Bag
 from spectrace.language import syntax as s
 from spectrace.language.names import Definition, Footprint, Names, Process
@@ -24,13 +40,15 @@ from spectrace.language.typenames import TypeReader
 from spectrace.language.uses import Bound
 from spectrace.language.wording import KIND, describe, fits, has_int, value_of_type
 
-TRUE, FALSE = ir.Const(BOOL, True), ir.Const(BOOL, False)
+TRUE = ir.Const(BOOL, True)
+FALSE = ir.Const(BOOL, False)
 
 
 @dataclass
 class LocalName:
-    """A bound name.  expr: the expression that it stands for.  what: its description in messages ("a parameter of the
-    action")."""
+    """A bound name.  expr: the expression that it stands for.  what: its description in messages
+    ("a parameter of the action").
+    """
 
     expr: ir.Expr
     what: str
@@ -42,8 +60,9 @@ class LocalName:
 class Scope:
     """The context of an expression, which determines what it may read.
 
-    where: "constant" (parameters and sizes only), "action" (anything but ghosts), "process" (local state), "property", "step"
-    (with primes), "def" (anything; its reads are recorded and checked at each call).
+    where: "constant" (parameters and sizes only), "action" (anything but ghosts), "process" (local
+    state), "property", "step" (with primes), "def" (anything; its reads are recorded and checked at
+    each call).
     """
 
     where: str
@@ -59,7 +78,10 @@ class Typing:
     """The state and helpers that the typing rules share."""
 
     def __init__(self, names: Names, types: TypeReader, scope: Scope) -> None:
-        self.names, self.types, self.scope, self.report = names, types, scope, names.report
+        self.names = names
+        self.types = types
+        self.scope = scope
+        self.report = names.report
         self.primed: s.Expr | None = None  # the name to which a prime applies
         self.updates: dict[int, s.With] = {}  # id of an update's value → its `with` expression
 
@@ -77,8 +99,12 @@ class Typing:
     def truth(self, found: ir.Expr, e: s.Expr, what: str) -> ir.Expr:
         """`found`, the typed form of e, if it is a bool; otherwise reports an error."""
         if not isinstance(found.type, Bool | Unknown):
-            hint = f"compare it: `{self.text(e)} != none`" if isinstance(found.type, Option) else None
-            self.report.error("E305", f"{what} is {value_of_type(found.type)}", e.span, "a bool", hint)
+            hint = (
+                f"compare it: `{self.text(e)} != none`" if isinstance(found.type, Option) else None
+            )
+            self.report.error(
+                "E305", f"{what} is {value_of_type(found.type)}", e.span, "a bool", hint
+            )
             return self.placeholder(e.span)
         return found
 
@@ -105,7 +131,11 @@ class Typing:
     def _fit_hint(self, found: Type, t: Type, span: Span) -> str | None:
         text = self.report.source.snippet(span)
         if isinstance(found, Set | Option) and isinstance(found.elem, Unknown):
-            return f"`{{k: … for k in {describe(t.key)}}}`" if isinstance(t, MapOf) and isinstance(found, Set) else None
+            return (
+                f"`{{k: … for k in {describe(t.key)}}}`"
+                if isinstance(t, MapOf) and isinstance(found, Set)
+                else None
+            )
         if isinstance(found, Option) and fits(found.elem, t):
             return f"it may be none; `the({text})` is its value"
         if isinstance(found, Set) and fits(found.elem, t):
@@ -117,7 +147,10 @@ class Typing:
         return None
 
     def placeholder(self, span: Span) -> ir.Expr:
-        """A placeholder for an erroneous expression.  If no error is reported at all, load.py reports the placeholder itself."""
+        """A placeholder for an erroneous expression.
+
+        If no error is reported at all, load.py reports the placeholder itself.
+        """
         self.report.placeholders.append(span)
         return ir.Const(Unknown(), None, span=span)
 
@@ -149,7 +182,10 @@ class Typing:
     def _check_shadowing(self, name: s.Ident) -> None:
         hidden = None
         if name.name in self.scope.locals:
-            hidden = f"{self.scope.locals[name.name].what} `{name.name}` of line {self.scope.locals[name.name].span.line}"
+            hidden = (
+                f"{self.scope.locals[name.name].what} `{name.name}` of line "
+                f"{self.scope.locals[name.name].span.line}"
+            )
         elif self.scope.process and name.name in self.scope.process.vars:
             hidden = f"a variable of {self.scope.process.name}"
         elif name.name in self.names.symbols:
@@ -183,29 +219,56 @@ class Typing:
 
     # ── operators of the table ──
 
-    def apply(self, op: str, args: list[ir.Expr], e: s.Expr, parts: list[s.Expr], attr: Any = None, label: str = "") -> ir.Expr:
-        """Applies an operator of the table, or reports what it takes.  `parts`: the syntax of `args`, to locate the error."""
+    def apply(
+        self,
+        op: str,
+        args: list[ir.Expr],
+        e: s.Expr,
+        parts: list[s.Expr],
+        attr: Any = None,
+        label: str = "",
+    ) -> ir.Expr:
+        """Applies an operator of the table, or reports what it takes.
+
+        `parts`: the syntax of `args`, to locate the error.
+        """
         if len(args) == 2:
             a, b = args
-            inner = a.type.elem if op in ("count", "bag_add", "bag_remove") and isinstance(a.type, BagOf) else a.type
+            inner = (
+                a.type.elem
+                if op in ("count", "bag_add", "bag_remove") and isinstance(a.type, BagOf)
+                else a.type
+            )
             args = [retype_empty(a, b.type), retype_empty(b, inner)]
-        if any(is_placeholder(a) for a in args) or (self.report.errors and any(isinstance(a.type, Unknown) for a in args)):
+        if any(is_placeholder(a) for a in args) or (
+            self.report.errors and any(isinstance(a.type, Unknown) for a in args)
+        ):
             return self.placeholder(e.span)
         try:
             t = TABLE[op].type(tuple(a.type for a in args), attr)
         except TypeMismatch as mismatch:
             where = None if mismatch.position is None else min(mismatch.position, len(parts) - 1)
             at = parts[where] if where is not None else e
-            hint = self._option_hint(args[where].type, op, attr, args, where, at) if where is not None else None
+            hint = (
+                self._option_hint(args[where].type, op, attr, args, where, at)
+                if where is not None
+                else None
+            )
             wanted, _, found = str(mismatch).partition(", not ")
             found = f"{value_of_type(args[where].type)}" if where is not None else found
             self.report.error(
-                "E302", f"{label or op} does not take {found}" if found else f"{label or op}: {wanted}", at.span, wanted, hint
+                "E302",
+                f"{label or op} does not take {found}" if found else f"{label or op}: {wanted}",
+                at.span,
+                wanted,
+                hint,
             )
             return self.placeholder(e.span)
         return ir.Apply(t, op, tuple(args), attr, span=e.span)
 
-    def _option_hint(self, t: Type, op: str, attr: Any, args: list[ir.Expr], where: int, at: s.Expr) -> str | None:
+    def _option_hint(
+        self, t: Type, op: str, attr: Any, args: list[ir.Expr], where: int, at: s.Expr
+    ) -> str | None:
         """A hint to write `the(x)`, if that would fix the type error."""
         if not isinstance(t, Option):
             return None
@@ -217,7 +280,7 @@ class Typing:
         return f"it may be none; `the({self.text(at)})` is its value"
 
 
-# ── helpers ──────────────────────────────────────────────────────────────────────────────────────────────────────────
+# helpers
 
 
 def is_placeholder(e: ir.Expr) -> bool:
@@ -229,8 +292,9 @@ def element(t: Type) -> Type:
 
 
 def retype_empty(e: ir.Expr, t: Type) -> ir.Expr:
-    """Adapts literals to the expected type t, recursively: `{}` becomes the empty bag, and enum members are converted
-    (`as_member`)."""
+    """Adapts literals to the expected type t, recursively: `{}` becomes the empty bag, and enum
+    members are converted (`as_member`).
+    """
     t = t.elem if isinstance(t, Option) and not isinstance(e.type, Option) else t
     if isinstance(t, (Bool, Int, Sort)):  # most expressions; no literal is adapted to these
         return e
@@ -240,7 +304,8 @@ def retype_empty(e: ir.Expr, t: Type) -> ir.Expr:
         case ir.Expr(type=Enum()), Enum():
             return as_member(e, t) or e
         case ir.If(), _:
-            then, orelse = retype_empty(e.then, t), retype_empty(e.orelse, t)
+            then = retype_empty(e.then, t)
+            orelse = retype_empty(e.orelse, t)
             if then is not e.then or orelse is not e.orelse:
                 return replace(e, type=t, then=then, orelse=orelse)
         case ir.Mapping(type=MapOf(key, _)), MapOf(_, val):
@@ -251,7 +316,11 @@ def retype_empty(e: ir.Expr, t: Type) -> ir.Expr:
             return e if body is e.body else replace(e, type=Set(body.type), body=body)
         case ir.Apply(op="tuple"), Tuple(inners) if len(inners) == len(e.args):
             args = tuple(map(retype_empty, e.args, inners))
-            return e if all(map(is_, args, e.args)) else replace(e, type=Tuple(tuple(a.type for a in args)), args=args)
+            return (
+                e
+                if all(map(is_, args, e.args))
+                else replace(e, type=Tuple(tuple(a.type for a in args)), args=args)
+            )
         case ir.Apply(op="set" | "seq"), Set(inner, _) | Seq(inner, _):
             args = tuple(retype_empty(a, inner) for a in e.args)
             return e if all(map(is_, args, e.args)) else replace(e, type=t, args=args)
@@ -259,14 +328,18 @@ def retype_empty(e: ir.Expr, t: Type) -> ir.Expr:
 
 
 def as_member(e: ir.Expr, t: Enum) -> ir.Expr | None:
-    """An enum member as the member of t with the same name, or None.  The enums generated for `steps` can share member names."""
+    """An enum member as the member of t with the same name, or None.
+
+    The enums generated for `steps` can share member names.
+    """
     if e.type == t:
         return e
     match e:
         case ir.Const():
             return replace(e, type=t) if e.value in t.members else None
         case ir.If():
-            then, orelse = as_member(e.then, t), as_member(e.orelse, t)
+            then = as_member(e.then, t)
+            orelse = as_member(e.orelse, t)
             return replace(e, type=t, then=then, orelse=orelse) if then and orelse else None
     return None
 
@@ -283,7 +356,12 @@ def as_members(args: list[ir.Expr]) -> list[ir.Expr]:
 def retype(e: ir.Expr, t: Type) -> ir.Expr:
     """Like `retype_empty`, and also gives an untyped literal (none, {}, []) the type t."""
     e = retype_empty(e, t)
-    if isinstance(e, ir.Const) and not isinstance(e.type, Unknown) and unknown_inside(e.type) and fits(e.type, t):
+    if (
+        isinstance(e, ir.Const)
+        and not isinstance(e.type, Unknown)
+        and unknown_inside(e.type)
+        and fits(e.type, t)
+    ):
         return replace(e, type=t)
     return e
 

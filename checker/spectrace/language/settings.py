@@ -29,7 +29,9 @@ def parse_memory(text: str) -> int:
     """Bytes: `500M`, `4G`, `1.5GiB`, `1000000`."""
     found = re.fullmatch(r"(\d+(?:\.\d+)?)\s*([KMGT]?)(?:i?B)?", text.strip(), re.IGNORECASE)
     if not found or not float(found[1]):
-        raise UsageError(f"`{text}` is not an amount of memory", "write a number with a unit: 500M, 4G")
+        raise UsageError(
+            f"`{text}` is not an amount of memory", "write a number with a unit: 500M, 4G"
+        )
     return int(min(float(found[1]) * _UNITS[found[2].upper()], MAX_BYTES))
 
 
@@ -50,7 +52,10 @@ def parse_sizes(model: Model, given: Sequence[str]) -> dict[str, Size]:
 
 
 def parse_definitions(given: Iterable[str]) -> dict[str, Size]:
-    """`NAME=VALUE` items as names and values: a number, true or false, or the member of an enum.  Raises UsageError."""
+    """`NAME=VALUE` items as names and values: a number, true or false, or the member of an enum.
+
+    Raises UsageError.
+    """
     found: dict[str, Size] = {}
     for item in given:
         name, equals, text = (part.strip() for part in item.partition("="))
@@ -58,23 +63,35 @@ def parse_definitions(given: Iterable[str]) -> dict[str, Size]:
             raise UsageError(f"-D {item}: it takes NAME=VALUE", f"for example -D {name or 'N'}=3")
         if name in found:
             raise UsageError(f"-D {item}: `{name}` is given twice")
-        found[name] = int(text) if re.fullmatch(r"-?\d{1,4000}", text) else {"true": True, "false": False}.get(text, text)
+        found[name] = (
+            int(text)
+            if re.fullmatch(r"-?\d{1,4000}", text)
+            else {"true": True, "false": False}.get(text, text)
+        )
     return found
 
 
 def validate_sizes(model: Model, given: Mapping[str, Size]) -> dict[str, Size]:
-    """Validates the names and values of sizes and parameters, and returns them without those that only an earlier version of
-    the spec had.  Raises BindError."""
+    """Validates the names and values of sizes and parameters, and returns them without those that
+    only an earlier version of the spec had.  Raises BindError.
+    """
     known = [*model.sorts, *model.params]
     given = {name: value for name, value in given.items() if name not in removed_sizes(model)}
     for name, value in given.items():
-        wrong, hint = None, None
+        wrong = None
+        hint = None
         if name not in known:
-            has = f"{model.name} has {', '.join(known)}" if known else f"{model.name} has no sizes or parameters"
-            wrong, hint = f"`{name}` is no sort or parameter of {model.name}", suggest_name(str(name), known) or has
+            has = (
+                f"{model.name} has {', '.join(known)}"
+                if known
+                else f"{model.name} has no sizes or parameters"
+            )
+            wrong = f"`{name}` is no sort or parameter of {model.name}"
+            hint = suggest_name(str(name), known) or has
         elif name in model.sorts:
             if type(value) is not int or value < 1:
-                wrong, hint = f"{name} is a sort, and its size is a number from 1", f"for example -D {name}=3"
+                wrong = f"{name} is a sort, and its size is a number from 1"
+                hint = f"for example -D {name}=3"
         else:
             wrong, hint = _wrong_parameter(name, model.params[name].type, value)
         if wrong:
@@ -90,7 +107,10 @@ def validate_instance_name(model: Model, name: str | None) -> str | None:
     if name is None or name in model.instances or (name == "default" and not model.instances):
         return name
     has = f"it has {', '.join(model.instances)}" if model.instances else "it has none"
-    why = BindError(f"{model.name} has no instance `{name}`", hint=suggest_name(str(name), model.instances) or has)
+    why = BindError(
+        f"{model.name} has no instance `{name}`",
+        hint=suggest_name(str(name), model.instances) or has,
+    )
     why.given = True
     raise why
 
@@ -101,7 +121,9 @@ def _wrong_parameter(name: str, t: Type, value: Size) -> tuple[str | None, str |
         case Bool() if not isinstance(value, bool):
             return f"{name} is a bool", "write true or false"
         case Enum(_, members) if value not in members:
-            return f"{name} is a {show(t)}", suggest_name(str(value), members) or f"one of {', '.join(members)}"
+            return f"{name} is a {show(t)}", suggest_name(
+                str(value), members
+            ) or f"one of {', '.join(members)}"
         case Int() if type(value) is not int:
             return f"{name} is a number", f"for example -D {name}=3"
         case Int(int(lo), int(hi)) if isinstance(value, int) and not lo <= value <= hi:

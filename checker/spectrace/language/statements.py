@@ -1,6 +1,7 @@
 """Translates the bodies of actions to the typed core, and checks which variables they may write.
 
-Checks across statements run on the result: double assignments in flow.py, the order of `for` iterations in commute.py.
+Checks across statements run on the result: double assignments in flow.py, the order of `for`
+iterations in commute.py.
 """
 
 from __future__ import annotations
@@ -21,7 +22,10 @@ class Statements:
     def __init__(self, infer: Infer, running: tuple[Procedure, ...] = ()) -> None:
         """`running`: the stack of definitions that are being inlined."""
         self.running = running
-        self.infer, self.names, self.report, self.scope = infer, infer.names, infer.report, infer.scope
+        self.infer = infer
+        self.names = infer.names
+        self.report = infer.report
+        self.scope = infer.scope
 
     def block(self, body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
         """The statements of a block.  Its local names go out of scope at the end."""
@@ -45,9 +49,16 @@ class Statements:
     def _statement(self, stmt: s.Stmt, out: list[ir.Stmt]) -> None:
         match stmt:
             case s.Require():
-                out.append(ir.Require(self.infer.boolean(stmt.cond, "what is required"), span=stmt.span))
+                out.append(
+                    ir.Require(self.infer.boolean(stmt.cond, "what is required"), span=stmt.span)
+                )
             case s.Discard():
-                self.report.error("E419", "`discard` is not the first statement of a handler", stmt.span, "`require not …`")
+                self.report.error(
+                    "E419",
+                    "`discard` is not the first statement of a handler",
+                    stmt.span,
+                    "`require not …`",
+                )
             case s.Assign():
                 self._assign(stmt, out)
             case s.Let():
@@ -103,7 +114,8 @@ class Statements:
         path, t = self._path(v, steps)
         self.names.uses.types[stmt.target.place] = t
         v.written = True
-        before, self.scope.ghosts = self.scope.ghosts, v.ghost
+        before = self.scope.ghosts
+        self.scope.ghosts = v.ghost
         value = self._value(stmt, v, path, t)
         self.scope.ghosts = before
         out.append(ir.Assign(v.key, tuple(path), value, span=stmt.span))
@@ -116,14 +128,20 @@ class Statements:
             return self.infer.fit(value, t, what, stmt.value.span)
         if not isinstance(t, Int | Set | Seq | Unknown) or (isinstance(t, Seq) and stmt.op == "-="):
             self.report.error(
-                "E302", f"`{stmt.op}` does not take {kind_of(t)}", stmt.target.span, "a number or a set (or a sequence, for `+=`)"
+                "E302",
+                f"`{stmt.op}` does not take {kind_of(t)}",
+                stmt.target.span,
+                "a number or a set (or a sequence, for `+=`)",
             )
             return value
-        sign, old = stmt.op[0], self._old(v, path, stmt)
+        sign = stmt.op[0]
+        old = self._old(v, path, stmt)
         node = s.Binary(stmt.span, sign, stmt.target, stmt.value, stmt.span)
         hinted = self.infer.one_element(node, stmt.op, old, value)
         op = overloaded(sign, t, value.type)
-        found = hinted or self.infer.apply(op, [old, value], node, [stmt.target, stmt.value], label=f"`{stmt.op}`")
+        found = hinted or self.infer.apply(
+            op, [old, value], node, [stmt.target, stmt.value], label=f"`{stmt.op}`"
+        )
         return self.infer.fit(found, t, what, stmt.value.span)
 
     def _old(self, v: Variable, path: list[ir.Expr | str], stmt: s.Assign) -> ir.Expr:
@@ -134,10 +152,17 @@ class Statements:
             t = found.type
             if isinstance(step, str):
                 assert isinstance(t, Record)
-                found = ir.Apply(dict(t.fields)[step], "field", (found,), step, span=stmt.target.span)
+                found = ir.Apply(
+                    dict(t.fields)[step], "field", (found,), step, span=stmt.target.span
+                )
             else:
                 assert isinstance(t, MapOf | Seq)
-                found = ir.Apply(t.val if isinstance(t, MapOf) else t.elem, "index", (found, step), span=stmt.target.span)
+                found = ir.Apply(
+                    t.val if isinstance(t, MapOf) else t.elem,
+                    "index",
+                    (found, step),
+                    span=stmt.target.span,
+                )
         return found
 
     def _root(self, e: s.Expr) -> tuple[Variable, list[s.Expr]] | None:
@@ -148,7 +173,9 @@ class Statements:
             e = e.base
         v = self._variable(e)
         if v:
-            self.names.uses.refer(e.name.span if isinstance(e, s.Member) else e.place, v.decl.name.span)
+            self.names.uses.refer(
+                e.name.span if isinstance(e, s.Member) else e.place, v.decl.name.span
+            )
         return (v, steps) if v and self._may_write(v, e) else None
 
     def _variable(self, e: s.Expr) -> Variable | None:
@@ -157,23 +184,36 @@ class Statements:
             p = self.names.processes[e.base.name]
             self.names.use(p.name, e.base.place)
             if e.name.name not in p.vars:
-                self.report.unknown("E203", "variable", e.name, p.vars, f"a variable of {p.name}", p.name)
+                self.report.unknown(
+                    "E203", "variable", e.name, p.vars, f"a variable of {p.name}", p.name
+                )
             elif p is own and p.vars[e.name.name].keyed:
                 self.infer.expr(e)
                 return None
             return p.vars.get(e.name.name)
         if not isinstance(e, s.Name):
             hint = (
-                "`x'` stands for the value after a step, in `step` properties; assign to `x`" if isinstance(e, s.Prime) else None
+                "`x'` stands for the value after a step, in `step` properties; assign to `x`"
+                if isinstance(e, s.Prime)
+                else None
             )
-            self.report.error("E409", "this cannot be assigned", e.span, "a variable, or an index or field of one", hint)
+            self.report.error(
+                "E409",
+                "this cannot be assigned",
+                e.span,
+                "a variable, or an index or field of one",
+                hint,
+            )
             return None
         if e.name in self.scope.locals:
             local = self.scope.locals[e.name]
             local.used = True
             self.names.uses.refer(e.place, local.span)
             self.report.error(
-                "E409", f"`{e.name}` is {local.what} of line {local.span.line}, not a variable", e.span, "a variable"
+                "E409",
+                f"`{e.name}` is {local.what} of line {local.span.line}, not a variable",
+                e.span,
+                "a variable",
             )
             return None
         if own and e.name in own.vars:
@@ -191,19 +231,32 @@ class Statements:
             self.infer.expr(e)
         elif e.name in self.names.symbols:
             self.report.error(
-                "E409", f"`{e.name}` is {a_kind(self.names.symbols[e.name].kind)}, not a variable", e.span, "a variable"
+                "E409",
+                f"`{e.name}` is {a_kind(self.names.symbols[e.name].kind)}, not a variable",
+                e.span,
+                "a variable",
             )
         elif self.scope.process and e.name in self.scope.process.defs:
-            self.report.error("E409", f"`{e.name}` is a definition, not a variable", e.span, "a variable")
+            self.report.error(
+                "E409", f"`{e.name}` is a definition, not a variable", e.span, "a variable"
+            )
         else:
             known = [*(self.scope.process.vars if self.scope.process else ()), *self.names.vars]
-            self.report.unknown("E203", "variable", e, known or (v.name for v in self.names.all_vars()), "a variable")
+            self.report.unknown(
+                "E203",
+                "variable",
+                e,
+                known or (v.name for v in self.names.all_vars()),
+                "a variable",
+            )
         return None
 
     def _may_write(self, v: Variable, e: s.Expr) -> bool:
         own = self.scope.process
         if v.decl.kind == "param":
-            self.report.error("E409", f"`{v.name}` is a parameter, not a variable", e.span, "a variable")
+            self.report.error(
+                "E409", f"`{v.name}` is a parameter, not a variable", e.span, "a variable"
+            )
             return False
         if own is None or v.process is own or v.ghost:
             return True
@@ -215,7 +268,11 @@ class Statements:
             else "declare it in the process, or as a `ghost` if only properties read it"
         )
         self.report.error(
-            "E402", f"`{v.name}` is {whose}, and {own.name} cannot write it", e.span, f"variables of {own.name}, and ghosts", hint
+            "E402",
+            f"`{v.name}` is {whose}, and {own.name} cannot write it",
+            e.span,
+            f"variables of {own.name}, and ghosts",
+            hint,
         )
         return False
 
@@ -226,7 +283,8 @@ class Statements:
         if v.keyed and v.process is self.scope.process:
             assert v.process is not None and v.process.ident is not None
             self.scope.footprint.uses_self = True
-            path, t = [ir.Local(v.process.ident, "self")], v.cell
+            path = [ir.Local(v.process.ident, "self")]
+            t = v.cell
         for e in steps:
             step, t = self._step(t, e)
             path += [step] if step is not None else []
@@ -240,7 +298,9 @@ class Statements:
                 return e.name.name, dict(t.fields)[e.name.name]
             self._no_field(t, e)
         elif isinstance(t, MapOf):
-            return self.infer.fitted(e.index, t.key, f"the index of `{self.infer.text(e.base)}`"), t.val
+            return self.infer.fitted(
+                e.index, t.key, f"the index of `{self.infer.text(e.base)}`"
+            ), t.val
         elif isinstance(t, Seq):
             return self._sequence_index(e), t.elem
         elif isinstance(t, Tuple):
@@ -272,7 +332,10 @@ class Statements:
         found = self.infer.expr(e.index)
         if not isinstance(found.type, Int | Unknown):
             self.report.error(
-                "E302", f"an index of a sequence is a number, not {kind_of(found.type)}", e.index.span, "a number from 0"
+                "E302",
+                f"an index of a sequence is a number, not {kind_of(found.type)}",
+                e.index.span,
+                "a number from 0",
             )
         return found
 
@@ -288,18 +351,30 @@ class Statements:
             return
         self.names.uses.refer(stmt.message.span, m.decl.name.span)
         own = self.scope.process
-        m.sends.append(SendSite(stmt.span, own, to.type if to else None, stmt.to.span if stmt.to else None))
+        m.sends.append(
+            SendSite(stmt.span, own, to.type if to else None, stmt.to.span if stmt.to else None)
+        )
         sender = ir.Local(own.ident, "self") if own and own.ident is not None else None
         if args is not None:
             out.append(ir.Send(m.name, args, to, sender, span=stmt.span))
 
     def _addressee(self, e: s.Expr) -> ir.Expr:
-        single = self.names.processes.get(e.name) if isinstance(e, s.Name) and e.name not in self.scope.locals else None
+        single = (
+            self.names.processes.get(e.name)
+            if isinstance(e, s.Name) and e.name not in self.scope.locals
+            else None
+        )
         if single is None or single.ident is not None:
             return self.infer.expr(e)
         self.names.use(single.name, e.place)
         hint = "a single process is reached without `to`"
-        self.report.error("E416", f"`{single.name}` is single and has no identity", e.span, "the identity of a process", hint)
+        self.report.error(
+            "E416",
+            f"`{single.name}` is single and has no identity",
+            e.span,
+            "the identity of a process",
+            hint,
+        )
         return self.infer.placeholder(e.span)
 
     def _fields(self, stmt: s.Send, m: Message | None) -> tuple[ir.Expr, ...] | None:
@@ -317,4 +392,7 @@ class Statements:
                     f"`send {m.name}({fields})`" if m.fields else f"`send {m.name}`",
                 )
             return None
-        return tuple(self.infer.fitted(a, t, f"the field `{n}` of `{m.name}`") for a, (n, t) in zip(given, m.fields, strict=True))
+        return tuple(
+            self.infer.fitted(a, t, f"the field `{n}` of `{m.name}`")
+            for a, (n, t) in zip(given, m.fields, strict=True)
+        )

@@ -1,6 +1,7 @@
 """Desugars `steps` to ordinary actions and a program counter variable.
 
-Control flow between two steps is evaluated at the end of the first, which assigns the next value of the program counter.
+Control flow between two steps is evaluated at the end of the first, which assigns the next value of
+the program counter.
 """
 
 from __future__ import annotations
@@ -21,7 +22,10 @@ END = "Done"
 
 @dataclass(frozen=True)
 class Branch:
-    """A conditional jump.  Each target is a label (a value of the program counter) or another Branch."""
+    """A conditional jump.
+
+    Each target is a label (a value of the program counter) or another Branch.
+    """
 
     cond: s.Expr
     then: Branch | str
@@ -33,12 +37,16 @@ LazyTarget = Callable[[], Target]
 
 
 def desugar_awaits(tree: s.File) -> s.File:
-    """The tree with an action for each `await`: `Await`, `Await_2` and so on, in the order of the text."""
+    """The tree with an action for each `await`: `Await`, `Await_2` and so on, in the order of the
+    text.
+    """
     members = [d for owner in tree.decls for d in _members(owner)]
     inside = list(nodes([d for d in members if isinstance(d, s.StepsDecl)]))
     if not any(isinstance(x, s.StepAwait) for x in inside):
         return tree
-    taken = {x.name.name for x in (*members, *inside) if isinstance(x, s.ActionDecl | s.MessageDecl)}
+    taken = {
+        x.name.name for x in (*members, *inside) if isinstance(x, s.ActionDecl | s.MessageDecl)
+    }
     names = (name for n in count(1) if (name := f"Await_{n}" if n > 1 else "Await") not in taken)
 
     def desugared(x: Any) -> Any:
@@ -46,13 +54,20 @@ def desugar_awaits(tree: s.File) -> s.File:
             case list():
                 return [desugared(y) for y in x]
             case s.StepAwait():
-                return s.ActionDecl(x.span, s.Ident(empty_span_after(x.span), next(names)), None, [s.Require(x.span, x.cond)])
+                return s.ActionDecl(
+                    x.span,
+                    s.Ident(empty_span_after(x.span), next(names)),
+                    None,
+                    [s.Require(x.span, x.cond)],
+                )
             case s.ProcessDecl():
                 return replace(x, members=desugared(x.members))
             case s.StepsDecl() | s.StepWhile():
                 return replace(x, body=desugared(x.body))
             case s.StepIf():
-                return replace(x, arms=[(c, desugared(body)) for c, body in x.arms], orelse=desugared(x.orelse))
+                return replace(
+                    x, arms=[(c, desugared(body)) for c, body in x.arms], orelse=desugared(x.orelse)
+                )
             case s.StepEither():
                 return replace(x, choices=desugared(x.choices))
         return x
@@ -64,7 +79,8 @@ def desugar_steps(tree: s.File, report: Report) -> s.File:
     """The tree with all `steps` desugared; the same object if there are none."""
     if not any(isinstance(d, s.StepsDecl) for owner in tree.decls for d in _members(owner)):
         return tree
-    taken, decls = {n for d in tree.decls for n in _names(d)}, list[s.Decl]()
+    taken = {n for d in tree.decls for n in _names(d)}
+    decls = list[s.Decl]()
     for d in tree.decls:
         enums: list[s.Decl] = []
         if isinstance(d, s.ProcessDecl):
@@ -109,7 +125,15 @@ def _names(d: s.Decl) -> Iterator[str]:
         case s.ProcessDecl():
             yield d.name.name
             yield from (n for m in d.members for n in _names(m))
-        case s.ParamDecl() | s.TypeDecl() | s.RecordDecl() | s.QuorumDecl() | s.VarDecl() | s.DefDecl() | s.ProcedureDecl():
+        case (
+            s.ParamDecl()
+            | s.TypeDecl()
+            | s.RecordDecl()
+            | s.QuorumDecl()
+            | s.VarDecl()
+            | s.DefDecl()
+            | s.ProcedureDecl()
+        ):
             yield d.name.name
         case s.StepsDecl():
             yield d.name.name
@@ -123,8 +147,13 @@ def empty_span_after(span: Span) -> Span:
 class Steps:
     """Desugars one `steps` declaration."""
 
-    def __init__(self, d: s.StepsDecl, process: s.ProcessDecl | None, taken: set[str], report: Report) -> None:
-        self.d, self.process, self.taken, self.report = d, process, taken, report
+    def __init__(
+        self, d: s.StepsDecl, process: s.ProcessDecl | None, taken: set[str], report: Report
+    ) -> None:
+        self.d = d
+        self.process = process
+        self.taken = taken
+        self.report = report
         self.here = empty_span_after(d.name.span)
         self.labels: dict[int, str] = {}  # by id() of a step or an `either`
         self.members: list[s.Ident] = []
@@ -134,7 +163,10 @@ class Steps:
         self.jumps: dict[int, LazyTarget] = {}  # the target of each `break` and `continue`, by id()
 
     def declarations(self, enums: list[s.Decl]) -> Iterator[s.Decl]:
-        """The program counter, the actions and the handlers.  The counter's enum type is appended to `enums`."""
+        """The program counter, the actions and the handlers.
+
+        The counter's enum type is appended to `enums`.
+        """
         d = self.d
         self._check_conditions(d)
         self._label(d.body)
@@ -142,7 +174,9 @@ class Steps:
         first = self._enter(d.body, 0, self._end)
         for x, follow in steps:
             self._step(x, follow())
-        kind = self._unused_name("".join(part[:1].upper() + part[1:] for part in d.name.name.split("_")) + "Step")
+        kind = self._unused_name(
+            "".join(part[:1].upper() + part[1:] for part in d.name.name.split("_")) + "Step"
+        )
         self.taken.add(kind)
         enums.append(s.EnumDecl(d.span, s.Ident(self.here, kind), self.members, steps=True))
         t: s.TypeExpr = s.Named(self.here, kind)
@@ -150,11 +184,20 @@ class Steps:
         for p in reversed(d.params or []):
             name = p.type.name if isinstance(p.type, s.Named) else ""
             if not name or self.process:
-                expected = "no parameters: each process has its steps" if self.process else "`p: T` for the name of a type"
-                self.report.error("E422", "steps are taken for each value of a named type", p.span, expected)
+                expected = (
+                    "no parameters: each process has its steps"
+                    if self.process
+                    else "`p: T` for the name of a type"
+                )
+                self.report.error(
+                    "E422", "steps are taken for each value of a named type", p.span, expected
+                )
                 self.report.unparsed_names |= {"", p.name.name}  # suppresses follow-up errors
-            generator = s.Generator(self.here, [s.Ident(self.here, p.name.name)], s.Name(self.here, name), None)
-            init, t = s.Mapping(self.here, s.Name(self.here, p.name.name), init, [generator]), s.MapType(self.here, p.type, t)
+            generator = s.Generator(
+                self.here, [s.Ident(self.here, p.name.name)], s.Name(self.here, name), None
+            )
+            init = s.Mapping(self.here, s.Name(self.here, p.name.name), init, [generator])
+            t = s.MapType(self.here, p.type, t)
         yield s.VarDecl(d.span, "durable" if d.durable else "var", d.name, t, init, False)
         yield from self.made
 
@@ -162,23 +205,34 @@ class Steps:
         """Reports conditions between steps that use a step's local names."""
         inside = list(nodes(d.body))
         bound = {
-            f.name for x in inside if isinstance(x, s.Handler) for f in (*(x.fields or []), *([x.sender] if x.sender else []))
+            f.name
+            for x in inside
+            if isinstance(x, s.Handler)
+            for f in (*(x.fields or []), *([x.sender] if x.sender else []))
         }
         bound |= {x.name.name for x in inside if isinstance(x, s.Field | s.Let | s.Choice)}
         conditions = [c for x in inside if isinstance(x, s.StepIf) for c, _ in x.arms]
         conditions += [x.cond for x in inside if isinstance(x, s.StepWhile)]
-        own = {x.name for x in nodes(conditions) if isinstance(x, s.Ident)}  # bound in the condition, as by a quantifier
+        # bound in the condition, as by a quantifier
+        own = {x.name for x in nodes(conditions) if isinstance(x, s.Ident)}
         for x in nodes(conditions):
-            if isinstance(x, s.Name) and x.name in bound - self.taken - own and x.name not in self.report.unparsed_names:
+            if (
+                isinstance(x, s.Name)
+                and x.name in bound - self.taken - own
+                and x.name not in self.report.unparsed_names
+            ):
                 text = f"`{x.name}` is a name of a step, and ends with it"
-                self.report.error("E203", text, x.place, "a variable", f"the step can keep it: `x := {x.name}`")
+                self.report.error(
+                    "E203", text, x.place, "a variable", f"the step can keep it: `x := {x.name}`"
+                )
                 self.report.unparsed_names |= {x.name}
 
     # ── names ──
 
     def _unused_name(self, name: str) -> str:
         """`name`, with a numeric suffix if it is taken."""
-        found, n = name, 1
+        found = name
+        n = 1
         while found in self.taken or any(found == m.name for m in self.members):
             n += 1
             found = f"{name}_{n}"
@@ -240,7 +294,9 @@ class Steps:
             case s.StepIf():
                 found = self._enter(x.orelse or [], 0, lambda: self._enter(stages, i + 1, after))
                 for cond, body in reversed(x.arms):
-                    found = Branch(cond, self._enter(body, 0, lambda: self._enter(stages, i + 1, after)), found)
+                    found = Branch(
+                        cond, self._enter(body, 0, lambda: self._enter(stages, i + 1, after)), found
+                    )
                 return found
             case s.Pass():
                 return self._enter(stages, i + 1, after)
@@ -265,7 +321,10 @@ class Steps:
     def _walk(
         self, stages: list[s.Stage], after: LazyTarget, loop: dict[str, LazyTarget]
     ) -> Iterator[tuple[s.ActionDecl | s.Handler, LazyTarget]]:
-        """The steps of a block, each with the jump target after it.  loop: where `break` and `continue` lead."""
+        """The steps of a block, each with the jump target after it.
+
+        loop: where `break` and `continue` lead.
+        """
         for i, x in enumerate(stages):
             again, follow = (partial(self._enter, stages, at, after) for at in (i, i + 1))
             match x:
@@ -282,12 +341,15 @@ class Steps:
                 case s.StepJump():
                     self.jumps[id(x)] = loop.get(x.word, follow)
                     if not loop:
-                        self.report.error("E422", f"`{x.word}` outside a loop", x.span, "a `while` around it")
+                        self.report.error(
+                            "E422", f"`{x.word}` outside a loop", x.span, "a `while` around it"
+                        )
 
     # ── generated code ──
 
     def _step(self, x: s.ActionDecl | s.Handler, following: Target) -> None:
-        at, params = empty_span_after(_ident(x).span), self.d.params or []
+        at = empty_span_after(_ident(x).span)
+        params = self.d.params or []
         now = s.Binary(at, "==", self._counter(at), s.Name(at, self.labels[id(x)]), at)
         if isinstance(following, str):
             last: s.Stmt = s.Assign(at, self._counter(at), ":=", s.Name(at, following))
@@ -298,10 +360,15 @@ class Steps:
         discards = [b for b in x.body[:1] if isinstance(b, s.Discard)]
         body = [*discards, s.Require(at, now), *x.body[len(discards) :], last]
         if isinstance(x, s.ActionDecl):
-            self.made.append(replace(x, params=[*params, *(x.params or [])], body=body, fair=x.fair or self.d.fair))
+            self.made.append(
+                replace(
+                    x, params=[*params, *(x.params or [])], body=body, fair=x.fair or self.d.fair
+                )
+            )
         else:
             if self.process is None:
-                text, hint = "a global step receives no message", "declare the steps inside a `process`"
+                text = "a global step receives no message"
+                hint = "declare the steps inside a `process`"
                 self.report.error("E417", text, x.message.span, "`action`", hint)
             self.made.append(replace(x, body=body, fair=x.fair or self.d.fair))
 
@@ -322,7 +389,9 @@ class Steps:
         """The initial value of the program counter."""
         if isinstance(following, str):
             return s.Name(self.here, following)
-        return s.Ternary(self.here, self._value(following.then), following.cond, self._value(following.orelse))
+        return s.Ternary(
+            self.here, self._value(following.then), following.cond, self._value(following.orelse)
+        )
 
 
 def _ident(x: s.ActionDecl | s.Handler) -> s.Ident:

@@ -1,8 +1,10 @@
-"""Sums accumulated in a `for`: whether the variable leaves its range must not depend on the order of the iterations.
+"""Sums accumulated in a `for`: whether the variable leaves its range must not depend on the order
+of the iterations.
 
-If all iterations add, or all subtract, the sum is monotonic, so a final value in range was in range throughout.  Any other sum is
-computed before the loop, provided that its terms are known there.  It is a fault if any order would leave the range, just as a
-fault for one element is a fault of the whole loop.
+If all iterations add, or all subtract, the sum is monotonic, so a final value in range was in range
+throughout.  Any other sum is computed before the loop, provided that its terms are known there.  It
+is a fault if any order would leave the range, just as a fault for one element is a fault of the
+whole loop.
 """
 
 from __future__ import annotations
@@ -25,7 +27,9 @@ NETWORK = ""  # a pseudo-variable for the sent messages
 
 
 class CannotHoist(Exception):
-    """The sum cannot be hoisted, for example because a term depends on an earlier write of the same iteration."""
+    """The sum cannot be hoisted, for example because a term depends on an earlier write of the same
+    iteration.
+    """
 
 
 def without_fit(x: Any) -> Any:
@@ -34,9 +38,15 @@ def without_fit(x: Any) -> Any:
 
 
 def accumulation_kind(w: ir.Assign) -> str | None:
-    """The kind of `x += e` or `x -= e`: "add" for both on numbers, "union" or "diff" on sets; None for other assignments."""
+    """The kind of `x += e` or `x -= e`: "add" for both on numbers, "union" or "diff" on sets; None
+    for other assignments.
+    """
     value = without_fit(w.value)
-    if isinstance(value, ir.Apply) and value.op in ACCUMULATIONS and _is_place(value.args[0], w.var, w.path):
+    if (
+        isinstance(value, ir.Apply)
+        and value.op in ACCUMULATIONS
+        and _is_place(value.args[0], w.var, w.path)
+    ):
         return ACCUMULATIONS[value.op]
     return None
 
@@ -57,61 +67,106 @@ def _is_place(e: ir.Expr, var: str, path: tuple[ir.Expr | str, ...]) -> bool:
 
 
 class Sums:
-    """Hoists sums out of the loops of one protocol.  `reads` gives the variables that an expression reads."""
+    """Hoists sums out of the loops of one protocol.
+
+    `reads` gives the variables that an expression reads.
+    """
 
     def __init__(self, names: Names, reads: Callable[[ir.Expr], frozenset[str]]) -> None:
-        self.names, self._reads = names, reads
+        self.names = names
+        self._reads = reads
         self.network_defs = {d.key for d in names.all_defs() if d.footprint.sent}
 
     def is_monotonic(self, loop: ir.ForAll, writes: list[ir.Assign]) -> bool:
         """Do all of `writes` add, or all subtract?"""
         found = [self._change(w, loop) for w in writes]
-        return all(lo is not None and lo >= 0 for lo, _ in found) or all(hi is not None and hi <= 0 for _, hi in found)
+        return all(lo is not None and lo >= 0 for lo, _ in found) or all(
+            hi is not None and hi <= 0 for _, hi in found
+        )
 
     # the sign of what is added
 
     def _change(self, w: ir.Assign, loop: ir.ForAll) -> Bounds:
         value = without_fit(w.value)
         lo, hi = bounds(value.args[1], _local_bounds(loop))
-        return (lo, hi) if value.op == "add" else (None if hi is None else -hi, None if lo is None else -lo)
+        return (
+            (lo, hi)
+            if value.op == "add"
+            else (None if hi is None else -hi, None if lo is None else -lo)
+        )
 
     # the sum as a whole
 
     def hoisted(self, loop: ir.ForAll, writes: list[ir.Assign]) -> list[ir.Stmt]:
-        """The statements to put before the loop: range checks for the intermediate values, then `x += sum(…)`, or `m := {k: m[k]
-        + sum(… terms for k) …}` if the iterations add at different keys.  Raises CannotHoist."""
+        """The statements to put before the loop: range checks for the intermediate values, then
+        `x += sum(…)`, or `m := {k: m[k] + sum(… terms for k) …}` if the iterations add at different
+        keys.  Raises CannotHoist.
+        """
         w = writes[0]
-        inner = [x for st in statements(loop.body) if isinstance(st, ir.ForAll) for x in statements(st.body)]
-        if any(x is v for x in inner for v in writes) or any(len(v.path) != len(w.path) for v in writes):
+        inner = [
+            x
+            for st in statements(loop.body)
+            if isinstance(st, ir.ForAll)
+            for x in statements(st.body)
+        ]
+        if any(x is v for x in inner for v in writes) or any(
+            len(v.path) != len(w.path) for v in writes
+        ):
             raise CannotHoist
         bound = {loop.name} | {getattr(st, "name", "") for st in statements(loop.body)}
-        fixed = next((i for i, step in enumerate(w.path) if self._varies(i, step, writes, bound)), len(w.path))
+        fixed = next(
+            (i for i, step in enumerate(w.path) if self._varies(i, step, writes, bound)),
+            len(w.path),
+        )
         old: ir.Expr = without_fit(w.value).args[0]
         if fixed == len(w.path):
             total = self._total(loop, self._net_change(loop, writes, None))
-            return [*self._range_checks(loop, writes, old, None), replace(w, value=_refit(w.value, old, total))]
-        if fixed < len(w.path) - 1 or not isinstance(old, ir.Apply) or not isinstance(old.args[0].type, MapOf):
+            return [
+                *self._range_checks(loop, writes, old, None),
+                replace(w, value=_refit(w.value, old, total)),
+            ]
+        if (
+            fixed < len(w.path) - 1
+            or not isinstance(old, ir.Apply)
+            or not isinstance(old.args[0].type, MapOf)
+        ):
             raise CannotHoist
         table = old.args[0]
         assert isinstance(table.type, MapOf)
         at, key = (ir.Local(table.type.key, self.names.fresh("k")) for _ in range(2))
         everywhere = ir.Apply(Set(at.type), "all", (), at.type)
         checks = ir.ForAll(
-            at.name, everywhere, tuple(self._range_checks(loop, writes, replace(old, args=(table, at)), at)), span=loop.span
+            at.name,
+            everywhere,
+            tuple(self._range_checks(loop, writes, replace(old, args=(table, at)), at)),
+            span=loop.span,
         )
-        body = _refit(w.value, replace(old, args=(table, key)), self._total(loop, self._net_change(loop, writes, key)))
-        return [checks, replace(w, path=w.path[:-1], value=ir.Mapping(table.type, key.name, body, span=w.span))]
+        body = _refit(
+            w.value,
+            replace(old, args=(table, key)),
+            self._total(loop, self._net_change(loop, writes, key)),
+        )
+        return [
+            checks,
+            replace(w, path=w.path[:-1], value=ir.Mapping(table.type, key.name, body, span=w.span)),
+        ]
 
-    def _varies(self, i: int, step: ir.Expr | str, writes: list[ir.Assign], bound: set[str]) -> bool:
+    def _varies(
+        self, i: int, step: ir.Expr | str, writes: list[ir.Assign], bound: set[str]
+    ) -> bool:
         """Does this step of the path differ between iterations or between assignments?"""
         return any(without_fit(v.path[i]) != without_fit(step) for v in writes) or (
             isinstance(step, ir.Expr) and bool(_locals(step) & bound)
         )
 
-    def _range_checks(self, loop: ir.ForAll, writes: list[ir.Assign], old: ir.Expr, key: ir.Local | None) -> list[ir.Stmt]:
-        """Range checks that cover every order of the iterations.  In the worst order all decreasing (or increasing) iterations
-        come first, followed by a prefix of one more iteration."""
-        fitted, out = writes[0].value, list[ir.Stmt]()
+    def _range_checks(
+        self, loop: ir.ForAll, writes: list[ir.Assign], old: ir.Expr, key: ir.Local | None
+    ) -> list[ir.Stmt]:
+        """Range checks that cover every order of the iterations.  In the worst order all decreasing
+        (or increasing) iterations come first, followed by a prefix of one more iteration.
+        """
+        fitted = writes[0].value
+        out = list[ir.Stmt]()
         for op in ("min2", "max2"):
 
             def part(x: ir.Expr, op: str = op) -> ir.Expr:
@@ -119,18 +174,28 @@ class Sums:
 
             extreme = self._total(loop, part(self._net_change(loop, writes, key)))
             if len(writes) == 1:
-                out.append(ir.LetStmt(self.names.fresh("_"), _refit(fitted, old, extreme), span=writes[0].span))
+                out.append(
+                    ir.LetStmt(
+                        self.names.fresh("_"), _refit(fitted, old, extreme), span=writes[0].span
+                    )
+                )
                 continue
             worst = ir.Local(INT, self.names.fresh("worst"))
             run = self.names.fresh(ir.base_name(loop.name))
             net = self._net_change(loop, writes, key)
             rest = ir.Apply(INT, "sub", (worst, part(net)))
             steps = [
-                ir.Apply(INT, "add", (rest, self._net_change(loop, writes[: i + 1], key)), span=w.span)
+                ir.Apply(
+                    INT, "add", (rest, self._net_change(loop, writes[: i + 1], key)), span=w.span
+                )
                 for i, w in enumerate(writes)
             ]
             lets = [
-                ir.LetStmt(self.names.fresh("_"), self._renamed(_refit(w.value, old, x), {loop.name: run}), span=w.span)
+                ir.LetStmt(
+                    self.names.fresh("_"),
+                    self._renamed(_refit(w.value, old, x), {loop.name: run}),
+                    span=w.span,
+                )
                 for w, x in zip(writes, steps, strict=True)
             ]
             out += [
@@ -139,7 +204,9 @@ class Sums:
             ]
         return out
 
-    def _net_change(self, loop: ir.ForAll, writes: list[ir.Assign], key: ir.Local | None) -> ir.Expr:
+    def _net_change(
+        self, loop: ir.ForAll, writes: list[ir.Assign], key: ir.Local | None
+    ) -> ir.Expr:
         """The net amount that one iteration adds by `writes`.  Raises CannotHoist."""
         return self._sum(loop.body, writes, key, frozenset()) or ZERO
 
@@ -147,30 +214,52 @@ class Sums:
         return self._renamed(ir.Fold(INT, "sum", loop.name, loop.domain, TRUE, each), {})
 
     def _sum(
-        self, body: tuple[ir.Stmt, ...], writes: list[ir.Assign], key: ir.Local | None, changed: frozenset[str]
+        self,
+        body: tuple[ir.Stmt, ...],
+        writes: list[ir.Assign],
+        key: ir.Local | None,
+        changed: frozenset[str],
     ) -> ir.Expr | None:
-        """The total that `body` adds by `writes`, or None.  `changed`: the variables that the iteration has already written."""
+        """The total that `body` adds by `writes`, or None.
+
+        `changed`: the variables that the iteration has already written.
+        """
         if not body:
             return None
-        st, found = body[0], None
+        st = body[0]
+        found = None
         after = changed | {x.var for x in statements((st,)) if isinstance(x, ir.Assign)}
         if any(isinstance(x, ir.Send) for x in statements((st,))):
             after |= {NETWORK}
         rest = self._sum(body[1:], writes, key, after)
         match st:
             case ir.LetStmt() if rest is not None and st.name in _locals(rest):
-                return ir.Let(INT, st.name, self._before_loop(st.value, changed), rest, span=st.span)
+                return ir.Let(
+                    INT, st.name, self._before_loop(st.value, changed), rest, span=st.span
+                )
             case ir.Assign() if any(st is w for w in writes):
                 value = without_fit(st.value)
                 found = self._before_loop(value.args[1], changed)
                 found = found if value.op == "add" else ir.Apply(INT, "neg", (found,), span=st.span)
                 if key is not None:
                     at = self._before_loop(without_fit(st.path[-1]), changed)
-                    found = ir.If(INT, ir.Apply(BOOL, "eq", (at, key), span=st.span), found, ZERO, span=st.span)
+                    found = ir.If(
+                        INT,
+                        ir.Apply(BOOL, "eq", (at, key), span=st.span),
+                        found,
+                        ZERO,
+                        span=st.span,
+                    )
             case ir.IfStmt():
                 then, orelse = (self._sum(b, writes, key, changed) for b in (st.then, st.orelse))
                 if then is not None or orelse is not None:
-                    found = ir.If(INT, self._before_loop(st.cond, changed), then or ZERO, orelse or ZERO, span=st.span)
+                    found = ir.If(
+                        INT,
+                        self._before_loop(st.cond, changed),
+                        then or ZERO,
+                        orelse or ZERO,
+                        span=st.span,
+                    )
         if found is None or rest is None:
             return found or rest
         return ir.Apply(INT, "add", (found, rest), span=st.span)
@@ -192,7 +281,11 @@ class Sums:
         """A copy with fresh bound names, because the original stays in the same action."""
         if isinstance(e, ir.Local):
             return replace(e, name=env.get(e.name, e.name))
-        name = getattr(e, "name", None) if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Let) else None
+        name = (
+            getattr(e, "name", None)
+            if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Let)
+            else None
+        )
         if name is None:
             return _rebuilt(e, lambda x: self._renamed(x, env))
         new = self.names.fresh(ir.base_name(name))
@@ -267,7 +360,10 @@ def bounds(e: Tree, known: dict[str, Bounds]) -> Bounds:
             return _hull(bounds(e.then, known), bounds(e.orelse, known))
         case ir.Fold(kind="sum"):
             lo, hi = bounds(e.body, known)
-            return 0 if lo is not None and lo >= 0 else None, 0 if hi is not None and hi <= 0 else None
+            return (
+                0 if lo is not None and lo >= 0 else None,
+                0 if hi is not None and hi <= 0 else None,
+            )
         case ir.Let():
             return bounds(e.body, {**known, e.name: bounds(e.value, known)})
         case ir.Apply(op="len" | "count"):
@@ -279,8 +375,11 @@ def bounds(e: Tree, known: dict[str, Bounds]) -> Bounds:
         case ir.Apply(op="sub", args=(a, b)):
             return _plus(bounds(a, known), _minus(bounds(b, known)))
         case ir.Apply(op="mul", args=(a, b)):
-            (p, _), (q, _) = bounds(a, known), bounds(b, known)
-            return (0, None) if p is not None and q is not None and p >= 0 and q >= 0 else (None, None)
+            (p, _) = bounds(a, known)
+            (q, _) = bounds(b, known)
+            return (
+                (0, None) if p is not None and q is not None and p >= 0 and q >= 0 else (None, None)
+            )
     return of_type(e.type) if isinstance(e, ir.Expr) else (None, None)
 
 
@@ -289,7 +388,9 @@ def _minus(a: Bounds) -> Bounds:
 
 
 def _plus(a: Bounds, b: Bounds) -> Bounds:
-    return None if a[0] is None or b[0] is None else a[0] + b[0], None if a[1] is None or b[1] is None else a[1] + b[1]
+    return None if a[0] is None or b[0] is None else a[0] + b[0], None if a[1] is None or b[
+        1
+    ] is None else a[1] + b[1]
 
 
 def _hull(a: Bounds, b: Bounds) -> Bounds:

@@ -1,8 +1,9 @@
-"""Resolves type expressions: looks up names, and turns bounds and capacities into expressions over parameters and sizes.
+"""Resolves type expressions: looks up names, and turns bounds and capacities into expressions over
+parameters and sizes.
 
-In a stored type, the omitted bounds of `int`, `seq[T]` and `bag[T]` become `OpenSize` sizes, which grow on demand.  A type that is
-enumerated (`forall x: T`) must omit none.  Declared types are resolved lazily, so their order does not matter; a recursive type
-is an error.
+In a stored type, the omitted bounds of `int`, `seq[T]` and `bag[T]` become `OpenSize` sizes, which
+grow on demand.  A type that is enumerated (`forall x: T`) must omit none.  Declared types are
+resolved lazily, so their order does not matter; a recursive type is an error.
 """
 
 from __future__ import annotations
@@ -23,15 +24,19 @@ class TypeReader:
     """Resolves type expressions against the declarations of one file."""
 
     def __init__(self, names: Names, decls: dict[str, s.TypeDecl | s.RecordDecl]) -> None:
-        self.names, self.report, self.decls = names, names.report, decls
+        self.names = names
+        self.report = names.report
+        self.decls = decls
         self.busy: list[str] = []
         self.what = ""
         self.stored = True
 
     def read(self, t: s.TypeExpr, stored: bool = True) -> types.Type:
-        """The type; Unknown after an error.  stored: it is that of a variable, field or declared type, so omitted sizes become
-        `OpenSize`."""
-        before, self.stored = self.stored, stored
+        """The type; Unknown after an error.  stored: it is that of a variable, field or declared
+        type, so omitted sizes become `OpenSize`.
+        """
+        before = self.stored
+        self.stored = stored
         found = self._read(t)
         self.stored = before
         return found
@@ -104,32 +109,56 @@ class TypeReader:
             one = self._read(v)
             if not isinstance(one, types.Union | types.Record | types.Unknown):
                 hint = f"a record can hold it: `record Some{v.name}(it: {v.name})`"
-                self.report.error("E314", f"`{describe(one)}` is no record", v.span, "records before and after `or`", hint)
+                self.report.error(
+                    "E314",
+                    f"`{describe(one)}` is no record",
+                    v.span,
+                    "records before and after `or`",
+                    hint,
+                )
             found |= {r.name: r for r in variants(one)}
-        return types.Union(tuple(found.values())) if len(found) > 1 else next(iter(found.values()), types.Unknown())
+        return (
+            types.Union(tuple(found.values()))
+            if len(found) > 1
+            else next(iter(found.values()), types.Unknown())
+        )
 
     def _range(self, t: s.Range) -> types.Type:
-        low, high = self.bound(t.low), self.bound(t.high)
+        low = self.bound(t.low)
+        high = self.bound(t.high)
         if isinstance(low, int) and isinstance(high, int) and low > high:
-            self.report.error("E313", f"no number lies in {low}..{high}", t.span, "the least before the greatest")
+            self.report.error(
+                "E313", f"no number lies in {low}..{high}", t.span, "the least before the greatest"
+            )
         return types.Int(low, high)
 
     def capacity(self, e: s.Expr) -> int | ir.Expr:
         """The capacity of a collection or network: at least 1."""
         found = self.bound(e, "a capacity")
         if isinstance(found, int) and found < 1:
-            self.report.error("E313", f"a capacity of {found} holds nothing", e.span, "a number from 1")
+            self.report.error(
+                "E313", f"a capacity of {found} holds nothing", e.span, "a number from 1"
+            )
         return found
 
     def _open(self, t: s.TypeExpr, which: str = "") -> OpenSize:
-        """The size that a type leaves out.  `which`: a prefix that tells the lower bound of an `int` from its upper bound."""
-        return OpenSize(types.INT, f"{which}{self.names.source.name}:{t.span.line}:{t.span.column}", span=t.span)
+        """The size that a type leaves out.
+
+        `which`: a prefix that tells the lower bound of an `int` from its upper bound.
+        """
+        return OpenSize(
+            types.INT, f"{which}{self.names.source.name}:{t.span.line}:{t.span.column}", span=t.span
+        )
 
     def _named(self, t: s.Named) -> types.Type:
         if t.name == "bool":
             return types.BOOL
         if t.name == "int":
-            return types.Int(self._open(t, LOWER_PREFIX), self._open(t, UPPER_PREFIX)) if self.stored else types.INT
+            return (
+                types.Int(self._open(t, LOWER_PREFIX), self._open(t, UPPER_PREFIX))
+                if self.stored
+                else types.INT
+            )
         self.names.use(t.name, t.span)
         found = self.declared(t.name)
         if found is None:
@@ -139,7 +168,10 @@ class TypeReader:
 
     def _no_type(self, t: s.Named) -> None:
         symbol = self.names.symbols.get(t.name)
-        expected = "bool, a range like 0..3, a declared type, or T?, (T, U), set[T], map K -> V, seq[T, n], bag[T, n]"
+        expected = (
+            "bool, a range like 0..3, a declared type, or T?, (T, U), set[T], map K -> V, seq[T, "
+            "n], bag[T, n]"
+        )
         if symbol and symbol.kind == "quorum":
             sort = self.names.quorums[t.name].sort.name
             self.report.error(
@@ -150,13 +182,21 @@ class TypeReader:
                 f"a set of its members has the type `set[{sort}]`",
             )
         elif symbol:
-            self.report.error("E204", f"`{t.name}` is {a_kind(symbol.kind)}, not a type", t.span, expected)
+            self.report.error(
+                "E204", f"`{t.name}` is {a_kind(symbol.kind)}, not a type", t.span, expected
+            )
         elif t.name in self.names.messages:
             self.report.error(
-                "E204", f"`{t.name}` is a message, not a type", t.span, expected, "declare a record with these fields"
+                "E204",
+                f"`{t.name}` is a message, not a type",
+                t.span,
+                expected,
+                "declare a record with these fields",
             )
         else:
-            self.report.unknown("E204", "type", t, [*self.names.types, *self.decls, "bool"], expected)
+            self.report.unknown(
+                "E204", "type", t, [*self.names.types, *self.decls, "bool"], expected
+            )
 
     def _option(self, t: s.OptionType) -> types.Type:
         elem = self._read(t.elem)
@@ -192,7 +232,9 @@ class TypeReader:
                 return self._operation("neg", e, x)
             case s.Binary(_, op, a, b) if op in ARITHMETIC:
                 return self._operation(ARITHMETIC[op], e, a, b)
-            case s.Call(_, name, [s.Name() as x]) if name.name == "len" and isinstance(self.names.types.get(x.name), types.Sort):
+            case s.Call(_, name, [s.Name() as x]) if name.name == "len" and isinstance(
+                self.names.types.get(x.name), types.Sort
+            ):
                 self.names.use(x.name, x.place)
                 return ir.Size(types.INT, x.name, span=e.span)
             case s.Call(_, name, [a, b]) if name.name in ("min", "max"):
@@ -203,7 +245,9 @@ class TypeReader:
         """An operation, folded if all operands are constants."""
         args = tuple(map(self._bound, parts))
         node = ir.Apply(types.INT, op, args, span=e.span)
-        if all(isinstance(a, ir.Const) for a in args) and not (op in ("div", "mod") and args[1].value == 0):  # type: ignore[attr-defined]
+        if all(isinstance(a, ir.Const) for a in args) and not (
+            op in ("div", "mod") and args[1].value == 0
+        ):  # type: ignore[attr-defined]
             values = [a.value for a in args if isinstance(a, ir.Const)]
             return ir.Const(types.INT, TABLE[op].meaning(node, *values), span=e.span)
         return node
@@ -212,11 +256,19 @@ class TypeReader:
         expected = "numbers, int parameters, len(SORT), min, max, and + - * // % of them"
         match e:
             case s.Name() if e.name in self.names.params:
-                self.report.error("E311", f"the parameter `{e.name}` is not a number", e.span, expected)
+                self.report.error(
+                    "E311", f"the parameter `{e.name}` is not a number", e.span, expected
+                )
             case s.Name() if e.name in self.names.symbols:
                 kind = self.names.symbols[e.name].kind
                 hint = f"its size is `len({e.name})`" if kind == "sort" else None
-                self.report.error("E311", f"`{e.name}` is {a_kind(kind)}; {self.what} must be constant", e.span, expected, hint)
+                self.report.error(
+                    "E311",
+                    f"`{e.name}` is {a_kind(kind)}; {self.what} must be constant",
+                    e.span,
+                    expected,
+                    hint,
+                )
             case s.Name():
                 self.report.unknown("E203", "name", e, self.names.params, expected)
             case _:
@@ -230,16 +282,33 @@ class TypeReader:
         match t:
             case s.Named(name="int"):
                 self.report.error(
-                    "E308", "`int` has no bounds", t.span, "a type with finitely many values", "give a range: `0..max_value`"
+                    "E308",
+                    "`int` has no bounds",
+                    t.span,
+                    "a type with finitely many values",
+                    "give a range: `0..max_value`",
                 )
             case s.Collection(kind=("seq" | "bag") as kind, cap=None):
                 what = "sequences" if kind == "seq" else "bags"
                 hint = "say how many elements they have at most"
-                self.report.error("E310", f"{what} of any length cannot be listed", t.span, f"`{kind}[T, n]`", hint)
-            case s.Named() if has_open(found):
-                hint = "its declaration leaves a size out: `int` is `0..n` with a limit, `seq[T]` is `seq[T, n]`"
                 self.report.error(
-                    "E310", f"the values of `{t.name}` cannot be listed", t.span, "a type with a largest size", hint
+                    "E310",
+                    f"{what} of any length cannot be listed",
+                    t.span,
+                    f"`{kind}[T, n]`",
+                    hint,
+                )
+            case s.Named() if has_open(found):
+                hint = (
+                    "its declaration leaves a size out: `int` is `0..n` with a limit, "
+                    "`seq[T]` is `seq[T, n]`"
+                )
+                self.report.error(
+                    "E310",
+                    f"the values of `{t.name}` cannot be listed",
+                    t.span,
+                    "a type with a largest size",
+                    hint,
                 )
             case _:
                 for part, inner in zip(type_parts(t), types.children(found), strict=False):
@@ -249,7 +318,9 @@ class TypeReader:
 def has_open(t: types.Type) -> bool:
     """Is a size left out?"""
     sizes = (getattr(t, name, None) for name in ("cap", "lo", "hi"))
-    return any(isinstance(size, OpenSize) for size in sizes) or any(map(has_open, types.children(t)))
+    return any(isinstance(size, OpenSize) for size in sizes) or any(
+        map(has_open, types.children(t))
+    )
 
 
 def type_parts(t: s.TypeExpr) -> list[s.TypeExpr]:

@@ -1,8 +1,11 @@
-"""Expressions and types back to text, with as few brackets as precedence allows and places where long lines may break.
+"""Expressions and types back to text, with as few brackets as precedence allows and places where
+long lines may break.
 
-The author's brackets between boolean operators (`(a and b) or c`) are kept for readability. Quantifiers, `with` and
-`… if … else …` extend as far to the right as they can.  `open_` says which of them need no brackets at a place: ANYTHING (all),
-NO_WITH (all but `with`, as a comma follows), or NOTHING (none, as an operator follows).
+The author's brackets between boolean operators (`(a and b) or c`) are kept for readability.
+Quantifiers, `with` and
+`… if … else …` extend as far to the right as they can.  `open_` says which of them need no brackets
+at a place: ANYTHING (all), NO_WITH (all but `with`, as a comma follows), or NOTHING (none, as an
+operator follows).
 """
 
 from __future__ import annotations
@@ -15,8 +18,12 @@ from spectrace.base.source import Span
 from spectrace.language import syntax as s
 from spectrace.language.pretty import Break, Doc, Group, Nest, Text
 
-NOTHING, NO_WITH, ANYTHING = 0, 1, 2
-TERNARY, POSTFIX, SENT = 0, 12, 11
+NOTHING = 0
+NO_WITH = 1
+ANYTHING = 2
+TERNARY = 0
+POSTFIX = 12
+SENT = 11
 BOOLEAN = {"and", "or", "implies"}
 
 
@@ -63,8 +70,13 @@ def is_split(parts: Sequence[s.Node]) -> bool:
     return any(b.span.line > a.span.end_line for a, b in pairwise(parts))
 
 
-def brackets(left: str, items: Sequence[Sequence[Doc]], right: str, span: Span, parts: Sequence[s.Node] = ()) -> list[Doc]:
-    """Items in the brackets at `span`.  Each gets its own line if the source had it so or they do not fit on one."""
+def brackets(
+    left: str, items: Sequence[Sequence[Doc]], right: str, span: Span, parts: Sequence[s.Node] = ()
+) -> list[Doc]:
+    """Items in the brackets at `span`.
+
+    Each gets its own line if the source had it so or they do not fit on one.
+    """
     span = parts.span if isinstance(parts, s.Listed) else span
     if not items:
         return [Text(left + right, span.line)]
@@ -74,7 +86,9 @@ def brackets(left: str, items: Sequence[Sequence[Doc]], right: str, span: Span, 
         if i < len(items) - 1:
             inner += [Text(",", _last_line(item, span)), Break()]
     broken = is_split(parts) or (bool(parts) and parts[0].span.line > span.line)
-    return [Group([Text(left, span.line), Nest(inner), Break(""), Text(right, span.end_line)], broken)]
+    return [
+        Group([Text(left, span.line), Nest(inner), Break(""), Text(right, span.end_line)], broken)
+    ]
 
 
 def parenthesised(e: s.Expr) -> list[Doc]:
@@ -93,23 +107,32 @@ def _last_line(docs: Sequence[Doc], span: Span) -> int:
     return span.line
 
 
-# ── each kind ────────────────────────────────────────────────────────────────────────────────────────────────────────
+# each kind
 
 
 def _binary(e: s.Binary, open_: int) -> list[Doc]:
     level = s.PRECEDENCE[e.op]
     if level == s.PRECEDENCE["=="]:
-        left, right = expr(e.left, level + 1, NOTHING), expr(e.right, level + 1, open_)
+        left = expr(e.left, level + 1, NOTHING)
+        right = expr(e.right, level + 1, open_)
         return [*left, Text(f" {e.op} ", e.at.line), *right]
     if e.op == "..":
-        return [*expr(e.left, level + 1, NOTHING), Text("..", e.at.line), *expr(e.right, level + 1, open_)]
+        return [
+            *expr(e.left, level + 1, NOTHING),
+            Text("..", e.at.line),
+            *expr(e.right, level + 1, open_),
+        ]
     operands, operators = chain(e, level)
     docs: list[Doc] = []
     for i, x in enumerate(operands):
         last = i == len(operands) - 1
         beside = {o.op for o in operators[max(i - 1, 0) : i + 1]}
         inner = _operand(x, beside, level, open_ if last else NOTHING)
-        docs += inner if i == 0 else [Break(), Text(f"{operators[i - 1].op} ", operators[i - 1].at.line), *inner]
+        docs += (
+            inner
+            if i == 0
+            else [Break(), Text(f"{operators[i - 1].op} ", operators[i - 1].at.line), *inner]
+        )
     return [Group(docs, is_split(operands))]
 
 
@@ -122,8 +145,9 @@ def _operand(x: s.Expr, ops: set[str], level: int, open_: int) -> list[Doc]:
 
 
 def keeps_left_brackets(e: s.Binary) -> bool:
-    """Does the left operand keep brackets?  In `(a | b) - c` always, as Python groups differently; in `(a | b) + c` if the source
-    had them."""
+    """Does the left operand keep brackets?  In `(a | b) - c` always, as Python groups differently;
+    in `(a | b) + c` if the source had them.
+    """
     among = {o.op for o in chain(e.left, s.PRECEDENCE["|"])[1]}  # type: ignore[arg-type]
     return "|" in among and (e.op == "-" or (e.op == "+" and bool(e.left.inside)))
 
@@ -138,7 +162,11 @@ def chain(e: s.Binary, level: int) -> tuple[list[s.Expr], list[s.Binary]]:
             e = e.right
             operators.append(e)
         return [*operands, e.left, e.right], operators
-    while isinstance(e.left, s.Binary) and s.PRECEDENCE[e.left.op] == level and not keeps_left_brackets(e):
+    while (
+        isinstance(e.left, s.Binary)
+        and s.PRECEDENCE[e.left.op] == level
+        and not keeps_left_brackets(e)
+    ):
         operands.append(e.right)
         e = e.left
         operators.append(e)
@@ -191,7 +219,11 @@ def binder(b: s.Binder) -> list[Doc]:
 def _with(e: s.With, open_: int) -> list[Doc]:
     docs: list[Doc] = []
     for i, u in enumerate(e.updates):
-        key = [word(f"{u.key.name} = ", u)] if isinstance(u.key, s.Ident) else [word("[", u), *expr(u.key), end("] = ", u.key)]
+        key = (
+            [word(f"{u.key.name} = ", u)]
+            if isinstance(u.key, s.Ident)
+            else [word("[", u), *expr(u.key), end("] = ", u.key)]
+        )
         docs += [*key, *expr(u.value, TERNARY, NOTHING)]
         if i < len(e.updates) - 1:
             docs += [end(",", u), Break()]
@@ -201,7 +233,10 @@ def _with(e: s.With, open_: int) -> list[Doc]:
 def _call(e: s.Call, open_: int) -> list[Doc]:
     head: Doc = word(e.name.name, e.name)
     if e.generators:
-        return [head, *brackets("(", [[*expr(e.args[0]), *generators(e.generators)]], ")", inner_span(e))]
+        return [
+            head,
+            *brackets("(", [[*expr(e.args[0]), *generators(e.generators)]], ")", inner_span(e)),
+        ]
     return [head, *arguments(e.args, e)]
 
 
@@ -220,31 +255,52 @@ def generators(gs: Sequence[s.Generator]) -> list[Doc]:
 
 
 def _sent(e: s.Sent, open_: int) -> list[Doc]:
-    docs: list[Doc] = [word(f"sent {e.message.name}", e), *(arguments(e.args, e) if e.args is not None else [])]
+    docs: list[Doc] = [
+        word(f"sent {e.message.name}", e),
+        *(arguments(e.args, e) if e.args is not None else []),
+    ]
     docs += [word(" to ", e.to), *expr(e.to, POSTFIX)] if e.to else []
     return docs + ([word(" from ", e.sender), *expr(e.sender, POSTFIX)] if e.sender else [])
 
 
 def _mapping(e: s.Mapping, open_: int) -> list[Doc]:
-    inner = [*expr(e.key, TERNARY, NOTHING), end(": ", e.key), *expr(e.value), *generators(e.generators)]
+    inner = [
+        *expr(e.key, TERNARY, NOTHING),
+        end(": ", e.key),
+        *expr(e.value),
+        *generators(e.generators),
+    ]
     return brackets("{", [inner], "}", inner_span(e))
 
 
 def _listing(e: s.Listing, open_: int) -> list[Doc]:
-    pairs = [[*expr(k, TERNARY, NOTHING), end(": ", k), *expr(v, TERNARY, NO_WITH)] for k, v in e.pairs]
+    pairs = [
+        [*expr(k, TERNARY, NOTHING), end(": ", k), *expr(v, TERNARY, NO_WITH)] for k, v in e.pairs
+    ]
     return brackets("{", pairs, "}", inner_span(e), [k for k, _ in e.pairs])
 
 
 def _items(left: str, right: str) -> Callable[[Any, int], list[Doc]]:
     def rule(e: Any, open_: int) -> list[Doc]:
-        return brackets(left, [expr(x, TERNARY, NO_WITH) for x in e.items], right, inner_span(e), e.items)
+        return brackets(
+            left, [expr(x, TERNARY, NO_WITH) for x in e.items], right, inner_span(e), e.items
+        )
 
     return rule
 
 
 def _slice(e: s.Slice, open_: int) -> list[Doc]:
-    low = [word("[", e.low), *expr(e.low, TERNARY, NOTHING), end(":", e.low)] if e.low else [end("[:", e.base)]
-    return [*expr(e.base, POSTFIX), *low, *(expr(e.high) if e.high else ()), Text("]", inner_span(e).end_line)]
+    low = (
+        [word("[", e.low), *expr(e.low, TERNARY, NOTHING), end(":", e.low)]
+        if e.low
+        else [end("[:", e.base)]
+    )
+    return [
+        *expr(e.base, POSTFIX),
+        *low,
+        *(expr(e.high) if e.high else ()),
+        Text("]", inner_span(e).end_line),
+    ]
 
 
 RULES: dict[type[s.Expr], Callable[[Any, int], list[Doc]]] = {
@@ -259,7 +315,9 @@ RULES: dict[type[s.Expr], Callable[[Any, int], list[Doc]]] = {
     s.Member: lambda e, _: [*expr(e.base, POSTFIX), word(f".{e.name.name}", e.name)],
     s.Index: lambda e, _: [
         *expr(e.base, POSTFIX),
-        *brackets("[", [expr(e.index)], "]", Span(e.base.span.end_line, 0, inner_span(e).end_line, 0)),
+        *brackets(
+            "[", [expr(e.index)], "]", Span(e.base.span.end_line, 0, inner_span(e).end_line, 0)
+        ),
     ],
     s.Slice: _slice,
     s.Prime: lambda e, _: [*expr(e.base, POSTFIX), Text("'", inner_span(e).end_line)],
@@ -268,8 +326,12 @@ RULES: dict[type[s.Expr], Callable[[Any, int], list[Doc]]] = {
     s.TupleOf: _items("(", ")"),
     s.SetOf: _items("{", "}"),
     s.ListOf: _items("[", "]"),
-    s.Comprehension: lambda e, _: brackets("{", [[*expr(e.body), *generators(e.generators)]], "}", inner_span(e)),
-    s.Selection: lambda e, _: brackets("[", [[*expr(e.body), *generators(e.generators)]], "]", inner_span(e)),
+    s.Comprehension: lambda e, _: brackets(
+        "{", [[*expr(e.body), *generators(e.generators)]], "}", inner_span(e)
+    ),
+    s.Selection: lambda e, _: brackets(
+        "[", [[*expr(e.body), *generators(e.generators)]], "]", inner_span(e)
+    ),
     s.Mapping: _mapping,
     s.Listing: _listing,
     s.Sent: _sent,
@@ -277,7 +339,7 @@ RULES: dict[type[s.Expr], Callable[[Any, int], list[Doc]]] = {
 }
 
 
-# ── types: always on one line ────────────────────────────────────────────────────────────────────────────────────────
+# types: always on one line
 
 
 def flat(docs: Sequence[Doc]) -> str:
@@ -306,7 +368,11 @@ def type_text(t: s.TypeExpr) -> str:
         case s.Range():
             return f"{flat(expr(t.low))}..{flat(expr(t.high))}"
         case s.OptionType():
-            return f"({type_text(t.elem)})?" if isinstance(t.elem, s.MapType) else f"{type_text(t.elem)}?"
+            return (
+                f"({type_text(t.elem)})?"
+                if isinstance(t.elem, s.MapType)
+                else f"{type_text(t.elem)}?"
+            )
         case s.TupleType():
             return f"({', '.join(map(type_text, t.elems))})"
         case s.Collection():

@@ -15,14 +15,26 @@ def warn_unused(names: Names) -> None:
         if not v.read:
             names.report.warning("W601", f"`{v.name}` is never read", v.decl.name.span)
         elif not v.written and not v.decl.choice and not v.after:
-            names.report.warning("W602", f"`{v.name}` never changes", v.decl.name.span, "a constant is a `param` or a `def`")
+            names.report.warning(
+                "W602",
+                f"`{v.name}` never changes",
+                v.decl.name.span,
+                "a constant is a `param` or a `def`",
+            )
     for d in names.all_defs():
         if not d.used and not (d.name in READ_BY_RUNTIME and d.process):
-            names.report.warning("W603", f"the definition `{d.name}` is never used", d.decl.name.span)
+            names.report.warning(
+                "W603", f"the definition `{d.name}` is never used", d.decl.name.span
+            )
     for b in names.all_procedures():
         if not b.used:
-            names.report.warning("W603", f"the definition `{b.name}` is never used", b.decl.name.span)
-    by_member = {t.name for m, t in names.members.items() if names.symbols[m].used}  # enums of which a member is used
+            names.report.warning(
+                "W603", f"the definition `{b.name}` is never used", b.decl.name.span
+            )
+    # enums of which a member is used
+    by_member = {t.name for m, t in names.members.items() if names.symbols[m].used}
     for symbol in names.symbols.values():
         if not symbol.used and symbol.name not in by_member and symbol.kind in WORTH_A_WARNING:
-            names.report.warning("W603", f"the {KIND[symbol.kind]} `{symbol.name}` is never used", symbol.span)
+            names.report.warning(
+                "W603", f"the {KIND[symbol.kind]} `{symbol.name}` is never used", symbol.span
+            )

@@ -16,8 +16,10 @@ NOWHERE = Span(1, 1, 1, 1)  # the span of a declaration in another file
 
 @dataclass(frozen=True)
 class ExternalDecl:
-    """A declaration in an abstract spec or imported module.  `spec`: as written after `refines` or `import`.  `name`: its name
-    there, `R.f` for a field of a record, or empty for the spec itself."""
+    """A declaration in an abstract spec or imported module.  `spec`: as written after `refines` or
+    `import`.  `name`: its name there, `R.f` for a field of a record, or empty for the spec
+    itself.
+    """
 
     spec: str
     name: str
@@ -33,8 +35,10 @@ class Bound:
 
 @dataclass
 class Uses:
-    """`found`: span of a name → span of its declaration.  `bound`: bound names by the span of their binder.  `types`: types of
-    expressions by span, without enclosing brackets.  `fields`: (record, field) → span of the declaration."""
+    """`found`: span of a name → span of its declaration.  `bound`: bound names by the span of their
+    binder.  `types`: types of expressions by span, without enclosing brackets.  `fields`: (record,
+    field) → span of the declaration.
+    """
 
     found: dict[Span, Span | ExternalDecl] = field(default_factory=dict)
     bound: dict[Span, Bound] = field(default_factory=dict)
@@ -46,7 +50,9 @@ class Uses:
         self.found[at] = to
 
     def refer_to_field(self, at: Span, record: Record, name: str) -> None:
-        self.found[at] = self.fields.get((record.name, name)) or ExternalDecl("", f"{record.name}.{name}")
+        self.found[at] = self.fields.get((record.name, name)) or ExternalDecl(
+            "", f"{record.name}.{name}"
+        )
 
     def mark_external(self, spec: str, source: Source) -> None:
         """Marks the references to another file that name no spec yet as references to `spec`."""

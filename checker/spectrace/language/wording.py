@@ -1,4 +1,6 @@
-"""Descriptions of types and symbols for error messages, and a type compatibility test that tolerates earlier errors."""
+"""Descriptions of types and symbols for error messages, and a type compatibility test that
+tolerates earlier errors.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +36,10 @@ def has_int(t: types.Type) -> bool:
 
 
 def describe(t: types.Type) -> str:
-    """A type as error messages show it.  A number without a type name or constant bounds is `int`."""
+    """A type as error messages show it.
+
+    A number without a type name or constant bounds is `int`.
+    """
     match t:
         case types.Bool():
             return "bool"

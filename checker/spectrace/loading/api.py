@@ -1,4 +1,7 @@
-"""The functions of the library that load, bind and check a spec.  The command line calls them, too."""
+"""The functions of the library that load, bind and check a spec.
+
+The command line calls them, too.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +43,11 @@ def model_of(spec: str | Path | Model) -> Model:
 
 
 @arguments.validate_arguments
-def bind(spec: str | Path | Model, instance: str | None = None, sizes: Mapping[str, int | bool | str] | None = None) -> Instance:
+def bind(
+    spec: str | Path | Model,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+) -> Instance:
     """An instance of a spec, the first one by default, with some sizes or parameters changed.
 
         spectrace.bind("paxos", sizes={"Acceptor": 5}).sizes
@@ -60,7 +67,9 @@ def bind(spec: str | Path | Model, instance: str | None = None, sizes: Mapping[s
     return widening.bind_with_cached_capacities(source, instance, sizes or {}, bound)
 
 
-def _bound(model: Model, instance: str | None, sizes: Mapping[str, int | bool | str] | None) -> Instance:
+def _bound(
+    model: Model, instance: str | None, sizes: Mapping[str, int | bool | str] | None
+) -> Instance:
     from spectrace.core.instantiate.bind import bind as bind_model
     from spectrace.language.settings import validate_instance_name, validate_sizes
     from spectrace.loading.instances import locating_errors
@@ -78,18 +87,25 @@ def bind_within(
     limits: Limits,
     faults: str | Sequence[str] = "",
 ) -> tuple[Instance, Limits]:
-    """Binds an instance, with `faults` added to its own; a bound instance is returned as it is.  Also returns the remaining
-    limits.  Raises what `bind` does, and Late or Full if a limit is reached."""
+    """Binds an instance, with `faults` added to its own; a bound instance is returned as it is.
+    Also returns the remaining limits.  Raises what `bind` does, and Late or Full if a limit is
+    reached.
+    """
     from spectrace.core.typed.instance import Instance
     from spectrace.loading.instances import with_faults
 
     if isinstance(spec, Instance):
         other_sizes = any(spec.sizes.get(name) != value for name, value in (sizes or {}).items())
         if instance not in (None, spec.name) or other_sizes or faults:
-            text = f"the instance {spec.name} of {spec.model.name} is bound already: its name, sizes and faults cannot change"
+            text = (
+                f"the instance {spec.name} of {spec.model.name} is bound already: its name, "
+                "sizes and faults cannot change"
+            )
             raise arguments.InvalidArgumentError(text, "pass the spec instead of the instance")
         return spec, limits
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     with enforce_limits(end, memory_limit(limits.max_memory)):
-        found = bind(with_faults(model_of(spec), instance, faults) if faults else spec, instance, sizes)
+        found = bind(
+            with_faults(model_of(spec), instance, faults) if faults else spec, instance, sizes
+        )
     return found, limits if end is None else replace(limits, time_limit=seconds_left(end))

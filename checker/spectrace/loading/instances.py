@@ -1,4 +1,6 @@
-"""Helpers for binding an instance: adds faults to it, and adds the source of the spec to its errors."""
+"""Helpers for binding an instance: adds faults to it, and adds the source of the spec to its
+errors.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +18,13 @@ from spectrace.core.typed.types import INT, Infinite
 from spectrace.language.settings import validate_instance_name
 
 # The kinds of faults, and the kind of target of each.
-FAULTS = {"crash": "process", "stop": "process", "byzantine": "process", "loss": "message", "duplication": "message"}
+FAULTS = {
+    "crash": "process",
+    "stop": "process",
+    "byzantine": "process",
+    "loss": "message",
+    "duplication": "message",
+}
 
 
 @contextmanager
@@ -31,8 +39,10 @@ def locating_errors(model: Model, given: bool) -> Iterator[None]:
 
 
 def with_faults(model: Model, instance: str | None, faults: str | Sequence[str]) -> Model:
-    """The model with more faults in one instance: `crash(Acceptor) <= 2, loss`.  The budget, by default 1, replaces that of a
-    fault already declared.  The instance's `expect` is dropped.  Raises UsageError."""
+    """The model with more faults in one instance: `crash(Acceptor) <= 2, loss`.  The budget, by
+    default 1, replaces that of a fault already declared.  The instance's `expect` is dropped.
+    Raises UsageError.
+    """
     name = validate_instance_name(model, instance) or next(iter(model.instances), "default")
     decl = model.instances.get(name) or InstanceDecl(name)
     found = {(f.kind, f.target): f for f in decl.faults}
@@ -41,7 +51,9 @@ def with_faults(model: Model, instance: str | None, faults: str | Sequence[str])
         parts = re.fullmatch(r"(\w+)\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d{1,18}))?", text)
         kind, target, budget = parts.groups() if parts else ("", None, None)
         if kind not in FAULTS:
-            hint = suggest_name(kind, FAULTS) or "for example `crash(P) <= 1`, `stop(P)`, `loss <= 2`"
+            hint = (
+                suggest_name(kind, FAULTS) or "for example `crash(P) <= 1`, `stop(P)`, `loss <= 2`"
+            )
             raise UsageError(f"--faults {text}: there is no such fault", hint)
         known = model.processes if FAULTS[kind] == "process" else model.messages
         if target not in known and (target or FAULTS[kind] == "process"):

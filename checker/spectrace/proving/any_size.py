@@ -1,7 +1,8 @@
-"""Proofs for all sizes.  Refuted queries are checked at small sizes, where `meaning` can replay a counterexample.
+"""Proofs for all sizes.  Refuted queries are checked at small sizes, where `meaning` can replay a
+counterexample.
 
-Invariant: the final answer "refuted" means that there is a counterexample at the reported sizes.  If no small instance confirms a
-model of the solver, the answer is "unknown".
+Invariant: the final answer "refuted" means that there is a counterexample at the reported sizes.
+If no small instance confirms a model of the solver, the answer is "unknown".
 """
 
 from __future__ import annotations
@@ -25,7 +26,15 @@ from spectrace.core.typed.subtyping import TypeMismatch
 from spectrace.core.typed.types import Infinite, Int
 from spectrace.engines.smt.cti import find
 from spectrace.engines.smt.induction import Induction
-from spectrace.engines.smt.plan import NO_START, POSSIBLE, START, STEP_BOUND, Answered, Query, distinct
+from spectrace.engines.smt.plan import (
+    NO_START,
+    POSSIBLE,
+    START,
+    STEP_BOUND,
+    Answered,
+    Query,
+    distinct,
+)
 from spectrace.engines.smt.terms import TooLarge
 from spectrace.engines.smt.unbounded.induction import Unbounded, encode, initial_value_name
 from spectrace.engines.smt.unbounded.small import Small
@@ -42,15 +51,22 @@ from spectrace.proving.induction import (
 )
 from spectrace.proving.sizes import name_sizes, open_sizes, small_instances
 
-TIMEOUT, SMALL_SECONDS = 10.0, 30.0  # seconds: for one attempt at a query; for all counterexamples at small sizes
-SMALL_TIMEOUT = 5.0  # seconds for one query at a small size, and for the rest of that search after its first counterexample
+# seconds: for one attempt at a query; for all counterexamples at small sizes
+TIMEOUT = 10.0
+SMALL_SECONDS = 30.0
+# seconds for one query at a small size, and for the rest of that search after its first
+# counterexample
+SMALL_TIMEOUT = 5.0
 ATTEMPTS = 12  # a query may take this many time-outs, for all its cases and encodings
 START_INSTANCES = 40  # how many small instances are searched for an error in an initial value
 MAX_SORT_SIZE = 4  # the largest size of a sort in the search for counterexamples
 
 
 class AttemptAny(Attempt):
-    """A proof for any size.  Of the instance it uses only the switches (bool and enum parameters) and the faults."""
+    """A proof for any size.
+
+    Of the instance it uses only the switches (bool and enum parameters) and the faults.
+    """
 
     def encode(self) -> None:
         self.proof, self.encoded = prepare(self.instance, self.settings)
@@ -74,13 +90,17 @@ class AttemptAny(Attempt):
         _settle(self.proof)
 
 
-def prove_any(instance: Instance, settings: Settings, progress: Callable[[Answered], None] | None = None) -> Proof:
+def prove_any(
+    instance: Instance, settings: Settings, progress: Callable[[Answered], None] | None = None
+) -> Proof:
     """Proves a model for any size.  Raises Refused."""
     return AttemptAny(instance, settings, progress).whole()
 
 
 def search_unread(proof: Proof) -> None:
-    """Explores the given instance if an expression that the proof had to leave out can have an error."""
+    """Explores the given instance if an expression that the proof had to leave out can have an
+    error.
+    """
 
     def search() -> None:
         partial = {x.name for x in lower(proof.instance).predicates if x.kind == "fault"}
@@ -102,7 +122,9 @@ def _doubts_initial_values(proof: Proof) -> bool:
 
 
 def _find_initial_error(proof: Proof) -> None:
-    """Raises the error of an initial value in the given instance or a small one, if there is one."""
+    """Raises the error of an initial value in the given instance or a small one, if there is
+    one.
+    """
     given = proof.instance
     _check_initial_values(given, proof.settings)
     for small in islice(small_instances(given.model, given), START_INSTANCES):
@@ -124,10 +146,13 @@ def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
         return
     for small, q, induction, finite in _refuted(proof, encoded):
         if proof.cti is None:
-            proof.cti = find(induction, finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT) or SMALL_TIMEOUT)
+            proof.cti = find(
+                induction, finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT) or SMALL_TIMEOUT
+            )
             if proof.cti is None:
                 continue
-            proof.shown, proof.confirmed = small, {q}
+            proof.shown = small
+            proof.confirmed = {q}
             examine_counterexample(proof)
             if proof.found is None:
                 _explore(proof)
@@ -142,24 +167,37 @@ def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     proof = Proof(instance, settings, None, [], [])  # type: ignore[arg-type]
     decl = instance.model.instances.get(instance.name, InstanceDecl(instance.name))
     encoded = encode(instance.model, decl, proof.switches)
-    proof.plan, proof.actions = encoded.plan, distinct(encoded.steps)
+    proof.plan = encoded.plan
+    proof.actions = distinct(encoded.steps)
     encoded.end = settings.end
-    encoded.small = Small(instance, proof.actions, {n: len(f.pos.sexpr()) for n, f in encoded.good.items()}, settings.end)
+    encoded.small = Small(
+        instance,
+        proof.actions,
+        {n: len(f.pos.sexpr()) for n, f in encoded.good.items()},
+        settings.end,
+    )
     proof.scope = tuple(encoded.scope())
     proof.unread = tuple(encoded.unread)
     return proof, encoded
 
 
 def _open_queries(proof: Proof) -> list[Query]:
-    """The queries that are neither proved nor refuted at a small size.  START has its own search."""
+    """The queries that are neither proved nor refuted at a small size.
+
+    START has its own search.
+    """
     found = [a.query for a in (*proof.status("refuted"), *proof.status("unknown"))]
     return [q for q in found if q not in proof.confirmed and q.kind != START]
 
 
-def _refuted(proof: Proof, encoded: Unbounded) -> Iterator[tuple[Instance, Query, Induction, Query]]:
-    """Yields (instance, query, encoding of the instance, query in that encoding) for each query that a small instance refutes,
-    the smallest instance first."""
-    end, decided = time.perf_counter() + SMALL_SECONDS, True
+def _refuted(
+    proof: Proof, encoded: Unbounded
+) -> Iterator[tuple[Instance, Query, Induction, Query]]:
+    """Yields (instance, query, encoding of the instance, query in that encoding) for each query
+    that a small instance refutes, the smallest instance first.
+    """
+    end = time.perf_counter() + SMALL_SECONDS
+    decided = True
     for small in _small_instances(proof.instance):
         if time.perf_counter() > end or not _open_queries(proof):
             return
@@ -172,7 +210,11 @@ def _refuted(proof: Proof, encoded: Unbounded) -> Iterator[tuple[Instance, Query
             if time.perf_counter() > end:
                 return
             finite = _finite_query(q, encoded, induction)
-            status = induction.ask(finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT)).status if finite else "proved"
+            status = (
+                induction.ask(finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT)).status
+                if finite
+                else "proved"
+            )
             decided &= status == "proved"
             if finite and status == "refuted":
                 yield small, q, induction, finite
@@ -187,7 +229,9 @@ def _explore(proof: Proof) -> None:
 
 
 def _settle(proof: Proof) -> None:
-    """Queries with a counterexample at a small size are refuted; other refuted ones become unknown."""
+    """Queries with a counterexample at a small size are refuted; other refuted ones become
+    unknown.
+    """
     for i, a in enumerate(proof.answered):
         if a.query in proof.confirmed:
             proof.answered[i] = replace(a, status="refuted")
@@ -196,11 +240,16 @@ def _settle(proof: Proof) -> None:
 
 
 def _finite_query(q: Query, encoded: Unbounded, induction: Induction) -> Query | None:
-    """The same query for the instance of `induction`; None if that instance does not have the query's action."""
+    """The same query for the instance of `induction`; None if that instance does not have the
+    query's action.
+    """
     if q.action is None or q.action < len(encoded.model.actions):
         return q
     name = encoded.steps[q.action].name
-    return next((replace(q, action=i) for i, a in enumerate(induction.instance.actions) if a.name == name), None)
+    return next(
+        (replace(q, action=i) for i, a in enumerate(induction.instance.actions) if a.name == name),
+        None,
+    )
 
 
 def _small_instances(instance: Instance) -> Iterator[Instance]:

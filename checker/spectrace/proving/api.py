@@ -14,7 +14,14 @@ from rich.text import Text
 from spectrace.auditing.budget import Budget, parse_budget
 from spectrace.base import arguments
 from spectrace.base.command_result import CommandResult, to_lines
-from spectrace.base.deadline import TimeLimitExceeded, cap_timeout, enforce_deadline, enforce_limits, interruptible, memory_limit
+from spectrace.base.deadline import (
+    TimeLimitExceeded,
+    cap_timeout,
+    enforce_deadline,
+    enforce_limits,
+    interruptible,
+    memory_limit,
+)
 from spectrace.base.errors import AuditError, BindError, UnsupportedError, UsageError
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Model
@@ -40,8 +47,10 @@ if TYPE_CHECKING:
     from spectrace.report.epr import EprReport
 
 T = TypeVar("T")
-FIRST_PROOF_SHARE = 0.4  # with --find-lemmas: the part of the time for a first proof without new lemmas
-EXPLAIN_SECONDS = 10.0  # with --find-lemmas: the most seconds reserved for explaining why that proof fails
+# with --find-lemmas: the part of the time for a first proof without new lemmas
+FIRST_PROOF_SHARE = 0.4
+# with --find-lemmas: the most seconds reserved for explaining why that proof fails
+EXPLAIN_SECONDS = 10.0
 
 
 @dataclass(frozen=True)
@@ -90,7 +99,10 @@ class ProveArguments:
 
 @dataclass
 class Bounded(CommandResult):
-    """The answer of bounded model checking.  audit: what the reference interpreter has confirmed."""
+    """The answer of bounded model checking.
+
+    audit: what the reference interpreter has confirmed.
+    """
 
     asked: ProveArguments
     report: CheckReport
@@ -121,7 +133,8 @@ class Bounded(CommandResult):
         return _drawn(self, self.report, form)
 
     def lines(self) -> list[str]:
-        r, i = self.report.result, self.report.instance
+        r = self.report.result
+        i = self.report.instance
         colour = report.COLOURS.get(r.verdict, report.BAD)
         word = {Verdict.SPEC_FAULT: "spec fault"}.get(r.verdict, r.verdict.value)
         lines = [report.format_title(i), Text.assemble((f"{word}:", colour), " " + self.claim())]
@@ -129,7 +142,8 @@ class Bounded(CommandResult):
         seconds = r.seconds
         lines.append(
             Text(
-                f"  {report.format_seconds(self.total)}: encoded in {report.format_seconds(seconds['compile'])}, "
+                f"  {report.format_seconds(self.total)}: encoded in "
+                f"{report.format_seconds(seconds['compile'])}, "
                 f"solved in {report.format_seconds(seconds['explore'])}, bounded model checking"
             )
         )
@@ -141,7 +155,8 @@ class Bounded(CommandResult):
 
     def claim(self) -> str:
         """The text after the verdict."""
-        r, i = self.report.result, self.report.instance
+        r = self.report.result
+        i = self.report.instance
         scope = report.VerdictScope(self.asked.deadlock)
         match r.verdict:
             case Verdict.HOLDS:
@@ -151,29 +166,48 @@ class Bounded(CommandResult):
                 return f"{r.property} — {r.message}: {self._all_behaviours()}"
             case Verdict.UNKNOWN if r.stopped_by == "bound":
                 if r.depth < 0:
-                    return "no initial state is within the bound of the instance, so nothing was looked at"
+                    return (
+                        "no initial state is within the bound of the instance, "
+                        "so nothing was looked at"
+                    )
                 missing = ", ".join(report.unreached_properties(i, r))
-                return f"{missing} was not reached within the bound of the instance; nothing was looked at beyond"
+                return (
+                    f"{missing} was not reached within the bound of the instance; "
+                    "nothing was looked at beyond"
+                )
             case Verdict.UNKNOWN if r.stopped_by is None:
                 return report.format_unknown(i, r)
             case Verdict.UNKNOWN:
-                why = "" if r.stopped_by == "depth" else f" ({report.STOPS.get(r.stopped_by or '', 'stopped')} came first)"
+                why = (
+                    ""
+                    if r.stopped_by == "depth"
+                    else f" ({report.STOPS.get(r.stopped_by or '', 'stopped')} came first)"
+                )
                 if r.depth < 0:
                     return f"nothing was decided{why}"
                 steps = report.format_count(r.depth, "step")
-                return f"no counterexample of up to {steps}{why}; longer behaviours were not looked at"
+                return (
+                    f"no counterexample of up to {steps}{why}; longer behaviours were not looked at"
+                )
         return report.format_claim(i, r, scope)
 
     def _all_behaviours(self) -> str:
-        """The text that says why the verdict covers all behaviours: none is longer than the depth that was reached."""
-        i, steps = self.report.instance, report.format_count(self.report.result.depth, "step")
+        """The text that says why the verdict covers all behaviours: none is longer than the depth
+        that was reached.
+        """
+        i = self.report.instance
+        steps = report.format_count(self.report.result.depth, "step")
         if i.bound is not None:
-            return f"{report.format_conditions(i)}: without steps that change nothing, behaviours have at most {steps} there"
+            return (
+                f"{report.format_conditions(i)}: without steps that change nothing, "
+                f"behaviours have at most {steps} there"
+            )
         where = " ".join(x for x in ("in all behaviours", report.format_conditions(i)) if x)
         return f"{where}: without steps that change nothing they have at most {steps}"
 
     def _scope(self) -> list[str]:
-        r, i = self.report.result, self.report.instance
+        r = self.report.result
+        i = self.report.instance
         out = [] if self.asked.deadlock else ["deadlocks were not looked for (--no-deadlock)"]
         missing = report.unreached_properties(i, r)
         if i.bound is not None and r.verdict is not Verdict.HOLDS:
@@ -183,7 +217,8 @@ class Bounded(CommandResult):
         return out + liveness.skipped_lines(i)
 
     def data(self) -> dict[str, Any]:
-        r, plain = self.report.result, JsonEncoder(self.report.instance)
+        r = self.report.result
+        plain = JsonEncoder(self.report.instance)
         return {
             **_common_data(self.report.instance, self.asked),
             "verdict": r.verdict.value,
@@ -196,24 +231,41 @@ class Bounded(CommandResult):
             "stopped_by": None if r.stopped_by == "event" else r.stopped_by,
             "deadlock_checked": self.asked.deadlock,
             "witnesses": r.witnesses,
-            "seconds": {"encode": r.seconds["compile"], "solve": r.seconds["explore"], "total": self.total},
+            "seconds": {
+                "encode": r.seconds["compile"],
+                "solve": r.seconds["explore"],
+                "total": self.total,
+            },
             "trace": plain.trace(r.trace),
             "reason": self.report.explain().reason_data(),
             "audit": asdict(self.audit) if self.audit else None,
         }
 
 
-def _drawn(answer: CommandResult, shown: CheckReport | None, form: str, begin: str = "initially") -> str:
+def _drawn(
+    answer: CommandResult, shown: CheckReport | None, form: str, begin: str = "initially"
+) -> str:
     """A picture of the counterexample in `shown`; without one, only the verdict."""
     from spectrace.report.diagrams.diagram import Diagram, diagram_from_trace
     from spectrace.report.diagrams.formats import render_diagram
 
     title, claim, *_ = map(str, answer.lines())
     if shown is None or shown.result.trace is None:
-        return render_diagram(Diagram(title, claim, answer.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN)), form)
+        return render_diagram(
+            Diagram(title, claim, answer.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN)), form
+        )
     why = [line.plain for line in shown.why()[1:]]
     return render_diagram(
-        diagram_from_trace(shown.instance, shown.result.trace, title=title, claim=claim, wrong=True, why=why, begin=begin), form
+        diagram_from_trace(
+            shown.instance,
+            shown.result.trace,
+            title=title,
+            claim=claim,
+            wrong=True,
+            why=why,
+            begin=begin,
+        ),
+        form,
     )
 
 
@@ -221,14 +273,26 @@ def _common_data(i: Instance, asked: ProveArguments) -> dict[str, Any]:
     """The instance and the method, as data."""
     plain = JsonEncoder(i)
     sizes = {n: plain.value(v) for n, v in i.sizes.items()}
-    what = {"spec": i.model.name, "file": i.model.source.name, "instance": i.name, "sizes": sizes, "method": asked.method}
-    return what if asked.unbounded else {**what, "faults": report.format_faults(i), "bound": report.format_bound(i)}
+    what = {
+        "spec": i.model.name,
+        "file": i.model.source.name,
+        "instance": i.name,
+        "sizes": sizes,
+        "method": asked.method,
+    }
+    return (
+        what
+        if asked.unbounded
+        else {**what, "faults": report.format_faults(i), "bound": report.format_bound(i)}
+    )
 
 
 @dataclass
 class Inductive(CommandResult):
-    """The answer of a proof by induction.  found: the result of the search for lemmas, with `find_lemmas`.
-    audit: what the reference interpreter has confirmed of `holds`."""
+    """The answer of a proof by induction.  found: the result of the search for lemmas, with
+    `find_lemmas`.
+    audit: what the reference interpreter has confirmed of `holds`.
+    """
 
     asked: ProveArguments
     proof: Proof
@@ -249,7 +313,11 @@ class Inductive(CommandResult):
         return self.trace is not None
 
     def draw(self, form: str = "html") -> str:
-        begin = "initially" if self.proof.found else "in a state in which all lemmas and invariants hold"
+        begin = (
+            "initially"
+            if self.proof.found
+            else "in a state in which all lemmas and invariants hold"
+        )
         return _drawn(self, self.proof.found or self.proof.step, form, begin)
 
     def lines(self) -> list[str]:
@@ -257,7 +325,9 @@ class Inductive(CommandResult):
         from spectrace.proving.report import lines
 
         audited = [self.audit.line()] if self.audit else []
-        return to_lines(lines(self.proof, self.total, audited) + (lemma_lines(self.found) if self.found else []))
+        return to_lines(
+            lines(self.proof, self.total, audited) + (lemma_lines(self.found) if self.found else [])
+        )
 
     def data(self) -> dict[str, Any]:
         from spectrace.proving.lemmas.report import data as lemma_data
@@ -297,13 +367,16 @@ def prove(
 
         assert spectrace.prove("two_phase_commit").verdict == "holds"
 
-    method: "induction", "k-induction" (of `k` states) or "bmc" (counterexamples of up to `depth` steps).  unbounded: for any
-    sizes.  find_lemmas: look for the lemmas that the proof needs.  timeout: seconds for each query.  max_states: how many states
-    to explore to see whether a counterexample to induction is reachable.  show="epr": with `unbounded`, return the quantifier
-    graph instead of proving.  faults, audit: as for `check`.  With `unbounded`, `timeout` is for each attempt at a query.
+    method: "induction", "k-induction" (of `k` states) or "bmc" (counterexamples of up to `depth`
+    steps).  unbounded: for any sizes.  find_lemmas: look for the lemmas that the proof needs.
+    timeout: seconds for each query.  max_states: how many states to explore to see whether a
+    counterexample to induction is reachable.  show="epr": with `unbounded`, return the quantifier
+    graph instead of proving.  faults, audit: as for `check`.  With `unbounded`, `timeout` is for
+    each attempt at a query.
 
-    Raises what `bind` does, Unable if the solver cannot represent the instance, and AuditError if the audit refutes the
-    result."""
+    Raises what `bind` does, Unable if the solver cannot represent the instance, and AuditError if
+    the audit refutes the result.
+    """
     budget = parse_budget(audit)
     asked = _checked_arguments(
         ProveArguments(
@@ -331,14 +404,20 @@ def prove(
         elif asked.method == "bmc":
             found = reporting_too_large(lambda: _bounded(asked, bound, progress))
         else:
-            found = _any_size(asked, bound) if asked.unbounded else reporting_too_large(lambda: _inductive(asked, bound))
+            found = (
+                _any_size(asked, bound)
+                if asked.unbounded
+                else reporting_too_large(lambda: _inductive(asked, bound))
+            )
     if budget and isinstance(found, Inductive | Bounded):
         found.audit = _audit(found, bound, budget, faults)
     found.total = time.perf_counter() - asked.started
     return found
 
 
-def _audit(result: Inductive | Bounded, requested: Instance, budget: Budget, faults: str | Sequence[str]) -> ProofAudit | None:
+def _audit(
+    result: Inductive | Bounded, requested: Instance, budget: Budget, faults: str | Sequence[str]
+) -> ProofAudit | None:
     """Audits what a result claims; None if it claims nothing.  Raises AuditError."""
     from spectrace.auditing.disagreement import add_reproducer, instance_flags
     from spectrace.proving.audit import audit_claim
@@ -362,7 +441,9 @@ def _audit(result: Inductive | Bounded, requested: Instance, budget: Budget, fau
 
 
 def _claim(result: Inductive | Bounded, requested: Instance) -> Claim | None:
-    """What a result says cannot happen: in any trace, or in those up to the depth that was checked."""
+    """What a result says cannot happen: in any trace, or in those up to the depth that was
+    checked.
+    """
     from spectrace.proving.audit import Claim
 
     asked = result.asked
@@ -371,7 +452,11 @@ def _claim(result: Inductive | Bounded, requested: Instance) -> Claim | None:
         queries = (checked.depth + 1) * len(requested.actions)
         if checked.verdict is Verdict.HOLDS:
             return Claim(requested, queries, asked.deadlock)
-        if checked.verdict is Verdict.UNKNOWN and checked.stopped_by in ("depth", "bound") and checked.depth >= 0:
+        if (
+            checked.verdict is Verdict.UNKNOWN
+            and checked.stopped_by in ("depth", "bound")
+            and checked.depth >= 0
+        ):
             return Claim(requested, queries, asked.deadlock, max_depth=checked.depth)
         return None
     if result.verdict is not Verdict.HOLDS:
@@ -393,17 +478,24 @@ def _checked_arguments(asked: ProveArguments) -> ProveArguments:
             raise UsageError(f"{flag} is for a proof by induction: leave --method away")
     if asked.show and not asked.unbounded:
         raise UsageError("--show epr is about a proof for any size: add --unbounded")
-    timeout, limit = arguments.validate_seconds(timeout=asked.timeout), arguments.validate_seconds(time_limit=asked.time_limit)
+    timeout = arguments.validate_seconds(timeout=asked.timeout)
+    limit = arguments.validate_seconds(time_limit=asked.time_limit)
     return replace(asked, timeout=timeout, time_limit=limit)
 
 
 @contextmanager
 def _solving(asked: ProveArguments) -> Iterator[None]:
-    """Reserves the solver for this thread.  Ctrl-C and the memory limit also end its calls in the block."""
+    """Reserves the solver for this thread.
+
+    Ctrl-C and the memory limit also end its calls in the block.
+    """
     with interruptible(), using_z3(asked.end):
         from spectrace.engines.smt.solve import interrupted_beyond
 
-        with enforce_limits(None, memory_limit(asked.max_memory)), interrupted_beyond(asked.max_memory):
+        with (
+            enforce_limits(None, memory_limit(asked.max_memory)),
+            interrupted_beyond(asked.max_memory),
+        ):
             yield
 
 
@@ -419,9 +511,13 @@ def instance_of(asked: ProveArguments) -> Instance:
 
 
 def _bound(asked: ProveArguments) -> Instance:
-    """Binds the instance.  With --unbounded and a spec without instances, any valid sizes will do."""
+    """Binds the instance.
+
+    With --unbounded and a spec without instances, any valid sizes will do.
+    """
     model = model_of(asked.spec)
-    declared = any(decl.span for decl in model.instances.values())  # --faults adds one without a place
+    # --faults adds one without a place
+    declared = any(decl.span for decl in model.instances.values())
     if not asked.unbounded or declared:
         return bind(model, asked.instance, asked.sizes)
     numbers = (n for n, d in model.params.items() if isinstance(d.type, Int) and d.default is None)
@@ -429,19 +525,33 @@ def _bound(asked: ProveArguments) -> Instance:
     for size in FALLBACK_SIZES[:-1] if missing else ():
         with suppress(BindError):
             return bind(model, asked.instance, {**asked.sizes, **dict.fromkeys(missing, size)})
-    return bind(model, asked.instance, {**asked.sizes, **dict.fromkeys(missing, FALLBACK_SIZES[-1])})
+    return bind(
+        model, asked.instance, {**asked.sizes, **dict.fromkeys(missing, FALLBACK_SIZES[-1])}
+    )
 
 
 def _inductive(asked: ProveArguments, instance: Instance) -> Inductive:
-    from spectrace.proving.induction import Attempt, capacities_suffice, encoding, prove, widen_for_initial_values
+    from spectrace.proving.induction import (
+        Attempt,
+        capacities_suffice,
+        encoding,
+        prove,
+        widen_for_initial_values,
+    )
 
     with encoding(settings_of(asked)):
         instance, enough = with_trial_capacities(instance)
         if not enough:
             instance = widen_for_initial_values(instance, cap_timeout(asked.end, asked.timeout))
-    found = _with_lemmas(asked, instance, Attempt) if asked.find_lemmas else Inductive(asked, prove(instance, settings_of(asked)))
+    found = (
+        _with_lemmas(asked, instance, Attempt)
+        if asked.find_lemmas
+        else Inductive(asked, prove(instance, settings_of(asked)))
+    )
     if not enough and found.proof.verdict is Verdict.HOLDS and not capacities_suffice(found.proof):
-        found.proof.assumed = describe_needed_sizes(instance, capacities_of(instance)) or list(capacities_of(instance))
+        found.proof.assumed = describe_needed_sizes(instance, capacities_of(instance)) or list(
+            capacities_of(instance)
+        )
     return found
 
 
@@ -450,12 +560,21 @@ def settings_of(asked: ProveArguments) -> Settings:
 
     k = asked.k if asked.method == "k-induction" else 1
     return Settings(
-        k, asked.jobs, asked.timeout, asked.deadlock and not asked.unbounded, asked.max_states, asked.end, asked.max_memory
+        k,
+        asked.jobs,
+        asked.timeout,
+        asked.deadlock and not asked.unbounded,
+        asked.max_states,
+        asked.end,
+        asked.max_memory,
     )
 
 
 def _with_lemmas(asked: ProveArguments, instance: Instance, attempt: type[Attempt]) -> Inductive:
-    """A proof, with new lemmas if it needs them.  If none are found, the result of the attempt without them."""
+    """A proof, with new lemmas if it needs them.
+
+    If none are found, the result of the attempt without them.
+    """
     from spectrace.proving.lemmas.find import SECONDS, Finder, FoundLemmas
 
     settings = settings_of(asked)
@@ -468,20 +587,31 @@ def _with_lemmas(asked: ProveArguments, instance: Instance, attempt: type[Attemp
     if encoded and plain.proof.verdict is Verdict.HOLDS:
         return Inductive(asked, plain.proof, FoundLemmas(proof=plain.proof))
     left = end - time.perf_counter()
-    found = Finder(instance, replace(settings, end=None), asked.unbounded, left - min(EXPLAIN_SECONDS, left / 3)).run()
+    found = Finder(
+        instance,
+        replace(settings, end=None),
+        asked.unbounded,
+        left - min(EXPLAIN_SECONDS, left / 3),
+    ).run()
     if found.proof is not None:
         return Inductive(asked, found.proof, found)
     proof = plain.finish(end)
-    return Inductive(asked, proof, FoundLemmas(proof=proof) if proof.verdict is Verdict.HOLDS else found)
+    return Inductive(
+        asked, proof, FoundLemmas(proof=proof) if proof.verdict is Verdict.HOLDS else found
+    )
 
 
 def _any_size(asked: ProveArguments, instance: Instance) -> Inductive:
     from spectrace.proving.any_size import AttemptAny, prove_any, search_unread
 
     if asked.find_lemmas:
-        result = reporting_refusals(instance, lambda: reporting_too_large(lambda: _with_lemmas(asked, instance, AttemptAny)))
+        result = reporting_refusals(
+            instance, lambda: reporting_too_large(lambda: _with_lemmas(asked, instance, AttemptAny))
+        )
     else:
-        result = Inductive(asked, reporting_refusals(instance, lambda: prove_any(instance, settings_of(asked))))
+        result = Inductive(
+            asked, reporting_refusals(instance, lambda: prove_any(instance, settings_of(asked)))
+        )
     if result.verdict is Verdict.HOLDS:
         search_unread(result.proof)
     return result
@@ -494,33 +624,49 @@ def _quantifier_graph(asked: ProveArguments, instance: Instance) -> EprReport:
 
     settings = settings_of(asked)
     with encoding(settings):
-        return reporting_refusals(instance, lambda: build_epr_report(instance, prepare(instance, settings)[1]))
+        return reporting_refusals(
+            instance, lambda: build_epr_report(instance, prepare(instance, settings)[1])
+        )
 
 
 def reporting_refusals(instance: Instance, work: Callable[[], T]) -> T:
-    """Calls `work`.  Raises UnsupportedError if the spec has something that a proof for any size cannot encode."""
+    """Calls `work`.
+
+    Raises UnsupportedError if the spec has something that a proof for any size cannot encode.
+    """
     from spectrace.engines.smt.unbounded.shapes import NotEncodable
 
     try:
         return work()
     except NotEncodable as why:
         place = f" ({instance.model.place(why.node)})" if why.node is not None else ""
-        hint = "; ".join([*([why.hint] if why.hint else []), "without --unbounded the instance is proved"])
-        raise UnsupportedError(f"this cannot be proved for any size: {why.text}{place}", hint) from why
+        hint = "; ".join(
+            [*([why.hint] if why.hint else []), "without --unbounded the instance is proved"]
+        )
+        raise UnsupportedError(
+            f"this cannot be proved for any size: {why.text}{place}", hint
+        ) from why
 
 
 def reporting_too_large(work: Callable[[], T]) -> T:
-    """Calls `work`.  Raises UnsupportedError if the instance is too large to encode for the solver."""
+    """Calls `work`.
+
+    Raises UnsupportedError if the instance is too large to encode for the solver.
+    """
     from spectrace.engines.smt.terms import TooLarge
 
     try:
         return work()
     except TooLarge as why:
-        hint = "`spectrace check` explores it; `--unbounded` takes numbers and collections of any size"
+        hint = (
+            "`spectrace check` explores it; `--unbounded` takes numbers and collections of any size"
+        )
         raise UnsupportedError(f"the solver cannot represent this instance: {why}", hint) from why
 
 
-def _bounded(asked: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None) -> Bounded:
+def _bounded(
+    asked: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
+) -> Bounded:
     from spectrace.engines.smt.bmc import check
 
     if capacities_of(instance):  # unused capacity slows the solver down, so find tight sizes first
@@ -529,6 +675,8 @@ def _bounded(asked: ProveArguments, instance: Instance, progress: Callable[[Prog
     left = None if asked.end is None else max(asked.end - time.perf_counter(), 0.001)
     seconds = min((x for x in (asked.timeout, left) if x is not None), default=None)
     instance, result = explore_with_widening(
-        instance, Limits(time_limit=seconds), lambda i, rest, _: check(i, asked.depth, asked.deadlock, rest.time_limit, progress)
+        instance,
+        Limits(time_limit=seconds),
+        lambda i, rest, _: check(i, asked.depth, asked.deadlock, rest.time_limit, progress),
     )
     return Bounded(asked, CheckReport(instance, result, asked.deadlock).explain())

@@ -15,7 +15,12 @@ from random import Random
 from spectrace.auditing.budget import Budget, deadline
 from spectrace.auditing.disagreement import disagreement
 from spectrace.auditing.reference import Path, ReferenceSearch, Refuted
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+)
 from spectrace.core.semantics.initial import NoInitialValue
 from spectrace.core.semantics.interpreter import EvaluationError
 from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
@@ -85,7 +90,9 @@ class ProofAudit(AuditSummary):
         return f"audited: the reference interpreter agrees on {covered}{limit}"
 
 
-def audit_claim(claim: Claim, budget: Budget, end: float | None, max_memory: int | None) -> ProofAudit:
+def audit_claim(
+    claim: Claim, budget: Budget, end: float | None, max_memory: int | None
+) -> ProofAudit:
     """Tries to refute a claim before the time `end`.  Raises AuditError."""
     units = budget.units(claim.queries * SECONDS_PER_QUERY)
     searches: list[ClaimSearch] = []
@@ -100,7 +107,9 @@ def audit_claim(claim: Claim, budget: Budget, end: float | None, max_memory: int
     except Refuted as refuted:
         raise disagreement(searches[-1].instance, refuted, "the proof") from None
     except NoInitialValue as error:  # when a small instance is bound
-        raise disagreement(claim.instance, Refuted(f"{error.text} ({error.hint})"), "the proof") from None
+        raise disagreement(
+            claim.instance, Refuted(f"{error.text} ({error.hint})"), "the proof"
+        ) from None
     return ProofAudit(
         states=sum(len(search.checked) for search in searches),
         depth=max((search.depth for search in searches), default=0),
@@ -147,7 +156,9 @@ class ClaimSearch(ReferenceSearch):
             choices = [
                 following
                 for following in self.expand(path)
-                if following.step and following.step[0].kind in OWN_STEPS and following.state != path.state
+                if following.step
+                and following.step[0].kind in OWN_STEPS
+                and following.state != path.state
             ]
             path = random.choice(choices) if choices else None
 
@@ -158,9 +169,14 @@ class ClaimSearch(ReferenceSearch):
 
 
 def _plan_searches(claim: Claim, units: float) -> Iterator[ClaimSearch]:
-    """The searches of an audit.  Each must have run before the next is taken, which gets what is left."""
+    """The searches of an audit.
+
+    Each must have run before the next is taken, which gets what is left.
+    """
     if not claim.any_size:
-        yield ClaimSearch(replace(with_unlimited_capacities(claim.instance), refinements=()), claim, units)
+        yield ClaimSearch(
+            replace(with_unlimited_capacities(claim.instance), refinements=()), claim, units
+        )
         return
     instances = small_instances(_claimed_model(claim), claim.instance)
     for number, instance in enumerate(islice(instances, MAX_INSTANCES), 1):
@@ -175,7 +191,9 @@ def _plan_searches(claim: Claim, units: float) -> Iterator[ClaimSearch]:
 
 
 def _claimed_model(claim: Claim) -> Model:
-    """The model without what a proof for any size does not claim, and without guessed capacities."""
+    """The model without what a proof for any size does not claim, and without guessed
+    capacities.
+    """
     model = claim.instance.model
     instances = dict(model.instances)
     if (decl := instances.get(claim.instance.name)) is not None:

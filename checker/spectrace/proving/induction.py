@@ -1,7 +1,7 @@
 """Proofs by induction: answers the queries of a plan, and examines the first refuted one.
 
-A counterexample to induction starts in a state that need not be reachable; the native search looks for that state.  Invariant: a
-property holds only if all its queries are proved.
+A counterexample to induction starts in a state that need not be reachable; the native search looks
+for that state.  Invariant: a property holds only if all its queries are proved.
 """
 
 from __future__ import annotations
@@ -52,8 +52,9 @@ KILLABLE_FROM = 20.0  # with fewer seconds left, compilation runs in a process t
 
 @dataclass(frozen=True)
 class Settings:
-    """timeout: seconds per query.  max_states: limits the search for a counterexample.  end: the deadline (time.perf_counter).
-    memory: how many additional bytes may be used."""
+    """timeout: seconds per query.  max_states: limits the search for a counterexample.  end: the
+    deadline (time.perf_counter).  memory: how many additional bytes may be used.
+    """
 
     k: int = 1
     jobs: int = 1
@@ -66,7 +67,10 @@ class Settings:
 
 @dataclass(frozen=True)
 class Label:
-    """Is the first state of a counterexample to induction reachable?  None: it is not among the `states` explored to `depth`."""
+    """Is the first state of a counterexample to induction reachable?
+
+    None: it is not among the `states` explored to `depth`.
+    """
 
     reachable: bool | None
     states: int = 0
@@ -89,37 +93,57 @@ class Proof:
     label: Label | None = None
     found: CheckReport | None = None  # a real counterexample, from an initial state
     step: CheckReport | None = None  # the counterexample to induction, explained
-    scope: tuple[str, ...] | None = None  # in a proof for any size, the description of its scope; None: one instance
-    shown: Instance | None = None  # the instance of the counterexample to induction, if it is another one
-    confirmed: set[Query] = field(default_factory=set)  # in a proof for any size, the queries refuted at a small size
-    tried: Instance | None = None  # the largest small instance up to which all open queries were proved
+    # in a proof for any size, the description of its scope; None: one instance
+    scope: tuple[str, ...] | None = None
+    # the instance of the counterexample to induction, if it is another one
+    shown: Instance | None = None
+    # in a proof for any size, the queries refuted at a small size
+    confirmed: set[Query] = field(default_factory=set)
+    # the largest small instance up to which all open queries were proved
+    tried: Instance | None = None
     seconds: dict[str, float] = field(default_factory=dict)
     late: bool = False  # did the time limit end the proof?
     vacuous: str = ""  # the reason, if there is no initial state to prove anything about
     unread: tuple[str, ...] = ()  # in a proof for any size, what is not proved to be free of errors
-    assumed: list[str] = field(default_factory=list)  # sizes that the spec leaves out and that are only assumed to suffice
+    # sizes that the spec leaves out and that are only assumed to suffice
+    assumed: list[str] = field(default_factory=list)
 
     def status(self, status: str) -> list[Answered]:
         """The answers with this status, without those to POSSIBLE and IMPLIED queries."""
-        return [a for a in self.answered if a.status == status and a.query.kind not in (p.POSSIBLE, p.IMPLIED)]
+        return [
+            a
+            for a in self.answered
+            if a.status == status and a.query.kind not in (p.POSSIBLE, p.IMPLIED)
+        ]
 
     @property
     def implied(self) -> frozenset[str]:
         """The invariants that the others and the lemmas imply in one state."""
-        return frozenset(a.query.target or "" for a in self.answered if a.query.kind == p.IMPLIED and a.status == "proved")
+        return frozenset(
+            a.query.target or ""
+            for a in self.answered
+            if a.query.kind == p.IMPLIED and a.status == "proved"
+        )
 
     @property
     def switches(self) -> dict[str, Any]:
         """The parameters whose values a proof for any size keeps."""
         params = self.instance.model.params
-        return {n: self.instance.sizes[n] for n, d in params.items() if isinstance(d.type, Bool | Enum)}
+        return {
+            n: self.instance.sizes[n] for n, d in params.items() if isinstance(d.type, Bool | Enum)
+        }
 
     def cut_short(self) -> None:
-        """At the time limit: marks unanswered queries unknown, and drops a counterexample whose reachability was not checked."""
+        """At the time limit: marks unanswered queries unknown, and drops a counterexample whose
+        reachability was not checked.
+        """
         self.late = True
         known = {a.query for a in self.answered}
-        self.answered += [Answered(q, "unknown", 0.0) for q in self.plan.rest(self.implied) if q not in known]
-        if self.settings.k > 1 and self.verdict is Verdict.HOLDS:  # the first k states are checked last
+        self.answered += [
+            Answered(q, "unknown", 0.0) for q in self.plan.rest(self.implied) if q not in known
+        ]
+        # the first k states are checked last
+        if self.settings.k > 1 and self.verdict is Verdict.HOLDS:
             self.answered.append(Answered(Query(p.INITIALLY), "unknown", 0.0))
         if self.label is None:
             self.cti = self.step = self.shown = None
@@ -135,12 +159,22 @@ class Proof:
             return self.found.result.verdict
         if self.status("refuted"):
             return Verdict.NOT_INDUCTIVE
-        return Verdict.UNKNOWN if self.status("unknown") or self.vacuous or self.assumed else Verdict.HOLDS
+        return (
+            Verdict.UNKNOWN
+            if self.status("unknown") or self.vacuous or self.assumed
+            else Verdict.HOLDS
+        )
 
     @property
     def impossible(self) -> list[str]:
-        """The actions that cannot happen where the lemmas and invariants hold, although no parameter switches them off."""
-        none = [a.query.action for a in self.answered if a.query.kind == p.POSSIBLE and a.status == "proved"]
+        """The actions that cannot happen where the lemmas and invariants hold, although no
+        parameter switches them off.
+        """
+        none = [
+            a.query.action
+            for a in self.answered
+            if a.query.kind == p.POSSIBLE and a.status == "proved"
+        ]
         names = [self.actions[i] for i in none if i is not None]
         off = find_disabled_actions(self.instance, names) if names else {}
         return [name for name in names if name not in off]
@@ -148,8 +182,9 @@ class Proof:
 
 @dataclass
 class Attempt:
-    """A proof in two parts, between which other work can be done: `ask` answers the queries, `finish` examines
-    counterexamples."""
+    """A proof in two parts, between which other work can be done: `ask` answers the queries,
+    `finish` examines counterexamples.
+    """
 
     instance: Instance
     settings: Settings
@@ -158,7 +193,10 @@ class Attempt:
     asked: bool = field(default=False, init=False)  # `proof` may exist earlier, without any query
 
     def ask(self) -> bool:
-        """Answers the queries within the time limit.  False if there was no time to encode them.  Raises TooLarge."""
+        """Answers the queries within the time limit.
+
+        False if there was no time to encode them.  Raises TooLarge.
+        """
         started = time.perf_counter()
         try:
             with enforce_deadline(self.settings.end):
@@ -177,7 +215,10 @@ class Attempt:
         return self._explained()
 
     def finish(self, end: float | None) -> Proof:
-        """Answers the remaining queries, then examines counterexamples.  Raises UnsupportedError, and Disagreement (a bug)."""
+        """Answers the remaining queries, then examines counterexamples.
+
+        Raises UnsupportedError, and Disagreement (a bug).
+        """
         if not self.asked:
             self.settings = replace(self.settings, end=end)
             if not self.ask():
@@ -195,17 +236,24 @@ class Attempt:
         return self.proof
 
     def ask_start(self, ask: Ask) -> None:
-        """Asks whether initial values have errors.  This comes first, as an error may leave no state."""
+        """Asks whether initial values have errors.
+
+        This comes first, as an error may leave no state.
+        """
         query = Query(p.START)
         settings = self.proof.settings
         if self.proof.plan.start and all(a.query != query for a in self.proof.answered):
-            _record(self.proof, ask(query, cap_timeout(settings.end, settings.timeout)), self.progress)
+            _record(
+                self.proof, ask(query, cap_timeout(settings.end, settings.timeout)), self.progress
+            )
 
     # stages of the proof of an instance; AttemptAny overrides them
 
     def encode(self) -> None:
         self.induction = Induction(self.instance, self.settings.k, self.settings.deadlock)
-        self.proof = Proof(self.instance, self.settings, self.induction.plan, p.distinct(self.instance.actions), [])
+        self.proof = Proof(
+            self.instance, self.settings, self.induction.plan, p.distinct(self.instance.actions), []
+        )
 
     def solve(self) -> None:
         settings = self.proof.settings
@@ -224,14 +272,21 @@ class Attempt:
         """Adjusts the answers at the end."""
 
 
-def prove(instance: Instance, settings: Settings, progress: Callable[[Answered], None] | None = None) -> Proof:
+def prove(
+    instance: Instance, settings: Settings, progress: Callable[[Answered], None] | None = None
+) -> Proof:
     """Proves an instance.  Raises TooLarge, and Disagreement (a bug)."""
     return Attempt(instance, settings, progress).whole()
 
 
 def start_timeout(settings: Settings) -> float:
-    """The seconds for asking whether there is an initial state.  They are few, as a proof does not need the answer."""
-    return min(FIRST_TIMEOUT, settings.timeout or FIRST_TIMEOUT, seconds_left(settings.end) * START_SHARE)
+    """The seconds for asking whether there is an initial state.
+
+    They are few, as a proof does not need the answer.
+    """
+    return min(
+        FIRST_TIMEOUT, settings.timeout or FIRST_TIMEOUT, seconds_left(settings.end) * START_SHARE
+    )
 
 
 def widen_for_initial_values(instance: Instance, timeout: float | None) -> Instance:
@@ -250,7 +305,9 @@ def capacities_suffice(proof: Proof) -> bool:
     settings = proof.settings
     try:
         with enforce_deadline(settings.end):
-            return Induction(proof.instance, settings.k, False).has_room(cap_timeout(settings.end, settings.timeout))
+            return Induction(proof.instance, settings.k, False).has_room(
+                cap_timeout(settings.end, settings.timeout)
+            )
     except TimeLimitExceeded:
         return False
 
@@ -268,11 +325,16 @@ def encoding(settings: Settings) -> Iterator[None]:
 
 
 def no_time() -> UnsupportedError:
-    return UnsupportedError("the time was over before the questions were written", "a longer --time-limit")
+    return UnsupportedError(
+        "the time was over before the questions were written", "a longer --time-limit"
+    )
 
 
 def stages(proof: Proof, **works: Callable[[], None]) -> None:
-    """Runs and times the stages of a proof.  At the time limit, unanswered queries become unknown."""
+    """Runs and times the stages of a proof.
+
+    At the time limit, unanswered queries become unknown.
+    """
     try:
         with enforce_deadline(proof.settings.end):
             for name, work in works.items():
@@ -280,7 +342,9 @@ def stages(proof: Proof, **works: Callable[[], None]) -> None:
                 try:
                     work()
                 finally:
-                    proof.seconds[name] = proof.seconds.get(name, 0.0) + time.perf_counter() - started
+                    proof.seconds[name] = (
+                        proof.seconds.get(name, 0.0) + time.perf_counter() - started
+                    )
     except MemoryLimitExceeded:
         proof.cut_short()
     except TimeLimitExceeded:
@@ -289,13 +353,23 @@ def stages(proof: Proof, **works: Callable[[], None]) -> None:
         proof.cut_short()
 
 
-def ask_all(proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None = None, late: float = 1.0) -> None:
-    """Answers every query of the plan that has no answer yet, IMPLIED ones first.  late: how many time-outs a query may take."""
-    settings, plan = proof.settings, proof.plan
+def ask_all(
+    proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None = None, late: float = 1.0
+) -> None:
+    """Answers every query of the plan that has no answer yet, IMPLIED ones first.
+
+    late: how many time-outs a query may take.
+    """
+    settings = proof.settings
+    plan = proof.plan
     known = {a.query for a in proof.answered}
     asked = {q.target for q in known if q.kind == p.IMPLIED}
     for name in (n for n in plan.invariants if n not in asked):
-        _record(proof, ask(plan.implied(name, proof.implied), cap_timeout(settings.end, settings.timeout)), progress)
+        _record(
+            proof,
+            ask(plan.implied(name, proof.implied), cap_timeout(settings.end, settings.timeout)),
+            progress,
+        )
     queries = plan.rest(proof.implied)
     todo = [q for q in queries if q not in known]
     for seconds in _rounds(settings.timeout):
@@ -323,8 +397,13 @@ def ask_all(proof: Proof, ask: Ask, progress: Callable[[Answered], None] | None 
 
 
 def _rounds(timeout: float | None) -> list[float | None]:
-    """The time-outs of the rounds.  A short first round may refute the proof, and then the slow queries are not needed."""
-    return [timeout] if timeout is not None and timeout <= FIRST_TIMEOUT else [FIRST_TIMEOUT, timeout]
+    """The time-outs of the rounds.
+
+    A short first round may refute the proof, and then the slow queries are not needed.
+    """
+    return (
+        [timeout] if timeout is not None and timeout <= FIRST_TIMEOUT else [FIRST_TIMEOUT, timeout]
+    )
 
 
 def proof_obligations(proof: Proof) -> list[Query]:
@@ -354,19 +433,26 @@ def _find_counterexample(proof: Proof, induction: Induction) -> None:
     refuted = proof.status("refuted")
     if not refuted:
         return
-    proof.cti = find(induction, refuted[0].query, cap_timeout(settings.end, settings.timeout or CTI_SECONDS) or CTI_SECONDS)
+    proof.cti = find(
+        induction,
+        refuted[0].query,
+        cap_timeout(settings.end, settings.timeout or CTI_SECONDS) or CTI_SECONDS,
+    )
     if proof.cti is not None:
         examine_counterexample(proof)
 
 
 def examine_counterexample(proof: Proof) -> None:
-    """Explains a counterexample to induction, and looks for its first state among the reachable ones."""
+    """Explains a counterexample to induction, and looks for its first state among the reachable
+    ones.
+    """
     assert proof.cti
     settings = proof.settings
     result = _result(proof.where, proof.cti)
     proof.step = _explained(proof, result)
     if proof.cti.query.kind == p.INITIALLY:
-        proof.found, proof.label = proof.step, Label(True, 1)
+        proof.found = proof.step
+        proof.label = Label(True, 1)
         return
     label, real = _label(proof.where, proof.cti, settings, proof.scope is None)
     if proof.shown and real and real.error_kind is ErrorKind.NETWORK_FULL:
@@ -384,10 +470,14 @@ def _result(instance: Instance, cti: Cti) -> Result:
     prop = named(instance, cti.query.target)
     if prop:
         states = [cti.trace.initial, *(s.state for s in cti.trace.steps)]
-        said = evaluate_property(instance, prop, *(states[-2:] if prop.kind == "step" else states[-1:]))
+        said = evaluate_property(
+            instance, prop, *(states[-2:] if prop.kind == "step" else states[-1:])
+        )
         if isinstance(said, bool):
             return Result(Verdict.VIOLATED, prop.name, engine="smt", trace=cti.trace)
-        error = LocatedError(f"{prop.name}: {said.text}", instance.model.place(said.node), said.kind)
+        error = LocatedError(
+            f"{prop.name}: {said.text}", instance.model.place(said.node), said.kind
+        )
     return Result(Verdict.SPEC_FAULT, engine="smt").with_error(error, cti.trace)
 
 
@@ -396,14 +486,22 @@ def _explained(proof: Proof, result: Result) -> CheckReport:
 
 
 def precompile(instance: Instance, settings: Settings) -> None:
-    """If little time is left, compiles an instance in a process that can be killed, to fill the cache.  Raises TimeLimitExceeded."""
-    if settings.end is None or settings.end - time.perf_counter() > KILLABLE_FROM or "fork" not in get_all_start_methods():
+    """If little time is left, compiles an instance in a process that can be killed, to fill the
+    cache.  Raises TimeLimitExceeded.
+    """
+    if (
+        settings.end is None
+        or settings.end - time.perf_counter() > KILLABLE_FROM
+        or "fork" not in get_all_start_methods()
+    ):
         return
     if any(not t.daemon and t is not threading.current_thread() for t in threading.enumerate()):
         return  # a child could inherit the compiler's lock from a thread that it does not have
     import spectrace.engines.native.run  # noqa: F401  imported once, not in every child
 
-    child = get_context("fork").Process(target=_compile, args=(instance, settings.deadlock, os.getpid()), daemon=True)
+    child = get_context("fork").Process(
+        target=_compile, args=(instance, settings.deadlock, os.getpid()), daemon=True
+    )
     with suspend_limits():
         child.start()
         child.join(max(0.0, settings.end - time.perf_counter()))
@@ -416,7 +514,10 @@ def precompile(instance: Instance, settings: Settings) -> None:
 
 def _compile(instance: Instance, deadlock: bool, parent: int) -> None:
     ends_with(parent)
-    with suppress(UnsupportedError, KeyboardInterrupt), explore_with(instance, Limits(max_states=1), deadlock):
+    with (
+        suppress(UnsupportedError, KeyboardInterrupt),
+        explore_with(instance, Limits(max_states=1), deadlock),
+    ):
         pass
 
 
@@ -433,12 +534,20 @@ def counterexample(instance: Instance, settings: Settings) -> CheckReport | None
 
 
 def _limits(settings: Settings) -> Limits:
-    return Limits(max_states=settings.max_states, max_memory=settings.memory, time_limit=cap_timeout(settings.end, None))
+    return Limits(
+        max_states=settings.max_states,
+        max_memory=settings.memory,
+        time_limit=cap_timeout(settings.end, None),
+    )
 
 
-def _label(instance: Instance, cti: Cti, settings: Settings, within_bound: bool) -> tuple[Label, Result | None]:
-    """Is the counterexample to induction reachable?  Also returns a counterexample from an initial state, if the search found
-    one.  within_bound: only states within the instance's bound matter."""
+def _label(
+    instance: Instance, cti: Cti, settings: Settings, within_bound: bool
+) -> tuple[Label, Result | None]:
+    """Is the counterexample to induction reachable?  Also returns a counterexample from an initial
+    state, if the search found one.  within_bound: only states within the instance's bound
+    matter.
+    """
     try:
         precompile(instance, settings)
         with explore_with(instance, _limits(settings), settings.deadlock) as (search, r):

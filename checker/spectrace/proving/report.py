@@ -1,4 +1,6 @@
-"""The report of a proof, as text and as JSON: the claim, a table of the queries, and the counterexample to induction."""
+"""The report of a proof, as text and as JSON: the claim, a table of the queries, and the
+counterexample to induction.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +21,8 @@ from spectrace.report import text as report
 from spectrace.report.trace import JsonEncoder
 
 COPIES_HINT = (
-    "a message is there more than once: how often no lemma can say (only `in_flight` counts, and only in an instance); "
+    "a message is there more than once: how often no lemma can say (only `in_flight` counts, "
+    "and only in an instance); "
     "let messages carry a number, or their receiver ignore what it has seen"
 )
 SEARCH_HINT = "`--find-lemmas` looks for it"
@@ -30,12 +33,22 @@ WORDS = {Verdict.NOT_INDUCTIVE: "not inductive", Verdict.SPEC_FAULT: "spec fault
 def lines(proof: Proof, total: float, audited: Sequence[str] = ()) -> report.Lines:
     """The report as text.  audited: the line about the audit, if there was one."""
     word = WORDS.get(proof.verdict, proof.verdict.value)
-    out = [_title(proof), Text.assemble((f"{word}:", COLOURS.get(proof.verdict, report.BAD)), " " + claim(proof))]
+    out = [
+        _title(proof),
+        Text.assemble((f"{word}:", COLOURS.get(proof.verdict, report.BAD)), " " + claim(proof)),
+    ]
     out += [Text("  " + line) for line in (*_scope(proof), _cost(proof, total), *audited)]
     out += [] if proof.vacuous else [Text(""), *_table(proof)]
-    out += report.format_warnings(f"action {a} cannot happen where the lemmas and invariants hold" for a in proof.impossible)
+    out += report.format_warnings(
+        f"action {a} cannot happen where the lemmas and invariants hold" for a in proof.impossible
+    )
     if proof.found and proof.found.result.trace is not None:
-        return [*out, Text(""), *report.format_trace(proof.found.instance, proof.found.result.trace), *proof.found.why()]
+        return [
+            *out,
+            Text(""),
+            *report.format_trace(proof.found.instance, proof.found.result.trace),
+            *proof.found.why(),
+        ]
     return out + _cti(proof)
 
 
@@ -44,32 +57,55 @@ def claim(proof: Proof) -> str:
     match proof.verdict:
         case Verdict.HOLDS:
             under = report.format_conditions(proof.instance)
-            where = "of this instance" + (f", {under}" if under else "") if proof.scope is None else "whatever the sizes"
+            where = (
+                "of this instance" + (f", {under}" if under else "")
+                if proof.scope is None
+                else "whatever the sizes"
+            )
             return f"{_proved_text(proof)} — by {method(proof)}, in every reachable state {where}"
         case Verdict.UNKNOWN if proof.assumed:
             sizes = ", ".join(proof.assumed)
-            return f"proved only as long as these sizes are enough: {sizes}; a lemma can limit them, and --unbounded needs none"
+            return (
+                f"proved only as long as these sizes are enough: {sizes}; a lemma can limit them, "
+                "and --unbounded needs none"
+            )
         case Verdict.NOT_INDUCTIVE:
             refuted = proof.status("refuted")
             which = ", ".join(dict.fromkeys(target(a) for a in refuted))
             have = "has" if len(refuted) == 1 else "have"
-            return f"{which} — {len(refuted)} of {len(_asked(proof))} queries {have} a counterexample to induction"
+            return (
+                f"{which} — {len(refuted)} of {len(_asked(proof))} queries {have} a "
+                "counterexample to induction"
+            )
         case Verdict.UNKNOWN if proof.vacuous == p.NO_START_IN_BOUND:
             return "no initial state is within the bound of the instance, so nothing is proved"
         case Verdict.UNKNOWN if proof.vacuous:
             return f"{proof.vacuous}, so nothing is proved"
         case Verdict.UNKNOWN:
             n = len(proof.status("unknown"))
-            return f"the solver left {report.format_count(n, 'query', 'queries')} of {len(_asked(proof))} undecided"
+            return (
+                f"the solver left {report.format_count(n, 'query', 'queries')} of "
+                f"{len(_asked(proof))} undecided"
+            )
     assert proof.found
     where = f", at {_sizes(proof, proof.found.instance)}" if proof.scope is not None else ""
-    return report.format_claim(proof.found.instance, proof.found.result, report.VerdictScope(proof.settings.deadlock)) + where
+    return (
+        report.format_claim(
+            proof.found.instance, proof.found.result, report.VerdictScope(proof.settings.deadlock)
+        )
+        + where
+    )
 
 
 def _title(proof: Proof) -> Text:
     if proof.scope is None:
         return report.format_title(proof.instance)
-    text = "; ".join([f"{proof.instance.model.name}, any sizes", *(f"{n} = {_text(v)}" for n, v in proof.switches.items())])
+    text = "; ".join(
+        [
+            f"{proof.instance.model.name}, any sizes",
+            *(f"{n} = {_text(v)}" for n, v in proof.switches.items()),
+        ]
+    )
     return Text(text, style=report.BOLD)
 
 
@@ -79,7 +115,10 @@ def _text(v: Any) -> str:
 
 def _sizes(proof: Proof, instance: Instance) -> str:
     """The sizes of an instance, without the switches, which are in the title."""
-    return ", ".join(f"{n} = {v}" for n, v in instance.sizes.items() if n not in proof.switches) or "the only sizes"
+    return (
+        ", ".join(f"{n} = {v}" for n, v in instance.sizes.items() if n not in proof.switches)
+        or "the only sizes"
+    )
 
 
 def method(proof: Proof) -> str:
@@ -91,7 +130,9 @@ def method(proof: Proof) -> str:
 def _proved_text(proof: Proof) -> str:
     names = [*proof.plan.invariants, *proof.plan.steps]
     parts = [", ".join(names)] if names else []
-    faults = "no spec fault" + (" but for full networks" if proof.scope is not None and proof.instance.model.limited else "")
+    faults = "no spec fault" + (
+        " but for full networks" if proof.scope is not None and proof.instance.model.limited else ""
+    )
     return "; ".join([*parts, faults, *(["no deadlock"] if proof.plan.deadlock else [])])
 
 
@@ -106,20 +147,29 @@ def _scope(proof: Proof) -> list[str]:
         out.append("deadlocks were not looked for: `spectrace check` does")
     elif not proof.settings.deadlock:
         out.append("deadlocks were not looked for (--no-deadlock)")
-    if proof.instance.bound is not None and proof.scope is None and proof.verdict is not Verdict.HOLDS:
+    if (
+        proof.instance.bound is not None
+        and proof.scope is None
+        and proof.verdict is not Verdict.HOLDS
+    ):
         out.append("only within the bound of the instance")
     wanted = [x.name for x in proof.instance.properties if x.kind == "reachable"]
     if wanted and not proof.found:
-        out.append(f"not asked: {', '.join(wanted)} (induction shows what cannot happen, not what can)")
+        out.append(
+            f"not asked: {', '.join(wanted)} (induction shows what cannot happen, not what can)"
+        )
     return out + liveness.skipped_lines(proof.instance)
 
 
 def _cost(proof: Proof, total: float) -> str:
     s = {k: report.format_seconds(v) for k, v in proof.seconds.items()}
-    return f"{report.format_seconds(total)}: encoded in {s['encode']}, {len(proof.answered)} queries in {s['solve']}"
+    return (
+        f"{report.format_seconds(total)}: encoded in {s['encode']}, "
+        f"{len(proof.answered)} queries in {s['solve']}"
+    )
 
 
-# ── the table ────────────────────────────────────────────────────────────────────────────────────────────────────────
+# the table
 
 
 def target(a: Answered) -> str:
@@ -127,7 +177,9 @@ def target(a: Answered) -> str:
         return "no spec fault"
     if a.query.kind == p.DEFINED:
         return f"no spec fault in {a.query.target}"
-    return a.query.target or {p.FAULT: "no spec fault", p.DEADLOCK: "no deadlock"}.get(a.query.kind, a.query.kind)
+    return a.query.target or {p.FAULT: "no spec fault", p.DEADLOCK: "no deadlock"}.get(
+        a.query.kind, a.query.kind
+    )
 
 
 def _asked(proof: Proof) -> list[Answered]:
@@ -152,13 +204,17 @@ def _table(proof: Proof) -> Iterator[Text]:
             spent = sum(a.seconds for a in proof.answered if a.query.target == n)
             yield _row(names[n], width, "proved", "implied by the others", spent)
     for n, found in rows.items():
-        yield _row(names[n], width, _worst(found), _summary(proof, found), sum(a.seconds for a in found))
+        yield _row(
+            names[n], width, _worst(found), _summary(proof, found), sum(a.seconds for a in found)
+        )
 
 
 def _row(name: str, width: int, status: str, text: str, seconds: float) -> Text:
     colour = {"proved": report.GOOD, "refuted": report.BAD}.get(status, report.DOUBT)
     return Text.assemble(
-        f"  {name:<{width}}  ", (f"{status:<7}", colour), f"  {report.format_seconds(seconds):>8}  {text}".rstrip()
+        f"  {name:<{width}}  ",
+        (f"{status:<7}", colour),
+        f"  {report.format_seconds(seconds):>8}  {text}".rstrip(),
     )
 
 
@@ -169,7 +225,11 @@ def _worst(found: list[Answered]) -> str:
 
 def _summary(proof: Proof, found: list[Answered]) -> str:
     good = sum(a.status == "proved" for a in found)
-    parts = [f"{good} of {len(found)}" if good < len(found) else report.format_count(good, "query", "queries")]
+    parts = [
+        f"{good} of {len(found)}"
+        if good < len(found)
+        else report.format_count(good, "query", "queries")
+    ]
     for status in ("refuted", "unknown"):
         where = [_where(proof, a) for a in found if a.status == status] if len(found) > 1 else []
         parts += [f"{status}: {', '.join(dict.fromkeys(where))}"] if where else []
@@ -180,13 +240,20 @@ def _where(proof: Proof, a: Answered) -> str:
     return proof.actions[a.query.action] if a.query.action is not None else "initially"
 
 
-# ── the counterexample ───────────────────────────────────────────────────────────────────────────────────────────────
+# the counterexample
 
 
 def _cti(proof: Proof) -> report.Lines:
     if proof.step is None or proof.cti is None or proof.label is None:
         late = proof.verdict is Verdict.NOT_INDUCTIVE
-        return [Text(""), Text("no counterexample could be worked out in this time: give a longer --timeout")] if late else []
+        return (
+            [
+                Text(""),
+                Text("no counterexample could be worked out in this time: give a longer --timeout"),
+            ]
+            if late
+            else []
+        )
     trace = proof.step.result.trace
     assert trace is not None
     size = "the smallest" if proof.cti.minimal else "a"
@@ -208,18 +275,25 @@ def _repeated(instance: Instance, state: State) -> bool:
 def _reachable(label: Label) -> str:
     if label.why_not:
         return f"whether the first state is reachable was not looked at: {label.why_not}"
-    states = report.format_count(label.states, "state") + (" up to symmetry" if label.symmetry else "")
+    states = report.format_count(label.states, "state") + (
+        " up to symmetry" if label.symmetry else ""
+    )
     within = " within the bound" if label.cut else ""
     if label.reachable is False:
-        all_ = f"it is none of all {states}" if label.states > 1 else "there is only the initial one"
-        return f"the first state is unreachable{within}: {all_}; a lemma that excludes it is missing ({SEARCH_HINT})"
+        all_ = (
+            f"it is none of all {states}" if label.states > 1 else "there is only the initial one"
+        )
+        return (
+            f"the first state is unreachable{within}: {all_}; "
+            f"a lemma that excludes it is missing ({SEARCH_HINT})"
+        )
     return (
         f"the first state is not among the {states} explored{within}, to depth {label.depth}: "
         f"perhaps unreachable, then a lemma that excludes it is missing ({SEARCH_HINT})"
     )
 
 
-# ── JSON ─────────────────────────────────────────────────────────────────────────────────────────────────────────────
+# JSON
 
 
 def data(proof: Proof, total: float) -> dict[str, Any]:
@@ -243,7 +317,10 @@ def data(proof: Proof, total: float) -> dict[str, Any]:
         "implied": sorted(proof.implied),
         "not_asked": [x.name for x in proof.instance.properties if x.kind == "reachable"],
         "queries": [_query(proof, a) for a in proof.answered],
-        "warnings": [f"action {a} cannot happen where the lemmas and invariants hold" for a in proof.impossible],
+        "warnings": [
+            f"action {a} cannot happen where the lemmas and invariants hold"
+            for a in proof.impossible
+        ],
         "seconds": {**proof.seconds, "total": total},
         "cti": _cti_data(proof),
         "trace_sizes": _sizes_data(found.instance) if found else None,
@@ -254,7 +331,13 @@ def data(proof: Proof, total: float) -> dict[str, Any]:
 
 def _query(proof: Proof, a: Answered) -> dict[str, Any]:
     action = None if a.query.action is None else proof.actions[a.query.action]
-    return {"kind": a.query.kind, "target": a.query.target, "action": action, "status": a.status, "seconds": a.seconds}
+    return {
+        "kind": a.query.kind,
+        "target": a.query.target,
+        "action": action,
+        "status": a.status,
+        "seconds": a.seconds,
+    }
 
 
 def _sizes_data(instance: Instance) -> dict[str, Any]:

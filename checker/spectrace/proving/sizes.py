@@ -58,7 +58,11 @@ def small_instances(model: Model, given: Instance) -> Iterator[Instance]:
 def open_sizes(instance: Instance) -> Sizes:
     """The sizes of sorts and the values of numeric parameters, without the switches."""
     params = instance.model.params
-    return {name: value for name, value in instance.sizes.items() if name not in params or isinstance(params[name].type, Int)}
+    return {
+        name: value
+        for name, value in instance.sizes.items()
+        if name not in params or isinstance(params[name].type, Int)
+    }
 
 
 def sizes_text(sizes: Sizes) -> str:

@@ -18,7 +18,10 @@ def suggest_next_step(instance: Instance, r: Result) -> str | None:
         case Verdict.DEADLOCK if model.terminal is None:
             return "if the protocol may stop here, say in which states: `terminal: EXPR`"
         case Verdict.DEADLOCK:
-            return "`terminal` is false here; if the protocol may stop in such states, too, it should say so"
+            return (
+                "`terminal` is false here; if the protocol may stop in such states, too, "
+                "it should say so"
+            )
         case Verdict.SPEC_FAULT if r.error_kind is ErrorKind.NETWORK_FULL:
             place = f" (line {model.network.span.line})" if model.network.span else ""
             return f"raise the capacity{place}, or let the instance end earlier, with `bound EXPR`"
@@ -26,7 +29,10 @@ def suggest_next_step(instance: Instance, r: Result) -> str | None:
             return hint
         case Verdict.UNKNOWN if r.stopped_by in LIMITS and not r.advice:
             spec = as_argument(model.source)
-            return f"smaller sizes can be explored whole (-D NAME=VALUE); `spectrace simulate {spec}` looks deeper"
+            return (
+                "smaller sizes can be explored whole (-D NAME=VALUE); "
+                f"`spectrace simulate {spec}` looks deeper"
+            )
     return None
 
 

@@ -11,7 +11,10 @@ def audit_line(instance: Instance, audit: AuditSummary) -> str:
     limit = f"; stopped by the {audit.stopped_by} limit" if audit.stopped_by else ""
     if not audit.states:
         return f"not audited: no state fits into the budget, which --audit raises{limit}"
-    return f"audited: the reference interpreter agrees on {_coverage(audit)}{_liveness(instance, audit)}{limit}"
+    return (
+        "audited: the reference interpreter agrees on "
+        f"{_coverage(audit)}{_liveness(instance, audit)}{limit}"
+    )
 
 
 def _coverage(audit: AuditSummary) -> str:

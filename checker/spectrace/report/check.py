@@ -1,4 +1,6 @@
-"""The report of a check: the result, the reason for it, and whether the spec expects it; as text and as JSON."""
+"""The report of a check: the result, the reason for it, and whether the spec expects it; as text
+and as JSON.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +27,11 @@ from spectrace.report.expectations import find_mismatches
 from spectrace.report.explain import Explainer, Reason
 from spectrace.report.named_values import strip_names
 from spectrace.report.needed_sizes import needed_sizes_data
-from spectrace.report.refinement import RefinementMismatch, broken_fairness, find_refinement_mismatch
+from spectrace.report.refinement import (
+    RefinementMismatch,
+    broken_fairness,
+    find_refinement_mismatch,
+)
 from spectrace.report.stuck import BlockedAction, FaultReport, StuckStateExplainer
 from spectrace.report.trace import JsonEncoder
 from spectrace.report.watch import WatchedExpressions
@@ -40,8 +46,8 @@ EXPLAIN_SECONDS = 2.0  # seconds for the explanation, even after the time limit
 class CheckReport(CommandResult):
     """What `spectrace check` prints: a result and its explanation.
 
-    deadlock, threads, limits, witnesses: the arguments of the check.  end: its deadline.  watched: expressions to show along
-    behaviours.
+    deadlock, threads, limits, witnesses: the arguments of the check.  end: its deadline.  watched:
+    expressions to show along behaviours.
     """
 
     instance: Instance
@@ -63,7 +69,9 @@ class CheckReport(CommandResult):
         r = self.result
         if r.trace is not None or r.witness_traces:
             witnessed = {name: strip_names(t) for name, t in r.witness_traces.items()}
-            self.result = r.with_(trace=None if r.trace is None else strip_names(r.trace), witness_traces=witnessed)
+            self.result = r.with_(
+                trace=None if r.trace is None else strip_names(r.trace), witness_traces=witnessed
+            )
 
     @property
     def exit(self) -> int:
@@ -78,28 +86,40 @@ class CheckReport(CommandResult):
         """Is a liveness property, or the fairness of an abstract spec, violated?"""
         r = self.result
         return r.verdict is Verdict.VIOLATED and (
-            r.property in liveness.temporal_property_names(self.instance) or (r.trace is not None and r.trace.loop is not None)
+            r.property in liveness.temporal_property_names(self.instance)
+            or (r.trace is not None and r.trace.loop is not None)
         )
 
     @property
     def problems(self) -> list[str]:
         """The differences from what the spec expects."""
         expect = self.instance.expect
-        return find_mismatches(expect, self.result) if expect and self.result.verdict is not Verdict.UNKNOWN else []
+        return (
+            find_mismatches(expect, self.result)
+            if expect and self.result.verdict is not Verdict.UNKNOWN
+            else []
+        )
 
     def explain(self) -> CheckReport:
-        """Finds out why a property is violated, why there is a deadlock, or which values led to a fault."""
+        """Finds out why a property is violated, why there is a deadlock, or which values led to a
+        fault.
+        """
         if not self.explained:
             self.explained = True
             with (
                 suppress(TimeLimitExceeded),
-                enforce_deadline(None if self.end is None else max(self.end, time.perf_counter() + EXPLAIN_SECONDS)),
+                enforce_deadline(
+                    None
+                    if self.end is None
+                    else max(self.end, time.perf_counter() + EXPLAIN_SECONDS)
+                ),
             ):
                 self._explain()
         return self
 
     def _explain(self) -> None:
-        r, instance = self.result, self.instance
+        r = self.result
+        instance = self.instance
         if r.trace is None:
             return
         last = r.trace.steps[-1].state if r.trace.steps else r.trace.initial
@@ -116,7 +136,8 @@ class CheckReport(CommandResult):
 
     def lines(self) -> list[str]:
         self.explain()
-        r, model = self.result, self.instance.model
+        r = self.result
+        model = self.instance.model
         scope = report.VerdictScope(self.deadlock, self.total)
         lines = report.format_verdict(self.instance, r, scope)
         lines += [Text("  " + audit_line(self.instance, r.audit))] if r.audit else []
@@ -130,7 +151,11 @@ class CheckReport(CommandResult):
         if r.trace is not None:
             lines += [Text(""), *self.behaviour()]
         hint = suggest_next_step(self.instance, r)
-        lines += [*self.why(), *self._witnessed(), *([Text(""), Text(f"hint: {hint}")] if hint else [])]
+        lines += [
+            *self.why(),
+            *self._witnessed(),
+            *([Text(""), Text(f"hint: {hint}")] if hint else []),
+        ]
         for other in self._reports():
             claim = report.format_verdict(other.instance, other.result, scope)[1]
             lines += [Text(""), claim, Text(""), *other.behaviour(), *other.why()]
@@ -149,13 +174,18 @@ class CheckReport(CommandResult):
     def _others(self) -> report.Lines:
         """The further violations, one line each."""
         scope = report.VerdictScope(self.deadlock)
-        return [Text("  also ") + report.format_verdict(self.instance, r, scope)[1] for r in self.result.others]
+        return [
+            Text("  also ") + report.format_verdict(self.instance, r, scope)[1]
+            for r in self.result.others
+        ]
 
     def why(self) -> report.Lines:
         """The explanation, if there is one, after an empty line."""
         if self._endless:
             lines = ["", *liveness.explain_lasso(self.instance, self.result)]
-            if (r := self.result).property in {x.name for x in self.instance.refinements} and r.trace:
+            if (r := self.result).property in {
+                x.name for x in self.instance.refinements
+            } and r.trace:
                 lines.insert(1, broken_fairness(self.instance, str(r.property), r.trace))
             return [Text(line) for line in lines]
         if self.result.property in {s.name for s in self.instance.scenarios}:
@@ -163,7 +193,12 @@ class CheckReport(CommandResult):
         if self.reason:
             return [Text(""), *report.format_reason(self.reason)]
         if self.impossible:
-            return [Text(""), *report.format_refinement_mismatch(self.instance, self.impossible, len(self.result.trace or ()))]
+            return [
+                Text(""),
+                *report.format_refinement_mismatch(
+                    self.instance, self.impossible, len(self.result.trace or ())
+                ),
+            ]
         if self.stuck:
             return [Text(""), *report.format_blocked(self.stuck)]
         if self.fault:
@@ -177,8 +212,15 @@ class CheckReport(CommandResult):
             if found is None:
                 out += [Text(""), Text(f"{name} was not reached")]
             else:
-                head = Text(f"{name} is reached after {report.format_count(len(found), 'step')}:", report.BOLD)
-                out += [Text(""), head, *report.format_trace(self.instance, found, watched=self.watched)]
+                head = Text(
+                    f"{name} is reached after {report.format_count(len(found), 'step')}:",
+                    report.BOLD,
+                )
+                out += [
+                    Text(""),
+                    head,
+                    *report.format_trace(self.instance, found, watched=self.watched),
+                ]
         return out
 
     # picture
@@ -190,15 +232,21 @@ class CheckReport(CommandResult):
 
     def pictured(self) -> bool:
         r = self.result
-        return (r.stopped_by == "event" and r.trace is not None) or any(n in r.witness_traces for n in self.witnesses)
+        return (r.stopped_by == "event" and r.trace is not None) or any(
+            n in r.witness_traces for n in self.witnesses
+        )
 
     def picture(self) -> Diagram:
         """The counterexample as lanes; without one, the first witness that was asked for."""
         from spectrace.report.diagrams.diagram import Diagram, diagram_from_trace
 
         self.explain()
-        r, instance = self.result, self.instance
-        _, claim, *facts = (line.plain.strip() for line in report.format_verdict(instance, r, report.VerdictScope(self.deadlock)))
+        r = self.result
+        instance = self.instance
+        _, claim, *facts = (
+            line.plain.strip()
+            for line in report.format_verdict(instance, r, report.VerdictScope(self.deadlock))
+        )
         facts = [report.format_sizes(instance), *facts[:-1]]  # drop the line with time and memory
         heading: dict[str, Any] = {
             "title": f"{instance.model.name} · {instance.name}",
@@ -207,17 +255,28 @@ class CheckReport(CommandResult):
         }
         witness = next((n for n in self.witnesses if n in r.witness_traces), None)
         if r.trace is not None and r.stopped_by == "event":
-            return diagram_from_trace(instance, r.trace, **heading, wrong=True, why=[line.plain for line in self.why()[1:]])
+            return diagram_from_trace(
+                instance,
+                r.trace,
+                **heading,
+                wrong=True,
+                why=[line.plain for line in self.why()[1:]],
+            )
         if witness is None:
             return Diagram(**heading, wrong=r.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN))
-        heading["facts"].append(f"{witness} is reached after {report.format_count(len(r.witness_traces[witness]), 'step')}:")
+        heading["facts"].append(
+            f"{witness} is reached after "
+            f"{report.format_count(len(r.witness_traces[witness]), 'step')}:"
+        )
         return diagram_from_trace(instance, r.witness_traces[witness], **heading)
 
     # JSON
 
     def data(self) -> dict[str, Any]:
         self.explain()
-        r, i, plain = self.result, self.instance, JsonEncoder(self.instance)
+        r = self.result
+        i = self.instance
+        plain = JsonEncoder(self.instance)
         explore = r.seconds.get("explore", 0.0)
         return {
             "spec": i.model.name,
@@ -250,7 +309,11 @@ class CheckReport(CommandResult):
             "limits": _limits(self.limits),
             "engine": r.engine,
             "threads": self.threads,
-            "seconds": {"compile": r.seconds.get("compile", 0.0), "explore": explore, "total": self.total},
+            "seconds": {
+                "compile": r.seconds.get("compile", 0.0),
+                "explore": explore,
+                "total": self.total,
+            },
             "cpu_seconds": r.cpu_seconds,
             "states_per_second": r.distinct_states / explore if explore else None,
             "peak_memory_bytes": r.peak_memory_bytes,
@@ -260,12 +323,16 @@ class CheckReport(CommandResult):
             "switched_off": r.switched_off,
             "witnesses": r.witnesses,
             "expected": expectation_data(i.expect),
-            "as_expected": None if i.expect is None or r.verdict is Verdict.UNKNOWN else not self.problems,
+            "as_expected": None
+            if i.expect is None or r.verdict is Verdict.UNKNOWN
+            else not self.problems,
             "problems": self.problems,
             "trace": plain.trace(r.trace),
             "loop": r.trace.loop if r.trace else None,
             "fairness": liveness.explain_fairness(i, r.trace) if r.trace else [],
-            "witness": plain.trace(r.witness_traces.get(self.witnesses[0]) if self.witnesses else None),
+            "witness": plain.trace(
+                r.witness_traces.get(self.witnesses[0]) if self.witnesses else None
+            ),
             "reason": self.reason_data(),
             "others": [r.data() for r in self.result.others],
             "audit": asdict(r.audit) if r.audit else None,
@@ -279,7 +346,9 @@ class CheckReport(CommandResult):
         if self.impossible:
             return impossible_data(self.instance, self.impossible)
         if self.stuck:
-            return {"blocked": [{"who": b.who, "action": b.action, "why": b.why} for b in self.stuck]}
+            return {
+                "blocked": [{"who": b.who, "action": b.action, "why": b.why} for b in self.stuck]
+            }
         if self.fault:
             return {
                 "where": self.fault.where,
@@ -294,20 +363,36 @@ def impossible_data(instance: Instance, found: RefinementMismatch) -> dict[str, 
     plain = JsonEncoder(next(r.abstract for r in instance.refinements if r.name == found.name))
     before = None if found.before is None else plain.state(found.before)
     actions = [{"action": label, "why": why} for label, why in found.actions]
-    return {"refines": found.name, "before": before, "after": plain.state(found.after), "actions": actions}
+    return {
+        "refines": found.name,
+        "before": before,
+        "after": plain.state(found.after),
+        "actions": actions,
+    }
 
 
 def expectation_data(e: Expect | None) -> dict[str, Any] | None:
     """The `expect` of an instance as data."""
     if e is None:
         return None
-    return {"verdict": e.verdict, "property": e.property, **{n: c.number for n, c in e.counts.items()}}
+    return {
+        "verdict": e.verdict,
+        "property": e.property,
+        **{n: c.number for n, c in e.counts.items()},
+    }
 
 
 def _reason_data(r: Reason) -> dict[str, Any]:
     """A reason as data, with its parts."""
-    parts = [{"text": p.text, "value": p.truth, "values": dict(p.values), **_reason_data(p)} for p in r.parts]
-    return {"line": r.line and r.line % LINES_PER_MODULE, "bindings": [list(b) for b in r.bindings], "parts": parts}
+    parts = [
+        {"text": p.text, "value": p.truth, "values": dict(p.values), **_reason_data(p)}
+        for p in r.parts
+    ]
+    return {
+        "line": r.line and r.line % LINES_PER_MODULE,
+        "bindings": [list(b) for b in r.bindings],
+        "parts": parts,
+    }
 
 
 def _warning_text(w: Any) -> str:

@@ -16,8 +16,10 @@ MAX_SHOWN = 3  # disagreements that are printed
 
 @dataclass
 class CrossCheck:
-    """The comparison of the engines.  states: how many of the `chosen` states were compared.  disagreements: each as a
-    description and a state.  why_not: the reason if nothing was compared."""
+    """The comparison of the engines.  states: how many of the `chosen` states were compared.
+    disagreements: each as a description and a state.  why_not: the reason if nothing was
+    compared.
+    """
 
     states: int = 0
     chosen: int = 0
@@ -33,16 +35,35 @@ class CrossCheck:
         if self.why_not:
             return [Text(f"  not cross-checked: {self.why_not}", report.DOUBT)]
         rest = " (the others take too long to write)" if self.left_out else ""
-        what = f"{report.format_count(self.properties, 'property', 'properties')} and {report.format_count(self.actions, 'action')}{rest}"
-        part = f"{self.states:,} of {report.format_count(self.chosen, 'reachable state')} that were chosen, as the time was over"
-        states = report.format_count(self.states, "reachable state") if self.states == self.chosen else part
+        what = (
+            f"{report.format_count(self.properties, 'property', 'properties')} and "
+            f"{report.format_count(self.actions, 'action')}{rest}"
+        )
+        part = (
+            f"{self.states:,} of {report.format_count(self.chosen, 'reachable state')} that were "
+            "chosen, as the time was over"
+        )
+        states = (
+            report.format_count(self.states, "reachable state")
+            if self.states == self.chosen
+            else part
+        )
         where = f"{what} in {states}, {report.format_seconds(self.seconds)}"
         if not self.disagreements:
             return [Text(f"  cross-checked: solver and native code agree on {where}")]
         n = report.format_count(len(self.disagreements), "disagreement")
-        out = [Text(""), Text(f"ENGINES DISAGREE: {n} on {where}. This is a bug in spectrace; trust no verdict.", report.BAD)]
+        out = [
+            Text(""),
+            Text(
+                f"ENGINES DISAGREE: {n} on {where}. This is a bug in spectrace; trust no verdict.",
+                report.BAD,
+            ),
+        ]
         for text, state in self.disagreements[:MAX_SHOWN]:
-            out += [Text(f"  {text}; in this state:"), *report.format_trace(instance, Trace(state), "")[1:]]
+            out += [
+                Text(f"  {text}; in this state:"),
+                *report.format_trace(instance, Trace(state), "")[1:],
+            ]
         return out
 
     def data(self, plain: Any) -> dict[str, Any]:

@@ -1,7 +1,9 @@
-"""Shows states, steps and changes in the user's terms: names of identities, `RM2: Prepare`, `rm_state[RM2]: working → prepared`.
+"""Shows states, steps and changes in the user's terms: names of identities, `RM2: Prepare`,
+`rm_state[RM2]: working → prepared`.
 
-All output about behaviours is built from these texts; layout and colours are decided elsewhere.  Hidden variables (the network,
-budgets of faults) are not shown as variables: messages appear where they are sent and received.
+All output about behaviours is built from these texts; layout and colours are decided elsewhere.
+Hidden variables (the network, budgets of faults) are not shown as variables: messages appear where
+they are sent and received.
 """
 
 from __future__ import annotations
@@ -40,7 +42,9 @@ class Display:
     def __init__(self, instance: Instance) -> None:
         self.instance = instance
         self.names = instance.names
-        self.visible = [v for v in instance.vars.values() if not v.hidden or v.name.startswith("byzantine ")]
+        self.visible = [
+            v for v in instance.vars.values() if not v.hidden or v.name.startswith("byzantine ")
+        ]
         self.senders: dict[str, set[str | None]] = {}
         self.receivers: dict[str, set[str | None]] = {}
         for action in instance.actions:
@@ -65,15 +69,30 @@ class Display:
         if isinstance(v, Rec):
             return self.message(v) if v.name in self.instance.messages else self._record(v)
         if isinstance(v, frozenset):
-            return "{" + ", ".join(sorted((self.value(x, inside) for x in v), key=natural_sort_key)) + "}"
+            return (
+                "{"
+                + ", ".join(sorted((self.value(x, inside) for x in v), key=natural_sort_key))
+                + "}"
+            )
         if isinstance(v, Map):
             key, val = (t.key, t.val) if isinstance(t, MapOf) else (None, None)
             rest = [f"else: {self.value(v.rest, val)}"] if isinstance(v, Sparse) else []
-            return "{" + ", ".join([*(f"{self.value(k, key)}: {self.value(x, val)}" for k, x in v.items()), *rest]) + "}"
+            return (
+                "{"
+                + ", ".join(
+                    [*(f"{self.value(k, key)}: {self.value(x, val)}" for k, x in v.items()), *rest]
+                )
+                + "}"
+            )
         if isinstance(v, Bag):
             return (
                 "{"
-                + ", ".join(sorted((self.value(k, inside) + (f" ×{v[k]}" if v[k] > 1 else "") for k in v), key=natural_sort_key))
+                + ", ".join(
+                    sorted(
+                        (self.value(k, inside) + (f" ×{v[k]}" if v[k] > 1 else "") for k in v),
+                        key=natural_sort_key,
+                    )
+                )
                 + "}"
             )
         if isinstance(v, tuple):
@@ -91,7 +110,9 @@ class Display:
 
     def _record(self, r: Rec) -> str:
         t = self.instance.records.get(r.name)
-        return r.name + self._list("()", r.values, tuple(f for _, f in t.fields) if t else (None,) * len(r.values))
+        return r.name + self._list(
+            "()", r.values, tuple(f for _, f in t.fields) if t else (None,) * len(r.values)
+        )
 
     def message(self, m: Rec, ends: bool = True) -> str:
         """A message, with receiver and sender if `ends`."""
@@ -110,24 +131,38 @@ class Display:
         return self.message(m, ends=False) + self._to(m)
 
     def all_sent(self, messages: Iterable[Rec]) -> list[str]:
-        """Messages that one step sent: the same one to several receivers is shown once, and short ones share a line."""
+        """Messages that one step sent: the same one to several receivers is shown once, and short
+        ones share a line.
+        """
         receivers: dict[str, list[str]] = {}
         for m in messages:
-            receivers.setdefault(self.message(m, ends=False), []).append(self._to(m).removeprefix(" to "))
+            receivers.setdefault(self.message(m, ends=False), []).append(
+                self._to(m).removeprefix(" to ")
+            )
         texts = [
-            text + (f" to {', '.join(sorted(to, key=natural_sort_key))}" if any(to) else "") for text, to in receivers.items()
+            text + (f" to {', '.join(sorted(to, key=natural_sort_key))}" if any(to) else "")
+            for text, to in receivers.items()
         ]
         return texts if sum(map(len, texts)) > MAX_WHOLE else [", ".join(texts)] if texts else []
 
     def receiver(self, m: Rec) -> str | None:
         """The process that a message is for; None if any can receive it."""
-        decl, processes = self.instance.messages[m.name], self.receivers.get(m.name, set())
-        return self._endpoint(m.values[len(decl.payload.fields)], processes) if decl.to else self._single(processes)
+        decl = self.instance.messages[m.name]
+        processes = self.receivers.get(m.name, set())
+        return (
+            self._endpoint(m.values[len(decl.payload.fields)], processes)
+            if decl.to
+            else self._single(processes)
+        )
 
     def sender(self, m: Rec) -> str | None:
         """The process that sent a message; None if it is not known."""
         processes = self.senders.get(m.name, set())
-        return self._endpoint(m.values[-1], processes) if self.instance.messages[m.name].sender else self._single(processes)
+        return (
+            self._endpoint(m.values[-1], processes)
+            if self.instance.messages[m.name].sender
+            else self._single(processes)
+        )
 
     def _single(self, processes: set[str | None]) -> str | None:
         """The name of the process, if `processes` holds just one and it is `single`."""
@@ -136,11 +171,17 @@ class Display:
 
     def _to(self, m: Rec) -> str:
         decl = self.instance.messages[m.name]
-        return f" to {self._endpoint(m.values[len(decl.payload.fields)], self.receivers.get(m.name))}" if decl.to else ""
+        return (
+            f" to {self._endpoint(m.values[len(decl.payload.fields)], self.receivers.get(m.name))}"
+            if decl.to
+            else ""
+        )
 
     def _from(self, m: Rec) -> str:
         decl = self.instance.messages[m.name]
-        return f" from {self._endpoint(m.values[-1], self.senders.get(m.name))}" if decl.sender else ""
+        return (
+            f" from {self._endpoint(m.values[-1], self.senders.get(m.name))}" if decl.sender else ""
+        )
 
     def _endpoint(self, v: Value, processes: set[str | None] | None) -> str:
         """The sender or receiver of a message: `RM2`, `Server`, `Node 3`."""
@@ -159,7 +200,11 @@ class Display:
         for a in self.instance.actions:
             if a.process in found and not found[a.process]:
                 itself = dict(a.params).get("self")
-                names = [self.process(a.process, v) for v in islice(values(itself), MAX_PROCESSES)] if itself else [a.process]
+                names = (
+                    [self.process(a.process, v) for v in islice(values(itself), MAX_PROCESSES)]
+                    if itself
+                    else [a.process]
+                )
                 found[a.process] = dict.fromkeys(n for n in names if n)
         return [n for names in found.values() for n in names]
 
@@ -204,14 +249,26 @@ class Display:
 
     def _from_byzantine(self, step: Step) -> str:
         message, sender = self.from_byzantine(step)
-        text = f"{self.actor(step)} receives {self.message(message, ends=False)} from Byzantine {sender}"
-        params = [n for n, _ in action.params] if (action := self.transition(step)) else list(dict(step.binders))
-        return text + self._arguments(replace(step, choices=tuple(c for c in step.binders if c[0] not in params)), ())
+        text = (
+            f"{self.actor(step)} receives {self.message(message, ends=False)} from Byzantine "
+            f"{sender}"
+        )
+        params = (
+            [n for n, _ in action.params]
+            if (action := self.transition(step))
+            else list(dict(step.binders))
+        )
+        return text + self._arguments(
+            replace(step, choices=tuple(c for c in step.binders if c[0] not in params)), ()
+        )
 
     def from_byzantine(self, step: Step) -> tuple[Rec, str | None]:
-        """A message that a Byzantine process sends and another receives in one step, and its sender.  The last parameters are its
-        fields; the one before them is the sender, unless its process is single."""
-        action, given = self.transition(step), dict(step.binders)
+        """A message that a Byzantine process sends and another receives in one step, and its
+        sender.  The last parameters are its fields; the one before them is the sender, unless its
+        process is single.
+        """
+        action = self.transition(step)
+        given = dict(step.binders)
         _, process, name = step.action.split()
         params = [n for n, _ in action.params] if action else list(given)
         fields = self.instance.messages[name].payload.fields
@@ -240,9 +297,18 @@ class Display:
 
     def _arguments(self, step: Step, params: tuple[str, ...]) -> str:
         """`(v1)` for parameters, `, choosing b = 2` for choices in the body."""
-        given, types = dict(step.binders), self._choice_types(step)
-        inside = "(" + ", ".join(self.value(given[p], types.get(p)) for p in params) + ")" if params else ""
-        chosen = [f"{base_name(n)} = {self.value(v, types.get(n))}" for n, v in step.binders if n != "self" and n not in params]
+        given = dict(step.binders)
+        types = self._choice_types(step)
+        inside = (
+            "(" + ", ".join(self.value(given[p], types.get(p)) for p in params) + ")"
+            if params
+            else ""
+        )
+        chosen = [
+            f"{base_name(n)} = {self.value(v, types.get(n))}"
+            for n, v in step.binders
+            if n != "self" and n not in params
+        ]
         return inside + (f", choosing {', '.join(chosen)}" if chosen else "")
 
     def _choice_types(self, step: Step) -> dict[str, Type]:
@@ -264,7 +330,9 @@ class Display:
             return m
         if before is not None:
             for var in (v.name for v in self.instance.vars.values() if v.hidden == "network"):
-                queue: tuple[Rec, ...] = before[var].get(chosen["sender"], {}).get(chosen["receiver"], ())
+                queue: tuple[Rec, ...] = (
+                    before[var].get(chosen["sender"], {}).get(chosen["receiver"], ())
+                )
                 if chosen["at"] < len(queue):
                     return queue[chosen["at"]]
         return None
@@ -272,8 +340,15 @@ class Display:
     # states and what changed
 
     def state(self, state: State) -> list[tuple[str, str]]:
-        """The variables of a state with their values.  A map whose values are all equal is abbreviated."""
-        return [(_variable_name(v), self._compact(state[v.name], v)) for v in self.visible if v.name in state]
+        """The variables of a state with their values.
+
+        A map whose values are all equal is abbreviated.
+        """
+        return [
+            (_variable_name(v), self._compact(state[v.name], v))
+            for v in self.visible
+            if v.name in state
+        ]
 
     def hidden(self, state: State) -> list[tuple[str, str]]:
         """The hidden part of a state: messages in the network, and the counters of faults."""
@@ -286,16 +361,29 @@ class Display:
         return network + faults
 
     def network(self, state: State, kinds: Iterable[str] | None = None) -> str:
-        """The messages in the network, optionally only of `kinds`.  Fifo channels keep their order."""
+        """The messages in the network, optionally only of `kinds`.
+
+        Fifo channels keep their order.
+        """
         wanted = self.instance.messages.keys() if kinds is None else set(kinds)
         if self.instance.network == "fifo":
-            channels = [row for v in self.instance.vars.values() if v.hidden == "network" for row in state[v.name].values()]
+            channels = [
+                row
+                for v in self.instance.vars.values()
+                if v.hidden == "network"
+                for row in state[v.name].values()
+            ]
             queues = [q for row in channels for q in row.values()]
             found = [self.message(m) for q in queues for m in q if m.name in wanted]
         else:
             world = EvaluationScope(self.instance, state)
             found = sorted(
-                (self._copies(m, state) for name in wanted for m in messages_in_network(world, name)), key=natural_sort_key
+                (
+                    self._copies(m, state)
+                    for name in wanted
+                    for m in messages_in_network(world, name)
+                ),
+                key=natural_sort_key,
             )
         return ", ".join(found) or "nothing"
 
@@ -307,19 +395,30 @@ class Display:
 
     def _compact(self, v: Value, var: Var) -> str:
         t = var.type
-        if isinstance(v, Map) and isinstance(t, MapOf) and (len(v) > 1 or isinstance(v, Sparse)) and len(v.image()) == 1:
-            return f"{self.value(next(iter(v.image())), t.val)} (for each {self._keys(var.name, t)})"
+        if (
+            isinstance(v, Map)
+            and isinstance(t, MapOf)
+            and (len(v) > 1 or isinstance(v, Sparse))
+            and len(v.image()) == 1
+        ):
+            return (
+                f"{self.value(next(iter(v.image())), t.val)} (for each {self._keys(var.name, t)})"
+            )
         return self.value(v, t)
 
     def _keys(self, name: str, t: MapOf) -> str:
         """The type of the keys of a variable, by its declared name if it has one."""
         declared = self.instance.model.vars.get(name)
-        key = declared.type.key if declared is not None and isinstance(declared.type, MapOf) else None
+        key = (
+            declared.type.key if declared is not None and isinstance(declared.type, MapOf) else None
+        )
         return key.name if isinstance(key, Int) and key.name else show(t.key)
 
     def changes(self, old: State, new: State) -> list[StateChange]:
         """The differences between two states, as detailed as possible."""
-        return [c for v in self.visible for c in self._changes(v.name, old[v.name], new[v.name], v.type)]
+        return [
+            c for v in self.visible for c in self._changes(v.name, old[v.name], new[v.name], v.type)
+        ]
 
     def cells(self, state: State) -> list[tuple[str, str]]:
         """Every location of a state that `changes` can name, with its value."""
@@ -336,7 +435,10 @@ class Display:
             yield path, self.value(v, t)
 
     def _changes(self, path: str, old: Value, new: Value, t: Type | None) -> Iterator[StateChange]:
-        """The differences between two values.  Only maps, and records with several fields, are compared by entry."""
+        """The differences between two values.
+
+        Only maps, and records with several fields, are compared by entry.
+        """
         if old == new:
             return
         if isinstance(t, MapOf):
@@ -346,18 +448,33 @@ class Display:
             for (name, inner), a, b in zip(t.fields, old.values, new.values, strict=True):
                 yield from self._changes(f"{path}.{name}", a, b, inner)
         else:
-            was, now = self.value(old, t), self.value(new, t)
-            yield StateChange(path, was, now, self._difference(old, new, t) if len(was) + len(now) > MAX_WHOLE else None)
+            was = self.value(old, t)
+            now = self.value(new, t)
+            yield StateChange(
+                path,
+                was,
+                now,
+                self._difference(old, new, t) if len(was) + len(now) > MAX_WHOLE else None,
+            )
 
     def _difference(self, old: Value, new: Value, t: Type | None) -> str | None:
         """For sets: what was removed and added; for sequences: what was appended."""
         inside = getattr(t, "elem", None)
         if isinstance(old, frozenset) and isinstance(new, frozenset):
-            parts = [(word, a - b) for word, a, b in (("loses", old, new), ("gains", new, old)) if a - b]
+            parts = [
+                (word, a - b) for word, a, b in (("loses", old, new), ("gains", new, old)) if a - b
+            ]
             return ", ".join(
-                f"{word} " + ", ".join(sorted((self.value(x, inside) for x in d), key=natural_sort_key)) for word, d in parts
+                f"{word} "
+                + ", ".join(sorted((self.value(x, inside) for x in d), key=natural_sort_key))
+                for word, d in parts
             )
-        if type(old) is tuple and type(new) is tuple and new[: len(old)] == old and not isinstance(t, Tuple):
+        if (
+            type(old) is tuple
+            and type(new) is tuple
+            and new[: len(old)] == old
+            and not isinstance(t, Tuple)
+        ):
             return "appends " + ", ".join(self.value(x, inside) for x in new[len(old) :])
         return None
 
@@ -369,4 +486,6 @@ def _variable_name(v: Var) -> str:
 
 def natural_sort_key(text: str) -> tuple[tuple[int, int, str], ...]:
     """A sort key that puts RM10 after RM9."""
-    return tuple((0, int(p), "") if p.isdigit() else (1, 0, p) for p in re.split(r"(\d+)", text) if p)
+    return tuple(
+        (0, int(p), "") if p.isdigit() else (1, 0, p) for p in re.split(r"(\d+)", text) if p
+    )

@@ -1,4 +1,6 @@
-"""The answer of the commands that make a text: `export`, `extract`, `fmt`, `new`, `show`, `docs` and `guide`."""
+"""The answer of the commands that make a text: `export`, `extract`, `fmt`, `new`, `show`, `docs`
+and `guide`.
+"""
 
 from __future__ import annotations
 
@@ -15,8 +17,9 @@ from spectrace.report.output import print_json, print_lines, write_output
 class TextDocument(CommandResult):
     """A text that a command makes.
 
-    details: what `--json` prints beside the verdict.  message: the lines that the command prints instead of the text, usually
-    because the text went into a file."""
+    details: what `--json` prints beside the verdict.  message: the lines that the command prints
+    instead of the text, usually because the text went into a file.
+    """
 
     text: str = field(repr=False)
     details: dict[str, Any] = field(repr=False)
@@ -38,16 +41,24 @@ def document_from_lines(lines: Sequence[str], details: dict[str, Any]) -> TextDo
 
 
 def file_of(output: str | Path | None) -> Path | None:
-    """The file that `output` names.  `-` names none: the text stays in the answer, and the command prints it."""
+    """The file that `output` names.
+
+    `-` names none: the text stays in the answer, and the command prints it.
+    """
     return None if output is None or str(output) == "-" else Path(output)
 
 
 def print_document(document: TextDocument, json: bool) -> int:
-    """Prints a document, and returns the exit code.  Its text is printed with the bytes that a file would have."""
+    """Prints a document, and returns the exit code.
+
+    Its text is printed with the bytes that a file would have.
+    """
     if json:
         print_json(document.data())
     elif document.message is None:
         write_output(None, document.text)
     else:
-        print_lines([line.styled if isinstance(line, StyledLine) else line for line in document.message])
+        print_lines(
+            [line.styled if isinstance(line, StyledLine) else line for line in document.message]
+        )
     return int(document.exit)

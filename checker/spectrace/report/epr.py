@@ -1,4 +1,6 @@
-"""`prove --unbounded --show epr`: the quantifier graph of a model and its cycles, as text and as JSON."""
+"""`prove --unbounded --show epr`: the quantifier graph of a model and its cycles, as text and as
+JSON.
+"""
 
 from __future__ import annotations
 
@@ -31,25 +33,40 @@ class EprReport(CommandResult):
     def lines(self) -> list[str]:
         """Every edge; then every cycle, with what makes it and what would break it."""
         found = cycles(self.edges)
-        out = [Text(f"{self.instance.model.name}, any sizes: which things exist for which", report.BOLD)]
+        out = [
+            Text(
+                f"{self.instance.model.name}, any sizes: which things exist for which", report.BOLD
+            )
+        ]
         for pair in dict.fromkeys((e.source, e.target) for e in self.edges):
             out += [Text(f"  {pair[0]} → {pair[1]}"), *self._causes(pair, "      ")]
         if self.arithmetic:
-            out.append(Text("  numbers are whole numbers, with + and -: outside of EPR, whatever the graph"))
+            out.append(
+                Text(
+                    "  numbers are whole numbers, with + and -: outside of EPR, whatever the graph"
+                )
+            )
         if not found:
-            said = "no cycle" + ("" if self.arithmetic else ": the solver decides every query (EPR)")
+            said = "no cycle" + (
+                "" if self.arithmetic else ": the solver decides every query (EPR)"
+            )
             return to_lines([*out, Text(""), Text(said, report.GOOD)])
         for cycle in found:
             out += [Text(""), Text("cycle: " + " → ".join(cycle), report.DOUBT)]
             for pair in pairwise(cycle):
                 out += [Text(f"  {pair[0]} → {pair[1]}"), *self._causes(pair, "      ")]
                 out += [Text(f"      to break it here: {x}") for x in self._changes([pair])]
-        end = "on a cycle the solver may make new things for ever; it need not: `spectrace prove` tries"
+        end = (
+            "on a cycle the solver may make new things for ever; it need not: "
+            "`spectrace prove` tries"
+        )
         return to_lines([*out, Text(""), Text(end)])
 
     def data(self) -> dict[str, Any]:
         """The graph as data."""
-        found = [{"sorts": c, "changes": self._changes(list(pairwise(c)))} for c in cycles(self.edges)]
+        found = [
+            {"sorts": c, "changes": self._changes(list(pairwise(c)))} for c in cycles(self.edges)
+        ]
         return {
             "verdict": self.verdict,
             "spec": self.instance.model.name,
@@ -62,12 +79,18 @@ class EprReport(CommandResult):
 
     def _changes(self, pairs: list[tuple[str, str]]) -> list[str]:
         """The changes to the spec that would remove these edges."""
-        return list(dict.fromkeys(CHANGES[e.kind] for e in self.edges if (e.source, e.target) in pairs))
+        return list(
+            dict.fromkeys(CHANGES[e.kind] for e in self.edges if (e.source, e.target) in pairs)
+        )
 
     def _causes(self, pair: tuple[str, str], pad: str) -> report.Lines:
         mine = [e for e in self.edges if (e.source, e.target) == pair]
-        out = [Text(f"{pad}{e.why}" + (f" ({e.place})" if e.place else "")) for e in mine[:MAX_SHOWN]]
-        return out + ([Text(f"{pad}and {len(mine) - MAX_SHOWN} more")] if len(mine) > MAX_SHOWN else [])
+        out = [
+            Text(f"{pad}{e.why}" + (f" ({e.place})" if e.place else "")) for e in mine[:MAX_SHOWN]
+        ]
+        return out + (
+            [Text(f"{pad}and {len(mine) - MAX_SHOWN} more")] if len(mine) > MAX_SHOWN else []
+        )
 
 
 def build_epr_report(instance: Instance, encoded: Unbounded) -> EprReport:

@@ -1,6 +1,7 @@
 """Compares a result with the `expect` of its instance.
 
-`states` and `transitions` apply to a run without symmetry, `orbits` to one with symmetry, everything else to both.
+`states` and `transitions` apply to a run without symmetry, `orbits` to one with symmetry,
+everything else to both.
 """
 
 from __future__ import annotations
@@ -17,7 +18,10 @@ VERDICT_BY_WORD = {
 
 
 def find_mismatches(e: Expect, r: Result) -> list[str]:
-    """The differences between a result and what is expected.  Counts that this run does not have are ignored."""
+    """The differences between a result and what is expected.
+
+    Counts that this run does not have are ignored.
+    """
     found = verdict_of(r)
     wanted = f"{e.verdict} {e.property}" if e.property else e.verdict
     out = [f"it expects `{wanted}`, and this is `{found}`"] if found != wanted else []

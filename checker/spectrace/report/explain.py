@@ -1,7 +1,7 @@
 """Explains why a property is false: the part of it, the elements and the values.
 
-Everything is evaluated by `meaning`, in the state that an engine found.  Reasons quote the source, and are independent of the
-layout.
+Everything is evaluated by `meaning`, in the state that an engine found.  Reasons quote the source,
+and are independent of the layout.
 """
 
 from __future__ import annotations
@@ -29,7 +29,9 @@ Pairs = tuple[tuple[str, str], ...]
 
 @dataclass
 class Reason:
-    """Why `text` is true or false: the values in it, or its `parts` with the quantified variables set to `bindings`."""
+    """Why `text` is true or false: the values in it, or its `parts` with the quantified variables
+    set to `bindings`.
+    """
 
     text: str
     truth: bool
@@ -59,10 +61,12 @@ def snippet(source: Source, span: Span | None) -> str:
 
 @dataclass(frozen=True)
 class EvaluationContext:
-    """The context of a condition: the values of names, the state, and the (name, value) pairs that were already shown.
+    """The context of a condition: the values of names, the state, and the (name, value) pairs that
+    were already shown.
 
     `whole`: calls and quantifiers are quoted as a whole.  `inside`: this is the inside of one that
-    is, so its bound names mean nothing to the reader."""
+    is, so its bound names mean nothing to the reader.
+    """
 
     env: Env
     world: EvaluationScope
@@ -84,23 +88,35 @@ class Explainer:
     """Explains conditions of one instance."""
 
     def __init__(self, instance: Instance) -> None:
-        self.instance, self.source = instance, instance.model.source
+        self.instance = instance
+        self.source = instance.model.source
         self.display = Display(instance)
 
     def property(self, name: str, trace: Trace) -> Reason | None:
-        """Why a property is false at the end of a behaviour; None for a `reachable` property, which no single state refutes."""
+        """Why a property is false at the end of a behaviour; None for a `reachable` property, which
+        no single state refutes.
+        """
         prop = next((p for p in self.instance.properties if p.name == name), None)
         if prop is None or prop.kind == "reachable":
             return None
         states = [trace.initial, *(s.state for s in trace.steps)]
-        before = EvaluationScope(self.instance, states[-2], states[-1]) if prop.kind == "step" else None
+        before = (
+            EvaluationScope(self.instance, states[-2], states[-1]) if prop.kind == "step" else None
+        )
         reason = Reason(name, False, prop.span.line if prop.span else None)
-        self.why(prop.expr, EvaluationContext({}, before or EvaluationScope(self.instance, states[-1])), False, reason)
+        self.why(
+            prop.expr,
+            EvaluationContext({}, before or EvaluationScope(self.instance, states[-1])),
+            False,
+            reason,
+        )
         return reason
 
     def condition(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Reason:
-        """Why a condition is false.  Its leaves and their values can be listed side by side: no text
-        stands for two things, as a parameter would in two calls of its definition."""
+        """Why a condition is false.  Its leaves and their values can be listed side by side: no
+        text
+        stands for two things, as a parameter would in two calls of its definition.
+        """
         reason = Reason(snippet(self.source, e.span), False)
         self.why(e, EvaluationContext(env, world), False, reason)
         outer = [(ir.base_name(name), self.display.value(value)) for name, value in env.items()]
@@ -122,7 +138,8 @@ class Explainer:
                 self.why(e.value, scene, truth, out)
             case ir.Apply(op="not") if e.args[0].span != e.span:  # otherwise `x not in S`
                 self.why(e.args[0], scene, not truth, out)
-            case ir.If() if e.span is None and any(map(describes_cut, reads(e.cond))):  # see core/instantiate/cuts.py
+            # see core/instantiate/cuts.py
+            case ir.If() if e.span is None and any(map(describes_cut, reads(e.cond))):
                 self.why(e.then if scene.value(e.cond) else e.orelse, scene, truth, out)
             case ir.If() if not _is_membership(e):
                 for part, value in _deciding(e, bool(scene.value(e.cond)), truth):
@@ -145,7 +162,9 @@ class Explainer:
 
     def _element(self, e: ir.Quant, scene: EvaluationContext, truth: bool, out: Reason) -> None:
         """Explains a quantifier by its first witness or counterexample."""
-        elements = sorted(scene.value(e.domain), key=lambda x: natural_sort_key(self.display.value(x)))
+        elements = sorted(
+            scene.value(e.domain), key=lambda x: natural_sort_key(self.display.value(x))
+        )
         found = next(x for x in elements if bool(scene.with_name(e.name, x).value(e.body)) == truth)
         pair = ir.base_name(e.name), self.display.value(found, getattr(e.domain.type, "elem", None))
         out.bindings.append(pair)
@@ -158,10 +177,14 @@ class Explainer:
         names = (x for x in _names(e, free_names(e)) if x.name != "self")
         values = [pair for x in names for pair in self.value(x, scene.env, scene.world)]
         values += [pair for leaf in inner.leaves() for pair in leaf.values]
-        return Reason(self._quote(e), truth, e.span.line if e.span else None, tuple(dict.fromkeys(values)))
+        return Reason(
+            self._quote(e), truth, e.span.line if e.span else None, tuple(dict.fromkeys(values))
+        )
 
     def _leaf(self, e: ir.Expr, scene: EvaluationContext, truth: bool) -> Reason:
-        pairs = self._state_values(e, scene) if scene.inside else self.values(e, scene.env, scene.world)
+        pairs = (
+            self._state_values(e, scene) if scene.inside else self.values(e, scene.env, scene.world)
+        )
         values = tuple(pair for pair in pairs if pair not in scene.shown)
         return Reason(self._quote(e), truth, e.span.line if e.span else None, values)
 
@@ -183,16 +206,23 @@ class Explainer:
 
     def place(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Iterator[tuple[str, str]]:
         """A variable, or a cell of one, and its value."""
-        root, keys = e, list[str]()
+        root = e
+        keys = list[str]()
         while isinstance(root, ir.Apply) and root.op == "index":
-            keys.insert(0, f"[{self.display.value(evaluate(root.args[1], env, world), root.args[1].type)}]")
+            keys.insert(
+                0, f"[{self.display.value(evaluate(root.args[1], env, world), root.args[1].type)}]"
+            )
             root = root.args[0]
         if isinstance(root, ir.Read):
             yield root.var + "".join(keys), self.display.value(evaluate(e, env, world), e.type)
 
     def values(self, node: Any, env: Env, world: EvaluationScope) -> Pairs:
-        """The operands of a node as (text, value), without those whose text is already the value."""
-        return tuple(dict(pair for e in operands(node) for pair in self.value(e, env, world)).items())
+        """The operands of a node as (text, value), without those whose text is already the
+        value.
+        """
+        return tuple(
+            dict(pair for e in operands(node) for pair in self.value(e, env, world)).items()
+        )
 
     def value(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Iterator[tuple[str, str]]:
         """An expression and its value, unless the text is already the value."""
@@ -202,7 +232,11 @@ class Explainer:
         except (EvaluationError, KeyError):
             return
         value = self.display.value(found, e.type)
-        if text and text != value and not (isinstance(found, frozenset) and _words(text) == _words(value)):
+        if (
+            text
+            and text != value
+            and not (isinstance(found, frozenset) and _words(text) == _words(value))
+        ):
             yield text, value
 
 
@@ -252,7 +286,9 @@ def _words(text: str) -> list[str]:
 
 
 def _deciding(e: ir.If, cond: bool, truth: bool) -> list[tuple[ir.Expr, bool]]:
-    """The parts of a conjunction, disjunction, implication or conditional that give it the value `truth`."""
+    """The parts of a conjunction, disjunction, implication or conditional that give it the value
+    `truth`.
+    """
     if e.orelse == FALSE:  # and
         both = [(e.cond, True), (e.then, True)]
         return both if truth else [(e.then, False)] if cond else [(e.cond, False)]
@@ -305,8 +341,21 @@ def _names(e: Any, wanted: frozenset[str]) -> Iterator[ir.Local]:
 
 
 def leaf_operands(e: ir.Expr) -> list[ir.Expr]:
-    """The innermost operands of nested arithmetic, set or sequence operators; empty for any other expression."""
-    if isinstance(e, ir.Apply) and e.op in ("add", "sub", "mul", "div", "mod", "neg", "union", "diff", "inter", "concat"):
+    """The innermost operands of nested arithmetic, set or sequence operators; empty for any other
+    expression.
+    """
+    if isinstance(e, ir.Apply) and e.op in (
+        "add",
+        "sub",
+        "mul",
+        "div",
+        "mod",
+        "neg",
+        "union",
+        "diff",
+        "inter",
+        "concat",
+    ):
         return [x for a in e.args for x in (leaf_operands(_without_fit(a)) or [_without_fit(a)])]
     return []
 

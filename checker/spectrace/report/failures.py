@@ -42,17 +42,36 @@ class CommandFailure(CommandResult):
 
     def data(self, brief: bool = False) -> dict[str, Any]:
         """The object that `--json` prints.  brief: only the first mistakes."""
-        d = {"kind": self.kind, "exit": self.exit, "message": self.message, "hint": self.hint, "place": self.place}
-        verdict = {"verdict": "unknown", "stopped_by": self.kind, "exhaustive": False} if self.kind in LIMIT_KINDS else {}
+        d = {
+            "kind": self.kind,
+            "exit": self.exit,
+            "message": self.message,
+            "hint": self.hint,
+            "place": self.place,
+        }
+        verdict = (
+            {"verdict": "unknown", "stopped_by": self.kind, "exhaustive": False}
+            if self.kind in LIMIT_KINDS
+            else {}
+        )
         return {
             **verdict,
-            "error": {**d, "diagnostics": _diagnostics(self.diagnostics[:BRIEF_MISTAKES] if brief else self.diagnostics)},
+            "error": {
+                **d,
+                "diagnostics": _diagnostics(
+                    self.diagnostics[:BRIEF_MISTAKES] if brief else self.diagnostics
+                ),
+            },
         }
 
     def brief(self) -> list[str]:
         """One line for each of the first mistakes."""
-        located = [f"{d.source.name}:{d.span.line}:{d.span.column}: {d.message}" for d in self.diagnostics]
-        return shorten_lines([*located, *self.text().splitlines()[-1:]] if located else self.lines())
+        located = [
+            f"{d.source.name}:{d.span.line}:{d.span.column}: {d.message}" for d in self.diagnostics
+        ]
+        return shorten_lines(
+            [*located, *self.text().splitlines()[-1:]] if located else self.lines()
+        )
 
     def draw(self, form: str = "html") -> str:
         from spectrace.report.diagrams.diagram import Diagram
@@ -64,17 +83,30 @@ class CommandFailure(CommandResult):
         """The text for stderr."""
         if self.diagnostics:
             return "\n\n".join([*(d.render() for d in self.diagnostics), self.message]) + "\n"
-        return f"{self.verdict}: {self.message}\n{self.marked}" + (f"  hint: {self.hint}\n" if self.hint else "")
+        return f"{self.verdict}: {self.message}\n{self.marked}" + (
+            f"  hint: {self.hint}\n" if self.hint else ""
+        )
 
 
 def wrap_for_terminal(text: str, columns: int) -> str:
-    """Wraps a text for a terminal of this width.  Quoted lines of specs and the carets below them are not wrapped."""
+    """Wraps a text for a terminal of this width.
+
+    Quoted lines of specs and the carets below them are not wrapped.
+    """
     lines = []
     for line in text.split("\n"):
         indent = " " * (len(line) - len(line.lstrip()) + 4)
         short = len(line) < columns or re.match(r" *\d* \|", line) or columns < 40
         lines += (
-            [line] if short else wrap(line, columns - 1, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False)
+            [line]
+            if short
+            else wrap(
+                line,
+                columns - 1,
+                subsequent_indent=indent,
+                break_long_words=False,
+                break_on_hyphens=False,
+            )
         )
     return "\n".join(lines)
 
@@ -86,10 +118,13 @@ def failure_from(why: BaseException) -> CommandFailure:
             return _error(why)
         case KeyboardInterrupt():
             return CommandFailure(Exit.INTERRUPTED, "interrupted", "interrupted")
-        case ArgumentError() if "KeyboardInterrupt" in str(why):  # raised while ctypes converted an argument
+        # raised while ctypes converted an argument
+        case ArgumentError() if "KeyboardInterrupt" in str(why):
             return CommandFailure(Exit.INTERRUPTED, "interrupted", "interrupted")
         case MemoryError():
-            return CommandFailure(Exit.UNKNOWN, "memory", "out of memory", "--max-memory ends a check before that")
+            return CommandFailure(
+                Exit.UNKNOWN, "memory", "out of memory", "--max-memory ends a check before that"
+            )
         case OSError():
             return _error(system_error(why))
     return _bug(why)
@@ -111,10 +146,16 @@ def _bug(why: BaseException) -> CommandFailure:
 
         traceback.print_exception(why)
     text = f"a bug in spectrace: {type(why).__name__}: {why}".split("\n")[0]
-    if any(base.__name__ == "Disagreement" for base in type(why).__mro__):  # by name, as its module is slow to import
-        return CommandFailure(Exit.DISAGREE, "disagreement", text, "please report it, with the spec and the command")
+    # by name, as its module is slow to import
+    if any(base.__name__ == "Disagreement" for base in type(why).__mro__):
+        return CommandFailure(
+            Exit.DISAGREE, "disagreement", text, "please report it, with the spec and the command"
+        )
     return CommandFailure(
-        Exit.BUG, "internal", text, "please report it, with the spec; SPECTRACE_DEBUG=1 shows where it happened"
+        Exit.BUG,
+        "internal",
+        text,
+        "please report it, with the spec; SPECTRACE_DEBUG=1 shows where it happened",
     )
 
 
@@ -124,7 +165,9 @@ def _diagnostics(found: list[Diagnostic]) -> list[dict[str, Any]]:
         return []
     from spectrace.language.fixes import suggest_fixes  # imported late: other errors do not need it
 
-    return [{**_diagnostic(d), "fix": text} for d, text in zip(found, suggest_fixes(found), strict=True)]
+    return [
+        {**_diagnostic(d), "fix": text} for d, text in zip(found, suggest_fixes(found), strict=True)
+    ]
 
 
 def _diagnostic(d: Diagnostic) -> dict[str, Any]:

@@ -1,8 +1,9 @@
 """The state graph of a small instance: a node for each state, an edge for each step.
 
-The first node shows its whole state, the others their differences from it; nodes also show the messages in the network.  States
-and steps that violate a property and deadlocks are marked, and so is a shortest path to one.  With more than MAX_DRAWN states,
-those that agree in all that the properties read are one node.  With more than MAX_STATES, the graph is refused.
+The first node shows its whole state, the others their differences from it; nodes also show the
+messages in the network.  States and steps that violate a property and deadlocks are marked, and so
+is a shortest path to one.  With more than MAX_DRAWN states, those that agree in all that the
+properties read are one node.  With more than MAX_STATES, the graph is refused.
 """
 
 from __future__ import annotations
@@ -17,7 +18,13 @@ from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.errors import UnsupportedError, UsageError
 from spectrace.core.semantics.bounds import is_within_bound
 from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate
+from spectrace.core.semantics.interpreter import (
+    ActionOutcome,
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+)
 from spectrace.core.typed.instance import Instance, Transition
 from spectrace.core.typed.ir import Expr, Sent
 from spectrace.core.typed.operators.table import TRUE
@@ -38,10 +45,14 @@ RED = ", color=red, fontcolor=red"
 
 
 class InstanceGraph:
-    """All states and steps of an instance.  Raises UsageError if there are more than `most` states, or at a spec fault."""
+    """All states and steps of an instance.
+
+    Raises UsageError if there are more than `most` states, or at a spec fault.
+    """
 
     def __init__(self, instance: Instance, most: int = MAX_STATES) -> None:
-        self.original, self.most = instance, most
+        self.original = instance
+        self.most = most
         self.instance = instance = with_unlimited_capacities(instance)
         self.display = Display(instance)
         self.states: dict[Key, State] = {}
@@ -57,13 +68,16 @@ class InstanceGraph:
             self._check()
         except EvaluationError as fault:
             hint = "`spectrace check` shows how it comes about"
-            raise UsageError(f"{instance.model.place(fault.node)}: a spec fault: {fault.text}", hint) from None
+            raise UsageError(
+                f"{instance.model.place(fault.node)}: a spec fault: {fault.text}", hint
+            ) from None
 
     def _explore(self) -> None:
         frontier = [s for s in initial_states(self.instance) if self._add(s)]
         self.initial, compiled = len(frontier), CompiledInstance(self.instance)
         for state in frontier:
-            n, stuck = self.ids[state_key(state)], True
+            n = self.ids[state_key(state)]
+            stuck = True
             for action in self.instance.actions:
                 for o in compiled.successors(action, state):
                     if o.fault:
@@ -98,11 +112,19 @@ class InstanceGraph:
                 if n in self.stuck and not evaluate(self.instance.terminal, {}, world):
                     self.wrong.setdefault((n,), "deadlock")
             for a, b in self.edges:
-                self._check_properties((a, b), EvaluationScope(self.instance, states[a], states[b]), ("step",))
+                self._check_properties(
+                    (a, b), EvaluationScope(self.instance, states[a], states[b]), ("step",)
+                )
             self.checked = True
 
-    def _check_properties(self, place: tuple[int, ...], world: EvaluationScope, kinds: tuple[str, ...]) -> None:
-        broken = [p.name for p in self.instance.properties if p.kind in kinds and not evaluate(p.expr, {}, world)]
+    def _check_properties(
+        self, place: tuple[int, ...], world: EvaluationScope, kinds: tuple[str, ...]
+    ) -> None:
+        broken = [
+            p.name
+            for p in self.instance.properties
+            if p.kind in kinds and not evaluate(p.expr, {}, world)
+        ]
         if broken:
             self.wrong[place] = f"breaks {', '.join(broken)}"
 
@@ -131,7 +153,9 @@ class InstanceGraph:
 
     def _has_more(self) -> bool:
         """Does the instance have more than `most` states?"""
-        bare = replace(self.original, properties=(), temporal=(), refinements=(), scenarios=(), terminal=TRUE)
+        bare = replace(
+            self.original, properties=(), temporal=(), refinements=(), scenarios=(), terminal=TRUE
+        )
         with suppress(UnsupportedError), reporting_unsupported():
             exploration = Exploration(bare, symmetry=False, deadlock=False)
             try:
@@ -147,7 +171,8 @@ class InstanceGraph:
 
     def drawing(self, whole: bool = False) -> GraphDrawing:
         """The graph as it is drawn.  whole: with every state, also if there are many."""
-        states, path = list(self.states.values()), self._path_to_violation()
+        states = list(self.states.values())
+        path = self._path_to_violation()
         merged = not whole and len(states) > MAX_DRAWN and bool(self._read)
         group = self._groups(states) if merged else list(range(len(states)))
         members: dict[int, list[int]] = {}
@@ -167,11 +192,16 @@ class InstanceGraph:
             e.labels |= labels
             e.wrong, e.marked = e.wrong or wrong_step, e.marked or (a, b) in path
         name = f"{self.instance.model.name} · {self.instance.name}"
-        return GraphDrawing(name, nodes, list(edges.values()), len(states) if merged else 0, self.checked)
+        return GraphDrawing(
+            name, nodes, list(edges.values()), len(states) if merged else 0, self.checked
+        )
 
     def _groups(self, states: list[State]) -> list[int]:
-        """For each state the number of its group: the states that agree in what the properties read."""
-        names, numbers = sorted(self._read), dict[tuple[object, ...], int]()
+        """For each state the number of its group: the states that agree in what the properties
+        read.
+        """
+        names = sorted(self._read)
+        numbers = dict[tuple[object, ...], int]()
         return [numbers.setdefault(tuple(s[v] for v in names), len(numbers)) for s in states]
 
     @cached_property
@@ -180,22 +210,37 @@ class InstanceGraph:
         i = self.instance
         asked = [p.expr for p in i.properties if p.kind != "lemma"]  # lemmas are only for proofs
         for t in i.temporal:
-            asked += [e for e in (t.first, t.then, *(domain for _, domain in t.binders)) if e is not None]
+            asked += [
+                e for e in (t.first, t.then, *(domain for _, domain in t.binders)) if e is not None
+            ]
         found = {v for e in asked for v in reads(e)}
         return found | {i.messages[m].var for e in asked for m in _messages(e)}
 
     def _lines_of(self, n: int, first: State, state: State, merged: bool) -> tuple[str, ...]:
         """The lines of a node.  merged: only what the properties read."""
         shown = [name for name in state if not merged or name in self._read]
-        changes = [c for c in self.display.changes(first, state) if c.path.partition("[")[0].partition(".")[0] in shown]
+        changes = [
+            c
+            for c in self.display.changes(first, state)
+            if c.path.partition("[")[0].partition(".")[0] in shown
+        ]
         lines = [f"{c.path} = {c.new}" for c in changes]
         if n == 0:
-            lines = [f"{name} = {value}" for name, value in self.display.state({name: state[name] for name in shown})]
+            lines = [
+                f"{name} = {value}"
+                for name, value in self.display.state({name: state[name] for name in shown})
+            ]
         if merged:
             kinds = [name for name, m in self.instance.messages.items() if m.var in shown]
-            return *lines, *([f"in the network: {self.display.network(state, kinds)}"] if kinds else [])
+            return *lines, *(
+                [f"in the network: {self.display.network(state, kinds)}"] if kinds else []
+            )
         before = dict(self.display.hidden(first))
-        return *lines, *(f"{name}: {value}" for name, value in self.display.hidden(state) if value != before[name])
+        return *lines, *(
+            f"{name}: {value}"
+            for name, value in self.display.hidden(state)
+            if value != before[name]
+        )
 
 
 def _messages(e: Expr) -> Iterator[str]:
@@ -229,7 +274,11 @@ class GraphEdge:
 
 @dataclass(frozen=True)
 class GraphDrawing:
-    """Nodes and edges.  merged: the number of states if they were merged, else 0.  checked: checking the properties finished."""
+    """Nodes and edges.
+
+    merged: the number of states if they were merged, else 0.  checked: checking the properties
+    finished.
+    """
 
     name: str
     nodes: list[GraphNode]
@@ -242,8 +291,14 @@ class GraphDrawing:
         """Caveats to show with the graph."""
         found = [] if self.nodes else ["there is no initial state, or none within the bound"]
         if self.merged:
-            found.append(f"{self.merged:,} states; those that agree in what the properties read are one node")
-        return found if self.checked else [*found, "not all properties were looked at: that takes too long"]
+            found.append(
+                f"{self.merged:,} states; those that agree in what the properties read are one node"
+            )
+        return (
+            found
+            if self.checked
+            else [*found, "not all properties were looked at: that takes too long"]
+        )
 
     def dot(self) -> str:
         """The graph in the language of Graphviz."""
@@ -258,7 +313,10 @@ class GraphDrawing:
             lines.append(f"  s{n} [label={_quoted(chr(10).join(node_lines(node)))}{style}];")
         for e in self.edges:
             text = "\n".join([*e.labels, *([e.wrong] if e.wrong else [])])
-            lines.append(f"  s{e.source} -> s{e.target} [label={_quoted(text)}{RED if e.wrong or e.marked else ''}];")
+            lines.append(
+                f"  s{e.source} -> s{e.target} "
+                f"[label={_quoted(text)}{RED if e.wrong or e.marked else ''}];"
+            )
         return "\n".join([*lines, "}"]) + "\n"
 
 

@@ -23,22 +23,29 @@ def temporal_property_names(instance: Instance) -> list[str]:
 
 
 def skipped_lines(instance: Instance) -> list[str]:
-    """For commands other than `check` and `test`: lines that list the temporal properties, refinements and scenarios they
-    skip."""
+    """For commands other than `check` and `test`: lines that list the temporal properties,
+    refinements and scenarios they skip.
+    """
     m = instance.model
     here = m.instances.get(instance.name, InstanceDecl(instance.name))
-    names, refined = (
-        ", ".join(temporal_property_names(instance)),
-        ", ".join(r.name for r in m.refinements if m.checks(r.name, here)),
+    names = ", ".join(temporal_property_names(instance))
+    refined = ", ".join(r.name for r in m.refinements if m.checks(r.name, here))
+    lines = (
+        [f"not looked at: {names} (`spectrace check` looks at endless behaviours)"] if names else []
     )
-    lines = [f"not looked at: {names} (`spectrace check` looks at endless behaviours)"] if names else []
-    lines += [f"not looked at: {refined} (`spectrace check` looks at refinements)"] if refined else []
+    lines += (
+        [f"not looked at: {refined} (`spectrace check` looks at refinements)"] if refined else []
+    )
     scenarios = ", ".join(s.name for s in instance.scenarios)
-    return lines + ([f"not looked at: {scenarios} (`spectrace check` looks at scenarios)"] if scenarios else [])
+    return lines + (
+        [f"not looked at: {scenarios} (`spectrace check` looks at scenarios)"] if scenarios else []
+    )
 
 
 def describe_lasso(t: Trace) -> str:
-    """The shape of a liveness counterexample in words: a cycle, stuttering, or a state without recovery."""
+    """The shape of a liveness counterexample in words: a cycle, stuttering, or a state without
+    recovery.
+    """
     if t.loop is None:
         return f"there is no way back after {_steps(len(t))}"
     if t.loop == len(t):
@@ -54,15 +61,24 @@ def _steps(n: int) -> str:
 
 def explain_fairness(instance: Instance, t: Trace) -> list[str]:
     """For each fairness condition, why the behaviour satisfies it."""
-    d, lines = Display(instance), []
+    d = Display(instance)
+    lines = []
     for condition, why, at in t.fair:
-        when = f"taken in step {at}" if why == "taken" else f"not possible {f'after step {at}' if at else 'initially'}"
-        lines.append(f"{'strongly ' * condition.strong}fair {condition_text(instance, d, condition)}: {when}")
+        when = (
+            f"taken in step {at}"
+            if why == "taken"
+            else f"not possible {f'after step {at}' if at else 'initially'}"
+        )
+        lines.append(
+            f"{'strongly ' * condition.strong}fair {condition_text(instance, d, condition)}: {when}"
+        )
     return lines
 
 
 def excluding_fairness(instance: Instance, t: Trace) -> dict[ActionName, str]:
-    """The fairness declarations that would exclude this behaviour: of actions that are enabled on the cycle but never taken."""
+    """The fairness declarations that would exclude this behaviour: of actions that are enabled on
+    the cycle but never taken.
+    """
     assert t.loop is not None
     states = [t.initial, *(s.state for s in t.steps)]
     cycle = list(pairwise(states[t.loop :])) or [(states[-1], states[-1])]
@@ -70,10 +86,20 @@ def excluding_fairness(instance: Instance, t: Trace) -> dict[ActionName, str]:
     for a in filter(can_be_fairer, instance.actions):
         weak = replace(a, fair=(Fairness(),))
         steps = [
-            [(conditions_met(instance, weak, o), o.state) for o in successors(instance, a, s) if o.state not in (None, s)]
+            [
+                (conditions_met(instance, weak, o), o.state)
+                for o in successors(instance, a, s)
+                if o.state not in (None, s)
+            ]
             for s, _ in cycle
         ]
-        taken = {p for row, (_, after) in zip(steps, cycle, strict=True) for met, state in row if state == after for p in met}
+        taken = {
+            p
+            for row, (_, after) in zip(steps, cycle, strict=True)
+            for met, state in row
+            if state == after
+            for p in met
+        }
         possible = [{p for met, _ in row for p in met} - taken for row in steps]
         if set.intersection(*possible):
             found[a.process, a.name] = f"fair {_declared(a)}"
@@ -88,7 +114,9 @@ def _declared(a: Transition) -> str:
 
 
 def condition_text(instance: Instance, d: Display, p: FairnessCondition) -> str:
-    """The action and arguments of a fairness condition: `Get(Client1)`, `RM2: Prepare`, `RM1 receives Commit`."""
+    """The action and arguments of a fairness condition: `Get(Client1)`, `RM2: Prepare`,
+    `RM1 receives Commit`.
+    """
     a = next(a for a in instance.actions if (a.name, a.process) == (p.action, p.process))
     if p.given is None:
         return _declared(a)
@@ -105,7 +133,9 @@ def condition_text(instance: Instance, d: Display, p: FairnessCondition) -> str:
 
 
 def explain_lasso(instance: Instance, r: Result) -> Iterator[str]:
-    """The lines after a liveness counterexample: why it is fair, and which fairness would exclude it."""
+    """The lines after a liveness counterexample: why it is fair, and which fairness would exclude
+    it.
+    """
     t = r.trace
     if t is None or t.loop is None:
         return

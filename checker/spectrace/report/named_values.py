@@ -1,8 +1,8 @@
 """Values for users of the library, which can be read and compared by the names that are printed.
 
-Engines know an identity only as the pair of its sort and number.  A named identity is equal to that pair too, but it has the hash
-of its name, so a hash lookup of the pair misses it.  Therefore collections of named values fall back to a linear search, and
-engines get only `strip_names` traces.
+Engines know an identity only as the pair of its sort and number.  A named identity is equal to that
+pair too, but it has the hash of its name, so a hash lookup of the pair misses it.  Therefore
+collections of named values fall back to a linear search, and engines get only `strip_names` traces.
 """
 
 from __future__ import annotations
@@ -37,10 +37,15 @@ class NamedId(Id):
 
 
 class NamedRec(Rec):
-    """A record or message whose fields can be read by name: `m.term` or `m["term"]`.  They are in its `__dict__`."""
+    """A record or message whose fields can be read by name: `m.term` or `m["term"]`.
+
+    They are in its `__dict__`.
+    """
 
     def __repr__(self) -> str:
-        fields = [f"{field}={value!r}" for field, value in vars(self).items()] or map(repr, self.values)
+        fields = [f"{field}={value!r}" for field, value in vars(self).items()] or map(
+            repr, self.values
+        )
         return f"{self.name}({', '.join(fields)})"
 
     def __getitem__(self, key: Any) -> Any:
@@ -98,7 +103,9 @@ class NamedBag(Bag):
     __slots__ = ()
 
     def __getitem__(self, x: Value) -> int:
-        return super().__getitem__(x) or next((self[known] for known in self if _is_called(known, x)), 0)
+        return super().__getitem__(x) or next(
+            (self[known] for known in self if _is_called(known, x)), 0
+        )
 
     def __contains__(self, x: object) -> bool:
         return self[x] > 0
@@ -108,12 +115,19 @@ class NamedBag(Bag):
 
     def __eq__(self, other: object) -> bool:
         """It is also equal to a dict of the counts."""
-        bag = Bag(other) if isinstance(other, dict) and all(isinstance(n, int) for n in other.values()) else other
+        bag = (
+            Bag(other)
+            if isinstance(other, dict) and all(isinstance(n, int) for n in other.values())
+            else other
+        )
         return super().__eq__(bag) or Bag.__eq__(TraceCopier().value(self), bag)
 
 
 def _is_called(value: Value, name: object) -> bool:
-    """Does `name` denote this value?  An identity with a name of its own also keeps the numbered one: `alice` is `Client1`."""
+    """Does `name` denote this value?
+
+    An identity with a name of its own also keeps the numbered one: `alice` is `Client1`.
+    """
     if isinstance(value, Id) and isinstance(name, str):
         return name in (repr(value), Id.__repr__(value))
     if type(value) is tuple and isinstance(name, tuple) and len(value) == len(name):
@@ -122,15 +136,20 @@ def _is_called(value: Value, name: object) -> bool:
 
 
 class TraceCopier:
-    """Copies values and traces, without names.  Values that several states share are copied once."""
+    """Copies values and traces, without names.
+
+    Values that several states share are copied once.
+    """
 
     set_type: type[frozenset[Value]] = frozenset
-    map_type, bag_type = Map, Bag
+    map_type = Map
+    bag_type = Bag
 
     def __init__(self, kept: frozenset[str] = frozenset()) -> None:
         """kept: the variables that need no copy."""
         self.kept = kept
-        self.copies: dict[int, tuple[Value, Value]] = {}  # by id(); holding the original keeps its id from being reused
+        # by id(); holding the original keeps its id from being reused
+        self.copies: dict[int, tuple[Value, Value]] = {}
 
     def value(self, v: Value) -> Value:
         if isinstance(v, bool | int | str | None):
@@ -161,8 +180,15 @@ class TraceCopier:
         return {n: v if n in self.kept else self.value(v) for n, v in s.items()}
 
     def step(self, s: Step) -> Step:
-        choices, sent = tuple((n, self.value(v)) for n, v in s.binders), tuple(map(self.value, s.sent))
-        return replace(s, choices=choices, received=self.value(s.received), sent=sent, state=self.state(s.state))
+        choices = tuple((n, self.value(v)) for n, v in s.binders)
+        sent = tuple(map(self.value, s.sent))
+        return replace(
+            s,
+            choices=choices,
+            received=self.value(s.received),
+            sent=sent,
+            state=self.state(s.state),
+        )
 
     def copy(self, t: Trace) -> Trace:
         return replace(t, initial=self.state(t.initial), steps=tuple(map(self.step, t.steps)))
@@ -170,4 +196,8 @@ class TraceCopier:
 
 def strip_names(t: Trace) -> Trace:
     """A trace with the values of the engines.  Only a trace with named values has a drawer."""
-    return replace(TraceCopier(getattr(t.drawer, "plain", frozenset())).copy(t), drawer=None) if t.drawer else t
+    return (
+        replace(TraceCopier(getattr(t.drawer, "plain", frozenset())).copy(t), drawer=None)
+        if t.drawer
+        else t
+    )

@@ -14,7 +14,14 @@ from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.values import Id, Rec, Value
 from spectrace.engines.results import Step, Trace
 from spectrace.report.display import Display
-from spectrace.report.named_values import NamedBag, NamedId, NamedMap, NamedRec, NamedSet, TraceCopier
+from spectrace.report.named_values import (
+    NamedBag,
+    NamedId,
+    NamedMap,
+    NamedRec,
+    NamedSet,
+    TraceCopier,
+)
 
 
 @dataclass(frozen=True)
@@ -29,18 +36,24 @@ class TraceDrawer:
         from spectrace.report.diagrams.formats import render_diagram
 
         return render_diagram(
-            diagram_from_trace(self.instance, t, title=f"{self.instance.model.name} · {self.instance.name}"), form
+            diagram_from_trace(
+                self.instance, t, title=f"{self.instance.model.name} · {self.instance.name}"
+            ),
+            form,
         )
 
 
 class TraceNamer(TraceCopier):
     """Copies the traces of one instance, with names."""
 
-    set_type, map_type, bag_type = NamedSet, NamedMap, NamedBag
+    set_type = NamedSet
+    map_type = NamedMap
+    bag_type = NamedBag
 
     def __init__(self, instance: Instance) -> None:
         super().__init__(frozenset(n for n, v in instance.vars.items() if not _has_names(v.type)))
-        self.instance, self.drawer = instance, TraceDrawer(instance, self.kept)
+        self.instance = instance
+        self.drawer = TraceDrawer(instance, self.kept)
 
     @cached_property
     def display(self) -> Display:
@@ -52,8 +65,11 @@ class TraceNamer(TraceCopier):
             identity.given = self.display.identity(v)
             return identity
         if isinstance(v, Rec):
-            record, declared = NamedRec(v.name, tuple(map(self.value, v.values))), self.instance.records.get(v.name)
-            vars(record).update(zip((name for name, _ in declared.fields), record.values) if declared else ())
+            record = NamedRec(v.name, tuple(map(self.value, v.values)))
+            declared = self.instance.records.get(v.name)
+            vars(record).update(
+                zip((name for name, _ in declared.fields), record.values) if declared else ()
+            )
             return record
         return super().copied(v)
 

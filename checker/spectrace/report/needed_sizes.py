@@ -1,4 +1,6 @@
-"""Reports on the sizes that a spec leaves out: how large they became, and which may be unbounded."""
+"""Reports on the sizes that a spec leaves out: how large they became, and which may be
+unbounded.
+"""
 
 from __future__ import annotations
 
@@ -17,8 +19,10 @@ MAX_SHOWN = 6  # sizes that are printed
 
 @dataclass(frozen=True)
 class SizedValue:
-    """A value with an open size.  ends: the names of its Rooms: two for the range of a number, one for a length.  bound: the
-    start of a condition that would limit it, such as `len(log) <= `; empty if there is no short one."""
+    """A value with an open size.  ends: the names of its Rooms: two for the range of a number, one
+    for a length.  bound: the start of a condition that would limit it, such as `len(log) <= `;
+    empty if there is no short one.
+    """
 
     name: str
     ends: tuple[str, ...] = ()
@@ -42,7 +46,9 @@ def capacity_owners(instance: Instance) -> dict[str, SizedValue]:
 def _of_variable(instance: Instance, v: Var) -> Iterator[SizedValue]:
     if v.hidden == "network":
         held = next(m.name for m in instance.messages.values() if m.var == v.name)
-        yield from _sizes(MESSAGES.get(instance.network, f"{held} messages"), "in_flight", v.type, "")
+        yield from _sizes(
+            MESSAGES.get(instance.network, f"{held} messages"), "in_flight", v.type, ""
+        )
         return
     of = v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type
     around = f"forall p: {v.process}. " if v.keyed else ""
@@ -50,13 +56,16 @@ def _of_variable(instance: Instance, v: Var) -> Iterator[SizedValue]:
 
 
 def _sizes(name: str, value: str, t: types.Type, around: str) -> Iterator[SizedValue]:
-    """The owners of the open sizes in type t.  value: the expression for the value; empty inside collections and records.
-    around: the quantifier that must precede a condition on it."""
+    """The owners of the open sizes in type t.  value: the expression for the value; empty inside
+    collections and records.  around: the quantifier that must precede a condition on it.
+    """
     match t:
         case types.Int(lo, hi) if isinstance(lo, Capacity) and isinstance(hi, Capacity):
             yield SizedValue(name, (lo.name, hi.name), f"{around}{value} <= " if value else "")
             return
-        case types.Set(_, cap) | types.Seq(_, cap) | types.BagOf(_, cap) if isinstance(cap, Capacity):
+        case types.Set(_, cap) | types.Seq(_, cap) | types.BagOf(_, cap) if isinstance(
+            cap, Capacity
+        ):
             length = value if value == "in_flight" else f"len({value})"
             yield SizedValue(name, (cap.name,), f"{around}{length} <= " if value else "")
         case types.Record(record, fs):
@@ -68,7 +77,12 @@ def _sizes(name: str, value: str, t: types.Type, around: str) -> Iterator[SizedV
             return
     for part in types.children(t):
         yield from _sizes(
-            f"{name}[_]" if isinstance(t, types.Set | types.Seq | types.BagOf | types.MapOf) else name, "", part, ""
+            f"{name}[_]"
+            if isinstance(t, types.Set | types.Seq | types.BagOf | types.MapOf)
+            else name,
+            "",
+            part,
+            "",
         )
 
 
@@ -77,15 +91,25 @@ def describe_needed_sizes(instance: Instance, found: Mapping[str, int]) -> list[
     every = capacity_owners(instance)
     known = list({id(every[name]): every[name] for name in found if name in every}.values())
     # Omit sizes that stay 0.
-    known = [owner for owner in known if len({0, *(found[end] for end in owner.ends if end in found)}) > 1]
+    known = [
+        owner
+        for owner in known
+        if len({0, *(found[end] for end in owner.ends if end in found)}) > 1
+    ]
     known.sort(key=lambda owner: not owner.bound)  # sizes nested in another value come last
-    return [owner.with_size(found) for owner in known[:MAX_SHOWN]] + ["…"] * (len(known) > MAX_SHOWN)
+    return [owner.with_size(found) for owner in known[:MAX_SHOWN]] + ["…"] * (
+        len(known) > MAX_SHOWN
+    )
 
 
 def needed_sizes_data(instance: Instance, found: Mapping[str, int]) -> dict[str, int | list[int]]:
     """Like `describe_needed_sizes`, as data: a length, or the ends of a range."""
     every = capacity_owners(instance)
-    ends = {every[name].name: [found[end] for end in every[name].ends if end in found] for name in found if name in every}
+    ends = {
+        every[name].name: [found[end] for end in every[name].ends if end in found]
+        for name in found
+        if name in every
+    }
     return {name: n if len(n) > 1 else n[0] for name, n in ends.items()}
 
 
@@ -95,11 +119,17 @@ def unbounded_growth_hint(instance: Instance, growing: Mapping[str, int]) -> str
     names = list(dict.fromkeys(every[name].name for name in growing if name in every))
     if not names:
         return None
-    upper = [(every[name], n) for name, n in growing.items() if name in every and not name.startswith(LOWER_PREFIX)]
+    upper = [
+        (every[name], n)
+        for name, n in growing.items()
+        if name in every and not name.startswith(LOWER_PREFIX)
+    ]
     limits = [f"{owner.bound}{max(1, n // 2)}" for owner, n in upper if owner.bound]
     how = f"`bound {limits[0]}`" if limits else "`bound EXPR`"
     what = f"{', '.join(names)} {'grows' if len(names) == 1 else 'grow'}"
-    return f"{what} from level to level; if that has no end, the instance needs a limit, such as {how}"
+    return (
+        f"{what} from level to level; if that has no end, the instance needs a limit, such as {how}"
+    )
 
 
 __all__ = ["describe_needed_sizes", "needed_sizes_data", "unbounded_growth_hint"]

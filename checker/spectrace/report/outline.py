@@ -28,7 +28,8 @@ class Outline:
     """The declarations of a spec, as data and as text."""
 
     def __init__(self, model: Model) -> None:
-        self.model, self.source = model, model.source
+        self.model = model
+        self.source = model.source
 
     # ── data ──
 
@@ -39,16 +40,22 @@ class Outline:
             "file": m.source.name,
             "doc": m.doc,
             "sorts": list(m.sorts),
-            "params": {n: {"type": self.type(p.type), "default": self._text(p.default)} for n, p in m.params.items()},
+            "params": {
+                n: {"type": self.type(p.type), "default": self._text(p.default)}
+                for n, p in m.params.items()
+            },
             "types": {n: self.declared(t) for n, t in m.types.items() if n not in m.sorts},
             "network": m.network.kind,
-            "messages": {n: {f: self.type(t) for f, t in d.payload.fields} for n, d in m.messages.items()},
+            "messages": {
+                n: {f: self.type(t) for f, t in d.payload.fields} for n, d in m.messages.items()
+            },
             "variables": [self._variable(v) for v in m.vars.values() if v.process is None],
             "processes": [self._process(n) for n in m.processes],
             "actions": [self._action(a) for a in m.actions if a.process is None],
             "sends": [{"from": a, "message": b, "to": c} for a, b, c in self.flows()],
             "properties": [
-                {"kind": kind, "name": p.name, "line": p.span.line if p.span else None} for kind, p in self._properties()
+                {"kind": kind, "name": p.name, "line": p.span.line if p.span else None}
+                for kind, p in self._properties()
             ],
             "instances": [self._instance(i) for i in m.instances.values()],
             "warnings": [w.message for w in m.warnings],
@@ -56,9 +63,14 @@ class Outline:
 
     def _properties(self) -> Iterator[tuple[str, Property | Temporal | RefinementDecl | Scenario]]:
         yield from ((p.kind, p) for p in self.model.properties)
-        yield from (("recoverable" if t.kind == "recoverable" else "liveness", t) for t in self.model.temporal)
+        yield from (
+            ("recoverable" if t.kind == "recoverable" else "liveness", t)
+            for t in self.model.temporal
+        )
         yield from (("refines", r) for r in self.model.refinements)
-        yield from (("scenario" if s.possible else "impossible scenario", s) for s in self.model.scenarios)
+        yield from (
+            ("scenario" if s.possible else "impossible scenario", s) for s in self.model.scenarios
+        )
 
     def _text(self, e: Expr | None) -> str | None:
         return snippet(self.source, e.span) if e else None
@@ -97,7 +109,8 @@ class Outline:
         }
 
     def _process(self, name: str) -> dict[str, Any]:
-        p, m = self.model.processes[name], self.model
+        p = self.model.processes[name]
+        m = self.model
         return {
             "name": name,
             "single": p.ident is None,
@@ -120,20 +133,31 @@ class Outline:
         """(sending process, message, receiving processes)"""
         handlers: dict[str, list[str]] = {}
         for a in self.model.actions:
-            if a.receive and a.process and a.process not in handlers.setdefault(a.receive.message, []):
+            if (
+                a.receive
+                and a.process
+                and a.process not in handlers.setdefault(a.receive.message, [])
+            ):
                 handlers[a.receive.message].append(a.process)
         found = {
-            (a.process or "anyone", s.message) for a in self.model.actions for s in statements(a.body) if isinstance(s, Send)
+            (a.process or "anyone", s.message)
+            for a in self.model.actions
+            for s in statements(a.body)
+            if isinstance(s, Send)
         }
         order = list(self.model.messages)
         return [
-            (p, m, ", ".join(handlers.get(m, [])) or "nobody") for p, m in sorted(found, key=lambda x: (order.index(x[1]), x[0]))
+            (p, m, ", ".join(handlers.get(m, [])) or "nobody")
+            for p, m in sorted(found, key=lambda x: (order.index(x[1]), x[0]))
         ]
 
     def _instance(self, i: InstanceDecl) -> dict[str, Any]:
         return {
             "name": i.name,
-            "sizes": {n: self._text(e) if n not in i.names else "{" + ", ".join(i.names[n]) + "}" for n, e in i.sizes.items()},
+            "sizes": {
+                n: self._text(e) if n not in i.names else "{" + ", ".join(i.names[n]) + "}"
+                for n, e in i.sizes.items()
+            },
             "faults": [self._fault(f) for f in i.faults],
             "volatile": list(i.volatile),
             "durable": list(i.durable),
@@ -155,7 +179,10 @@ class Outline:
         out += self._part("sorts", [", ".join(d["sorts"])] if d["sorts"] else [])
         out += self._part(
             "parameters",
-            [f"{n}: {p['type']}" + (f" = {p['default']}" if p["default"] else "") for n, p in d["params"].items()],
+            [
+                f"{n}: {p['type']}" + (f" = {p['default']}" if p["default"] else "")
+                for n, p in d["params"].items()
+            ],
         )
         out += self._part("types", [f"{n} = {t}" for n, t in d["types"].items()])
         out += self._part("variables", [_variable(v) for v in d["variables"]])
@@ -181,7 +208,9 @@ class Outline:
 
 
 def _variable(v: dict[str, Any]) -> str:
-    return f"{v['kind']} {v['name']}: {v['type']}" + (f" {'in' if v['choice'] else '='} {v['initial']}" if v["initial"] else "")
+    return f"{v['kind']} {v['name']}: {v['type']}" + (
+        f" {'in' if v['choice'] else '='} {v['initial']}" if v["initial"] else ""
+    )
 
 
 def _action(a: dict[str, Any]) -> str:

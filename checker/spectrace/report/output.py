@@ -1,6 +1,8 @@
-"""Writes to the standard streams, coping with closed streams, broken pipes, full disks and limited encodings.
+"""Writes to the standard streams, coping with closed streams, broken pipes, full disks and limited
+encodings.
 
-With `--json`, stdout gets exactly one object.  A failure to write ends the command with one line, without a traceback.
+With `--json`, stdout gets exactly one object.  A failure to write ends the command with one line,
+without a traceback.
 """
 
 from __future__ import annotations
@@ -18,7 +20,19 @@ from spectrace.base.exits import Exit
 
 STARTED = time.time()
 PLAIN = str.maketrans(
-    {"→": "->", "—": "-", "–": "-", "·": "-", "…": "...", "×": "x", "≤": "<=", "≥": ">=", "“": '"', "”": '"', "’": "'"}
+    {
+        "→": "->",
+        "—": "-",
+        "–": "-",
+        "·": "-",
+        "…": "...",
+        "×": "x",
+        "≤": "<=",
+        "≥": ">=",
+        "“": '"',
+        "”": '"',
+        "’": "'",
+    }
 )
 
 
@@ -32,14 +46,15 @@ def process_seconds() -> float:
         return time.time() - STARTED
 
 
-# ── the streams ──────────────────────────────────────────────────────────────────────────────────────────────────────
+# the streams
 
 
 def prepare_streams() -> None:
     """Prepares the standard streams.
 
-    A closed stream is replaced; otherwise the next opened file would get its number and its output.  Then reading stdin and
-    writing stdout fail, and output to stderr is dropped.  Characters that an encoding lacks are replaced.
+    A closed stream is replaced; otherwise the next opened file would get its number and its output.
+    Then reading stdin and writing stdout fail, and output to stderr is dropped.  Characters that an
+    encoding lacks are replaced.
     """
     if sys.stdin is None:
         sys.stdin = open(os.open(os.devnull, os.O_RDONLY), encoding="utf-8")  # noqa: SIM115
@@ -84,7 +99,7 @@ def run_and_flush(command: Callable[[], int]) -> int:
         return Exit.USAGE
 
 
-# ── writing ──────────────────────────────────────────────────────────────────────────────────────────────────────────
+# writing
 
 
 def write_stdout(text: str) -> None:
@@ -105,7 +120,9 @@ def print_json(data: dict[str, Any]) -> None:
     except UnicodeEncodeError:  # file names need not be valid text
         text = _escaped(data)
     utf_8 = (sys.stdout.encoding or "utf-8").lower().replace("-", "") == "utf8"
-    write_stdout((text if utf_8 else re.sub(r"[^\x00-\x7f]", lambda c: _escaped(c[0])[1:-1], text)) + "\n")
+    write_stdout(
+        (text if utf_8 else re.sub(r"[^\x00-\x7f]", lambda c: _escaped(c[0])[1:-1], text)) + "\n"
+    )
 
 
 def _escaped(data: Any) -> str:
@@ -117,7 +134,9 @@ def _escaped(data: Any) -> str:
 
 
 def print_lines(lines: Any, aside: bool = False) -> None:
-    """Prints lines of text on stdout, or with `aside` on stderr, which is for when stdout carries the result."""
+    """Prints lines of text on stdout, or with `aside` on stderr, which is for when stdout carries
+    the result.
+    """
     from spectrace.report.text import Printer
 
     try:
@@ -131,7 +150,10 @@ def is_stdout(output: Path | None, json: bool = False) -> bool:
     if json and str(output) == "-":
         from spectrace.base.errors import UsageError
 
-        raise UsageError("`-` is standard output, and so is where --json writes", "name a file, or leave out --json")
+        raise UsageError(
+            "`-` is standard output, and so is where --json writes",
+            "name a file, or leave out --json",
+        )
     return str(output) == "-"
 
 

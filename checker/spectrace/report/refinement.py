@@ -1,4 +1,6 @@
-"""Explains a refinement violation: what each abstract action would do instead, or which of its guards is false."""
+"""Explains a refinement violation: what each abstract action would do instead, or which of its
+guards is false.
+"""
 
 from __future__ import annotations
 
@@ -24,8 +26,9 @@ MAX_CHANGES = 3  # differences of one abstract step that are shown
 
 @dataclass(frozen=True)
 class RefinementMismatch:
-    """The last step of a behaviour, mapped to the abstract protocol.  `before` is None if the initial state is wrong.  `actions`:
-    for each abstract action, why it does not match."""
+    """The last step of a behaviour, mapped to the abstract protocol.  `before` is None if the
+    initial state is wrong.  `actions`: for each abstract action, why it does not match.
+    """
 
     name: str
     before: State | None
@@ -35,8 +38,9 @@ class RefinementMismatch:
 
 
 def find_refinement_mismatch(instance: Instance, name: str, t: Trace) -> RefinementMismatch | None:
-    """Why the end of a behaviour violates the refinement of this name; None if there is no such refinement, or if the behaviour
-    is endless (see `broken_fairness`)."""
+    """Why the end of a behaviour violates the refinement of this name; None if there is no such
+    refinement, or if the behaviour is endless (see `broken_fairness`).
+    """
     r = next((r for r in instance.refinements if r.name == name), None)
     if r is None or t.loop is not None:
         return None
@@ -45,7 +49,13 @@ def find_refinement_mismatch(instance: Instance, name: str, t: Trace) -> Refinem
         first = next(iter(initial_states(r.abstract)), after)
         return RefinementMismatch(name, None, after, Display(r.abstract).changes(first, after), [])
     before = map_state(instance, r, t.states[-2])
-    return RefinementMismatch(name, before, after, Display(r.abstract).changes(before, after), list(_reasons(r, before, after)))
+    return RefinementMismatch(
+        name,
+        before,
+        after,
+        Display(r.abstract).changes(before, after),
+        list(_reasons(r, before, after)),
+    )
 
 
 def broken_fairness(instance: Instance, name: str, t: Trace) -> str:
@@ -58,21 +68,30 @@ def broken_fairness(instance: Instance, name: str, t: Trace) -> str:
 
 
 def _reasons(r: BoundRefinement, before: State, after: State) -> Iterator[tuple[str, str]]:
-    """For each abstract action, its closest match to this step and why that fails; closest first."""
+    """For each abstract action, its closest match to this step and why that fails; closest
+    first.
+    """
     found = []
     with suppress(TimeLimitExceeded):  # on timeout, the remaining actions are omitted
         for a in r.abstract.actions:
             found += [x] if (x := _nearest(r.abstract, a, before, after)) else []
     for wrong, label, guard in sorted(found, key=lambda x: (len(x[0]), bool(x[2]))):
-        other = ", ".join(f"{c.path} = {c.old}" for c in wrong[:MAX_CHANGES]) + (" …" if len(wrong) > MAX_CHANGES else "")
+        other = ", ".join(f"{c.path} = {c.old}" for c in wrong[:MAX_CHANGES]) + (
+            " …" if len(wrong) > MAX_CHANGES else ""
+        )
         yield label, guard or f"leads to {other}"
 
 
-def _nearest(abstract: Instance, action: Transition, before: State, after: State) -> tuple[list[StateChange], str, str] | None:
-    """The successor by `action`, ignoring guards, that is closest to `after`: its differences from `after`, its label, and its
-    first false guard.  None if there is nothing to choose."""
-    display, explainer = Display(abstract), Explainer(abstract)
-    free, best = replace(action, body=tuple(_unguarded(action.body))), None
+def _nearest(
+    abstract: Instance, action: Transition, before: State, after: State
+) -> tuple[list[StateChange], str, str] | None:
+    """The successor by `action`, ignoring guards, that is closest to `after`: its differences from
+    `after`, its label, and its first false guard.  None if there is nothing to choose.
+    """
+    display = Display(abstract)
+    explainer = Explainer(abstract)
+    free = replace(action, body=tuple(_unguarded(action.body)))
+    best = None
     for o in successors(abstract, free, before):
         if o.state is None:
             continue
@@ -98,10 +117,20 @@ def _unguarded(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
                 yield s
 
 
-def _guard(explainer: Explainer, instance: Instance, action: Transition, state: State, chosen: dict[str, object]) -> str:
-    """The first guard that forbids an action with these choices, and the values in it; empty if none does."""
+def _guard(
+    explainer: Explainer,
+    instance: Instance,
+    action: Transition,
+    state: State,
+    chosen: dict[str, object],
+) -> str:
+    """The first guard that forbids an action with these choices, and the values in it; empty if
+    none does.
+    """
     body = tuple(_with_choices(action.body, chosen))
-    for stop in run(body, {n: chosen[n] for n, _ in action.params}, EvaluationScope(instance, state)):
+    for stop in run(
+        body, {n: chosen[n] for n, _ in action.params}, EvaluationScope(instance, state)
+    ):
         if stop.kind == "blocked" and stop.statement is not None:
             text, values = stopped_at(explainer, stop.statement, stop)
             return text + (f", as {values}" if values else "")
@@ -116,6 +145,10 @@ def _with_choices(body: tuple[ir.Stmt, ...], chosen: dict[str, object]) -> Itera
                 yield ir.LetStmt(s.name, ir.Const(s.type, chosen[s.name]), span=s.span)
                 yield ir.Require(s.where, span=s.span)
             case ir.IfStmt():
-                yield replace(s, then=tuple(_with_choices(s.then, chosen)), orelse=tuple(_with_choices(s.orelse, chosen)))
+                yield replace(
+                    s,
+                    then=tuple(_with_choices(s.then, chosen)),
+                    orelse=tuple(_with_choices(s.orelse, chosen)),
+                )
             case _:
                 yield s

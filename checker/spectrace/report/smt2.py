@@ -1,7 +1,7 @@
 """Exports a proof by induction as SMT-LIB 2.6, with a file for each query.
 
-If another solver answers `unsat` for all files, it confirms the proof.  Files of a proof for any size contain only the lemmas
-that the query is known to need.
+If another solver answers `unsat` for all files, it confirms the proof.  Files of a proof for any
+size contain only the lemmas that the query is known to need.
 """
 
 from __future__ import annotations
@@ -47,12 +47,26 @@ def format_formulas(formulas: Iterable[Any]) -> tuple[list[str], str]:
     return declared.strip().splitlines(), (start + asserted).strip()
 
 
-def build_script(title: str, asked: str, shared: tuple[list[str], str], formulas: Iterable[Any], status: str) -> str:
-    """One file.  shared: the common formulas, as `format_formulas` returns them.  status: Z3's answer: unsat, sat or unknown."""
+def build_script(
+    title: str, asked: str, shared: tuple[list[str], str], formulas: Iterable[Any], status: str
+) -> str:
+    """One file.  shared: the common formulas, as `format_formulas` returns them.
+
+    status: Z3's answer: unsat, sat or unknown.
+    """
     declared, asserted = format_formulas(formulas)
     known = set(shared[0])
-    head = [f"; {title}", f"; {asked} unsat: it cannot be.", "(set-info :smt-lib-version 2.6)", "(set-logic ALL)"]
-    body = [*shared[0], *(d for d in declared if d not in known), *(a for a in (shared[1], asserted) if a)]
+    head = [
+        f"; {title}",
+        f"; {asked} unsat: it cannot be.",
+        "(set-info :smt-lib-version 2.6)",
+        "(set-logic ALL)",
+    ]
+    body = [
+        *shared[0],
+        *(d for d in declared if d not in known),
+        *(a for a in (shared[1], asserted) if a),
+    ]
     return "\n".join([*head, f"(set-info :status {status})", *body, "(check-sat)", ""])
 
 
@@ -60,10 +74,16 @@ Written = Callable[[Query], Iterable[tuple[list[Any], str]]]
 
 
 def build_files(
-    title: str, asked: Sequence[Query], actions: Sequence[str], written: Written, shared: Iterable[Any] = ()
+    title: str,
+    asked: Sequence[Query],
+    actions: Sequence[str],
+    written: Written,
+    shared: Iterable[Any] = (),
 ) -> dict[str, str]:
-    """A file for every case of every query, by name.  `written(query)`: the formulas and Z3's answer for each case.  `shared`:
-    formulas of all files, which are converted to text only once, as they may be large."""
+    """A file for every case of every query, by name.  `written(query)`: the formulas and Z3's
+    answer for each case.  `shared`: formulas of all files, which are converted to text only once,
+    as they may be large.
+    """
     always = format_formulas(shared)
     found: dict[str, str] = {}
     for q in asked:

@@ -23,7 +23,8 @@ class WatchedExpressions:
 
     def values(self, state: State) -> list[tuple[str, str]]:
         """Each text with its value in this state."""
-        show, world = Display(self.instance).value, EvaluationScope(self.instance, state)
+        show = Display(self.instance).value
+        world = EvaluationScope(self.instance, state)
         found = []
         for text, e in self.expressions:
             try:
@@ -48,7 +49,10 @@ def parse_watched(instance: Instance, texts: Iterable[str]) -> WatchedExpression
     phrases = Phrases(instance.model)
     found = [(text, phrases.read(text, "property", "--watch")) for text in given]
     return WatchedExpressions(
-        instance, tuple((text, bind_expression(with_unlimited_capacities(instance), e, {})) for text, e in found)
+        instance,
+        tuple(
+            (text, bind_expression(with_unlimited_capacities(instance), e, {})) for text, e in found
+        ),
     )
 
 

@@ -24,14 +24,19 @@ def reporting_unsupported() -> Iterator[None]:
         yield
     except Exception as why:
         if type(why).__name__ == "TooWide":  # by name, since its module is slow to import
-            raise UnsupportedError(f"the native engine cannot represent this instance: {why}", PYTHON_ENGINE_HINT) from why
+            raise UnsupportedError(
+                f"the native engine cannot represent this instance: {why}", PYTHON_ENGINE_HINT
+            ) from why
         raise
 
 
 @contextmanager
-def explore_with(instance: Instance, limits: Limits, deadlock: bool, grows: bool = True) -> Iterator[tuple[Exploration, Result]]:
-    """Explores natively, and keeps the states until the block ends.  grows: retry with more room if needed; the instance must
-    then come unchanged from `bind`.  Raises UnsupportedError."""
+def explore_with(
+    instance: Instance, limits: Limits, deadlock: bool, grows: bool = True
+) -> Iterator[tuple[Exploration, Result]]:
+    """Explores natively, and keeps the states until the block ends.  grows: retry with more room if
+    needed; the instance must then come unchanged from `bind`.  Raises UnsupportedError.
+    """
     from spectrace.engines.native.run import Exploration
 
     with ExitStack() as open_:
@@ -44,5 +49,9 @@ def explore_with(instance: Instance, limits: Limits, deadlock: bool, grows: bool
             return found[0].run(limits)
 
         with reporting_unsupported():
-            result = widening.explore_with_widening(instance, limits, explore)[1] if grows else explore(instance, limits)
+            result = (
+                widening.explore_with_widening(instance, limits, explore)[1]
+                if grows
+                else explore(instance, limits)
+            )
         yield found[0], result

@@ -31,14 +31,18 @@ SIZING_LIMITS = Limits(max_states=20_000, time_limit=3.0)
 
 
 def _narrowed(instance: Instance, needed: Capacities) -> tuple[Instance, bool]:
-    """Like `with_trial_capacities`, but starts from rooms just above `needed`.  Values within a step may need more, so it
-    searches again."""
+    """Like `with_trial_capacities`, but starts from rooms just above `needed`.  Values within a
+    step may need more, so it searches again.
+    """
 
     least = {name: needed.get(name, 0) for name in capacities_of(instance)}
     capacities = {
-        name: min(n, 0) - 1 if name.startswith(LOWER_PREFIX) else max(n, 0) + 1 for name, n in least.items()
+        name: min(n, 0) - 1 if name.startswith(LOWER_PREFIX) else max(n, 0) + 1
+        for name, n in least.items()
     } | instance.depths
-    with explore_with(rebind(instance, {**instance.model.capacities, **capacities}), SIZING_LIMITS, False) as (
+    with explore_with(
+        rebind(instance, {**instance.model.capacities, **capacities}), SIZING_LIMITS, False
+    ) as (
         exploration,
         result,
     ):
@@ -46,13 +50,20 @@ def _narrowed(instance: Instance, needed: Capacities) -> tuple[Instance, bool]:
 
 
 def with_trial_capacities(instance: Instance) -> tuple[Instance, bool]:
-    """The same instance with the rooms that a short search needs, for an engine that ranges over all values of a type.  Also
-    returns whether these rooms are known to suffice for all reachable states."""
+    """The same instance with the rooms that a short search needs, for an engine that ranges over
+    all values of a type.  Also returns whether these rooms are known to suffice for all reachable
+    states.
+    """
 
-    if masks := {room.name: MAX_MASK_BITS for v in instance.vars.values() for room in _masks(v.type)}:
+    if masks := {
+        room.name: MAX_MASK_BITS for v in instance.vars.values() for room in _masks(v.type)
+    }:
         instance = rebind(instance, {**instance.model.capacities, **masks})
     if capacities_of(instance):
-        with suppress(UnsupportedError), explore_with(instance, SIZING_LIMITS, False) as (exploration, result):
+        with (
+            suppress(UnsupportedError),
+            explore_with(instance, SIZING_LIMITS, False) as (exploration, result),
+        ):
             if result.stopped_by not in (None, "event"):
                 return exploration.instance, False
             return _narrowed(exploration.instance, measure_usage(exploration, result)[0])

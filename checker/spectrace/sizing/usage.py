@@ -1,7 +1,8 @@
-"""Measures how large the values of open sizes (core/typed/capacities.py) have become in the explored states.
+"""Measures how large the values of open sizes (core/typed/capacities.py) have become in the
+explored states.
 
-Reads the packed rows of a search (core/lower/layout.py) with vectorized operations on columns.  It descends into a part of a value only
-for the rows in which that part is present.
+Reads the packed rows of a search (core/lower/layout.py) with vectorized operations on columns.  It
+descends into a part of a value only for the rows in which that part is present.
 """
 
 from __future__ import annotations
@@ -33,17 +34,24 @@ def measure_sizes(where: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
                     at = where.slots[name]
                     own = sample[first : first + CHUNK, at.word : at.word + max(1, layout(t).words)]
                     # Column-major, as each column is read many times.
-                    collector.at(np.asfortranarray(own) if _is_open(t) else own, t, Slot(0, at.shift))
+                    collector.at(
+                        np.asfortranarray(own) if _is_open(t) else own, t, Slot(0, at.shift)
+                    )
     return dict.fromkeys(collector.empty - collector.filled, 0) | collector.found
 
 
 class SizeCollector:
-    """Collects sizes.  found: by name of the room, the largest value seen (the smallest for a lower bound)."""
+    """Collects sizes.
+
+    found: by name of the room, the largest value seen (the smallest for a lower bound).
+    """
 
     def __init__(self) -> None:
         self.found: dict[str, int] = {}
-        # Rooms of bitmask sets that were seen empty, and not empty.  A set that is always empty is better stored as a list.
-        self.empty, self.filled = set[str](), set[str]()
+        # Rooms of bitmask sets that were seen empty, and not empty.  A set that is always empty is
+        # better stored as a list.
+        self.empty = set[str]()
+        self.filled = set[str]()
 
     def at(self, rows: Rows, t: types.Type, slot: Slot) -> None:
         """Records the sizes in the value of type t that each row holds at `slot`."""
@@ -61,7 +69,9 @@ class SizeCollector:
                 number = _bits(rows, slot, how.bits)
                 self._note((lo, hi), number[number > 0], lo - 1)
             case types.Option(e):
-                self._at_selected(rows, _bits(rows, inner(how.parts[0]), 1) > 0, e, inner(how.parts[1]))
+                self._at_selected(
+                    rows, _bits(rows, inner(how.parts[0]), 1) > 0, e, inner(how.parts[1])
+                )
             case types.Record() | types.Tuple():
                 for part, e in zip(how.parts, types.children(t), strict=True):
                     self.at(rows, e, inner(part))
@@ -74,17 +84,23 @@ class SizeCollector:
                     self.at(rows, e, inner(how.array.at(i)))
             case types.Set() if how.kind == "mask":
                 self._mask(rows, t, slot)
-            case types.Set(e, int(cap)) | types.Seq(e, int(cap)) | types.BagOf(e, int(cap)) if how.array:
+            case types.Set(e, int(cap)) | types.Seq(e, int(cap)) | types.BagOf(e, int(cap)) if (
+                how.array
+            ):
                 length = _bits(rows, inner(how.parts[0]), cap.bit_length())
                 self._note((cap,), length, 0)
                 for i in range(int(length.max()) if _is_open(e) else 0):
                     self._at_selected(rows, length > i, e, inner(how.array.at(i)))
 
-    def _at_selected(self, rows: Rows, chosen: NDArray[np.bool_], t: types.Type, slot: Slot) -> None:
+    def _at_selected(
+        self, rows: Rows, chosen: NDArray[np.bool_], t: types.Type, slot: Slot
+    ) -> None:
         """`at` for the chosen rows.  Only the words of the value are copied."""
         if _is_open(t):
             own = rows[:, slot.word : slot.word + max(1, layout(t).words)]
-            self.at(own if chosen.all() else own.T.compress(chosen, axis=1).T, t, Slot(0, slot.shift))
+            self.at(
+                own if chosen.all() else own.T.compress(chosen, axis=1).T, t, Slot(0, slot.shift)
+            )
 
     def _note(self, ends: Iterable[types.Bound], values: Rows, least: int) -> None:
         for end in ends:
@@ -94,9 +110,14 @@ class SizeCollector:
 
     def _mask(self, rows: Rows, t: types.Set, slot: Slot) -> None:
         """`at` for a set that is stored with one bit for each possible element."""
-        bits, empty = types.card(t.elem), True
+        bits = types.card(t.elem)
+        empty = True
         for word in range(layout(t).words):
-            there = int(np.bitwise_or.reduce(_bits(rows, Slot(slot.word + word, slot.shift), min(WORD, bits - word * WORD))))
+            there = int(
+                np.bitwise_or.reduce(
+                    _bits(rows, Slot(slot.word + word, slot.shift), min(WORD, bits - word * WORD))
+                )
+            )
             for i in (i for i in range(WORD) if there >> i & 1):
                 record_needs(unrank(t.elem, word * WORD + i), t.elem, self.found)
             empty = empty and not there

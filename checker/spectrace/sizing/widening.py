@@ -1,7 +1,9 @@
-"""Widening: repeats a search with larger rooms until every size that the spec leaves out is large enough (core/typed/capacities.py).
+"""Widening: repeats a search with larger rooms until every size that the spec leaves out is large
+enough (core/typed/capacities.py).
 
-A room is the capacity assumed for such a size.  Breadth-first search finds most overflows early, in small levels, where a restart
-is cheap.  After a later overflow, the finished levels are carried over (engines/native/carry.py).
+A room is the capacity assumed for such a size.  Breadth-first search finds most overflows early, in
+small levels, where a restart is cheap.  After a later overflow, the finished levels are carried
+over (engines/native/carry.py).
 """
 
 from __future__ import annotations
@@ -48,7 +50,9 @@ Capacities = Mapping[str, int]
 
 def capacities_of(instance: Instance) -> dict[str, int]:
     """The current room of each size that the spec leaves out, by name."""
-    return {room.name: int(room) for v in instance.vars.values() for room in capacities_in(v.type)} | instance.depths
+    return {
+        room.name: int(room) for v in instance.vars.values() for room in capacities_in(v.type)
+    } | instance.depths
 
 
 def has_overflowed(result: Result) -> bool:
@@ -57,7 +61,9 @@ def has_overflowed(result: Result) -> bool:
 
 
 def needed_capacities(instance: Instance, result: Result) -> dict[str, int]:
-    """The sizes needed by the rooms that overflowed; empty if the search ended for another reason."""
+    """The sizes needed by the rooms that overflowed; empty if the search ended for another
+    reason.
+    """
     if not has_overflowed(result):
         return {}
     if result.growing:  # in an abstract spec, or in an initial value
@@ -67,7 +73,10 @@ def needed_capacities(instance: Instance, result: Result) -> dict[str, int]:
     state: State = result.trace.states[-1]
     found: dict[str, int] = {}
     for fault in _faults(instance, state):
-        found = {name: max(n, found.get(name, n), key=abs) for name, n in {**found, **(fault.needs or {})}.items()}
+        found = {
+            name: max(n, found.get(name, n), key=abs)
+            for name, n in {**found, **(fault.needs or {})}.items()
+        }
     return found or {name: 2 * n + 1 for name, n in capacities_of(instance).items()}
 
 
@@ -80,8 +89,16 @@ def _faults(instance: Instance, state: State) -> Iterator[EvaluationError]:
         if outcome.fault:
             yield outcome.fault
         after += [outcome.state] if outcome.state is not None else []
-    asked = [(e, EvaluationScope(instance, state)) for e in (*(p.expr for p, _ in instance.asked()), *instance.view)]
-    asked += [(p.expr, EvaluationScope(instance, state, s)) for p in instance.properties if p.kind == "step" for s in after]
+    asked = [
+        (e, EvaluationScope(instance, state))
+        for e in (*(p.expr for p, _ in instance.asked()), *instance.view)
+    ]
+    asked += [
+        (p.expr, EvaluationScope(instance, state, s))
+        for p in instance.properties
+        if p.kind == "step"
+        for s in after
+    ]
     for expr, world in asked:
         try:
             evaluate(expr, {}, world)
@@ -95,7 +112,10 @@ MAX_MAGNITUDE = 1 << 62  # likewise for the magnitude of a number
 
 @dataclass(frozen=True)
 class BindArguments:
-    """The arguments from which an instance was bound, to bind it again with other rooms.  bind: None after unpickling."""
+    """The arguments from which an instance was bound, to bind it again with other rooms.
+
+    bind: None after unpickling.
+    """
 
     source: Source
     instance: str | None
@@ -108,18 +128,29 @@ class BindArguments:
     @property
     def name(self) -> str:
         given = sorted(self.sizes.items(), key=repr)
-        return f"rooms {code_version()} {self.instance!r} {given!r} {self.source.name}\0{self.source.text}"
+        return (
+            f"rooms {code_version()} {self.instance!r} {given!r} "
+            f"{self.source.name}\0{self.source.text}"
+        )
 
     def with_capacities(self, capacities: Capacities) -> Instance:
-        sizes = {**self.sizes, **({"": json.dumps(capacities, sort_keys=True)} if capacities else {})}
+        sizes = {
+            **self.sizes,
+            **({"": json.dumps(capacities, sort_keys=True)} if capacities else {}),
+        }
         assert self.bind
-        found = model_cache.instance_of(self.source, self.instance, sizes, partial(self.bind, capacities))
+        found = model_cache.instance_of(
+            self.source, self.instance, sizes, partial(self.bind, capacities)
+        )
         vars(found)["_asked"] = self
         return found
 
 
 def bind_with_cached_capacities(
-    source: Source, instance: str | None, sizes: Mapping[str, int | bool | str], bind: Callable[[Capacities], Instance]
+    source: Source,
+    instance: str | None,
+    sizes: Mapping[str, int | bool | str],
+    bind: Callable[[Capacities], Instance],
 ) -> Instance:
     """Binds an instance with the rooms cached from earlier runs."""
     asked = BindArguments(source, instance, dict(sizes), bind)
@@ -129,13 +160,21 @@ def bind_with_cached_capacities(
 
 def widen(instance: Instance, needed: Capacities, times: float = 1.5) -> Instance:
     """The same instance with `times` as much room as is needed."""
-    return _with_larger_rooms(instance, {**instance.model.capacities, **capacities_of(instance)}, needed, times)
+    return _with_larger_rooms(
+        instance, {**instance.model.capacities, **capacities_of(instance)}, needed, times
+    )
 
 
-def _with_larger_rooms(instance: Instance, capacities: Capacities, needed: Capacities, times: float = 1.5) -> Instance:
+def _with_larger_rooms(
+    instance: Instance, capacities: Capacities, needed: Capacities, times: float = 1.5
+) -> Instance:
     return _rebound_and_cached(
         instance,
-        round_capacities(enlarge_capacities(capacities, needed, times), needed, (v.type for v in instance.vars.values())),
+        round_capacities(
+            enlarge_capacities(capacities, needed, times),
+            needed,
+            (v.type for v in instance.vars.values()),
+        ),
     )
 
 
@@ -143,14 +182,17 @@ def _rebound_and_cached(instance: Instance, capacities: Capacities) -> Instance:
     """The same instance with these rooms, which are cached for later runs."""
     asked: BindArguments | None = vars(instance).get("_asked")
     if asked and asked.bind and get_cache_key(instance):
-        if not instance.view:  # under a view, results may depend on the rooms, so every run must start from the same ones
+        # under a view, results may depend on the rooms, so every run must start from the same ones
+        if not instance.view:
             cache.write(asked.name, json.dumps(capacities).encode())
         return asked.with_capacities(capacities)
     return rebind(instance, capacities)
 
 
 def with_unlimited_capacities(instance: Instance) -> Instance:
-    """The same instance with ample room, for code that steps by the definition and does not pack states."""
+    """The same instance with ample room, for code that steps by the definition and does not pack
+    states.
+    """
     # A scenario may call a recursive definition that nothing else calls.
     limited = _has_open_sizes(instance) or find_recursive_definitions(instance.model.defs)
     if not limited or instance.model.capacities == UNLIMITED_CAPACITIES:
@@ -169,7 +211,9 @@ def _has_open_sizes(instance: Instance) -> bool:
 
 
 def with_finite_capacities(instance: Instance, state: State | None = None) -> Instance:
-    """The same instance for an engine that packs states: with small rooms, but large enough for `state`."""
+    """The same instance for an engine that packs states: with small rooms, but large enough for
+    `state`.
+    """
     if DEFAULT_KEY not in instance.model.capacities:
         return instance
     found: dict[str, int] = {}
@@ -184,15 +228,21 @@ def rebind(instance: Instance, capacities: Capacities) -> Instance:
 
     found = bind(replace(instance.model, capacities=capacities), instance.name, instance.sizes)
     kept: dict[str, Any] = {
-        part: tuple(x for x in getattr(found, part) if x.name in {y.name for y in getattr(instance, part)})
+        part: tuple(
+            x for x in getattr(found, part) if x.name in {y.name for y in getattr(instance, part)}
+        )
         for part in ("properties", "temporal", "refinements")
     }
     return replace(found, expect=instance.expect, scenarios=instance.scenarios, **kept)
 
 
-def measure_usage(exploration: Exploration, result: Result) -> tuple[dict[str, int], dict[str, int]]:
-    """The values that the open sizes have reached and, if a limit ended the search, those that still grow.  A size counts as
-    growing if it does not reach its final value within the first quarter of the states."""
+def measure_usage(
+    exploration: Exploration, result: Result
+) -> tuple[dict[str, int], dict[str, int]]:
+    """The values that the open sizes have reached and, if a limit ended the search, those that
+    still grow.  A size counts as growing if it does not reach its final value within the first
+    quarter of the states.
+    """
     from spectrace.engines.native.searching.search import MemorySearch
     from spectrace.sizing.usage import measure_sizes
 
@@ -200,7 +250,8 @@ def measure_usage(exploration: Exploration, result: Result) -> tuple[dict[str, i
     if not isinstance(exploration.search, MemorySearch) or not capacities_of(exploration.instance):
         return {}, {}
 
-    where, blocks = exploration.compiled.layout, list(exploration.search.states())
+    where = exploration.compiled.layout
+    blocks = list(exploration.search.states())
     found = measure_sizes(where, blocks)
     if result.verdict is not Verdict.UNKNOWN:
         return found, {}
@@ -208,49 +259,75 @@ def measure_usage(exploration: Exploration, result: Result) -> tuple[dict[str, i
     return found, {name: n for name, n in found.items() if n != before.get(name)}
 
 
-TRIAL = Limits(max_states=1 << 17, max_memory=1 << 28)  # limits of the first search, whose generous rooms are only a guess
+# limits of the first search, whose generous rooms are only a guess
+TRIAL = Limits(max_states=1 << 17, max_memory=1 << 28)
 
 
 Explore = Callable[["Instance", Limits, bool], Result]
 
 
-def explore_with_widening(instance: Instance, limits: Limits, explore: Explore, small: bool = True) -> tuple[Instance, Result]:
-    """Runs `explore`, widening the instance until nothing overflows.  Returns the final instance and the result.
+def explore_with_widening(
+    instance: Instance, limits: Limits, explore: Explore, small: bool = True
+) -> tuple[Instance, Result]:
+    """Runs `explore`, widening the instance until nothing overflows.  Returns the final instance
+    and the result.
 
-    The first rooms are generous, which costs a small search little.  If that search exceeds TRIAL, it restarts with the sizes
-    needed so far plus a margin.  small: allow this trial search.  The third argument of `explore` is true on a restart.
+    The first rooms are generous, which costs a small search little.  If that search exceeds TRIAL,
+    it restarts with the sizes needed so far plus a margin.  small: allow this trial search.  The
+    third argument of `explore` is true on a restart.
     """
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
-    first, again = small and bool(capacities_of(instance)) and not instance.model.capacities, False
+    first = small and bool(capacities_of(instance)) and not instance.model.capacities
+    again = False
     narrow: tuple[Instance, Result] | None = None  # the last search that had too little room
     while True:
         try:
             result = explore(instance, _capped(limits, TRIAL) if first else limits, again)
         except InitialOverflowError as why:
             result = Result(
-                Verdict.SPEC_FAULT, message=f"{OVERFLOW_TEXT} an initial value", error_kind=ErrorKind.OVERFLOW, growing=why.needs
+                Verdict.SPEC_FAULT,
+                message=f"{OVERFLOW_TEXT} an initial value",
+                error_kind=ErrorKind.OVERFLOW,
+                growing=why.needs,
             )
         again = True
         if end is not None:
             limits = replace(limits, time_limit=max(end - time.perf_counter(), 0.0))
         if needed := needed_capacities(instance, result):
-            unknown = {"verdict": Verdict.UNKNOWN, "exhaustive": False, "message": "", "place": None, "trace": None}
+            unknown = {
+                "verdict": Verdict.UNKNOWN,
+                "exhaustive": False,
+                "message": "",
+                "place": None,
+                "trace": None,
+            }
             if endless := {
                 n: k
                 for n, k in needed.items()
-                if abs(k) > (MAX_MAGNITUDE if n.startswith((LOWER_PREFIX, UPPER_PREFIX)) else MAX_ELEMENTS)
+                if abs(k)
+                > (MAX_MAGNITUDE if n.startswith((LOWER_PREFIX, UPPER_PREFIX)) else MAX_ELEMENTS)
             }:
                 return instance, result.with_(**unknown, stopped_by="size", growing=endless)
             narrow = instance, result.with_(**unknown, stopped_by="time", growing=needed)
             if limits.time_limit == 0:
                 return narrow
-            instance = widen(instance, needed, 4.0) if first else widen(instance, _nearly_full(instance, result.needed) | needed)
+            instance = (
+                widen(instance, needed, 4.0)
+                if first
+                else widen(instance, _nearly_full(instance, result.needed) | needed)
+            )
         elif first and _hit_trial_limit(result, limits):
             if limits.time_limit == 0:
                 return instance, result.with_(stopped_by="time")
-            first, instance = False, _with_larger_rooms(instance, instance.depths, result.needed)
-        elif narrow and result.verdict is Verdict.UNKNOWN and result.stopped_by in ("time", "memory", "disk"):
-            # Report the search that got further, unless this one has a message, which names the saved levels.
+            first = False
+            instance = _with_larger_rooms(instance, instance.depths, result.needed)
+        elif (
+            narrow
+            and result.verdict is Verdict.UNKNOWN
+            and result.stopped_by in ("time", "memory", "disk")
+        ):
+            # Report the search that got further, unless this one has a message, which names the
+            # saved levels.
             if result.distinct_states < narrow[1].distinct_states and not result.message:
                 return narrow[0], narrow[1].with_(stopped_by=result.stopped_by)
             return instance, result if result.needed else result.with_(growing=narrow[1].growing)
@@ -259,9 +336,16 @@ def explore_with_widening(instance: Instance, limits: Limits, explore: Explore, 
 
 
 def _nearly_full(instance: Instance, used: Capacities) -> dict[str, int]:
-    """The sizes that are close to their rooms.  They are widened too, or they would soon end the next search."""
+    """The sizes that are close to their rooms.
+
+    They are widened too, or they would soon end the next search.
+    """
     capacities = capacities_of(instance)
-    return {name: used[name] for name, n in enlarge_capacities({}, used).items() if abs(n) > abs(capacities.get(name, n))}
+    return {
+        name: used[name]
+        for name, n in enlarge_capacities({}, used).items()
+        if abs(n) > abs(capacities.get(name, n))
+    }
 
 
 def _hit_trial_limit(result: Result, limits: Limits) -> bool:
@@ -269,7 +353,10 @@ def _hit_trial_limit(result: Result, limits: Limits) -> bool:
     assert TRIAL.max_states is not None
     # A refinement is also checked after a limit; its violation then replaces `stopped_by`.
     stopped_by = "states" if result.distinct_states >= TRIAL.max_states else result.stopped_by
-    ends = {"states": (limits.max_states, TRIAL.max_states), "memory": (limits.max_memory, TRIAL.max_memory)}
+    ends = {
+        "states": (limits.max_states, TRIAL.max_states),
+        "memory": (limits.max_memory, TRIAL.max_memory),
+    }
     given, of_trial = ends.get(stopped_by or "", (0, 0))
     return of_trial is not None and (given is None or given > of_trial)
 
@@ -280,7 +367,11 @@ def _capped(a: Limits, b: Limits) -> Limits:
     def least(*both: int | None) -> int | None:
         return min((x for x in both if x is not None), default=None)
 
-    return replace(a, max_states=least(a.max_states, b.max_states), max_memory=least(a.max_memory, b.max_memory))
+    return replace(
+        a,
+        max_states=least(a.max_states, b.max_states),
+        max_memory=least(a.max_memory, b.max_memory),
+    )
 
 
 def with_saved_capacities(instance: Instance, folder: Path) -> Instance:
@@ -292,7 +383,11 @@ def with_saved_capacities(instance: Instance, folder: Path) -> Instance:
     for name, n in read_capacities(folder).items():
         if type(n) is int and abs(n) <= MAX_MAGNITUDE:
             capacities[_relocate(name, paths)] = n
-    return instance if capacities == instance.model.capacities else _rebound_and_cached(instance, capacities)
+    return (
+        instance
+        if capacities == instance.model.capacities
+        else _rebound_and_cached(instance, capacities)
+    )
 
 
 def _source_names(model: Model) -> Iterator[str]:
@@ -303,7 +398,9 @@ def _source_names(model: Model) -> Iterator[str]:
 
 
 def _relocate(name: str, paths: Mapping[str, str]) -> str:
-    """The name of a capacity contains the path of its spec, which may have been spelled otherwise when it was saved."""
+    """The name of a capacity contains the path of its spec, which may have been spelled otherwise
+    when it was saved.
+    """
     parts = re.fullmatch(rf"({LOWER_PREFIX}|{UPPER_PREFIX}|)(.+)(:\d+:\d+)", name)
     if not parts:
         return name

@@ -6,7 +6,8 @@ import re
 
 from spectrace.base import arguments, spec_files
 
-DESCRIPTION = re.compile(r'\s*protocol +\w+\s+"([^"]*)"')  # a regex, since parsing all specs takes seconds
+# a regex, since parsing all specs takes seconds
+DESCRIPTION = re.compile(r'\s*protocol +\w+\s+"([^"]*)"')
 
 
 @arguments.validate_arguments
@@ -17,5 +18,8 @@ def shipped() -> dict[str, str]:
             print(name, "-", description)
 
     Every function that takes a spec takes these names, too."""
-    found = {name: DESCRIPTION.match(path.read_text(encoding="utf-8")) for name, path in spec_files.shipped_specs().items()}
+    found = {
+        name: DESCRIPTION.match(path.read_text(encoding="utf-8"))
+        for name, path in spec_files.shipped_specs().items()
+    }
     return {name: " ".join(text[1].split()) if text else "" for name, text in found.items()}

@@ -21,7 +21,13 @@ from spectrace.engines.results import Limits
 from spectrace.engines.smt.lock import using_z3
 from spectrace.language.settings import Size
 from spectrace.loading.api import bind
-from spectrace.proving.api import ProveArguments, instance_of, reporting_refusals, reporting_too_large, settings_of
+from spectrace.proving.api import (
+    ProveArguments,
+    instance_of,
+    reporting_refusals,
+    reporting_too_large,
+    settings_of,
+)
 from spectrace.report.check import CheckReport
 from spectrace.report.diagrams.state_graph import StateGraph
 from spectrace.report.document import TextDocument, file_of
@@ -36,50 +42,69 @@ Files = dict[str, str]  # name: text
 
 ANSWER_SECONDS = 60.0  # default total seconds for Z3 to answer the exported queries
 QUERY_SECONDS = 10.0  # seconds for Z3 to answer one query
-# Limits the search for the recursion depth; a time limit would make the export depend on the machine.
+# Limits the search for the recursion depth; a time limit would make the export depend on the
+# machine.
 DEPTH_SEARCH_LIMITS = Limits(max_states=1_000_000)
 
 
 def export_graph(instance: Instance, form: str, every: bool = False) -> Files:
-    """The state graph as dot, html or svg.  every: each state is a node.  Raises UsageError if it is too large to draw."""
+    """The state graph as dot, html or svg.
+
+    every: each state is a node.  Raises UsageError if it is too large to draw.
+    """
     return {f"{instance.model.name}.{form}": StateGraph(instance, every).draw(form)}
 
 
 def _deep_enough(instance: Instance) -> tuple[Instance, bool]:
-    """The instance with the recursion depths that a bounded search needs, and whether that search was complete."""
+    """The instance with the recursion depths that a bounded search needs, and whether that search
+    was complete.
+    """
     if not instance.view:
         with explore_with(instance, DEPTH_SEARCH_LIMITS, False) as (exploration, result):
             return exploration.instance, result.stopped_by in (None, "event")
     result = explore(replace(instance, scenarios=()), DEPTH_SEARCH_LIMITS, deadlock=False)
     found: Instance = result.reporter.instance  # type: ignore[union-attr]
-    return replace(found, scenarios=instance.scenarios), result.stopped_by in (None, "event", "view")
+    return replace(found, scenarios=instance.scenarios), result.stopped_by in (
+        None,
+        "event",
+        "view",
+    )
 
 
 def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
-    """A module and its configuration for TLC.  Appends to `warnings` where TLC may fail.  Raises UsageError if TLC cannot represent
-    the instance."""
+    """A module and its configuration for TLC.  Appends to `warnings` where TLC may fail.  Raises
+    UsageError if TLC cannot represent the instance.
+    """
     from spectrace.report.tla import Exporter
 
     warnings = [] if warnings is None else warnings
     if instance.depths:
         instance, enough = _deep_enough(instance)
         for name, n in () if enough else instance.depths.items():
-            warnings.append(f"the {name} is limited to {n} calls; TLC reports a fault where more are needed")
+            warnings.append(
+                f"the {name} is limited to {n} calls; TLC reports a fault where more are needed"
+            )
     exporter = Exporter(instance, symmetry=False, deadlock=True)
     module, config = exporter.text()
     warnings += exporter.numbers.warnings
     found = re.match(r"-+ MODULE (\w+)", module)
     name = found[1] if found else instance.model.name
-    return {f"{name}.tla": module, f"{name}.cfg": config} | {f"{n}.tla": text for n, text in exporter.abstract().items()}
+    return {f"{name}.tla": module, f"{name}.cfg": config} | {
+        f"{n}.tla": text for n, text in exporter.abstract().items()
+    }
 
 
 def export_itf(instance: Instance, witness: str | None = None) -> Files:
-    """The witness asked for, the counterexample, or a shortest trace to one of the farthest states."""
+    """The witness asked for, the counterexample, or a shortest trace to one of the farthest
+    states.
+    """
     r = explore(instance, witnesses=[witness] if witness else (), deepest=True)
-    what, trace = "a longest of the shortest behaviours", r.trace
+    what = "a longest of the shortest behaviours"
+    trace = r.trace
     name = f"{instance.model.name}, instance {instance.name}"
     if witness:
-        trace, what = r.witness_traces.get(witness), f"a witness of {witness}"
+        trace = r.witness_traces.get(witness)
+        what = f"a witness of {witness}"
         if trace is None:
             raise UsageError(f"{witness} was not reached")
     elif r.stopped_by == "event":
@@ -93,8 +118,9 @@ def export_itf(instance: Instance, witness: str | None = None) -> Files:
 
 
 def export_queries(asked: ProveArguments) -> dict[str, str]:
-    """The queries of a proof by induction as SMT-LIB scripts, by file name.  Each records Z3's answer within the limits.  Raises
-    what `prove` does."""
+    """The queries of a proof by induction as SMT-LIB scripts, by file name.  Each records Z3's
+    answer within the limits.  Raises what `prove` does.
+    """
     with using_z3(asked.end):
         instance = instance_of(asked)
         if asked.unbounded:
@@ -104,7 +130,11 @@ def export_queries(asked: ProveArguments) -> dict[str, str]:
 
 def _with_time_limit(settings: Settings) -> Settings:
     """The settings, with a limit of ANSWER_SECONDS seconds if they have none."""
-    return settings if settings.end is not None else replace(settings, end=time.perf_counter() + ANSWER_SECONDS)
+    return (
+        settings
+        if settings.end is not None
+        else replace(settings, end=time.perf_counter() + ANSWER_SECONDS)
+    )
 
 
 def _questions(instance: Instance, asked: ProveArguments) -> dict[str, str]:
@@ -121,7 +151,10 @@ def _questions(instance: Instance, asked: ProveArguments) -> dict[str, str]:
     actions = distinct(instance.actions)
     proof = Proof(instance, _with_time_limit(settings), induction.plan, actions, [])
     stages(proof, solve=lambda: ask_all(proof, induction.ask))
-    said = {a.query: {"proved": "unsat", "refuted": "sat"}.get(a.status, "unknown") for a in proof.answered}
+    said = {
+        a.query: {"proved": "unsat", "refuted": "sat"}.get(a.status, "unknown")
+        for a in proof.answered
+    }
 
     def written(q: Query) -> list[tuple[list[Any], str]]:
         return [] if induction.trivial(q) else [([induction.condition(q)], said[q])]
@@ -141,7 +174,12 @@ def _questions_any_size(instance: Instance, asked: ProveArguments) -> dict[str, 
     proof.settings = _with_time_limit(proof.settings)
     encoded.end = proof.settings.end
     stages(proof, solve=lambda: ask_all(proof, encoded.ask, late=ATTEMPTS))
-    return build_files(f"{instance.model.name}, any sizes", proof_obligations(proof), proof.actions, encoded.written)
+    return build_files(
+        f"{instance.model.name}, any sizes",
+        proof_obligations(proof),
+        proof.actions,
+        encoded.written,
+    )
 
 
 def export_smt2(
@@ -153,11 +191,18 @@ def export_smt2(
 ) -> Files:
     """The queries of a proof by induction, for an instance or for any size.
 
-    seconds: the limit for encoding them and for Z3's answers (None: ANSWER_SECONDS, for the answers only).  Queries without an
-    answer by then get the status unknown.
+    seconds: the limit for encoding them and for Z3's answers (None: ANSWER_SECONDS, for the answers
+    only).  Queries without an answer by then get the status unknown.
     """
     return export_queries(
-        ProveArguments(spec, instance, sizes or {}, timeout=QUERY_SECONDS, unbounded=unbounded, time_limit=seconds)
+        ProveArguments(
+            spec,
+            instance,
+            sizes or {},
+            timeout=QUERY_SECONDS,
+            unbounded=unbounded,
+            time_limit=seconds,
+        )
     )
 
 
@@ -167,7 +212,10 @@ FORMATS = ("dot", "html", "itf", "smt2", "svg", "tla")
 
 @dataclass(kw_only=True)
 class Exported(TextDocument):
-    """files: the text of each file, by its name.  written: the paths that were written.  warnings: where TLC may fail."""
+    """files: the text of each file, by its name.
+
+    written: the paths that were written.  warnings: where TLC may fail.
+    """
 
     files: Files = field(repr=False)
     written: list[str]
@@ -192,14 +240,20 @@ def export(
         files = spectrace.export("two_phase_commit", to="tla").files
         assert list(files) == ["two_phase_commit.tla", "two_phase_commit.cfg"]
 
-    `to` is the format.  "tla": a module and its configuration for TLC.  "itf": the counterexample, the trace to `witness`, or a
-    shortest behaviour to one of the farthest states.  "dot", "svg", "html": the state graph; with `every_state` no states are
-    merged.  "smt2": the queries of a proof by induction, with `unbounded` for any size; `time_limit` is in seconds.  output: the
-    file to write, or the folder if there are several.  Raises what `bind` does, and Mistake if the format cannot represent the
-    instance."""
-    seconds, file = arguments.validate_seconds(time_limit=time_limit), file_of(output)
+    `to` is the format.  "tla": a module and its configuration for TLC.  "itf": the counterexample,
+    the trace to `witness`, or a shortest behaviour to one of the farthest states.  "dot", "svg",
+    "html": the state graph; with `every_state` no states are merged.  "smt2": the queries of a
+    proof by induction, with `unbounded` for any size; `time_limit` is in seconds.  output: the file
+    to write, or the folder if there are several.  Raises what `bind` does, and Mistake if the
+    format cannot represent the instance.
+    """
+    seconds = arguments.validate_seconds(time_limit=time_limit)
+    file = file_of(output)
     if to not in FORMATS:
-        raise UsageError(f"--to {to}: no such format", suggest_name(to, FORMATS) or f"there are {', '.join(FORMATS)}")
+        raise UsageError(
+            f"--to {to}: no such format",
+            suggest_name(to, FORMATS) or f"there are {', '.join(FORMATS)}",
+        )
     if unbounded and to != "smt2":
         raise UsageError("--unbounded is for --to smt2")
     if every_state and to not in GRAPHS:
@@ -209,7 +263,10 @@ def export(
     if witness and to != "itf":
         raise UsageError("--witness is for --to itf")
     if to == "tla" and file and file.suffix in (".tla", ".cfg"):
-        raise UsageError(f"-o {file}: two files are written, named as the module must be", "-o FOLDER, for example `-o .`")
+        raise UsageError(
+            f"-o {file}: two files are written, named as the module must be",
+            "-o FOLDER, for example `-o .`",
+        )
     warnings: list[str] = []
     if to == "smt2":
         files = export_smt2(spec, instance, sizes, unbounded, seconds)
@@ -225,4 +282,6 @@ def export(
     written = spec_files.write_all(files, file) if file else []
     text = ("(reset)\n" if to == "smt2" else "\n").join(files.values())
     details = {"format": to, "written": written, "files": {} if file else files}
-    return Exported(text, details, [] if file else None, files=files, written=written, warnings=warnings)
+    return Exported(
+        text, details, [] if file else None, files=files, written=written, warnings=warnings
+    )

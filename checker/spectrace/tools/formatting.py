@@ -14,9 +14,11 @@ from spectrace.report.document import TextDocument, file_of
 
 @dataclass(kw_only=True)
 class Formatted(TextDocument):
-    """files: the formatted text of each spec, by the name that was given.  changed: the specs whose text formatting changes.
+    """files: the formatted text of each spec, by the name that was given.  changed: the specs whose
+    text formatting changes.
 
-    The verdict is "unformatted" if there are such specs and they were only checked, else "done"."""
+    The verdict is "unformatted" if there are such specs and they were only checked, else "done".
+    """
 
     files: dict[str, str] = field(repr=False)
     changed: list[str]
@@ -27,19 +29,27 @@ class Formatted(TextDocument):
 
 
 @arguments.validate_arguments
-def fmt(specs: str | Path | Sequence[str | Path], *, write: bool = False, output: str | Path | None = None) -> Formatted:
+def fmt(
+    specs: str | Path | Sequence[str | Path],
+    *,
+    write: bool = False,
+    output: str | Path | None = None,
+) -> Formatted:
     """Formats specs.  By default it only checks them, as `--check` does.
 
         assert spectrace.fmt("two_phase_commit").changed == []
 
-    write: change the files in place.  output: the file to write instead, for a single spec.  Raises UsageError, and SpecErrors at
-    the first spec that cannot be parsed."""
+    write: change the files in place.  output: the file to write instead, for a single spec.  Raises
+    UsageError, and SpecErrors at the first spec that cannot be parsed.
+    """
     from spectrace.language.format import format_text
 
-    names, file = arguments.validate_paths(specs=specs), file_of(output)
+    names = arguments.validate_paths(specs=specs)
+    file = file_of(output)
     if output and len(names) > 1:
         raise UsageError("-o takes one SPEC")
-    files, changed = dict[str, str](), list[str]()
+    files = dict[str, str]()
+    changed = list[str]()
     for name in names:
         source = spec_files.read(name)
         text = files[name] = format_text(source)
@@ -49,11 +59,21 @@ def fmt(specs: str | Path | Sequence[str | Path], *, write: bool = False, output
         elif write and not output and name != "-" and text != source.text:
             spec_files.write(spec_files.find(name), text)
     checked = not (write or output)
-    message: list[str] | None = [f"{'would change' if checked else 'changed'} {name}" for name in changed]
+    message: list[str] | None = [
+        f"{'would change' if checked else 'changed'} {name}" for name in changed
+    ]
     text = "".join(files.values())
     if output:
         message = [] if file else None
     elif write and "-" in files:  # standard input has no file to change
-        text, message = files["-"], None
+        text = files["-"]
+        message = None
     verdict = "unformatted" if checked and changed else "done"
-    return Formatted(text, {"changed": changed, "checked": checked}, message, verdict, files=files, changed=changed)
+    return Formatted(
+        text,
+        {"changed": changed, "checked": checked},
+        message,
+        verdict,
+        files=files,
+        changed=changed,
+    )

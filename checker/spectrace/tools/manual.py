@@ -13,15 +13,24 @@ from spectrace.report.document import TextDocument, document_from_lines
 
 
 def pages() -> dict[str, Path]:
-    """The file of each page by its name.  Only the pages about single decisions have a `/` in their names."""
+    """The file of each page by its name.
+
+    Only the pages about single decisions have a `/` in their names.
+    """
     folder = spec_files.HERE / "docs"
-    return dict(sorted((_name(str(path.relative_to(folder))), path) for path in folder.rglob("*.md")))
+    return dict(
+        sorted((_name(str(path.relative_to(folder))), path) for path in folder.rglob("*.md"))
+    )
 
 
 def _name(path: str) -> str:
-    """`prove` for `guides/prove.md`, `decisions` for `decisions/README.md`; links between pages are understood, too."""
+    """`prove` for `guides/prove.md`, `decisions` for `decisions/README.md`; links between pages are
+    understood, too.
+    """
     parts = path.removesuffix(".md").split("/")
-    return "/".join(part for part in parts if part not in ("", ".", "..", "docs", "guides", "README"))
+    return "/".join(
+        part for part in parts if part not in ("", ".", "..", "docs", "guides", "README")
+    )
 
 
 def read(page: str) -> tuple[Path, str]:
@@ -31,7 +40,8 @@ def read(page: str) -> tuple[Path, str]:
     path = known.get(_name(name))
     if path is None:
         raise UsageError(
-            f"there is no page called `{page}`", suggest_name(_name(name), known) or "`spectrace docs` lists the pages"
+            f"there is no page called `{page}`",
+            suggest_name(_name(name), known) or "`spectrace docs` lists the pages",
         )
     text = path.read_text(encoding="utf-8")
     return path, _section(text, section, page) if section else text
@@ -45,13 +55,20 @@ def _section(text: str, wanted: str, page: str) -> str:
             end = next((at for at, other, _ in found[i + 1 :] if other <= level), len(text))
             return text[start:end].rstrip() + "\n"
     anchors = [anchor for _, _, anchor in found]
-    raise UsageError(f"there is no section `{page}`", suggest_name(wanted, anchors) or f"its sections are {', '.join(anchors)}")
+    raise UsageError(
+        f"there is no section `{page}`",
+        suggest_name(wanted, anchors) or f"its sections are {', '.join(anchors)}",
+    )
 
 
 def _headings(text: str) -> Iterator[tuple[int, int, str]]:
     """Where each heading begins, its level, and the anchor that Markdown gives it."""
     for match in re.finditer(r"^(#+) (.+)$", text, flags=re.M):
-        yield match.start(), len(match[1]), re.sub(r"[^\w\- ]", "", match[2].lower()).replace(" ", "-")
+        yield (
+            match.start(),
+            len(match[1]),
+            re.sub(r"[^\w\- ]", "", match[2].lower()).replace(" ", "-"),
+        )
 
 
 def title(path: Path) -> str:
@@ -62,17 +79,27 @@ def title(path: Path) -> str:
 
 @arguments.validate_arguments
 def docs(page: str | None = None) -> TextDocument:
-    """A page of the manual in Markdown, or one section for `PAGE#SECTION`; by default the list of pages.
+    """A page of the manual in Markdown, or one section for `PAGE#SECTION`; by default the list of
+    pages.
 
         print(spectrace.docs("library#errors"))
         assert "library" in [entry["page"] for entry in spectrace.docs().data()["pages"]]
 
-    Raises UsageError if there is no such page or section."""
+    Raises UsageError if there is no such page or section.
+    """
     if page is not None:
         path, text = read(page)
         return TextDocument(text, {"page": page, "file": str(path), "text": text})
-    listed = [{"page": name, "title": title(path), "file": str(path)} for name, path in pages().items() if "/" not in name]
+    listed = [
+        {"page": name, "title": title(path), "file": str(path)}
+        for name, path in pages().items()
+        if "/" not in name
+    ]
     if not listed:
-        raise UsageError("this installation has no manual", "its pages are `docs/` in the repository")
+        raise UsageError(
+            "this installation has no manual", "its pages are `docs/` in the repository"
+        )
     width = max(len(entry["page"]) for entry in listed)
-    return document_from_lines([f"{entry['page']:{width}}  {entry['title']}" for entry in listed], {"pages": listed})
+    return document_from_lines(
+        [f"{entry['page']:{width}}  {entry['title']}" for entry in listed], {"pages": listed}
+    )

@@ -19,7 +19,9 @@ class StrictServer(MCPServer[Any]):
             tool.input_schema["additionalProperties"] = False
         return tools
 
-    async def call_tool(self, name: str, arguments: dict[str, Any], *more: Any, **options: Any) -> Any:
+    async def call_tool(
+        self, name: str, arguments: dict[str, Any], *more: Any, **options: Any
+    ) -> Any:
         schemas = {tool.name: tool.input_schema for tool in await self.list_tools()}
         if name in schemas:
             known = schemas[name].get("properties", {})

@@ -32,8 +32,10 @@ def show(
         print(spectrace.show("two_phase_commit"))
         assert "hasty" in [i["name"] for i in spectrace.show("two_phase_commit").data()["instances"]]
 
-    form: draw the trace, or a record of `run`, as "html", "svg", "mermaid" or "plantuml"; the picture is `text`, and `output` the
-    file to write.  unused: what the spec declares and no instance needs.  Raises what `load` does."""
+    form: draw the trace, or a record of `run`, as "html", "svg", "mermaid" or "plantuml"; the
+    picture is `text`, and `output` the file to write.  unused: what the spec declares and no
+    instance needs.  Raises what `load` does.
+    """
     from spectrace.report.diagrams.diagram import diagram_from_itf
 
     if unused and form:
@@ -46,15 +48,22 @@ def show(
     if form and path is not None and (recorded := _recorded(path)):
         return _picture(recorded, form, file_of(output))
     named = path is None or spec_files.is_named_spec(path)
-    if path is not None and (path.suffix == ".json" or (not named and trace.is_trace(spec_files.load_bytes(path)))):
+    if path is not None and (
+        path.suffix == ".json" or (not named and trace.is_trace(spec_files.load_bytes(path)))
+    ):
         data = trace.read_itf(spec_files.load_bytes(path), str(path))
         if form:
             return _picture(diagram_from_itf(data, path.name), form, file_of(output))
         frames = trace.read_frames(data)
         states = [{"label": f.label, "sent": list(f.sent), "values": f.values} for f in frames]
-        return document_from_lines(to_lines(report.format_frames(frames)), {"file": str(path), "states": states})
+        return document_from_lines(
+            to_lines(report.format_frames(frames)), {"file": str(path), "states": states}
+        )
     if form:
-        raise UsageError(f"--as draws a trace, and {spec} is none", "`spectrace check SPEC --html FILE` draws what it finds")
+        raise UsageError(
+            f"--as draws a trace, and {spec} is none",
+            "`spectrace check SPEC --html FILE` draws what it finds",
+        )
     outline = Outline(model_of(spec))
     return document_from_lines(outline.lines(), outline.data())
 
@@ -76,7 +85,9 @@ def _recorded(path: Path) -> Diagram | None:
     if not is_record(log):
         return None
     about, events = read_in_order([log])
-    return diagram_from_record((e.lines[0].data for e in events), title=f"{about.data['spec']}, {path.name}")
+    return diagram_from_record(
+        (e.lines[0].data for e in events), title=f"{about.data['spec']}, {path.name}"
+    )
 
 
 def _picture(behaviour: Diagram, form: str, file: Path | None) -> TextDocument:
@@ -85,5 +96,9 @@ def _picture(behaviour: Diagram, form: str, file: Path | None) -> TextDocument:
     text = render_diagram(behaviour, form)
     if file:
         spec_files.write(file, text)
-    details = {"format": form, "written": [str(file)] if file else [], "picture": None if file else text}
+    details = {
+        "format": form,
+        "written": [str(file)] if file else [],
+        "picture": None if file else text,
+    }
     return TextDocument(text, details, [] if file else None)

@@ -1,7 +1,8 @@
 """The plugin for pytest: each instance of a spec is a test.
 
-A project switches it on by `addopts = "-p spectrace.tools.pytest_plugin"`.  There is no entry point: with one, pytest would load the
-plugin in every project of an environment, and rewrite the assertions of the whole package.
+A project switches it on by `addopts = "-p spectrace.tools.pytest_plugin"`.  There is no entry
+point: with one, pytest would load the plugin in every project of an environment, and rewrite the
+assertions of the whole package.
 """
 
 from __future__ import annotations
@@ -25,7 +26,9 @@ WHOLE = "(the spec)"  # name of the single test for a spec with errors
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("spectrace", "specs of spectrace")
-    group.addoption("--spectrace-slow", action="store_true", help="Also the instances that are marked slow.")
+    group.addoption(
+        "--spectrace-slow", action="store_true", help="Also the instances that are marked slow."
+    )
     group.addoption("--spectrace-time-limit", metavar="TIME", help="Of each instance: 30s, 2m, 1h.")
     group.addoption("--spectrace-max-memory", metavar="SIZE", help="Of each instance: 500M, 4G.")
 
@@ -42,12 +45,17 @@ def _limits(config: pytest.Config) -> Limits:
 
     seconds, size = (config.getoption(f"spectrace_{name}") for name in ("time_limit", "max_memory"))
     try:
-        return Limits(None, None, parse_memory(size) if size else None, parse_duration(seconds) if seconds else None)
+        return Limits(
+            None,
+            None,
+            parse_memory(size) if size else None,
+            parse_duration(seconds) if seconds else None,
+        )
     except UsageError as why:
         raise pytest.UsageError(f"{why.text}; {why.hint}") from None
 
 
-# ── specs as tests ───────────────────────────────────────────────────────────────────────────────────────────────────
+# specs as tests
 
 
 def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> SpecFile | None:
@@ -69,7 +77,9 @@ class SpecFile(pytest.File):
             yield BrokenSpec.from_parent(self, name=WHOLE, case=found)
         else:
             for declared in found.instances.values():
-                yield InstanceTest.from_parent(self, name=declared.name, model=found, declared=declared)
+                yield InstanceTest.from_parent(
+                    self, name=declared.name, model=found, declared=declared
+                )
 
 
 class UnexpectedResult(Exception):
@@ -99,11 +109,17 @@ class SpecTest(pytest.Item):
         if not isinstance(excinfo.value, UnexpectedResult):
             return super().repr_failure(excinfo, style)
         case = excinfo.value.case
-        place = f"{case.file}:{case.line}: " if case.file and case.line and not case.diagnostics else ""
+        place = (
+            f"{case.file}:{case.line}: " if case.file and case.line and not case.diagnostics else ""
+        )
         return place + case.text
 
     def reportinfo(self) -> tuple[Path, int | None, str]:
-        return self.path, None if self.line is None else self.line - 1, f"{self.path.stem} · {self.name}"
+        return (
+            self.path,
+            None if self.line is None else self.line - 1,
+            f"{self.path.stem} · {self.name}",
+        )
 
 
 class BrokenSpec(SpecTest):
@@ -111,7 +127,8 @@ class BrokenSpec(SpecTest):
 
     def __init__(self, *, case: Case, **given: Any) -> None:
         super().__init__(**given)
-        self.case, self.line = case, case.line
+        self.case = case
+        self.line = case.line
 
     def runtest(self) -> None:
         self.check(self.case)
@@ -122,7 +139,8 @@ class InstanceTest(SpecTest):
 
     def __init__(self, *, model: Model, declared: InstanceDecl, **given: Any) -> None:
         super().__init__(**given)
-        self.model, self.declared = model, declared
+        self.model = model
+        self.declared = declared
         self.line = declared.span.line if declared.span else None
         if declared.slow and not self.config.getoption("spectrace_slow"):
             self.add_marker(pytest.mark.skip(reason="slow: --spectrace-slow runs it"))
@@ -131,10 +149,12 @@ class InstanceTest(SpecTest):
     def runtest(self) -> None:
         from spectrace.checking import testing
 
-        self.check(testing.run_case(self.model, self.declared, slow=True, limits=_limits(self.config)))
+        self.check(
+            testing.run_case(self.model, self.declared, slow=True, limits=_limits(self.config))
+        )
 
 
-# ── in tests of the project ──────────────────────────────────────────────────────────────────────────────────────────
+# in tests of the project
 
 
 class Checker:
@@ -145,9 +165,16 @@ class Checker:
     def __init__(self, folder: Path) -> None:
         self.folder = folder
 
-    def check(self, spec: str | Path, instance: str | None = None, sizes: dict[str, Any] | None = None, **options: Any) -> Result:
-        """`spectrace.check`.  The test fails unless the result is what the instance expects.  If `sizes` are given, or the
-        instance has no `expect`, the verdict must be `holds`."""
+    def check(
+        self,
+        spec: str | Path,
+        instance: str | None = None,
+        sizes: dict[str, Any] | None = None,
+        **options: Any,
+    ) -> Result:
+        """`spectrace.check`.  The test fails unless the result is what the instance expects.  If
+        `sizes` are given, or the instance has no `expect`, the verdict must be `holds`.
+        """
         import spectrace
         from spectrace.core.instantiate.sizes import find_declaration
         from spectrace.core.typed.model import Expect
@@ -175,7 +202,9 @@ class Checker:
         __tracebackhide__ = True
         logs = [traces] if isinstance(traces, str | Path) else traces
         rules = None if binding is None else self._found(binding)
-        answer = spectrace.validate(self._found(spec), [self._found(log) for log in logs], rules, instance, **options)
+        answer = spectrace.validate(
+            self._found(spec), [self._found(log) for log in logs], rules, instance, **options
+        )
         if answer.exit:
             pytest.fail(str(answer))
         return answer
@@ -187,5 +216,7 @@ class Checker:
 
 @pytest.fixture
 def spectrace(request: pytest.FixtureRequest) -> Checker:
-    """Checks specs and logs: `spectrace.check("lock.spec")`, `spectrace.validate("lock.spec", log, "binding.toml")`."""
+    """Checks specs and logs: `spectrace.check("lock.spec")`, `spectrace.validate("lock.spec", log,
+    "binding.toml")`.
+    """
     return Checker(request.path.parent)

@@ -75,7 +75,10 @@ instance three: Client = 3
 
 @dataclass(kw_only=True)
 class Created(TextDocument):
-    """file: what was written, if anything.  ignored_by: the rule by which git ignores the new spec, if it does."""
+    """file: what was written, if anything.
+
+    ignored_by: the rule by which git ignores the new spec, if it does.
+    """
 
     file: Path | None
     ignored_by: str | None = None
@@ -96,8 +99,10 @@ def new(
         assert spectrace.check(spectrace.new("lock", write=True).file).verdict == "holds"
         print(spectrace.new(binding="run.ndjson", spec="two_phase_commit").text)
 
-    write: write the spec to NAME.spec, or to NAME if it has an ending of specs; the file must not exist.  binding: the log for
-    which a binding is wanted instead; `spec` is the spec of this binding, and `output` the file to write.  Raises UsageError."""
+    write: write the spec to NAME.spec, or to NAME if it has an ending of specs; the file must not
+    exist.  binding: the log for which a binding is wanted instead; `spec` is the spec of this
+    binding, and `output` the file to write.  Raises UsageError.
+    """
     if binding:
         if name:
             raise UsageError("NAME is for a spec; a binding goes where -o says", f"-o {name}")
@@ -105,7 +110,9 @@ def new(
             raise UsageError("write=True is for a spec; a binding goes where `output` says")
         return _binding(str(binding), spec, file_of(output))
     if not name or spec or output:
-        raise UsageError("missing argument 'NAME'" if not name else "--spec and -o go with --binding")
+        raise UsageError(
+            "missing argument 'NAME'" if not name else "--spec and -o go with --binding"
+        )
     return _spec(str(name), write)
 
 
@@ -113,7 +120,8 @@ def _spec(name: str, write: bool) -> Created:
     path = Path(name if is_named_spec(Path(name)) else f"{name}{ENDINGS[0]}")
     if not re.fullmatch(r"[A-Za-z][A-Za-z0-9_]*", path.stem):
         raise UsageError(
-            f"`{path.stem}` cannot be the name of a protocol", "letters, digits and _, and a letter first: my_protocol"
+            f"`{path.stem}` cannot be the name of a protocol",
+            "letters, digits and _, and a letter first: my_protocol",
         )
     text = re.sub("NAME|FILE", lambda word: path.stem if word[0] == "NAME" else path.name, TEXT)
     if not write:
@@ -121,8 +129,11 @@ def _spec(name: str, write: bool) -> Created:
     if os.path.exists(path):
         raise UsageError(f"{path} is there already", "take another name, or remove it first")
     spec_files.write(path, text)
-    rule, message = find_ignore_rule(path), [f"wrote {path}; now `spectrace check {path}`"]
-    return Created(text, {"file": str(path), "ignored_by": rule}, message, file=path, ignored_by=rule)
+    rule = find_ignore_rule(path)
+    message = [f"wrote {path}; now `spectrace check {path}`"]
+    return Created(
+        text, {"file": str(path), "ignored_by": rule}, message, file=path, ignored_by=rule
+    )
 
 
 def _binding(log: str, spec: str | Path | Model | None, file: Path | None) -> Created:
@@ -132,16 +143,30 @@ def _binding(log: str, spec: str | Path | Model | None, file: Path | None) -> Cr
     text = make_template(log, model_of(spec) if spec else None)
     if file:
         spec_files.write(file, text)
-    return Created(text, {"file": str(file) if file else None, "text": text}, [] if file else None, file=file)
+    return Created(
+        text, {"file": str(file) if file else None, "text": text}, [] if file else None, file=file
+    )
 
 
 def find_ignore_rule(path: Path) -> str | None:
-    """The rule by which git ignores a file, and its place.  Many repositories ignore `*.spec`, for PyInstaller."""
+    """The rule by which git ignores a file, and its place.
+
+    Many repositories ignore `*.spec`, for PyInstaller.
+    """
     try:
         asked = ["git", "check-ignore", "-v", "--", path.name]
-        done = subprocess.run(asked, cwd=path.parent, capture_output=True, timeout=5, check=False, stdin=subprocess.DEVNULL)
+        done = subprocess.run(
+            asked,
+            cwd=path.parent,
+            capture_output=True,
+            timeout=5,
+            check=False,
+            stdin=subprocess.DEVNULL,
+        )
     except (OSError, subprocess.SubprocessError):
         return None
     place, _, _ = done.stdout.decode(errors="replace").partition("\t")
     file, _, rule = place.rpartition(":")
-    return f"`{rule}` ({file})" if done.returncode == 0 and rule and not rule.startswith("!") else None
+    return (
+        f"`{rule}` ({file})" if done.returncode == 0 and rule and not rule.startswith("!") else None
+    )

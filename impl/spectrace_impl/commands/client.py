@@ -15,17 +15,31 @@ from spectrace_impl.runtime.store.api import client
 
 
 def command(
-    request: Annotated[list[str], Argument(metavar="get|put|cas|txn|lock|renew|unlock …", help="What to ask.")],
-    data: Annotated[Path, Option("--data", metavar="DIR", help="The folder of the running cluster.")],
-    ttl: Annotated[str, Option("--ttl", metavar="TIME", help="Of a lock: how long it is leased.")] = "10s",
-    wait: Annotated[str, Option("--wait", metavar="TIME", help="Of a lock: how long to wait for it.")] = "30s",
+    request: Annotated[
+        list[str], Argument(metavar="get|put|cas|txn|lock|renew|unlock …", help="What to ask.")
+    ],
+    data: Annotated[
+        Path, Option("--data", metavar="DIR", help="The folder of the running cluster.")
+    ],
+    ttl: Annotated[
+        str, Option("--ttl", metavar="TIME", help="Of a lock: how long it is leased.")
+    ] = "10s",
+    wait: Annotated[
+        str, Option("--wait", metavar="TIME", help="Of a lock: how long to wait for it.")
+    ] = "30s",
     json: options.Json = False,
 ) -> int:
     """Use the replicated store of a running cluster.
 
-    get KEY; put KEY VALUE; cas KEY OLD NEW; txn [if KEY VALUE | held NAME TOKEN]… [get KEY | put KEY VALUE]…;
-    lock NAME, which prints a token; renew NAME TOKEN; unlock NAME TOKEN.  `none` is the value of a key that is absent.
+    get KEY; put KEY VALUE; cas KEY OLD NEW; txn [if KEY VALUE | held NAME TOKEN]… [get KEY | put
+    KEY VALUE]…;
+    lock NAME, which prints a token; renew NAME TOKEN; unlock NAME TOKEN.  `none` is the value of a
+    key that is absent.
 
-    Exit codes: 1 for a usage error or a refused request (a key has another value, another client holds the lock, a node refuses);
-    20 if no node answers, in which case the request may have been executed."""
-    return options.print_result(client(request, data=data, ttl=parse_duration(ttl), wait=parse_duration(wait)), json)
+    Exit codes: 1 for a usage error or a refused request (a key has another value, another client
+    holds the lock, a node refuses); 20 if no node answers, in which case the request may have been
+    executed.
+    """
+    return options.print_result(
+        client(request, data=data, ttl=parse_duration(ttl), wait=parse_duration(wait)), json
+    )

@@ -22,29 +22,48 @@ if TYPE_CHECKING:
 
 
 def command(
-    protocols: Annotated[list[str], Argument(metavar="PROTOCOL…", help="Names or paths of specs; raft:small is an instance.")],
+    protocols: Annotated[
+        list[str],
+        Argument(metavar="PROTOCOL…", help="Names or paths of specs; raft:small is an instance."),
+    ],
     instance: options.Instance = None,
     nodes: Annotated[
-        int | None, Option("--nodes", metavar="N", help="How many of each kind of process (default: 3).", min=1)
+        int | None,
+        Option(
+            "--nodes", metavar="N", help="How many of each kind of process (default: 3).", min=1
+        ),
     ] = None,
-    seed: Annotated[str, Option("--seed", metavar="RANGE", help="One run for each: 7, or 1..20.")] = SEEDS,
+    seed: Annotated[
+        str, Option("--seed", metavar="RANGE", help="One run for each: 7, or 1..20.")
+    ] = SEEDS,
     condition: Annotated[
-        str, Option("--condition", metavar="LIST", help=f"Measure only under these: {', '.join([*CONDITIONS, SPEC])}.")
+        str,
+        Option(
+            "--condition",
+            metavar="LIST",
+            help=f"Measure only under these: {', '.join([*CONDITIONS, SPEC])}.",
+        ),
     ] = "",
     define: options.Defines = None,
     output: options.Tables = None,
     jobs: options.Jobs = None,
     store: Annotated[
-        Path | None, Option("--store", metavar="FILE", help="Keep the runs in this file, and run only new ones.")
+        Path | None,
+        Option(
+            "--store", metavar="FILE", help="Keep the runs in this file, and run only new ones."
+        ),
     ] = None,
     json: options.Json = False,
 ) -> int:
     """Compare protocols under the same load, on the same simulated machines, network and disks.
 
-    Figures are means over seeds.  A difference is claimed only if the runs support it.  Exit codes: 0 every run has a row,
-    whatever its verdict; 1 usage; 130 interrupted."""
+    Figures are means over seeds.  A difference is claimed only if the runs support it.  Exit codes:
+    0 every run has a row, whatever its verdict; 1 usage; 130 interrupted.
+    """
     conditions = [name for name in map(str.strip, condition.split(",")) if name]
     seeds = int(seed) if seed.strip().isdecimal() and len(seed) < 100 else seed
-    plan = plan_comparison(protocols, instance, nodes, seeds, conditions, parse_definitions(define or ()))
+    plan = plan_comparison(
+        protocols, instance, nodes, seeds, conditions, parse_definitions(define or ())
+    )
     go_on = "the same command goes on there" if store else "with --store FILE it goes on there"
     return run_and_report(plan, lambda bar: _run(plan, jobs, store, bar), output, json, go_on)

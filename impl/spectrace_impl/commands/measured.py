@@ -1,4 +1,6 @@
-"""Simulated cluster runs in a sweep: the settings of `run --simulate` and `compare`, and the figures of a run."""
+"""Simulated cluster runs in a sweep: the settings of `run --simulate` and `compare`, and the
+figures of a run.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +50,10 @@ EVENTS = {  # figure: (event that the simulation counts, label)
     "crashes": ("crash", "crashes"),
     "partitions": ("partition", "partitions"),
 }
-TIMES = {"latency": "time until a client is answered", "leaderless": "time without a leader after its crash"}
+TIMES = {
+    "latency": "time until a client is answered",
+    "leaderless": "time without a leader after its crash",
+}
 PARTS = {"median": " (median)", "mean": " (mean)", "99": " (99th percentile)", "most": " (longest)"}
 
 
@@ -65,11 +70,16 @@ def _timers(value: Any) -> str:
 
 
 def _fit_timers(model: Model, value: str) -> None:
-    """Raises UsageError if a timer in `value` names a handler, or an action that the spec does not have."""
+    """Raises UsageError if a timer in `value` names a handler, or an action that the spec does not
+    have.
+    """
     known = [a.name for a in model.actions if not a.receive]
     for name in parse_timers(value):
         if name not in known:
-            raise UsageError(f"{model.name} has no action `{name}`", suggest_name(name, known) or f"it has {', '.join(known)}")
+            raise UsageError(
+                f"{model.name} has no action `{name}`",
+                suggest_name(name, known) or f"it has {', '.join(known)}",
+            )
 
 
 def _bug(value: Any) -> str:
@@ -78,15 +88,22 @@ def _bug(value: Any) -> str:
 
 
 def _measure(model: Model, run: SweepRun) -> Row:
-    settings = {"duration": 60.0, **run.settings, "faults": parse_rates(run.settings.get("faults", ""))}
+    settings = {
+        "duration": 60.0,
+        **run.settings,
+        "faults": parse_rates(run.settings.get("faults", "")),
+    }
     settings["timers"] = parse_timers(run.settings.get("timers", ""))
     started = time.perf_counter()
     end = None if run.time_limit is None else started + run.time_limit
     with enforce_limits(end, memory_limit(run.max_memory)):
         a = run_cluster(model, run.instance, run.sizes, **settings)
     sizes = sizes_of(a.plan.nodes.instance)
-    counts, received = a.outcome.counts, dict[str, int]()
-    for name, message in {x.name: x.receive.message for x in a.plan.nodes.instance.actions if x.receive}.items():
+    counts = a.outcome.counts
+    received = dict[str, int]()
+    for name, message in {
+        x.name: x.receive.message for x in a.plan.nodes.instance.actions if x.receive
+    }.items():
         received[message] = received.get(message, 0) + counts[name]
     return {
         "verdict": a.verdict,
@@ -94,7 +111,9 @@ def _measure(model: Model, run: SweepRun) -> Row:
         "message": a.message,
         "exit": int(a.exit),
         # Omit the sizes that the protocol makes unbounded
-        "sizes": {n: v for n, v in sizes.items() if n in run.sizes or n not in a.plan.protocol.sizes},
+        "sizes": {
+            n: v for n, v in sizes.items() if n in run.sizes or n not in a.plan.protocol.sizes
+        },
         "steps": a.outcome.steps,
         **message_figures("messages", received),
         "simulated_seconds": a.outcome.seconds,
@@ -139,16 +158,21 @@ RUN = RunKind(
         Figure("simulated_seconds", "simulated time", "s"),
         Figure("run_seconds", "time of the simulation", "s"),
         *(Figure(name, label) for name, (_, label) in EVENTS.items()),
-        *(Figure(f"{name}_{part}", f"{label}{of}", "s") for name, label in TIMES.items() for part, of in PARTS.items()),
+        *(
+            Figure(f"{name}_{part}", f"{label}{of}", "s")
+            for name, label in TIMES.items()
+            for part, of in PARTS.items()
+        ),
     ),
     _measure,
     has_limits=False,
 )
 
-# ── compare ──────────────────────────────────────────────────────────────────────────────────────────────────────────
+# compare
 
 
-PLANS: dict[tuple[str, ...], ClusterPlan] = {}  # cache: compiling a plan takes a quarter of a run's time
+# cache: compiling a plan takes a quarter of a run's time
+PLANS: dict[tuple[str, ...], ClusterPlan] = {}
 MAX_PLANS = 16
 
 
@@ -165,7 +189,12 @@ def _compare(model: Model, run: SweepRun) -> Row:
     """Measures one run under a condition; for the condition SPEC, the spec itself."""
     settings = {"nodes": None, "seed": 0, "condition": "normal", **run.settings}
     if settings["condition"] == SPEC:
-        return {"verdict": "nothing_found", "exit": 0, "sizes": run.sizes, **measure(model, run.instance)}
+        return {
+            "verdict": "nothing_found",
+            "exit": 0,
+            "sizes": run.sizes,
+            **measure(model, run.instance),
+        }
     plan = _planned(model, run, settings["nodes"])
     found, cluster = measure_protocol(plan, settings["seed"], settings["condition"])
     outcome = cluster.outcome

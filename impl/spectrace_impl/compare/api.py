@@ -49,21 +49,29 @@ def compare(
         found = spectrace.compare("raft", "zab", seed=range(2), condition=["normal", "leader_stops"])
         print(found)
 
-    protocols: names or paths of specs, optionally with an instance (`raft:small`).  instance: the instance of the protocols that
-    name none (default: the first).  nodes: the number of nodes of each kind of process (default: 3).  seed: one or more seeds;
-    each gives one run under each condition.  condition: the conditions to measure, named as for `--condition` (default: all).
-    sizes: values of sorts and parameters, for the protocols that have them.  jobs: how many runs at the same time (default: one
-    for each core).  store: a SQLite file that keeps the runs.  progress: as for `sweep`.  Raises UsageError."""
+    protocols: names or paths of specs, optionally with an instance (`raft:small`).  instance: the
+    instance of the protocols that name none (default: the first).  nodes: the number of nodes of
+    each kind of process (default: 3).  seed: one or more seeds; each gives one run under each
+    condition.  condition: the conditions to measure, named as for `--condition` (default: all).
+    sizes: values of sorts and parameters, for the protocols that have them.  jobs: how many runs at
+    the same time (default: one for each core).  store: a SQLite file that keeps the runs.
+    progress: as for `sweep`.  Raises UsageError.
+    """
     arguments.check_numbers(1, arguments.MAX_NODES, nodes=nodes)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
     conditions = [condition] if isinstance(condition, str) else list(condition)
-    plan = plan_comparison([str(p) for p in protocols], instance, nodes, seed, conditions, sizes or {})
+    plan = plan_comparison(
+        [str(p) for p in protocols], instance, nodes, seed, conditions, sizes or {}
+    )
     return _run(plan, jobs, None if store is None else Path(store), progress)
 
 
 @dataclass(eq=False)
 class Candidate:
-    """One protocol to compare: `raft`, or `raft:pre_vote` for an instance.  `sizes`: the given sizes that its spec has."""
+    """One protocol to compare: `raft`, or `raft:pre_vote` for an instance.
+
+    `sizes`: the given sizes that its spec has.
+    """
 
     given: str
     spec: str
@@ -74,23 +82,37 @@ class Candidate:
     @property
     def nodes(self) -> int | None:
         """The default number of nodes of each kind; None if the given sizes determine it."""
-        return None if any(size_name_of(p.ident, self.model) in self.sizes for p in self.model.processes.values()) else NODES
+        return (
+            None
+            if any(
+                size_name_of(p.ident, self.model) in self.sizes
+                for p in self.model.processes.values()
+            )
+            else NODES
+        )
 
 
 def load_candidate(given: str, instance: str | None, sizes: Mapping[str, Size]) -> Candidate:
     """Loads the protocol that a command-line argument names.  Raises UsageError."""
     spec, colon, name = given.rpartition(":")
     if not colon or not name.isidentifier() or Path(given).exists():
-        spec, name = given, ""
+        spec = given
+        name = ""
     if not (name or instance or Path(spec).is_file()) and (other := protocol_of(spec).compared_as):
-        given, spec = f"{spec} (as {other})", other
+        given = f"{spec} (as {other})"
+        spec = other
     model = model_of(spec)
     own = {n: value for n, value in sizes.items() if n in model.sorts or n in model.params}
     return Candidate(given, spec, name or instance, model, own)
 
 
 def plan_comparison(
-    protocols: list[str], instance: str | None, nodes: int | None, seeds: Any, conditions: list[str], sizes: Mapping[str, Size]
+    protocols: list[str],
+    instance: str | None,
+    nodes: int | None,
+    seeds: Any,
+    conditions: list[str],
+    sizes: Mapping[str, Size],
 ) -> SweepPlan:
     """The sweep behind a comparison.  Raises UsageError."""
     if not protocols:
@@ -98,35 +120,69 @@ def plan_comparison(
     for name in conditions:
         arguments.check_choices([*CONDITIONS, SPEC], condition=name)
     entries = [load_candidate(given, instance, sizes) for given in dict.fromkeys(protocols)]
-    validate_sizes(entries[0].model, {n: v for n, v in sizes.items() if not any(n in e.sizes for e in entries)})
+    validate_sizes(
+        entries[0].model, {n: v for n, v in sizes.items() if not any(n in e.sizes for e in entries)}
+    )
     node_counts = {e: nodes or e.nodes for e in entries}
-    families = {e: family_of(plan_cluster(e.model, e.instance, node_counts[e], e.sizes)) for e in entries}
+    families = {
+        e: family_of(plan_cluster(e.model, e.instance, node_counts[e], e.sizes)) for e in entries
+    }
     runs = []
-    for name in [n for n in (SPEC, *CONDITIONS) if n in conditions or not conditions]:  # slowest first
+    # slowest first
+    for name in [n for n in (SPEC, *CONDITIONS) if n in conditions or not conditions]:
         for e in entries:
             run = {"command": "compare", "spec": e.spec, "sizes": e.sizes, "condition": name}
             run |= {"instance": e.instance} if e.instance else {}
             if name not in families[e].without:
-                run |= {} if name == SPEC else {"seed": seeds, **({"nodes": node_counts[e]} if node_counts[e] else {})}
+                run |= (
+                    {}
+                    if name == SPEC
+                    else {"seed": seeds, **({"nodes": node_counts[e]} if node_counts[e] else {})}
+                )
                 runs.append(run)
     if not runs:
-        raise UsageError(f"--condition {', '.join(conditions)}: that means nothing for {' and '.join(protocols)}")
+        raise UsageError(
+            f"--condition {', '.join(conditions)}: that means nothing for {' and '.join(protocols)}"
+        )
     try:
         read_plan({"run": runs[-1]})  # validate one run, so that a wrong setting is reported once
     except UsageError as why:
         raise UsageError(f"--{why.text.removeprefix('run 1, ')}", why.hint) from None
-    drawn = [p for p in PLOTS if p["y"] != "silence" or any(family.silence for family in families.values())]
-    plots = [{"x": "condition", "by": "spec", "kind": "bar", "name": p["y"], "width": 18, **p} for p in drawn]
-    return read_plan({"title": ", ".join(e.given for e in entries), "about": " ".join(NOTE), "run": runs, "plot": plots})
+    drawn = [
+        p
+        for p in PLOTS
+        if p["y"] != "silence" or any(family.silence for family in families.values())
+    ]
+    plots = [
+        {"x": "condition", "by": "spec", "kind": "bar", "name": p["y"], "width": 18, **p}
+        for p in drawn
+    ]
+    return read_plan(
+        {
+            "title": ", ".join(e.given for e in entries),
+            "about": " ".join(NOTE),
+            "run": runs,
+            "plot": plots,
+        }
+    )
 
 
-def _run(plan: SweepPlan, jobs: int | None, store: Path | None, progress: Callable[[int, int, str], None] | None) -> Comparison:
+def _run(
+    plan: SweepPlan,
+    jobs: int | None,
+    store: Path | None,
+    progress: Callable[[int, int, str], None] | None,
+) -> Comparison:
     from spectrace_impl.compare.result import Comparison
 
     started = time.perf_counter()
     found = run_plan(plan, jobs, store, False, progress)
     names = _names(plan)
-    answer = Comparison([{**row, "spec": names[_column_key(plan.runs[row["key"]])]} for row in found.rows], plan, found.ran)
+    answer = Comparison(
+        [{**row, "spec": names[_column_key(plan.runs[row["key"]])]} for row in found.rows],
+        plan,
+        found.ran,
+    )
     answer.total = time.perf_counter() - started
     return answer
 
@@ -136,11 +192,16 @@ def _column_key(run: SweepRun) -> tuple[str, str | None]:
 
 
 def _names(plan: SweepPlan) -> dict[tuple[str, str | None], str]:
-    """A name for each column: the protocol's name, or its path or instance where that would be ambiguous."""
+    """A name for each column: the protocol's name, or its path or instance where that would be
+    ambiguous.
+    """
     given = {_column_key(run): run.spec for run in plan.runs.values()}
     names = Counter(plan.models[source].name for source in {source for source, _ in given})
     specs = {source: m.name if names[m.name] == 1 else next(g for (s, _), g in given.items() if s == source)
              for source, m in plan.models.items()}  # fmt: skip
     instances = Counter(source for source, _ in given)
     first = {source: next(iter(m.instances), None) for source, m in plan.models.items()}
-    return {(s, i): f"{specs[s]}:{i}" if instances[s] > 1 and i != first[s] else specs[s] for s, i in given}
+    return {
+        (s, i): f"{specs[s]}:{i}" if instances[s] > 1 and i != first[s] else specs[s]
+        for s, i in given
+    }

@@ -1,7 +1,7 @@
 """A simulated cluster whose speed and costs are measured, under one of several conditions.
 
-Machines, network, disks and faults are the same for every protocol.  Time is measured in network delays: the mean time of a
-message between two machines.
+Machines, network, disks and faults are the same for every protocol.  Time is measured in network
+delays: the mean time of a message between two machines.
 """
 
 from __future__ import annotations
@@ -49,24 +49,38 @@ class MeasuredCluster(Simulator):
     begins: frozenset[str] = frozenset()
 
     def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
-        super().__init__(_same_timers(plan), seed, FaultRates(loss=LOSS if condition == "loss" else 0.0, delay=DELAY))
-        self.condition, self.equal_delays = condition, condition == "one_client"
+        super().__init__(
+            _same_timers(plan),
+            seed,
+            FaultRates(loss=LOSS if condition == "loss" else 0.0, delay=DELAY),
+        )
+        self.condition = condition
+        self.equal_delays = condition == "one_client"
         self.machines: dict[str, list[SimulatedNode]] = {}
         for node in self.nodes.values():
             self.machines.setdefault(self._machine(node), []).append(node)
-        self.machine = {node.address.name: name for name, nodes in self.machines.items() for node in nodes}
+        self.machine = {
+            node.address.name: name for name, nodes in self.machines.items() for node in nodes
+        }
         self.slow: str | None = None  # the machine that is slowed down
         self.last_server: str | None = None  # the machine that answered last
         self.begun: float | None = None  # when the measurement began
         self.for_request: set[str] = set()  # the nodes whose last step served a user request
         self.request_messages: set[str] = set()  # ids of the messages sent for user requests
         self.messages = self.bytes = self.syncs = self.other_messages = 0
-        self.handled: Counter[str] = Counter()  # machine → messages for user requests that it sent or received
-        self.types = {m.name: [t for _, t in m.payload.fields] for m in plan.nodes.instance.messages.values()}
+        # machine → messages for user requests that it sent or received
+        self.handled: Counter[str] = Counter()
+        self.types = {
+            m.name: [t for _, t in m.payload.fields] for m in plan.nodes.instance.messages.values()
+        }
 
     def _machine(self, node: SimulatedNode) -> str:
-        """The machine of a node.  Nodes of different processes share one if the protocol says so."""
-        process, shared = self.plan.process(node.address), self.plan.protocol.one_machine
+        """The machine of a node.
+
+        Nodes of different processes share one if the protocol says so.
+        """
+        process = self.plan.process(node.address)
+        shared = self.plan.protocol.one_machine
         if process.name not in shared:
             return node.address.name
         return f"machine{process.identities.index(node.address.identity) + 1}"
@@ -77,19 +91,27 @@ class MeasuredCluster(Simulator):
         return self.machine[e.source] == self.machine[e.target]
 
     def delay(self, e: Envelope | None = None) -> float:
-        return self.trip(*(self.machine[name] for name in (e.source, e.target))) if e else self.trip()
+        return (
+            self.trip(*(self.machine[name] for name in (e.source, e.target))) if e else self.trip()
+        )
 
     def trip(self, *machines: str) -> float:
         """Seconds that a message between these machines takes."""
         if self.equal_delays:
             return DELAY
         slower = SLOWDOWN if self.slow in machines else 1.0
-        return DELAY * slower * (FIXED_DELAY_SHARE + self.rng.expovariate(1 / (1 - FIXED_DELAY_SHARE)))
+        return (
+            DELAY * slower * (FIXED_DELAY_SHARE + self.rng.expovariate(1 / (1 - FIXED_DELAY_SHARE)))
+        )
 
     def sync_time(self, node: SimulatedNode) -> float:
         if self.equal_delays:
             return 0.0
-        return DELAY * self.rng.uniform(*SYNC) * (SLOWDOWN if self.machine[node.address.name] == self.slow else 1.0)
+        return (
+            DELAY
+            * self.rng.uniform(*SYNC)
+            * (SLOWDOWN if self.machine[node.address.name] == self.slow else 1.0)
+        )
 
     # ── costs ──
 
@@ -116,7 +138,11 @@ class MeasuredCluster(Simulator):
             self.other_messages += not for_request
             if for_request and self.equal_delays:
                 self.handled.update((self.machine[e.source], self.machine[e.target]))
-                self.bytes += len(ENCODER.encode([pack(v, t) for v, t in zip(e.fields, self.types[e.message], strict=True)]))
+                self.bytes += len(
+                    ENCODER.encode(
+                        [pack(v, t) for v, t in zip(e.fields, self.types[e.message], strict=True)]
+                    )
+                )
         super().send(e)
 
     # ── faults ──
@@ -124,19 +150,31 @@ class MeasuredCluster(Simulator):
     def leader(self) -> str:
         """The machine that leads.  If several or none do: the one that answered last."""
         found = {self.machine[n.address.name] for n in self.nodes.values() if self.leads(n)}
-        return found.pop() if len(found) == 1 else self.last_server or self.rng.choice(list(self.machines))
+        return (
+            found.pop()
+            if len(found) == 1
+            else self.last_server or self.rng.choice(list(self.machines))
+        )
 
     def other(self) -> str:
-        """A machine other than the leader if there is one, preferably one whose failure the spec can report."""
+        """A machine other than the leader if there is one, preferably one whose failure the spec
+        can report.
+        """
         leader = self.leader()
         found = [m for m in self.machines if m != leader] or [leader]
-        return self.rng.choice([m for m in found if any(map(self._reports_failure, self.machines[m]))] or found)
+        return self.rng.choice(
+            [m for m in found if any(map(self._reports_failure, self.machines[m]))] or found
+        )
 
     def _reports_failure(self, node: SimulatedNode) -> bool:
         """Is the action by which the spec reports a failure enabled at this node?"""
-        action = node.core.process.spontaneous.get(str(self.plan.protocol.fails)) if node.core else None
+        action = (
+            node.core.process.spontaneous.get(str(self.plan.protocol.fails)) if node.core else None
+        )
         assert node.core or not action
-        return bool(action) and isinstance(action.first(node.core.state, node.address.identity), LocalStep)  # type: ignore[union-attr]
+        return bool(action) and isinstance(
+            action.first(node.core.state, node.address.identity), LocalStep
+        )  # type: ignore[union-attr]
 
     def halt(self, machine: str) -> None:
         """Stops all nodes of a machine permanently."""
@@ -145,7 +183,8 @@ class MeasuredCluster(Simulator):
 
     def _halt(self, node: SimulatedNode) -> None:
         """Stops a node, after the step by which the spec reports the failure, if there is one."""
-        core, last = node.core, self.plan.protocol.fails
+        core = node.core
+        last = self.plan.protocol.fails
         if core and node.writing and last in core.process.spontaneous:
             self.after(RETRY_DELAY, self._halt, node)
         elif core and last in core.process.spontaneous and (ready := core.attempt(str(last))):
@@ -165,7 +204,9 @@ class MeasuredCluster(Simulator):
                 self.halt(self.other() if self.condition == "node_stops" else self.leader())
             case "partition":
                 leader = self.leader()
-                self.sides = {name: int(machine == leader) for name, machine in self.machine.items()}
+                self.sides = {
+                    name: int(machine == leader) for name, machine in self.machine.items()
+                }
                 self.after(PARTITION * DELAY, self.sides.clear)
             case "slow_node":
                 self.slow = self.other()
@@ -175,7 +216,10 @@ def _same_timers(plan: ClusterPlan) -> ClusterPlan:
     """Gives every protocol the same election timeout."""
     low, high = (t * DELAY for t in TIMEOUT)
     timers = plan.protocol.timers
-    same = {name: replace(timers.get(name, Timer()), low=low, high=high) for name in plan.protocol.replaces_leader}
+    same = {
+        name: replace(timers.get(name, Timer()), low=low, high=high)
+        for name in plan.protocol.replaces_leader
+    }
     return replace(plan, protocol=replace(plan.protocol, timers={**timers, **same}))
 
 

@@ -1,7 +1,8 @@
 """Finds the statistically significant differences between protocols.
 
-Each pair of protocols gets a permutation test of the difference of their means: how often is it at least as large if the runs are
-assigned to the two at random?  Holm's method then keeps the family-wise error rate, over all tables, below `SIGNIFICANCE`.
+Each pair of protocols gets a permutation test of the difference of their means: how often is it at
+least as large if the runs are assigned to the two at random?  Holm's method then keeps the
+family-wise error rate, over all tables, below `SIGNIFICANCE`.
 """
 
 from __future__ import annotations
@@ -23,11 +24,15 @@ Pair = tuple[Any, str, str]  # a row, and the protocols with the lower and with 
 def _random_splits(first: int, second: int) -> Any:
     """A 0/1 matrix in which each row selects `first` of `first + second` runs at random."""
     rng = np.random.default_rng(0)
-    return (rng.random((SHUFFLES, first + second), dtype=np.float32).argsort(axis=1) < first).astype(np.float32)
+    return (
+        rng.random((SHUFFLES, first + second), dtype=np.float32).argsort(axis=1) < first
+    ).astype(np.float32)
 
 
 def p_value(a: Sequence[float], b: Sequence[float]) -> float:
-    """The p-value: the probability of a difference of means at least this large, if `a` and `b` have the same distribution."""
+    """The p-value: the probability of a difference of means at least this large, if `a` and `b`
+    have the same distribution.
+    """
     if len(a) < 2 or len(b) < 2:
         return 1.0
     pooled = np.array([*a, *b], dtype=np.float64)
@@ -54,18 +59,29 @@ def find_significant(rows: Mapping[Any, Mapping[str, Sequence[float]]]) -> set[P
 
 
 def format_ranking(names: Iterable[str], below: set[tuple[str, str]]) -> str:
-    """The supported differences of one row as text, such as `a < b, c`.  names: the protocols, the lowest mean first.  below:
-    the pairs (lower, higher) whose difference is significant."""
+    """The supported differences of one row as text, such as `a < b, c`.  names: the protocols, the
+    lowest mean first.  below: the pairs (lower, higher) whose difference is significant.
+    """
     groups: list[list[str]] = []
     for name in names:
         if groups and not any((other, name) in below for other in groups[-1]):
             groups[-1].append(name)
         else:
             groups.append([name])
-    claimed = {(a, b) for n, group in enumerate(groups) for later in groups[n + 1 :] for a in group for b in later}
+    claimed = {
+        (a, b)
+        for n, group in enumerate(groups)
+        for later in groups[n + 1 :]
+        for a in group
+        for b in later
+    }
     if claimed == below:
         return " < ".join(", ".join(group) for group in groups) if below else ""
-    higher = {a: [b for group in groups for b in group if (a, b) in below] for group in groups for a in group}
+    higher = {
+        a: [b for group in groups for b in group if (a, b) in below]
+        for group in groups
+        for a in group
+    }
     return "; ".join(f"{a} < {', '.join(bs)}" for a, bs in higher.items() if bs)
 
 

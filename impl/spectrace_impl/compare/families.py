@@ -14,8 +14,10 @@ from spectrace_impl.runtime.plan import ClusterPlan
 
 @dataclass(frozen=True)
 class ProtocolFamily:
-    """A class of comparable protocols.  `name`: what is compared.  `without`: the conditions that do not apply.  `silence`: does
-    a run have several operations, so that the longest time without an answer can be measured?"""
+    """A class of comparable protocols.  `name`: what is compared.  `without`: the conditions that
+    do not apply.  `silence`: does a run have several operations, so that the longest time without
+    an answer can be measured?
+    """
 
     name: str
     without: tuple[str, ...] = ()
@@ -38,24 +40,39 @@ FAMILIES = {  # names of operations → the family of the protocols that have th
 def family_of(plan: ClusterPlan) -> ProtocolFamily:
     """The family of a protocol.  Raises UsageError if there is nothing to measure."""
     operations = plan.protocol.operations
-    found = next((family for names, family in FAMILIES.items() if any(n in operations for n in names)), None)
+    found = next(
+        (family for names, family in FAMILIES.items() if any(n in operations for n in names)), None
+    )
     if plan.protocol.service:
         return REQUESTS
     if found is None:
         what = f"{plan.nodes.instance.model.name}: nothing says what its users wait for"
-        raise UsageError(what, plan.protocol.instead or "a process with `def decided() = …` does: see `spectrace docs compare`")
+        raise UsageError(
+            what,
+            plan.protocol.instead
+            or "a process with `def decided() = …` does: see `spectrace docs compare`",
+        )
     return found
 
 
-def measure_protocol(plan: ClusterPlan, seed: int, condition: str) -> tuple[dict[str, Any], MeasuredCluster]:
+def measure_protocol(
+    plan: ClusterPlan, seed: int, condition: str
+) -> tuple[dict[str, Any], MeasuredCluster]:
     """The figures of a run, and the cluster.  Raises UsageError."""
     family = family_of(plan)
     if condition in family.without:
-        raise UsageError(f"{plan.nodes.instance.model.name}: the condition {condition} means nothing for {family.name}")
+        raise UsageError(
+            f"{plan.nodes.instance.model.name}: the condition {condition} means nothing for "
+            f"{family.name}"
+        )
     if family.name in ("transactions", "decisions"):
         found, cluster = measure_transactions(plan, seed, condition)
         return {"family": family.name, **found}, cluster
-    one = StoreCluster(plan, seed, condition) if plan.protocol.service else OperationCluster(plan, seed, condition)
+    one = (
+        StoreCluster(plan, seed, condition)
+        if plan.protocol.service
+        else OperationCluster(plan, seed, condition)
+    )
     return {"family": family.name, **one.measure()}, one
 
 

@@ -43,7 +43,11 @@ COSTS = ("rounds", "messages", "busiest", "bytes", "syncs", "other_messages")
 
 def _by_condition(figure: str) -> tuple[Cell, ...]:
     """A row for each condition, except the three that only the table of costs uses."""
-    return tuple((label, name, figure) for name, label in CONDITIONS.items() if name not in ("one_client", "full_load", "stops"))
+    return tuple(
+        (label, name, figure)
+        for name, label in CONDITIONS.items()
+        if name not in ("one_client", "full_load", "stops")
+    )
 
 
 TABLES: tuple[tuple[str, tuple[Cell, ...]], ...] = (

@@ -1,7 +1,8 @@
 """Protocols whose clients are processes of the spec: transactions, locks and registers.
 
-A node begins an operation by an action, and is done when its variables say so (`Operation` in runtime/protocol.py).  How often
-operations begin, and how long a lock is held, is the same for every protocol.  A transaction is a run of its own.
+A node begins an operation by an action, and is done when its variables say so (`Operation` in
+runtime/protocol.py).  How often operations begin, and how long a lock is held, is the same for
+every protocol.  A transaction is a run of its own.
 """
 
 from __future__ import annotations
@@ -9,7 +10,14 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from spectrace_impl.compare.cluster import DELAY, DIGITS, INTERVAL, MeasuredCluster, median, quantile
+from spectrace_impl.compare.cluster import (
+    DELAY,
+    DIGITS,
+    INTERVAL,
+    MeasuredCluster,
+    median,
+    quantile,
+)
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.protocol import Timer
@@ -24,7 +32,10 @@ LOAD = {  # operation → bounds, in delays, of the pause before a node begins i
     "commit": (1e9, 1e9),  # `TransactionCluster` begins it
 }
 OTHER_LOAD = {"one_client": 5.0, "full_load": 0.02}  # condition → factor for these pauses
-WARM_UP, LENGTH, DRAIN_TIME = 100.0, 800.0, 400.0  # in delays: warm-up, measurement, and time for open operations to finish
+# in delays: warm-up, measurement, and time for open operations to finish
+WARM_UP = 100.0
+LENGTH = 800.0
+DRAIN_TIME = 400.0
 LATENCIES = {"read": "read_latency", "write": "write_latency"}
 
 
@@ -39,12 +50,17 @@ def with_standard_load(plan: ClusterPlan, condition: str) -> ClusterPlan:
         if bounds and operation.begins[0] in plan.nodes.processes[operation.process].spontaneous:
             factor = OTHER_LOAD.get(condition, 1.0) if name not in ("release", "commit") else 1.0
             low, high = (t * DELAY * factor for t in bounds)
-            timers[operation.begins[0]] = replace(timers.get(operation.begins[0], Timer()), low=low, high=high, eager=False)
+            timers[operation.begins[0]] = replace(
+                timers.get(operation.begins[0], Timer()), low=low, high=high, eager=False
+            )
     return replace(plan, protocol=replace(plan.protocol, timers=timers))
 
 
 class OperationCluster(MeasuredCluster):
-    """A cluster whose operations are timed.  `waits`: the latencies of finished operations, by kind."""
+    """A cluster whose operations are timed.
+
+    `waits`: the latencies of finished operations, by kind.
+    """
 
     def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
         super().__init__(with_standard_load(plan, condition), seed, condition)
@@ -55,12 +71,17 @@ class OperationCluster(MeasuredCluster):
         self.waits: dict[str, list[float]] = {name: [] for name in self.watched}
         self.results: list[Any] = []
         self.first: float | None = None  # when the first operation began
-        self.last_end, self.silence = 0.0, 0.0
+        self.last_end = 0.0
+        self.silence = 0.0
         self.holder: str | None = None  # the node that has acquired the lock
 
     def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
         for name, o in self.watched.items():
-            if ready.name in o.begins and node.address.process == o.process and (self.begun is None or self.accepts()):
+            if (
+                ready.name in o.begins
+                and node.address.process == o.process
+                and (self.begun is None or self.accepts())
+            ):
                 self.open.setdefault((node.address.name, name), self.now)
                 self.first = self.now if self.first is None else self.first
         super()._take(node, ready, work)
@@ -74,12 +95,21 @@ class OperationCluster(MeasuredCluster):
         for name, o in self.watched.items():
             key = node.address.name, name
             if key in self.open and (result := o.result(ready.state)) is not None:
-                self.holder = node.address.name if name == "acquire" else None if name == "release" else self.holder
+                self.holder = (
+                    node.address.name
+                    if name == "acquire"
+                    else None
+                    if name == "release"
+                    else self.holder
+                )
                 self._finished(name, self.open.pop(key), result)
 
     def _finished(self, name: str, began: float, result: Any) -> None:
         if self.begun is not None and began >= self.begun and name != "release":
-            since = max(self.last_end, min([began, *(t for (_, n), t in self.open.items() if n != "release")]))
+            since = max(
+                self.last_end,
+                min([began, *(t for (_, n), t in self.open.items() if n != "release")]),
+            )
             self.silence, self.last_end = max(self.silence, self.now - since), self.now
             self.waits[name].append(self.now - began)
             self.results.append(result)
@@ -95,12 +125,18 @@ class OperationCluster(MeasuredCluster):
             super().inject_fault()
 
     def other(self) -> str:
-        """The machine for a fault to hit: for locks, the holder of the lock; for registers, a server."""
+        """The machine for a fault to hit: for locks, the holder of the lock; for registers, a
+        server.
+        """
         if "acquire" in self.watched and self.holder:
             return self.machine[self.holder]
         if LATENCIES.keys().isdisjoint(self.watched):
             return super().other()
-        users = {self.machine[n.address.name] for n in self.nodes.values() if n.address.process in self.plan.clients}
+        users = {
+            self.machine[n.address.name]
+            for n in self.nodes.values()
+            if n.address.process in self.plan.clients
+        }
         return self.rng.choice([m for m in self.machines if m not in users] or list(self.machines))
 
     def stop(self, node: SimulatedNode) -> None:
@@ -109,7 +145,8 @@ class OperationCluster(MeasuredCluster):
             del self.open[key]
 
     def _begin(self) -> None:
-        if self.equal_delays and self.open:  # start between two operations, so that none is counted in part
+        # start between two operations, so that none is counted in part
+        if self.equal_delays and self.open:
             self.after(DELAY, self._begin)
             return
         self.open.clear()
@@ -125,7 +162,11 @@ class OperationCluster(MeasuredCluster):
             self.silence = max(self.silence, self.now - max(self.last_end, min(late.values())))
         for (_, name), began in late.items():
             self.waits[name].append(self.now - began)
-        found = {LATENCIES[name]: median(waits) / DELAY for name, waits in self.waits.items() if waits and name in LATENCIES}
+        found = {
+            LATENCIES[name]: median(waits) / DELAY
+            for name, waits in self.waits.items()
+            if waits and name in LATENCIES
+        }
         waits = [w for ws in self.waits.values() for w in ws]
         if self.condition != "full_load" and waits:
             found["silence"] = self.silence / DELAY
@@ -133,7 +174,9 @@ class OperationCluster(MeasuredCluster):
 
 
 def latency_figures(waits: list[float], late: int, runs: list[Any]) -> dict[str, Any]:
-    """The figures for the latencies `waits`, of which `late` belong to operations that were unfinished at the end."""
+    """The figures for the latencies `waits`, of which `late` belong to operations that were
+    unfinished at the end.
+    """
     done = len(waits) - late
     found: dict[str, Any] = {"answers": done, "unanswered": late / max(1, len(waits))}
     if not waits:
@@ -150,7 +193,10 @@ def latency_figures(waits: list[float], late: int, runs: list[Any]) -> dict[str,
 
 
 class TransactionCluster(OperationCluster):
-    """A single transaction, or another decision.  It is over when every node that is up knows the outcome."""
+    """A single transaction, or another decision.
+
+    It is over when every node that is up knows the outcome.
+    """
 
     def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
         super().__init__(plan, seed, condition)
@@ -194,8 +240,12 @@ class TransactionCluster(OperationCluster):
             self.end = self.now + 10 * DELAY  # for the last messages
 
 
-def measure_transactions(plan: ClusterPlan, seed: int, condition: str) -> tuple[dict[str, Any], MeasuredCluster]:
-    """The figures of TRANSACTIONS transactions, and the first run that found something wrong (else the last run)."""
+def measure_transactions(
+    plan: ClusterPlan, seed: int, condition: str
+) -> tuple[dict[str, Any], MeasuredCluster]:
+    """The figures of TRANSACTIONS transactions, and the first run that found something wrong (else
+    the last run).
+    """
     runs = []
     for n in range(TRANSACTIONS):
         runs.append(TransactionCluster(plan, seed * TRANSACTIONS + n, condition))
@@ -206,7 +256,9 @@ def measure_transactions(plan: ClusterPlan, seed: int, condition: str) -> tuple[
     late = sum(r.duration is None for r in runs)
     found = latency_figures(waits, late, runs)
     if "commit" in plan.protocol.operations:
-        found["committed"] = sum(r.duration is not None and "committed" in r.results for r in runs) / len(runs)
+        found["committed"] = sum(
+            r.duration is not None and "committed" in r.results for r in runs
+        ) / len(runs)
     return _rounded(found), runs[-1]
 
 

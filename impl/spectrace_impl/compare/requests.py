@@ -1,8 +1,9 @@
 """Clients that read and write a replicated store, in a cluster that is measured.
 
-Under the conditions "one_client" and "full_load", and during the warm-up, the load is closed-loop: a client asks again as soon as
-it has its answer.  Otherwise it is open-loop: requests arrive at random times whether or not earlier ones were answered, so every
-request that arrives during an outage waits.  A client asks the machine that answered it last.  A machine that does not lead
+Under the conditions "one_client" and "full_load", and during the warm-up, the load is closed-loop:
+a client asks again as soon as it has its answer.  Otherwise it is open-loop: requests arrive at
+random times whether or not earlier ones were answered, so every request that arrives during an
+outage waits.  A client asks the machine that answered it last.  A machine that does not lead
 refuses at once.
 """
 
@@ -34,7 +35,8 @@ KEYS = ("a", "b", "c")
 KINDS = {"read_latency": "get", "write_latency": "put"}
 VALUE = "x" * 50  # the beginning of every value that is written
 ARRIVAL_TIMES = {"one_client": 300.0, "full_load": 100.0}  # how long requests arrive, in delays
-STOP_INTERVAL = 400.0  # delays between two stops of machines; without an answer in this time, the service has ended
+# delays between two stops of machines; without an answer in this time, the service has ended
+STOP_INTERVAL = 400.0
 ARRIVAL_TIME = 500.0  # how long requests arrive under conditions not in ARRIVAL_TIMES
 CLIENTS = {"one_client": 1, "full_load": 16}
 USUAL_CLIENTS = 8  # clients under other conditions
@@ -45,11 +47,13 @@ class LoadClient:
     """One client, which waits for an answer before it asks again."""
 
     def __init__(self, name: str, cluster: StoreCluster) -> None:
-        self.name, self.cluster = name, cluster
+        self.name = name
+        self.cluster = cluster
         self.number = self.tries = 0
         self.arrived = 0.0
         self.current: ClientOperation | None = None
-        self.machines = [cluster.rng.choice(role) for role in cluster.roles]  # the machines to ask, one for each role
+        # the machines to ask, one for each role
+        self.machines = [cluster.rng.choice(role) for role in cluster.roles]
         self.history: list[ClientOperation] = []
 
     def begin(self) -> None:
@@ -64,8 +68,10 @@ class LoadClient:
 
     def _send(self) -> None:
         assert self.current
-        s, self.tries = self.cluster, self.tries + 1
-        tries, command = self.tries, Command(self.name, self.number, self.current.op, self.current.args)
+        s = self.cluster
+        self.tries = self.tries + 1
+        tries = self.tries
+        command = Command(self.name, self.number, self.current.op, self.current.args)
         for role, machine in enumerate(self.machines):
             answer = partial(self._after_trip, machine, self._answered, command.number, machine)
             refuse = partial(self._after_trip, machine, self._retry, tries, role)
@@ -77,21 +83,30 @@ class LoadClient:
         self.cluster.after(self.cluster.trip(machine), act, *args)
 
     def _retry(self, tries: int, role: int | None) -> None:
-        """Sends the command again, to another machine in this role (None: in every role).  Does nothing if the command was
-        answered or sent again since try number `tries`."""
+        """Sends the command again, to another machine in this role (None: in every role).  Does
+        nothing if the command was answered or sent again since try number `tries`.
+        """
         if self.current is None or tries != self.tries:
             return
         for n, machines in enumerate(self.cluster.roles):
             if role in (n, None):
-                self.machines[n] = self.cluster.rng.choice([m for m in machines if m != self.machines[n]] or machines)
+                self.machines[n] = self.cluster.rng.choice(
+                    [m for m in machines if m != self.machines[n]] or machines
+                )
         self._send()
 
     def _answered(self, number: int, machine: str, result: Any) -> None:
-        o, s = self.current, self.cluster
+        o = self.current
+        s = self.cluster
         if o is None or number != self.number:
             return
-        o.returned, o.result, self.current = s.now, result, None
-        self.machines = [machine if machine in role else m for m, role in zip(self.machines, s.roles, strict=True)]
+        o.returned = s.now
+        o.result = result
+        self.current = None
+        self.machines = [
+            machine if machine in role else m
+            for m, role in zip(self.machines, s.roles, strict=True)
+        ]
         s.answered(self, o, machine)
 
 
@@ -104,20 +119,28 @@ class StoreCluster(MeasuredCluster):
         assert service
         accept, execute = ([m for m, ns in self.machines.items() if any(has(plan.process(n.address)) for n in ns)]
                            for has in (service.accepts, service.executes))  # fmt: skip
-        # For each role, its machines: those that accept commands, and those that execute them if they are others.
+        # For each role, its machines: those that accept commands, and those that execute them if
+        # they are others.
         self.roles = [accept] if set(execute) <= set(accept) else [accept, execute]
         self.queues: dict[str, deque[Callable[[], None]]] = {name: deque() for name in self.nodes}
         self.closed_loop = condition in CLIENTS  # closed loop: a client asks again at once
         self.length = ARRIVAL_TIMES.get(condition, ARRIVAL_TIME) * DELAY
         self.idle: deque[LoadClient] = deque()
-        self.arrived: deque[float] = deque()  # arrival times of the requests that wait for a free client
+        # arrival times of the requests that wait for a free client
+        self.arrived: deque[float] = deque()
         self.warm = False
         self.survived = -1  # machines stopped so far, not counting the latest
-        self.stopped, self.served_since = 0.0, True  # time of the latest stop; has a later request been answered?
+        # time of the latest stop; has a later request been answered?
+        self.stopped = 0.0
+        self.served_since = True
         self.written = 0
         self.waits: dict[str, list[float]] = {"get": [], "put": []}
-        self.answers, self.last_answer, self.silence = 0, 0.0, 0.0
-        self.clients = [LoadClient(f"client{i}", self) for i in range(CLIENTS.get(condition, USUAL_CLIENTS))]  # type: ignore[misc]
+        self.answers = 0
+        self.last_answer = 0.0
+        self.silence = 0.0
+        self.clients = [
+            LoadClient(f"client{i}", self) for i in range(CLIENTS.get(condition, USUAL_CLIENTS))
+        ]  # type: ignore[misc]
 
     # ── load ──
 
@@ -133,8 +156,10 @@ class StoreCluster(MeasuredCluster):
             return {"survived": self.survived, "answers": self.answers}
         if self.condition == "full_load":
             return {"throughput": self.answers * DELAY / self.length, "answers": self.answers}
-        answered, waiting = self.waits["get"] + self.waits["put"], [self.now - arrived for arrived in self._waiting()]
-        waits, silence = answered + waiting, max(self.silence, self._silent()) if waiting else self.silence
+        answered = self.waits["get"] + self.waits["put"]
+        waiting = [self.now - arrived for arrived in self._waiting()]
+        waits = answered + waiting
+        silence = max(self.silence, self._silent()) if waiting else self.silence
         found = {
             "answers": len(answered),
             "unanswered": len(waiting) / max(1, len(waits)),
@@ -142,10 +167,17 @@ class StoreCluster(MeasuredCluster):
             "latency_99": quantile(waits, 0.99) / DELAY,
             "silence": silence / DELAY,
         }
-        found |= {name: median(self.waits[op]) / DELAY for name, op in KINDS.items() if self.waits[op]}
+        found |= {
+            name: median(self.waits[op]) / DELAY for name, op in KINDS.items() if self.waits[op]
+        }
         if self.equal_delays:
             busiest = max(self.handled.values(), default=0)
-            costs = {"messages": self.messages, "busiest": busiest, "bytes": self.bytes, "syncs": self.syncs}
+            costs = {
+                "messages": self.messages,
+                "busiest": busiest,
+                "bytes": self.bytes,
+                "syncs": self.syncs,
+            }
             found |= {name: n / len(waits) for name, n in costs.items()}
             found["rounds"] = found["latency"]
             found["other_messages"] = self.other_messages * 100 * DELAY / self.length
@@ -160,7 +192,10 @@ class StoreCluster(MeasuredCluster):
         return self.now - max(self.last_answer, min(self._waiting()))
 
     def free(self, client: LoadClient) -> None:
-        """Gives a client without a request its next one, or makes it idle.  Ends the run after the last answer."""
+        """Gives a client without a request its next one, or makes it idle.
+
+        Ends the run after the last answer.
+        """
         if self.equal_delays and self.begun is None and self.warm:
             self._begin()  # start between two requests, so that none is counted in part
         if self.arrived:
@@ -176,7 +211,14 @@ class StoreCluster(MeasuredCluster):
     def _ask(self, client: LoadClient, arrived: float) -> None:
         key = self.rng.choice(KEYS)
         self.written += 1
-        client.ask(arrived, *(("get", (key,)) if self.rng.random() < 0.5 else ("put", (key, f"{VALUE}{self.written}"))))
+        client.ask(
+            arrived,
+            *(
+                ("get", (key,))
+                if self.rng.random() < 0.5
+                else ("put", (key, f"{VALUE}{self.written}"))
+            ),
+        )
 
     def _arrival(self) -> None:
         """Handles the arrival of a request, and schedules the next."""
@@ -200,13 +242,16 @@ class StoreCluster(MeasuredCluster):
             self._arrival()
         self.end = self.now + self.length + DRAIN_TIME * DELAY
         if self.condition == "stops":
-            self.length, self.end = MAX_START * DELAY, MAX_START * DELAY
+            self.length = MAX_START * DELAY
+            self.end = MAX_START * DELAY
             self._stop_next()
         else:
             self.inject_fault()
 
     def _stop_next(self) -> None:
-        """Stops another machine if a request that arrived after the last stop was answered; otherwise ends the run."""
+        """Stops another machine if a request that arrived after the last stop was answered;
+        otherwise ends the run.
+        """
         up = [m for m in self.machines if any(n.core for n in self.machines[m])]
         if not self.served_since or not up:
             self.end = self.now
@@ -220,7 +265,10 @@ class StoreCluster(MeasuredCluster):
         """Records the answer that a client got, and frees the client."""
         if self.last_server is None:
             self.after(WARM_UP * DELAY, self._warmed_up)
-        self.last_server, self.served_since = machine, self.served_since or client.arrived >= self.stopped
+        self.last_server, self.served_since = (
+            machine,
+            self.served_since or client.arrived >= self.stopped,
+        )
         if self.begun is not None:
             if self.now <= self.begun + self.length:
                 self.answers += 1
@@ -232,7 +280,13 @@ class StoreCluster(MeasuredCluster):
 
     # ── machines ──
 
-    def serve(self, machine: str, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]) -> None:
+    def serve(
+        self,
+        machine: str,
+        command: Command,
+        answer: Callable[[Any], None],
+        refuse: Callable[[], None],
+    ) -> None:
         """A command arrives at a machine."""
         nodes = [n for n in self.machines[machine] if n.core and n.replica]
         accepting = [n for n in nodes if n.replica and n.replica.accepts]
@@ -241,13 +295,21 @@ class StoreCluster(MeasuredCluster):
                 assert node.core and node.replica
                 node.replica.request(node.core, command, answer)
         for node in accepting:
-            self.queues[node.address.name].append(partial(self._accept, node, command, answer, refuse))
+            self.queues[node.address.name].append(
+                partial(self._accept, node, command, answer, refuse)
+            )
             if not node.writing:
                 self.work(node)
         if not nodes:
             refuse()  # nobody listens there
 
-    def _accept(self, node: SimulatedNode, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]) -> None:
+    def _accept(
+        self,
+        node: SimulatedNode,
+        command: Command,
+        answer: Callable[[Any], None],
+        refuse: Callable[[], None],
+    ) -> None:
         assert node.core and node.replica
         found = node.replica.request(node.core, command, answer)
         if isinstance(found, Ready):

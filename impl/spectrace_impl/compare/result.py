@@ -27,7 +27,10 @@ Row = tuple[str, str, str]  # a row of a table: family, condition and figure
 
 @dataclass
 class Comparison(Sweep):
-    """The results of a comparison.  `rows` has every run; `tables()` the means, and the differences that the runs support."""
+    """The results of a comparison.
+
+    `rows` has every run; `tables()` the means, and the differences that the runs support.
+    """
 
     @cached_property
     def protocols(self) -> list[str]:
@@ -58,11 +61,18 @@ class Comparison(Sweep):
     def _rows(self) -> Iterator[Row]:
         """Every row of the tables that has values."""
         every = [(condition, figure) for _, cells in TABLES for _, condition, figure in cells]
-        yield from ((f, *row) for f in self.families for row in every if any(self.measured(f, *row).values()))
+        yield from (
+            (f, *row)
+            for f in self.families
+            for row in every
+            if any(self.measured(f, *row).values())
+        )
 
     @cached_property
     def supported(self) -> set[tuple[Row, str, str]]:
-        """The differences that can be claimed: a row of the tables, the protocol with the lower mean, and the other."""
+        """The differences that can be claimed: a row of the tables, the protocol with the lower
+        mean, and the other.
+        """
         return find_significant({row: self.measured(*row) for row in self._rows()})
 
     def claimed(self, *row: str) -> str:
@@ -81,13 +91,21 @@ class Comparison(Sweep):
             found += [(title + of, head, self._lines(family, cells)) for of, cells in TABLES]
         found.append(("The specs", ["", *self.protocols], self._specs()))
         head = ["", "properties", "instance", "that may stop", "that may crash and restart"]
-        found.append(("Processes that may fail until a property breaks, as a search found", head, self._tolerances()))
+        found.append(
+            (
+                "Processes that may fail until a property breaks, as a search found",
+                head,
+                self._tolerances(),
+            )
+        )
         return [(title, [head, *lines]) for title, head, rows in found if (lines := list(rows))]
 
     def _lines(self, family: str, cells: Iterable[tuple[str, str, str]]) -> Iterator[list[str]]:
         for label, condition, figure in cells:
             values = self.measured(family, condition, figure)
-            if any(values.values()) and (figure not in OMITTED_IF_ZERO or any(map(any, values.values()))):
+            if any(values.values()) and (
+                figure not in OMITTED_IF_ZERO or any(map(any, values.values()))
+            ):
                 means = [compute_mean(found) for found in values.values()]
                 claim = [self.claimed(family, condition, figure)] if len(values) > 1 else []
                 yield [label, *(format_quantity(m, "") if m else "" for m in means), *claim]
@@ -96,7 +114,10 @@ class Comparison(Sweep):
         for figure in ("lines", "orbits", "proof"):
             values = [found[0] if found else "" for found in self.values(SPEC, figure).values()]
             if any(values):
-                yield [LABELS[figure], *(v if isinstance(v, str) else format_number(v) for v in values)]
+                yield [
+                    LABELS[figure],
+                    *(v if isinstance(v, str) else format_number(v) for v in values),
+                ]
 
     def _tolerances(self) -> Iterator[list[str]]:
         for protocol, texts in self.values(SPEC, "tolerates").items():
@@ -115,26 +136,51 @@ class Comparison(Sweep):
             lines += ["", title, *(f"  {line}" for line in _shown(cells))]
         several = any(len(names) > 1 for names in self.families.values())
         lines += ["", *(NOTE if several else NOTE[:1])]
-        lines += ["No difference is supported here; more seeds may support some."] if several and not self.supported else []
-        wrong = {row["message"] or row["verdict"]: row for row in reversed(self.rows) if row["verdict"] != "nothing_found"}
+        lines += (
+            ["No difference is supported here; more seeds may support some."]
+            if several and not self.supported
+            else []
+        )
+        wrong = {
+            row["message"] or row["verdict"]: row
+            for row in reversed(self.rows)
+            if row["verdict"] != "nothing_found"
+        }
         for text, row in list(reversed(wrong.items()))[:MAX_REASONS]:
-            lines += ["", f"{row['spec']}: {row['verdict'].replace('_', ' ')}: {text}", f"  {row['repeated_by']}"]
+            lines += [
+                "",
+                f"{row['spec']}: {row['verdict'].replace('_', ' ')}: {text}",
+                f"  {row['repeated_by']}",
+            ]
         failed = sum(row["verdict"] in FAILED for row in self.rows)
-        return [*lines, "", format_count(len(self.rows), "run") + (f", {failed:,} failed" if failed else "")]
+        return [
+            *lines,
+            "",
+            format_count(len(self.rows), "run") + (f", {failed:,} failed" if failed else ""),
+        ]
 
     def data(self) -> dict[str, Any]:
         compared = [self._compared(*row) for row in self._rows()]
         tolerated = {
-            name: msgspec.to_builtins(decode_tolerances(t[0])) for name, t in self.values(SPEC, "tolerates").items() if t
+            name: msgspec.to_builtins(decode_tolerances(t[0]))
+            for name, t in self.values(SPEC, "tolerates").items()
+            if t
         }
         return {**super().data(), "compared": compared, "tolerates": tolerated}
 
     def _compared(self, *row: str) -> dict[str, Any]:
-        means = {name: m for name, found in self.measured(*row).items() if (m := compute_mean(found))}
+        means = {
+            name: m for name, found in self.measured(*row).items() if (m := compute_mean(found))
+        }
         return {
             **dict(zip(("family", "condition", "figure"), row, strict=True)),
-            "protocols": {n: {"mean": m.value, "deviation": m.deviation, "runs": m.count} for n, m in means.items()},
-            "supported": [{"lower": a, "higher": b} for of, a, b in sorted(self.supported) if of == row],
+            "protocols": {
+                n: {"mean": m.value, "deviation": m.deviation, "runs": m.count}
+                for n, m in means.items()
+            },
+            "supported": [
+                {"lower": a, "higher": b} for of, a, b in sorted(self.supported) if of == row
+            ],
         }
 
 
@@ -143,17 +189,28 @@ def _shown(cells: list[list[str]]) -> list[str]:
     lines = align_table(cells)
     if cells[0][-1] != DIFFERENCES or max(map(len, lines)) <= MAX_COLUMNS:
         return lines
-    values, claims = align_table([row[:-1] for row in cells]), ["", *(row[-1] for row in cells[1:])]
-    return [x for pair in zip(values, claims, strict=True) for x in (pair[0], *([f"    {pair[1]}"] if pair[1] else []))]
+    values = align_table([row[:-1] for row in cells])
+    claims = ["", *(row[-1] for row in cells[1:])]
+    return [
+        x
+        for pair in zip(values, claims, strict=True)
+        for x in (pair[0], *([f"    {pair[1]}"] if pair[1] else []))
+    ]
 
 
 def _names(properties: list[str]) -> str:
     rest = len(properties) - MAX_NAMES
-    return ", ".join(properties) if rest < 2 else f"{', '.join(properties[:MAX_NAMES])} and {rest} more"
+    return (
+        ", ".join(properties)
+        if rest < 2
+        else f"{', '.join(properties[:MAX_NAMES])} and {rest} more"
+    )
 
 
 def _tolerated(t: Tolerance) -> str:
-    """The tolerated faults as text: `all`, `1 Acceptor, 0 Proposer`, or `2 of each` (more crashes were not tried)."""
+    """The tolerated faults as text: `all`, `1 Acceptor, 0 Proposer`, or `2 of each` (more crashes
+    were not tried).
+    """
     if t.together:
         return "all of one kind"
     if t.breaks:

@@ -1,8 +1,9 @@
-"""Measures a spec without running it as a cluster: its length, its states, the faults that its properties tolerate, and whether
-it is proved for any size.
+"""Measures a spec without running it as a cluster: its length, its states, the faults that its
+properties tolerate, and whether it is proved for any size.
 
-The tolerated faults are found by model checking an instance in which all processes may stop, or crash and restart.  A property
-that breaks there is checked again with 1, 2, … faults of a single kind of process.
+The tolerated faults are found by model checking an instance in which all processes may stop, or
+crash and restart.  A property that breaks there is checked again with 1, 2, … faults of a single
+kind of process.
 """
 
 from __future__ import annotations
@@ -34,9 +35,10 @@ CRASHES = 2  # crashes tried for each kind of process; a process can crash any n
 class Tolerance(msgspec.Struct):
     """The faults of one kind that properties tolerate in an instance.
 
-    `fault`: "stop" or "crash".  `most`: how many faults were tried for each kind of process.  `breaks`: for each kind of process,
-    the fewest faults that break a property.  `together`: it breaks only with faults of several kinds of process.  `sizes`: the
-    sizes of the instance."""
+    `fault`: "stop" or "crash".  `most`: how many faults were tried for each kind of process.
+    `breaks`: for each kind of process, the fewest faults that break a property.  `together`: it
+    breaks only with faults of several kinds of process.  `sizes`: the sizes of the instance.
+    """
 
     properties: list[str]
     instance: str
@@ -49,7 +51,8 @@ class Tolerance(msgspec.Struct):
 
 def count_spec_lines(model: Model) -> int:
     """The number of lines of a spec, not counting instances, comments and empty lines."""
-    count, in_instance = 0, False
+    count = 0
+    in_instance = False
     for line in model.source.text.splitlines():
         if line and not line[0].isspace():
             in_instance = bool(re.match(r"instance\b", line))
@@ -58,10 +61,17 @@ def count_spec_lines(model: Model) -> int:
     return count
 
 
-def find_holding_instance(model: Model, asks: str | None = None, wanted: str | None = None) -> str | None:
-    """The first instance that has no `expect`, or expects to hold and is not slow.  asks: a property that the instance must ask
-    for.  wanted: an instance to prefer."""
-    found = [d for d in model.instances.values() if not d.expect or (d.expect.verdict == "holds" and not d.slow)]
+def find_holding_instance(
+    model: Model, asks: str | None = None, wanted: str | None = None
+) -> str | None:
+    """The first instance that has no `expect`, or expects to hold and is not slow.  asks: a
+    property that the instance must ask for.  wanted: an instance to prefer.
+    """
+    found = [
+        d
+        for d in model.instances.values()
+        if not d.expect or (d.expect.verdict == "holds" and not d.slow)
+    ]
     found.sort(key=lambda d: d.name != wanted)
     return next((d.name for d in found if asks is None or asks in d.asks), None)
 
@@ -71,28 +81,47 @@ class ToleranceSearch:
 
     def __init__(self, model: Model, until: float, wanted: str | None = None) -> None:
         """`wanted`: the preferred instance, used for the properties that it has."""
-        self.until, self.wanted = until, wanted
-        self.model = replace(model, instances={n: replace(d, faults=()) for n, d in model.instances.items()}, refinements=())
+        self.until = until
+        self.wanted = wanted
+        self.model = replace(
+            model,
+            instances={n: replace(d, faults=()) for n, d in model.instances.items()},
+            refinements=(),
+        )
 
     def tolerances(self) -> Iterator[Tolerance]:
         model = self.model
         on_request = {name for d in model.instances.values() for name in d.asks}
-        asked = {t.name: find_holding_instance(model, t.name, self.wanted) for t in model.temporal if t.name in on_request}
+        asked = {
+            t.name: find_holding_instance(model, t.name, self.wanted)
+            for t in model.temporal
+            if t.name in on_request
+        }
         always = [p.name for p in model.properties if p.kind in ("invariant", "step")]
         always += [t.name for t in model.temporal if t.name not in asked]
         if always:
             for fault in ("stop", "crash"):
-                yield from self._tolerated(bind(model, find_holding_instance(model, None, self.wanted)), fault, always)
+                yield from self._tolerated(
+                    bind(model, find_holding_instance(model, None, self.wanted)), fault, always
+                )
         for name, instance in asked.items():
             if instance:
                 yield from self._tolerated(bind(model, instance), "stop", [name])
 
     def _tolerated(self, instance: Instance, fault: str, names: list[str]) -> Iterator[Tolerance]:
         """The faults of one kind that these properties tolerate."""
-        most = {p: count_identities(instance, p) if fault == "stop" else CRASHES for p in self.model.processes}
-        left, name = list(names), instance.name
+        most = {
+            p: count_identities(instance, p) if fault == "stop" else CRASHES
+            for p in self.model.processes
+        }
+        left = list(names)
+        name = instance.name
         given = self.model.instances[name].sizes if name in self.model.instances else {}
-        sizes = ", ".join(f"{n} = {format_value(instance.sizes[n])}" for n in given if isinstance(instance.sizes[n], int))
+        sizes = ", ".join(
+            f"{n} = {format_value(instance.sizes[n])}"
+            for n in given
+            if isinstance(instance.sizes[n], int)
+        )
         while left:
             found = self._explored(name, fault, most, left)
             if found is None and fault == "crash" and max(most.values()) > 1:
@@ -110,24 +139,34 @@ class ToleranceSearch:
             yield Tolerance([broken], name, fault, most, breaks, not breaks, sizes)
 
     def _least(self, instance: str, fault: str, process: str, most: int, name: str) -> int | None:
-        """The least number of faults of one kind of process with which a property breaks; None if it does not."""
+        """The least number of faults of one kind of process with which a property breaks; None if
+        it does not.
+        """
         for n in range(1, most + 1):
             found = self._explored(instance, fault, {process: n}, [name])
             if found and found.verdict == "violated":
                 return n
         return None
 
-    def _explored(self, instance: str, fault: str, budgets: dict[str, int], names: list[str]) -> Result | None:
-        """Explores with only these properties and budgets of faults; None after a limit or an error."""
+    def _explored(
+        self, instance: str, fault: str, budgets: dict[str, int], names: list[str]
+    ) -> Result | None:
+        """Explores with only these properties and budgets of faults; None after a limit or an
+        error.
+        """
         rest = self.until - time.perf_counter()
         if rest <= 0:
             return None
         properties = tuple(p for p in self.model.properties if p.name in names)
         temporal = tuple(t for t in self.model.temporal if t.name in names)
         faults = ", ".join(f"{fault}({process}) <= {n}" for process, n in budgets.items())
-        model = with_faults(replace(self.model, properties=properties, temporal=temporal), instance, faults)
+        model = with_faults(
+            replace(self.model, properties=properties, temporal=temporal), instance, faults
+        )
         try:
-            found = explore(bind(model, instance), Limits(time_limit=min(rest, EXPLORE_SECONDS)), deadlock=False)
+            found = explore(
+                bind(model, instance), Limits(time_limit=min(rest, EXPLORE_SECONDS)), deadlock=False
+            )
         except Error:
             return None
         return None if found.verdict == "unknown" else found
@@ -154,7 +193,10 @@ def measure(model: Model, instance: str | None = None) -> dict[str, Any]:
     """The figures of a spec."""
     until = time.perf_counter() + TOTAL_SECONDS
     found: dict[str, Any] = {"lines": count_spec_lines(model), "proof": proof_status(model)}
-    first = explore(bind(model, find_holding_instance(model, None, instance)), Limits(time_limit=EXPLORE_SECONDS))
+    first = explore(
+        bind(model, find_holding_instance(model, None, instance)),
+        Limits(time_limit=EXPLORE_SECONDS),
+    )
     if first.verdict == "holds":
         found["orbits"] = first.distinct_states
     tolerances = list(ToleranceSearch(model, until, instance).tolerances())

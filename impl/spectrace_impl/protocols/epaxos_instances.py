@@ -1,4 +1,6 @@
-"""What specs/epaxos_instances leaves open: when a replica takes over an instance, and which commands clients send."""
+"""What specs/epaxos_instances leaves open: when a replica takes over an instance, and which
+commands clients send.
+"""
 
 from random import Random
 from typing import Any
@@ -11,19 +13,37 @@ MAX_TAKEN_OVER = 64  # instances that a replica takes over at once
 
 def blocked(state: dict[str, Any]) -> list[int]:
     """The first instances that are known and not committed."""
-    done, known, votes = state["done"], state["known"], state["votes"]
-    following = sorted(r + len(done) * k for r in done for k in range(done[r], min(known[r], done[r] + MAX_TAKEN_OVER)))
-    return [i for i in following if votes[i] is None or votes[i].values[0] != "committed"][:MAX_TAKEN_OVER]
+    done = state["done"]
+    known = state["known"]
+    votes = state["votes"]
+    following = sorted(
+        r + len(done) * k
+        for r in done
+        for k in range(done[r], min(known[r], done[r] + MAX_TAKEN_OVER))
+    )
+    return [i for i in following if votes[i] is None or votes[i].values[0] != "committed"][
+        :MAX_TAKEN_OVER
+    ]
 
 
-def recover_params(state: dict[str, Any], ids: tuple[Any, ...], rng: Random) -> list[dict[str, Any]]:
+def recover_params(
+    state: dict[str, Any], ids: tuple[Any, ...], rng: Random
+) -> list[dict[str, Any]]:
     """Parameters of `Recover`."""
     return [{"i": i} for i in blocked(state)]
 
 
 def skips_recovery(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Skip `Recover`?  Yes, unless an instance has been blocked for a whole interval and no lower-numbered replica is up."""
-    return before is None or any(r < me for r in now.pulses) or not set(blocked(before.state)) & set(blocked(now.state))
+    """Skip `Recover`?
+
+    Yes, unless an instance has been blocked for a whole interval and no lower-numbered replica is
+    up.
+    """
+    return (
+        before is None
+        or any(r < me for r in now.pulses)
+        or not set(blocked(before.state)) & set(blocked(now.state))
+    )
 
 
 PROTOCOL = Protocol(

@@ -1,9 +1,15 @@
-"""What specs/lease_lock leaves open: when a client wants the lock, when it writes, and how long a lease lasts."""
+"""What specs/lease_lock leaves open: when a client wants the lock, when it writes, and how long a
+lease lasts.
+"""
 
 from spectrace_impl.runtime.protocol import Operation, Protocol, Timer
 
 PROTOCOL = Protocol(
-    timers={"Ask": Timer(0.05, 0.15), "Store": Timer(0.02, 0.05), "Expire": Timer(0.2, 0.25, resets=("on Acquire",))},
+    timers={
+        "Ask": Timer(0.05, 0.15),
+        "Store": Timer(0.02, 0.05),
+        "Expire": Timer(0.2, 0.25, resets=("on Acquire",)),
+    },
     sizes={"leases": 1 << 40},
     operations={
         "acquire": Operation("Client", ("Ask",), lambda state: state["lease"] is not None or None),

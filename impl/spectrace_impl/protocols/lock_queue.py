@@ -6,7 +6,9 @@ PROTOCOL = Protocol(
     timers={"Ask": Timer(0.05, 0.15), "Release": Timer(0.02, 0.05)},
     operations={
         "acquire": Operation("Client", ("Ask",), lambda state: state["phase"] == "holding" or None),
-        "release": Operation("Client", ("Release",), lambda state: state["phase"] == "outside" or None),
+        "release": Operation(
+            "Client", ("Release",), lambda state: state["phase"] == "outside" or None
+        ),
     },
     clients="Client",
     leads=lambda state, me: "queue" in state,

@@ -1,5 +1,5 @@
-"""What specs/multi_paxos leaves open: when a proposer starts a new ballot, when messages are repeated, and which commands clients
-send.  Ballots, slots and commands are not bounded.
+"""What specs/multi_paxos leaves open: when a proposer starts a new ballot, when messages are
+repeated, and which commands clients send.  Ballots, slots and commands are not bounded.
 """
 
 from random import Random
@@ -24,7 +24,9 @@ def open_slots(state: dict[str, Any]) -> Any:
     return state["entries"].other(None, 0, state["next"] - 1)
 
 
-def open_proposals(state: dict[str, Any], ids: tuple[Any, ...], rng: Random) -> list[dict[str, Any]]:
+def open_proposals(
+    state: dict[str, Any], ids: tuple[Any, ...], rng: Random
+) -> list[dict[str, Any]]:
     """Parameters of `Again` for the first open slots."""
     return [{"s": s} for s in open_slots(state)[:MAX_RESENT]]
 
@@ -35,19 +37,30 @@ def executed(pulses: dict[Any, Any]) -> int | None:
 
 
 def stuck(now: Snapshot, before: Snapshot | None) -> bool:
-    """Has a leader made no progress?  Either no proposal was chosen, or the replicas wait for a decision that was lost."""
+    """Has a leader made no progress?
+
+    Either no proposal was chosen, or the replicas wait for a decision that was lost.
+    """
     if not before or before.state["ballot"] != now.state["ballot"]:
         return False
-    slots, first = open_slots(before.state), executed(now.pulses)
+    slots = open_slots(before.state)
+    first = executed(now.pulses)
     same = first is not None and first == executed(before.pulses)
     lost = same and first < before.state["next"] and before.state["entries"][first] is None
     return lost or (bool(slots) and set(slots) <= set(open_slots(now.state)))
 
 
 def progressing(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Is no slot open, or has the ballot or the first open slot changed?  Then no proposal needs to be repeated."""
+    """Is no slot open, or has the ballot or the first open slot changed?
+
+    Then no proposal needs to be repeated.
+    """
     slots = open_slots(now.state)
-    same = before and before.state["ballot"] == now.state["ballot"] and open_slots(before.state)[:1] == slots[:1]
+    same = (
+        before
+        and before.state["ballot"] == now.state["ballot"]
+        and open_slots(before.state)[:1] == slots[:1]
+    )
     return not (slots and same)
 
 
@@ -65,7 +78,9 @@ def up_to_date(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
 def superseded(now: Snapshot) -> bool:
     """Is there a leader with a higher ballot?"""
     ballot = -1 if now.state["ballot"] is None else now.state["ballot"]
-    return any(b is not None and b > ballot for who, b in now.pulses.items() if not isinstance(who, Id))
+    return any(
+        b is not None and b > ballot for who, b in now.pulses.items() if not isinstance(who, Id)
+    )
 
 
 def has_leader(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
@@ -81,11 +96,23 @@ PROTOCOL = Protocol(
         "Report": Timer(0.05, 0.1, unless=log_unchanged),
         "Miss": Timer(0.05, 0.1, unless=up_to_date),
     },
-    sizes={"ballots": 1 << 40, "slots": 1 << 40, "reported": 1 << 40, "told": 64, "repeats": True, "Command": COMMANDS},
+    sizes={
+        "ballots": 1 << 40,
+        "slots": 1 << 40,
+        "reported": 1 << 40,
+        "told": 64,
+        "repeats": True,
+        "Command": COMMANDS,
+    },
     pulse=pulse,
     together=("Proposer", "Replica"),
     service=Service(
-        "Propose", "c", "Command", lambda state, me: state["phase"] == "leading", Entries("log", None, 0), replica="Replica"
+        "Propose",
+        "c",
+        "Command",
+        lambda state, me: state["phase"] == "leading",
+        Entries("log", None, 0),
+        replica="Replica",
     ),
     one_machine=("Proposer", "Acceptor", "Replica"),
     replaces_leader=("Begin",),

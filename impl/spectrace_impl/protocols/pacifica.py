@@ -1,4 +1,6 @@
-"""What specs/pacifica leaves open: heartbeats, when a server counts as failed, and which commands clients send."""
+"""What specs/pacifica leaves open: heartbeats, when a server counts as failed, and which commands
+clients send.
+"""
 
 from spectrace.conformance.records.clients import Entries
 from spectrace_impl.runtime.protocol import COMMANDS, EAGER, Protocol, Service, Timer

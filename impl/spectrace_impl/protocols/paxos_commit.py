@@ -1,4 +1,6 @@
-"""What specs/paxos_commit leaves open: when a resource manager decides, and when another leader takes over."""
+"""What specs/paxos_commit leaves open: when a resource manager decides, and when another leader
+takes over.
+"""
 
 from typing import Any
 

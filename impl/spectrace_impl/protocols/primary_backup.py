@@ -1,4 +1,6 @@
-"""What specs/primary_backup leaves open: when clients write, and that nobody fails by an action of the spec."""
+"""What specs/primary_backup leaves open: when clients write, and that nobody fails by an action of
+the spec.
+"""
 
 from spectrace_impl.runtime.protocol import EAGER, Protocol, Timer
 

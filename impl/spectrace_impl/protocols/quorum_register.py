@@ -1,4 +1,7 @@
-"""What specs/quorum_register leaves open: when clients read and write.  Reads and writes are not bounded."""
+"""What specs/quorum_register leaves open: when clients read and write.
+
+Reads and writes are not bounded.
+"""
 
 from typing import Any
 
@@ -16,9 +19,16 @@ def written(state: dict[str, Any]) -> Any:
 
 
 PROTOCOL = Protocol(
-    timers={"Write": Timer(0.02, 0.1), "Read": Timer(0.02, 0.1), **dict.fromkeys(("EndWrite", "Tell", "EndRead"), EAGER)},
+    timers={
+        "Write": Timer(0.02, 0.1),
+        "Read": Timer(0.02, 0.1),
+        **dict.fromkeys(("EndWrite", "Tell", "EndRead"), EAGER),
+    },
     sizes={"reads": 1 << 40, "writes": 1 << 40},
-    operations={"read": Operation("Reader", ("Read",), read), "write": Operation("Writer", ("Write",), written)},
+    operations={
+        "read": Operation("Reader", ("Read",), read),
+        "write": Operation("Writer", ("Write",), written),
+    },
     reliable=True,
     clients="Reader",
 )

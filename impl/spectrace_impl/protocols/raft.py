@@ -1,5 +1,6 @@
-"""What specs/raft leaves open: the election timeout and the heartbeat (section 5.2 of the paper, with the times of section 9.3),
-and which commands clients send.  Terms, logs and commands are not bounded.  Lost messages are sent again.
+"""What specs/raft leaves open: the election timeout and the heartbeat (section 5.2 of the paper,
+with the times of section 9.3), and which commands clients send.  Terms, logs and commands are not
+bounded.  Lost messages are sent again.
 """
 
 from spectrace.conformance.records.clients import Entries
@@ -19,6 +20,12 @@ PROTOCOL = Protocol(
         "full_heartbeats": True,
         "refusals": True,
     },
-    service=Service("ClientRequest", "v", "Value", lambda state, me: state["role"] == "leader", Entries("log", "commitIndex", 1)),
+    service=Service(
+        "ClientRequest",
+        "v",
+        "Value",
+        lambda state, me: state["role"] == "leader",
+        Entries("log", "commitIndex", 1),
+    ),
     replaces_leader=("Timeout",),
 )

@@ -1,4 +1,6 @@
-"""What specs/three_phase_commit leaves open: when a site votes, and when the coordinator gives up."""
+"""What specs/three_phase_commit leaves open: when a site votes, and when the coordinator gives
+up.
+"""
 
 from typing import Any
 

@@ -1,4 +1,6 @@
-"""What specs/two_phase_commit leaves open: when a resource manager decides, and when the transaction manager aborts."""
+"""What specs/two_phase_commit leaves open: when a resource manager decides, and when the
+transaction manager aborts.
+"""
 
 from typing import Any
 

@@ -1,5 +1,6 @@
-"""What specs/viewstamped_replication leaves open: when a replica gives up its primary, when messages are repeated, and which
-commands clients send.  Views, operations and recoveries are not bounded.
+"""What specs/viewstamped_replication leaves open: when a replica gives up its primary, when
+messages are repeated, and which commands clients send.  Views, operations and recoveries are not
+bounded.
 """
 
 from typing import Any
@@ -14,8 +15,15 @@ def is_primary(state: dict[str, Any], me: Any) -> bool:
 
 
 def progressing(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Has `commit` changed in the last interval, or was everything committed at its start?  Then nothing is sent again."""
-    return not before or before.state["commit"] != now.state["commit"] or before.state["commit"] == len(before.state["log"])
+    """Has `commit` changed in the last interval, or was everything committed at its start?
+
+    Then nothing is sent again.
+    """
+    return (
+        not before
+        or before.state["commit"] != now.state["commit"]
+        or before.state["commit"] == len(before.state["log"])
+    )
 
 
 # Messages that show that a primary or a view change makes progress.
@@ -23,7 +31,9 @@ PROGRESS = ("Prepare", "Commit", "StartViewChange", "DoViewChange", "StartView",
 
 PROTOCOL = Protocol(
     timers={
-        "Timeout": Timer(0.15, 0.3, resets=("Timeout", "TellCommit", *(f"on {m}" for m in PROGRESS))),
+        "Timeout": Timer(
+            0.15, 0.3, resets=("Timeout", "TellCommit", *(f"on {m}" for m in PROGRESS))
+        ),
         "TellCommit": Timer(0.03, 0.05),
         "PrepareAgain": Timer(0.05, 0.1, unless=progressing),
         "Recover": Timer(0.0, 0.1),

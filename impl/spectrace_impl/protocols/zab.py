@@ -1,5 +1,5 @@
-"""What specs/zab leaves open: leader election (phase 0), and which commands clients send.  A leader commits as soon as it can.
-Epochs, transactions and elections are not bounded.
+"""What specs/zab leaves open: leader election (phase 0), and which commands clients send.  A leader
+commits as soon as it can.  Epochs, transactions and elections are not bounded.
 """
 
 from random import Random
@@ -10,8 +10,9 @@ from spectrace_impl.runtime.protocol import COMMANDS, EAGER, Protocol, Service, 
 
 
 def candidate(state: dict[str, Any], servers: tuple[Any, ...], rng: Random) -> dict[str, Any]:
-    """The parameter of `Elect`: the server to follow.  It depends on the epoch, so servers of the same epoch agree.  After a
-    failed attempt it is random."""
+    """The parameter of `Elect`: the server to follow.  It depends on the epoch, so servers of the
+    same epoch agree.  After a failed attempt it is random.
+    """
     following = servers[state["accepted_epoch"] % len(servers)]
     failed = state["leader"] == following and state["phase"] != "broadcast"
     return {"l": rng.choice(servers) if failed else following}
@@ -24,9 +25,13 @@ def pulse(state: dict[str, Any]) -> list[Any]:
 
 
 def has_leader(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Is this server in the broadcast phase, and its leader too?  A leader needs a majority, counting itself."""
+    """Is this server in the broadcast phase, and its leader too?
+
+    A leader needs a majority, counting itself.
+    """
     state, pulses = now
-    leader, same = state["leader"], pulse(state)
+    leader = state["leader"]
+    same = pulse(state)
     if state["phase"] != "broadcast":
         return False
     if leader != me:
@@ -41,7 +46,11 @@ PROGRESS = ("LEADERINFO", "NEWLEADER", "UPTODATE", "PROPOSAL", "COMMIT", "ACKEPO
 PROTOCOL = Protocol(
     timers={
         "Elect": Timer(
-            0.4, 0.8, ("Elect", "Request", "Commit", *(f"on {m}" for m in PROGRESS)), given=candidate, unless=has_leader
+            0.4,
+            0.8,
+            ("Elect", "Request", "Commit", *(f"on {m}" for m in PROGRESS)),
+            given=candidate,
+            unless=has_leader,
         ),
         "Commit": EAGER,
     },

@@ -1,4 +1,5 @@
-"""Executes the process actions of a spec as the nodes of a cluster.  Nothing here depends on a particular protocol.
+"""Executes the process actions of a spec as the nodes of a cluster.  Nothing here depends on a
+particular protocol.
 
     protocol, plan, core, wire   what each node needs, real or simulated
     node/                        a real node: TCP, SQLite, timers
@@ -7,5 +8,6 @@
     store/                       the replicated key-value store, and locks on top of it
     records/                     what a run writes about itself
 
-A node, real or simulated, persists the changes of a step (`Ready`), then sends its messages, then takes the next step.
+A node, real or simulated, persists the changes of a step (`Ready`), then sends its messages, then
+takes the next step.
 """

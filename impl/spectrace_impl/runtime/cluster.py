@@ -41,7 +41,8 @@ RESTART_DELAY = 1.0  # seconds until a killed node is started again
 POLL_INTERVAL = 0.2  # seconds
 MAX_PROCESSES = 256  # all run on this machine
 
-# The process of a node imports modules from where this process does, never from the working directory.
+# The process of a node imports modules from where this process does, never from the working
+# directory.
 NODE_PROGRAM = """
 import gc, sys
 gc.disable()  # until the node has its plan
@@ -53,18 +54,34 @@ sys.exit(main())
 
 def spawn_node(folder: Path, name: str) -> subprocess.Popen[bytes]:
     """Starts one node.  It ends when this process does, and does not get its Ctrl-C."""
-    command = [sys.executable, "-P", "-c", NODE_PROGRAM.format(os.pathsep), os.pathsep.join(sys.path), str(folder), name]
-    return subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True)
+    command = [
+        sys.executable,
+        "-P",
+        "-c",
+        NODE_PROGRAM.format(os.pathsep),
+        os.pathsep.join(sys.path),
+        str(folder),
+        name,
+    ]
+    return subprocess.Popen(
+        command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True
+    )
 
 
 @contextlib.contextmanager
 def interruptible() -> Iterator[None]:
-    """In this block, a termination signal (Ctrl-C, SIGTERM, SIGHUP) ends only the block, not the process."""
+    """In this block, a termination signal (Ctrl-C, SIGTERM, SIGHUP) ends only the block, not the
+    process.
+    """
 
     def end(*_: Any) -> None:
         raise KeyboardInterrupt
 
-    signs = (signal.SIGTERM, signal.SIGHUP) if threading.current_thread() is threading.main_thread() else ()
+    signs = (
+        (signal.SIGTERM, signal.SIGHUP)
+        if threading.current_thread() is threading.main_thread()
+        else ()
+    )
     before = {sign: signal.signal(sign, end) for sign in signs}
     with contextlib.suppress(KeyboardInterrupt):
         yield
@@ -94,13 +111,19 @@ def _report(line: bytes) -> dict[str, Any]:
 
 
 class Supervisor:
-    """Starts the nodes of one cluster, restarts those that are killed, and stops them.  `tell` is called with lines for the
-    user."""
+    """Starts the nodes of one cluster, restarts those that are killed, and stops them.  `tell` is
+    called with lines for the user.
+    """
 
     def __init__(self, folder: Path, plan: ClusterPlan, tell: Callable[[str], None]) -> None:
-        self.folder, self.plan, self.tell = folder, plan, tell
+        self.folder = folder
+        self.plan = plan
+        self.tell = tell
         self.running: dict[str, subprocess.Popen[bytes]] = {}
-        self.reports: queue.Queue[tuple[str, subprocess.Popen[bytes], dict[str, Any] | None]] = queue.Queue()  # None: it ended
+        # None: it ended
+        self.reports: queue.Queue[tuple[str, subprocess.Popen[bytes], dict[str, Any] | None]] = (
+            queue.Queue()
+        )
         self.last: dict[str, dict[str, Any]] = {}  # node → its last report
         self.listening: set[str] = set()  # nodes that have listened at least once
         self.restarts: dict[str, float] = {}  # node → when to start it again
@@ -131,7 +154,9 @@ class Supervisor:
         self.reports.put((name, p, None))
 
     def watch(self, seconds: float | None) -> None:
-        """Keeps the nodes running for `seconds` (None: forever), or until a spec fault or a `failure`."""
+        """Keeps the nodes running for `seconds` (None: forever), or until a spec fault or a
+        `failure`.
+        """
         end = time.monotonic() + seconds if seconds is not None else float("inf")
         while (now := time.monotonic()) < end and not self.failure and not self._fault():
             for name in [n for n, at in self.restarts.items() if at <= now]:
@@ -140,7 +165,10 @@ class Supervisor:
             self._next(min(end - now, POLL_INTERVAL))
 
     def _next(self, timeout: float | None) -> str | None:
-        """Handles the next report.  Returns the node's name if it has just started listening or has ended."""
+        """Handles the next report.
+
+        Returns the node's name if it has just started listening or has ended.
+        """
         try:
             name, p, report = self.reports.get(timeout=timeout)
         except queue.Empty:
@@ -173,13 +201,22 @@ class Supervisor:
             self.failure = why
 
     def _ended(self, name: str, p: subprocess.Popen[bytes]) -> None:
-        """Handles the end of a node's process: schedules a restart, unless the node stays down or the cluster has failed."""
+        """Handles the end of a node's process: schedules a restart, unless the node stays down or
+        the cluster has failed.
+        """
         if name in self.down:
             return
         if p.returncode > 0 and name not in self.listening:
-            self.failure = self.failure or f"{name} cannot start: its process has stopped with code {p.returncode}"
+            self.failure = (
+                self.failure
+                or f"{name} cannot start: its process has stopped with code {p.returncode}"
+            )
         if self.running.get(name) is p and not self.failure and not self._fault():
-            how = f"was killed by signal {-p.returncode}" if p.returncode < 0 else f"has stopped with code {p.returncode}"
+            how = (
+                f"was killed by signal {-p.returncode}"
+                if p.returncode < 0
+                else f"has stopped with code {p.returncode}"
+            )
             self.tell(f"{name} {how}; it starts again in {RESTART_DELAY:g} s")
             self.restarts[name] = time.monotonic() + RESTART_DELAY
 
@@ -204,7 +241,11 @@ class Supervisor:
                 self.last[name] = report
             elif p is self.running[name]:
                 left.discard(name)
-        return {name: d if "steps" in d else {} for name in self.running for d in [self.last.get(name, {})]}
+        return {
+            name: d if "steps" in d else {}
+            for name in self.running
+            for d in [self.last.get(name, {})]
+        }
 
 
 def launch(
@@ -220,11 +261,16 @@ def launch(
     tell: Callable[[str], None] = lambda line: None,
     most: int | None = RECORD_BYTES,
 ) -> dict[str, Any]:
-    """Runs a cluster for `seconds` (None: forever), or until a spec fault or Ctrl-C, and returns a summary.  `data`: the folder
-    of the cluster (None: a temporary one).  `record`: a file for the merged records.  `whole`: record all variables in each step.
-    `most`: limit of each node's record in bytes; None: no records."""
+    """Runs a cluster for `seconds` (None: forever), or until a spec fault or Ctrl-C, and returns a
+    summary.  `data`: the folder of the cluster (None: a temporary one).  `record`: a file for the
+    merged records.  `whole`: record all variables in each step.  `most`: limit of each node's
+    record in bytes; None: no records.
+    """
     if len(plan.addresses) > MAX_PROCESSES:
-        text = f"{len(plan.addresses):,} nodes, and a real cluster has at most {MAX_PROCESSES} processes"
+        text = (
+            f"{len(plan.addresses):,} nodes, and a real cluster has at most {MAX_PROCESSES} "
+            "processes"
+        )
         raise UsageError(text, "--simulate runs more")
     if record:
         check_writable(record)
@@ -234,11 +280,16 @@ def launch(
         stack.enter_context(lock_folder(folder))
         absolute = str(Path(spec).resolve()) if Path(spec).is_file() else spec
         keep = bool(most and (record or data))
-        given = ClusterConfig(absolute, instance, list(define), nodes, {}, keep, whole, most=most or RECORD_BYTES)
+        given = ClusterConfig(
+            absolute, instance, list(define), nodes, {}, keep, whole, most=most or RECORD_BYTES
+        )
         made = prepare_folder(plan, folder, given)
         if not runs_current_spec(made, plan.nodes.instance.model):
             plan = load_cluster_plan(made)
-            tell(f"{folder} goes on with {plan.nodes.instance.model.name} as it was when the folder was made")
+            tell(
+                f"{folder} goes on with {plan.nodes.instance.model.name} as it was when the "
+                "folder was made"
+            )
         load_cluster_model(made)  # warms the cache, so that no node has to parse the spec
         cluster = Supervisor(folder, plan, tell)
         with interruptible():
@@ -249,11 +300,20 @@ def launch(
             raise UsageError(cluster.failure)
         if record:
             with open_replacement(record) as file:
-                file.writelines(merge_records([folder / f"{name}.ndjson" for name in plan.addresses]))
+                file.writelines(
+                    merge_records([folder / f"{name}.ndjson" for name in plan.addresses])
+                )
     fault = next(((d["fault"], d["place"]) for d in found.values() if d.get("fault")), (None, None))
-    lost = [name for name, d in found.items() if not d and name in cluster.listening and name not in cluster.down]
+    lost = [
+        name
+        for name, d in found.items()
+        if not d and name in cluster.listening and name not in cluster.down
+    ]
     early = [] if cluster.started else ["interrupted before every node was up"]
-    wrong = [*cluster.down.values(), *([f"{', '.join(lost)} did not stop properly"] if lost else [])]
+    wrong = [
+        *cluster.down.values(),
+        *([f"{', '.join(lost)} did not stop properly"] if lost else []),
+    ]
     return {
         "spec": plan.nodes.instance.model.name,
         "verdict": "spec_fault" if fault[0] else "ran" if cluster.started else "interrupted",
@@ -262,7 +322,13 @@ def launch(
         "steps": {name: d.get("steps", 0) for name, d in found.items()},
         "data": str(data) if data else None,
         "recorded": str(record) if record else None,
-        "exit": Exit.FAULT if fault[0] else Exit.USAGE if wrong else Exit.OK if cluster.started else Exit.INTERRUPTED,
+        "exit": Exit.FAULT
+        if fault[0]
+        else Exit.USAGE
+        if wrong
+        else Exit.OK
+        if cluster.started
+        else Exit.INTERRUPTED,
     }
 
 

@@ -1,10 +1,13 @@
-"""One node without I/O.  A driver delivers messages, tries actions, and gets back what to persist and to send.
+"""One node without I/O.  A driver delivers messages, tries actions, and gets back what to persist
+and to send.
 
-Drivers (simulation/simulator.py, node/host.py) follow the rule of etcd/raft's `Ready`: persist and sync `persist`, then send
-`send`, then ask for the next step.  A crash in between loses the whole step, or only its messages.
+Drivers (simulation/simulator.py, node/host.py) follow the rule of etcd/raft's `Ready`: persist and
+sync `persist`, then send `send`, then ask for the next step.  A crash in between loses the whole
+step, or only its messages.
 
-A message that its handler discards is dropped.  A message that no handler accepts now stays in the inbox.  In a fifo network it
-blocks later messages of the same sender; in a bag network it does not; a set network may lose messages, so old ones are dropped.
+A message that its handler discards is dropped.  A message that no handler accepts now stays in the
+inbox.  In a fifo network it blocks later messages of the same sender; in a bag network it does not;
+a set network may lose messages, so old ones are dropped.
 """
 
 from __future__ import annotations
@@ -36,13 +39,16 @@ class SpecFault(Exception):
 
     def __init__(self, node: str, action: str, fault: EvaluationError) -> None:
         super().__init__(f"{node}: {action}: {fault.text}")
-        self.node, self.action, self.fault = node, action, fault
+        self.node = node
+        self.action = action
+        self.fault = fault
 
 
 @dataclass(frozen=True)
 class Ready:
-    """One atomic step of a node.  `changed`: all variables that changed; `persist`: the durable ones among them; `request`:
-    session and number of the client request that the step accepts."""
+    """One atomic step of a node.  `changed`: all variables that changed; `persist`: the durable
+    ones among them; `request`: session and number of the client request that the step accepts.
+    """
 
     node: str
     action: LocalAction
@@ -65,30 +71,43 @@ class Core:
     """The node at an address.  Call `boot` first."""
 
     def __init__(self, plan: ClusterPlan, address: Address, rng: random.Random) -> None:
-        self.plan, self.address, self.rng = plan, address, rng
+        self.plan = plan
+        self.address = address
+        self.rng = rng
         self.process = plan.process(address)
         self.state: State = {}
         self.clock: dict[str, int] = {}
         self.inbox: list[Envelope] = []
-        self.dropped: list[Envelope] | None = None  # messages that will never be handled; set by a driver that has them on disk
+        # messages that will never be handled; set by a driver that has them on disk
+        self.dropped: list[Envelope] | None = None
         self.boots = self.sent = 0
-        self.refused_count = 0  # messages at the start of the inbox that no handler accepts in the current state
+        # messages at the start of the inbox that no handler accepts in the current state
+        self.refused_count = 0
         self.changes = 0  # steps so far that changed the state
         self.next_drop = 0  # value of `changes` at which old messages are dropped again
-        self.waiting_since: dict[str, int] = {}  # message id → value of `changes` when it was first left in the inbox
+        # message id → value of `changes` when it was first left in the inbox
+        self.waiting_since: dict[str, int] = {}
 
     def boot(self, stored: State | None, boots: int, clock: dict[str, int] | None = None) -> Ready:
-        """Starts with the initial values, or with the stored ones after a crash.  `boots` counts the starts of this node.  Raises
-        SpecFault, or Mistake if the spec has no initial state."""
-        self.boots, self.clock = boots, dict(clock or {})
+        """Starts with the initial values, or with the stored ones after a crash.  `boots` counts
+        the starts of this node.  Raises SpecFault, or Mistake if the spec has no initial state.
+        """
+        self.boots = boots
+        self.clock = dict(clock or {})
         action = self.process.start if stored is None else self.process.restart
         ready = self._run(action, stored, (), None)
         if ready is None and stored is None:
-            blocked = next(w for w in action.ways(None, self.address.identity, (), (), None) if isinstance(w, BlockedStep))
+            blocked = next(
+                w
+                for w in action.ways(None, self.address.identity, (), (), None)
+                if isinstance(w, BlockedStep)
+            )
             raise no_initial_state(self.plan.nodes.instance, blocked.node)
         if ready is None:
             raise SpecFault(
-                self.address.name, action.action.name, EvaluationError(action.action, "it cannot start: a `require` is false")
+                self.address.name,
+                action.action.name,
+                EvaluationError(action.action, "it cannot start: a `require` is false"),
             )
         return ready
 
@@ -98,7 +117,8 @@ class Core:
 
     def poll(self) -> Ready | None:
         """Handles the first message that a handler accepts; None if there is none."""
-        blocked, fifo = set[str](), self.plan.network == "fifo"
+        blocked = set[str]()
+        fifo = self.plan.network == "fifo"
         for at in range(0 if fifo else self.refused_count, len(self.inbox)):
             e = self.inbox[at]
             if at >= self.refused_count and e.source not in blocked:
@@ -123,7 +143,9 @@ class Core:
         """Drops messages that were refused for a long time."""
         self.waiting_since = {e.id: self.waiting_since.get(e.id, self.changes) for e in self.inbox}
         oldest = self.changes - KEPT_CHANGES
-        kept = [e for e in self.inbox[:-ALWAYS_KEPT] if self.waiting_since[e.id] > oldest][-MAX_KEPT:]
+        kept = [e for e in self.inbox[:-ALWAYS_KEPT] if self.waiting_since[e.id] > oldest][
+            -MAX_KEPT:
+        ]
         left = {id(e) for e in kept}
         self._drop([e for e in self.inbox[:-ALWAYS_KEPT] if id(e) not in left])
         self.inbox[:-ALWAYS_KEPT] = kept
@@ -134,10 +156,15 @@ class Core:
             self.dropped += messages
 
     def attempt(self, name: str, known: dict[str, Value] | None = None) -> Ready | None:
-        """Tries a spontaneous action; None if it is not enabled.  known: fixed values for some of its parameters."""
+        """Tries a spontaneous action; None if it is not enabled.
+
+        known: fixed values for some of its parameters.
+        """
         action = self.process.spontaneous[name]
         for params in action.assignments(self.rng, known or {}, self._candidates):
-            if action.chooses and action.is_blocked_at_once(self.state, self.address.identity, params):
+            if action.chooses and action.is_blocked_at_once(
+                self.state, self.address.identity, params
+            ):
                 continue
             ready = self._run(action, self.state, params, None)
             if ready is not None:
@@ -154,7 +181,10 @@ class Core:
             return [{}]
         action = self.process.spontaneous[name]
         names = [n for n, _ in action.params]
-        return [dict(zip(names, p, strict=True)) for p in action.assignments(self.rng, {}, self._candidates)]
+        return [
+            dict(zip(names, p, strict=True))
+            for p in action.assignments(self.rng, {}, self._candidates)
+        ]
 
     def take(
         self,
@@ -164,7 +194,10 @@ class Core:
         e: Envelope | None,
         wanted: Callable[[LocalStep], bool],
     ) -> Ready | None:
-        """Takes the first outcome of an action for which `wanted` is true; None if there is none.  Raises EvaluationError."""
+        """Takes the first outcome of an action for which `wanted` is true; None if there is none.
+
+        Raises EvaluationError.
+        """
         fields, sender = (e.fields, e.sender) if e else ((), None)
         for way in action.ways(state, self.address.identity, params, fields, sender):
             if isinstance(way, LocalStep) and wanted(way):
@@ -186,7 +219,13 @@ class Core:
         way = next(found[0].ways(self.state, self.address.identity, (), e.fields, e.sender))
         return isinstance(way, BlockedStep) and way.node is found[0].discards
 
-    def _run(self, action: LocalAction, state: State | None, params: tuple[Value, ...], e: Envelope | None) -> Ready | None:
+    def _run(
+        self,
+        action: LocalAction,
+        state: State | None,
+        params: tuple[Value, ...],
+        e: Envelope | None,
+    ) -> Ready | None:
         """Runs an action once; None if it is not enabled."""
         fields, sender = (e.fields, e.sender) if e else ((), None)
         try:
@@ -201,29 +240,60 @@ class Core:
             return None
         return self._ready(action, ways[0] if len(ways) == 1 else self.rng.choice(ways), params, e)
 
-    def _ready(self, action: LocalAction, way: LocalStep, params: tuple[Value, ...], e: Envelope | None) -> Ready:
-        """Applies an outcome to the state and vector clock of this node, and returns it as a step."""
-        me, before = self.address.name, self.state
+    def _ready(
+        self, action: LocalAction, way: LocalStep, params: tuple[Value, ...], e: Envelope | None
+    ) -> Ready:
+        """Applies an outcome to the state and vector clock of this node, and returns it as a
+        step.
+        """
+        me = self.address.name
+        before = self.state
         clock = dict(self.clock)  # copy, as the messages of earlier steps share the old dict
         for node, n in e.clock.items() if e else ():
             if n > clock.get(node, 0):
                 clock[node] = n
         clock[me] = clock.get(me, 0) + 1
-        self.clock, self.state = clock, way.state
-        changed = {v: x for v, x in way.state.items() if v not in before or (x is not before[v] and differ(before[v], x))}
+        self.clock = clock
+        self.state = way.state
+        changed = {
+            v: x
+            for v, x in way.state.items()
+            if v not in before or (x is not before[v] and differ(before[v], x))
+        }
         self.changes += bool(changed)
         persist = {v: x for v, x in changed.items() if v in self.process.durable}
-        return Ready(me, action, params, way.choices, e, way.state, changed, persist, tuple(self._envelopes(way)), clock)
+        return Ready(
+            me,
+            action,
+            params,
+            way.choices,
+            e,
+            way.state,
+            changed,
+            persist,
+            tuple(self._envelopes(way)),
+            clock,
+        )
 
     def _envelopes(self, way: LocalStep) -> Iterator[Envelope]:
         for s in way.sent:
             for to in self.plan.receivers(s.message, s.to):
                 self.sent += 1
                 number = f"{self.address.name}.{self.boots}.{self.sent}"
-                yield Envelope(number, self.address.name, to.name, s.message, s.fields, self.address.party, self.clock)
+                yield Envelope(
+                    number,
+                    self.address.name,
+                    to.name,
+                    s.message,
+                    s.fields,
+                    self.address.party,
+                    self.clock,
+                )
 
     def _candidates(self, t: Type) -> Iterable[Value]:
-        """Parameter values to try for a huge type: those in this node's variables, and a random one."""
+        """Parameter values to try for a huge type: those in this node's variables, and a random
+        one.
+        """
         found = [v for x in self.state.values() for v in identities_in(x, t)]
         if isinstance(t, Sort) and isinstance(t.size, int):
             found.append(Id(t.name, self.rng.randrange(t.size)))
@@ -231,7 +301,9 @@ class Core:
 
 
 def differ(old: Value, new: Value) -> bool:
-    """`old != new`, but fast for tuples of different lengths, where Python would first compare the common part."""
+    """`old != new`, but fast for tuples of different lengths, where Python would first compare the
+    common part.
+    """
     if old is new:
         return False
     return (type(old) is tuple and type(new) is tuple and len(old) != len(new)) or bool(old != new)

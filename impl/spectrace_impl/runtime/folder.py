@@ -1,6 +1,8 @@
-"""The folder of a real cluster.  `cluster.json` has the spec, its text and sizes, and the endpoint of each node.
+"""The folder of a real cluster.  `cluster.json` has the spec, its text and sizes, and the endpoint
+of each node.
 
-A folder keeps the text of a shipped spec, even if a later version of spectrace ships another one.  A user's own spec file
+A folder keeps the text of a shipped spec, even if a later version of spectrace ships another one.
+A user's own spec file
 is read again at each start.
 
 Invariant: a start that fails leaves the folder as it was.
@@ -43,8 +45,10 @@ HINT = "give an empty folder with --data"
 
 @dataclass
 class ClusterConfig:
-    """The content of `cluster.json`.  `record`: do the nodes keep records?  `whole`: with all variables in each step?  `most`:
-    the limit of each record in bytes.  Format 0 has neither `text` nor `parse_sizes`."""
+    """The content of `cluster.json`.  `record`: do the nodes keep records?  `whole`: with all
+    variables in each step?  `most`: the limit of each record in bytes.  Format 0 has neither `text`
+    nor `parse_sizes`.
+    """
 
     spec: str
     instance: str | None
@@ -69,7 +73,8 @@ def read_config(folder: Path) -> ClusterConfig | None:
         return None
     except OSError as why:
         raise UsageError(f"{file} cannot be read: {(why.strerror or str(why)).lower()}") from None
-    if not data:  # format 0 left an empty file when the disk was full; the files of the nodes are valid
+    # format 0 left an empty file when the disk was full; the files of the nodes are valid
+    if not data:
         return None
     try:
         check_format(msgspec.json.decode(data), str(folder))
@@ -80,7 +85,11 @@ def read_config(folder: Path) -> ClusterConfig | None:
 
 def load_cluster_model(cluster: ClusterConfig) -> Model:
     """The spec of a cluster, with the text in its folder."""
-    return load(cluster.spec) if cluster.text is None else load_stored_model(Path(cluster.spec).stem, cluster.text, "the cluster")
+    return (
+        load(cluster.spec)
+        if cluster.text is None
+        else load_stored_model(Path(cluster.spec).stem, cluster.text, "the cluster")
+    )
 
 
 def load_cluster_plan(cluster: ClusterConfig) -> ClusterPlan:
@@ -88,18 +97,29 @@ def load_cluster_plan(cluster: ClusterConfig) -> ClusterPlan:
     model = load_cluster_model(cluster)
     if cluster.text is None or cluster.sizes is None:
         return make_plan(model, cluster.instance, cluster.nodes, parse_sizes(model, cluster.define))
-    return plan_for(model, protocol_for(model, cluster.run_file), cluster.instance, sizes_from_json(model, cluster.sizes))
+    return plan_for(
+        model,
+        protocol_for(model, cluster.run_file),
+        cluster.instance,
+        sizes_from_json(model, cluster.sizes),
+    )
 
 
 def prepare_folder(plan: ClusterPlan, folder: Path, cluster: ClusterConfig) -> ClusterConfig:
-    """Writes `cluster.json`.  If the folder already has this cluster, its endpoints and the text of a shipped spec are kept.
-    Raises UsageError."""
+    """Writes `cluster.json`.  If the folder already has this cluster, its endpoints and the text of
+    a shipped spec are kept.  Raises UsageError.
+    """
     folder.mkdir(parents=True, exist_ok=True)
-    old, model = read_config(folder), plan.nodes.instance.model
-    cluster = replace(cluster, format=FORMAT, text=model.source.packed, sizes=sizes_to_json(plan.nodes.instance))
+    old = read_config(folder)
+    model = plan.nodes.instance.model
+    cluster = replace(
+        cluster, format=FORMAT, text=model.source.packed, sizes=sizes_to_json(plan.nodes.instance)
+    )
     cluster.run_file = beside(model)
     if old:
-        if any(getattr(old, n) != getattr(cluster, n) for n in ("spec", "instance", "define", "nodes")):
+        if any(
+            getattr(old, n) != getattr(cluster, n) for n in ("spec", "instance", "define", "nodes")
+        ):
             raise UsageError(f"{folder} is of another cluster", HINT)
         cluster.endpoints = old.endpoints
         text = text_of(model.name, msgspec.to_builtins(old)) if is_shipped(model) else None
@@ -107,16 +127,21 @@ def prepare_folder(plan: ClusterPlan, folder: Path, cluster: ClusterConfig) -> C
             cluster.text = text
         if cluster.text == old.text:
             cluster.sizes = old.sizes
-        elif cluster.text != model.source.packed:  # format 0: the sizes have to be computed from the old text
+        elif cluster.text != model.source.packed:
+            # format 0: the sizes have to be computed from the old text
             cluster.sizes = None
             cluster.sizes = sizes_to_json(load_cluster_plan(cluster).nodes.instance)
     else:
         ports = find_free_ports(len(plan.addresses))
-        cluster.endpoints = {a: ("127.0.0.1", p) for a, p in zip(plan.addresses, ports, strict=True)}
+        cluster.endpoints = {
+            a: ("127.0.0.1", p) for a, p in zip(plan.addresses, ports, strict=True)
+        }
     try:
         replace_file(folder / "cluster.json", msgspec.json.encode(cluster))
     except OSError as why:
-        raise UsageError(f"cannot write into {folder}: {(why.strerror or str(why)).lower()}") from None
+        raise UsageError(
+            f"cannot write into {folder}: {(why.strerror or str(why)).lower()}"
+        ) from None
     return cluster
 
 
@@ -141,12 +166,16 @@ def lock_folder(folder: Path) -> Iterator[None]:
         folder.mkdir(parents=True, exist_ok=True)
         file = (folder / "lock").open("ab")
     except OSError as why:
-        raise UsageError(f"cannot write into {folder}: {(why.strerror or str(why)).lower()}") from None
+        raise UsageError(
+            f"cannot write into {folder}: {(why.strerror or str(why)).lower()}"
+        ) from None
     with file:
         try:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError:
-            raise UsageError(f"the cluster of {folder} is running already", "give another folder with --data") from None
+            raise UsageError(
+                f"the cluster of {folder} is running already", "give another folder with --data"
+            ) from None
         yield
 
 

@@ -41,7 +41,10 @@ class Address:
 
 @dataclass(frozen=True)
 class Envelope:
-    """A message in transit.  `id` is unique in a run; `clock` is the sender's vector clock at the time of sending."""
+    """A message in transit.
+
+    `id` is unique in a run; `clock` is the sender's vector clock at the time of sending.
+    """
 
     id: str
     source: str
@@ -60,7 +63,9 @@ class ClusterPlan:
     protocol: Protocol
     addresses: dict[str, Address]
     by_identity: dict[tuple[str, Value], Address] = field(repr=False)
-    _receivers: dict[tuple[str, Value], list[Address]] = field(default_factory=dict, repr=False, compare=False)
+    _receivers: dict[tuple[str, Value], list[Address]] = field(
+        default_factory=dict, repr=False, compare=False
+    )
 
     def process(self, address: Address) -> CompiledProcess:
         return self.nodes.processes[address.process]
@@ -89,25 +94,38 @@ class ClusterPlan:
         """The nodes that receive a message, in order."""
         if (message, to) not in self._receivers:
             declared = self.nodes.instance.messages[message]
-            self._receivers[message, to] = [self.by_identity[who] for who in self.nodes.receivers(declared, to)]
+            self._receivers[message, to] = [
+                self.by_identity[who] for who in self.nodes.receivers(declared, to)
+            ]
         return self._receivers[message, to]
 
     def record_of(self, e: Envelope) -> Rec:
-        """The message as a value of the whole spec: its fields, then its receiver and sender where they are declared."""
+        """The message as a value of the whole spec: its fields, then its receiver and sender where
+        they are declared.
+        """
         m = self.nodes.instance.messages[e.message]
-        receiver, sender = self.addresses[e.target].party, self.addresses[e.source].party
-        return Rec(e.message, (*e.fields, *([receiver] if m.to else []), *([sender] if m.sender else [])))
+        receiver = self.addresses[e.target].party
+        sender = self.addresses[e.source].party
+        return Rec(
+            e.message, (*e.fields, *([receiver] if m.to else []), *([sender] if m.sender else []))
+        )
 
     def exhausted(self, process: str, action: str, state: Mapping[str, Value]) -> str | None:
-        """A message about a variable that this action writes and that has reached a limit set by a size; None if there is
-        none."""
-        p, declared = self.nodes.processes[process], self.nodes.instance.model.vars
+        """A message about a variable that this action writes and that has reached a limit set by a
+        size; None if there is none.
+        """
+        p = self.nodes.processes[process]
+        declared = self.nodes.instance.model.vars
         for v in sorted(p.spontaneous[action].writes & p.vars.keys()):
-            t, written = p.vars[v], declared[v].cell
+            t = p.vars[v]
+            written = declared[v].cell
             if isinstance(t, Int) and isinstance(written, Int) and state[v] == t.hi:
                 sizes = sorted(used_sizes(written.hi) & self.nodes.instance.sizes.keys())
                 if sizes:
-                    return f"{v} has reached its limit, {t.hi}; raise it with {' or '.join(f'-D {n}=...' for n in sizes)}"
+                    return (
+                        f"{v} has reached its limit, {t.hi}; raise it with "
+                        f"{' or '.join(f'-D {n}=...' for n in sizes)}"
+                    )
         return None
 
 
@@ -125,32 +143,48 @@ def _check_node_counts(model: Model, sizes: dict[str, Any]) -> None:
         name = size_name_of(process.ident, model)
         count = sizes.get(name) if name else None
         if isinstance(count, int) and count > MAX_NODES:
-            raise UsageError(f"{name} = {count:,}: a cluster has at most {MAX_NODES:,} nodes of a kind")
+            raise UsageError(
+                f"{name} = {count:,}: a cluster has at most {MAX_NODES:,} nodes of a kind"
+            )
 
 
 def clients_of(model: Model, protocol: Protocol) -> set[str]:
     """The processes that are clients."""
-    return {p.name for p in model.processes.values() if protocol.clients and size_name_of(p.ident, model) == protocol.clients}
+    return {
+        p.name
+        for p in model.processes.values()
+        if protocol.clients and size_name_of(p.ident, model) == protocol.clients
+    }
 
 
-def sizes_for(model: Model, nodes: int | None, protocol: Protocol, clients: int = 0) -> dict[str, Any]:
-    """Sizes of sorts and parameters.  `nodes`: the number of identities of each process.  `clients`: the number for the processes
-    that are clients."""
+def sizes_for(
+    model: Model, nodes: int | None, protocol: Protocol, clients: int = 0
+) -> dict[str, Any]:
+    """Sizes of sorts and parameters.  `nodes`: the number of identities of each process.
+    `clients`: the number for the processes that are clients.
+    """
     known = {n: v for n, v in protocol.sizes.items() if n in model.params or n in model.sorts}
     known |= {n: v(nodes) for n, v in known.items() if callable(v)}
     special = clients_of(model, protocol) if clients else set()
     for p in model.processes.values():
-        size, many = size_name_of(p.ident, model), clients if p.name in special else nodes
+        size = size_name_of(p.ident, model)
+        many = clients if p.name in special else nodes
         if size and many is not None:
             known[size] = many
     return known
 
 
 def make_plan(
-    model: Model, instance: str | None, nodes: int | None, overrides: dict[str, Any] | None = None, clients: int = 0
+    model: Model,
+    instance: str | None,
+    nodes: int | None,
+    overrides: dict[str, Any] | None = None,
+    clients: int = 0,
 ) -> ClusterPlan:
-    """A cluster with `nodes` nodes of each process (None: as in the instance), and `clients` nodes of each client process (0:
-    like the others).  Raises BindError, TooLarge, NotLocal, UsageError."""
+    """A cluster with `nodes` nodes of each process (None: as in the instance), and `clients` nodes
+    of each client process (0: like the others).  Raises BindError, TooLarge, NotLocal,
+    UsageError.
+    """
     protocol = protocol_for(model, read_run_file(model))
     sizes = {**sizes_for(model, nodes, protocol, clients), **(overrides or {})}
     _check_node_counts(model, sizes)
@@ -164,12 +198,20 @@ def make_plan(
     return plan
 
 
-def plan_for(model: Model, protocol: Protocol, instance: str | None, sizes: dict[str, Any]) -> ClusterPlan:
+def plan_for(
+    model: Model, protocol: Protocol, instance: str | None, sizes: dict[str, Any]
+) -> ClusterPlan:
     """A cluster with the given sizes.  Raises BindError, TooLarge, NotLocal."""
     compiled = _compiled(Same(bind_local(model, instance, sizes)))
     protocol = protocol.complete(protocol, compiled) if protocol.complete else protocol
-    found = [Address(_name(p.name, i), p.name, i) for p in compiled.processes.values() for i in p.identities]
-    return ClusterPlan(compiled, protocol, {a.name: a for a in found}, {(a.process, a.identity): a for a in found})
+    found = [
+        Address(_name(p.name, i), p.name, i)
+        for p in compiled.processes.values()
+        for i in p.identities
+    ]
+    return ClusterPlan(
+        compiled, protocol, {a.name: a for a in found}, {(a.process, a.identity): a for a in found}
+    )
 
 
 @lru_cache(maxsize=16)

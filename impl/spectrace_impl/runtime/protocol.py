@@ -1,6 +1,8 @@
-"""What a spec leaves open and a cluster needs: when to try spontaneous actions, the sizes of sorts, how to serve clients.
+"""What a spec leaves open and a cluster needs: when to try spontaneous actions, the sizes of sorts,
+how to serve clients.
 
-`impl/<protocol>/__init__.py` defines it as `PROTOCOL`; a spec without such a package gets the defaults.
+`impl/<protocol>/__init__.py` defines it as `PROTOCOL`; a spec without such a package gets the
+defaults.
 """
 
 from __future__ import annotations
@@ -34,21 +36,27 @@ class Snapshot(NamedTuple):
 class Timer:
     """When a node tries an action.
 
-    `low`, `high`: bounds in seconds of the random delay.  The delay restarts after each attempt, and after each action or
-    handler named in `resets`.
+    `low`, `high`: bounds in seconds of the random delay.  The delay restarts after each attempt,
+    and after each action or handler named in `resets`.
     `eager`: no delay; the action is tried after every step.
-    `each`: the action is tried once for each value of its parameters, instead of until one value succeeds.
-    `given`: computes parameters from the variables of the node, the identities of its process, and a random source.  It returns
-    a list if the action is to be tried several times.
-    `unless`: a failure detector.  It gets the current snapshot, the identity of the node, and the snapshot of the previous
-    attempt (None at first).  The action is skipped if it returns true.  Safety must not depend on it."""
+    `each`: the action is tried once for each value of its parameters, instead of until one value
+    succeeds.
+    `given`: computes parameters from the variables of the node, the identities of its process, and
+    a random source.  It returns a list if the action is to be tried several times.
+    `unless`: a failure detector.  It gets the current snapshot, the identity of the node, and the
+    snapshot of the previous attempt (None at first).  The action is skipped if it returns true.
+    Safety must not depend on it.
+    """
 
     low: float = 0.05
     high: float = 0.15
     resets: tuple[str, ...] = ()
     eager: bool = False
     each: bool = False
-    given: Callable[[dict[str, Any], tuple[Any, ...], Random], dict[str, Any] | list[dict[str, Any]]] | None = None
+    given: (
+        Callable[[dict[str, Any], tuple[Any, ...], Random], dict[str, Any] | list[dict[str, Any]]]
+        | None
+    ) = None
     unless: Callable[[Snapshot, Any, Snapshot | None], bool] | None = None
 
 
@@ -59,10 +67,13 @@ EAGER = Timer(eager=True)
 class Service:
     """How a protocol replicates the commands of clients.
 
-    `action`, `param`: the action that accepts a command, and its parameter, whose type is the sort `sort`.
+    `action`, `param`: the action that accepts a command, and its parameter, whose type is the sort
+    `sort`.
     `ready`: can a node with these variables and this identity accept a command now?
-    `committed`: the committed commands after the first n, in order; None stands for an entry without a command.
-    `replica`: the process that executes commands, if it is not the one that accepts them."""
+    `committed`: the committed commands after the first n, in order; None stands for an entry
+    without a command.
+    `replica`: the process that executes commands, if it is not the one that accepts them.
+    """
 
     action: str
     param: str
@@ -93,14 +104,15 @@ class Service:
 class Operation:
     """Something that the nodes of `process` do for their users, as their steps show it.
 
-    It begins with an action or handler named in `begins`, and is over after the first step with a `result`, which is computed
-    from the variables of the node (None: not over).
+    It begins with an action or handler named in `begins`, and is over after the first step with a
+    `result`, which is computed from the variables of the node (None: not over).
 
     | family | operations | result |
     |---|---|---|
     | atomic commit | `commit`, once in a run | "committed" or "aborted" |
     | locks | `acquire`, `release` | True |
-    | registers | `read`, `write` | the value |"""
+    | registers | `read`, `write` | the value |
+    """
 
     process: str
     begins: tuple[str, ...]
@@ -112,23 +124,29 @@ class Protocol:
     """What a cluster needs to know of a protocol besides its spec.
 
     `timers`: by action name; other actions use `default`.
-    `sizes`: values of sorts and parameters for a run, which override the instance.  A value may be a function of the number of
-    nodes; it is called with None if the instance decides that number.
+    `sizes`: values of sorts and parameters for a run, which override the instance.  A value may be
+    a function of the number of nodes; it is called with None if the instance decides that number.
     `service`: how clients are served.
     `instead`: if the spec cannot serve clients, a hint that says why and what to run instead.
-    `compared_as`: the shipped spec of the same protocol that serves clients.  Comparisons use it instead of this one.
-    `reliable`: messages are sent again until they arrive, also in a set network.  For specs that send each message only once.
-    `lossy_alone`: ignore `reliable` in simulated runs without clients, so that a seed gives the same run as in earlier versions.
-    `operations`: what nodes do for their users, where clients are processes of the spec.  Timers begin them.
-    `clients`: the sort or parameter that says how many clients there are, if they are processes of the spec.
-    `leads`: is a node with these variables and this identity a leader?  Called for nodes of every process.  None: the leaders
-    are the nodes that accept commands (`Service.ready`).
-    `pulse`: the content of a node's heartbeats to its peers: a short summary of its variables, in numbers and strings.
-    `together`: processes whose nodes are peers of each other.  Otherwise the peers of a node are those of its own process.
-    `one_machine`: processes of which every machine runs one node, in comparisons.
-    `replaces_leader`: timers after which a node tries to replace the leader.  Comparisons give all protocols the same bounds.
-    `fails`: the action that a node takes when it stops in a comparison, where the spec itself reports failures.
-    `complete`: a hook that fills in the fields that depend on the compiled spec."""
+    `compared_as`: the shipped spec of the same protocol that serves clients.  Comparisons use it
+    instead of this one.  `reliable`: messages are sent again until they arrive, also in a set
+    network.  For specs that send each message only once.  `lossy_alone`: ignore `reliable` in
+    simulated runs without clients, so that a seed gives the same run as in earlier versions.
+    `operations`: what nodes do for their users, where clients are processes of the spec.  Timers
+    begin them.
+    `clients`: the sort or parameter that says how many clients there are, if they are processes of
+    the spec.
+    `leads`: is a node with these variables and this identity a leader?  Called for nodes of every
+    process.  None: the leaders are the nodes that accept commands (`Service.ready`).
+    `pulse`: the content of a node's heartbeats to its peers: a short summary of its variables, in
+    numbers and strings.  `together`: processes whose nodes are peers of each other.  Otherwise the
+    peers of a node are those of its own process.  `one_machine`: processes of which every machine
+    runs one node, in comparisons.
+    `replaces_leader`: timers after which a node tries to replace the leader.  Comparisons give all
+    protocols the same bounds.  `fails`: the action that a node takes when it stops in a comparison,
+    where the spec itself reports failures.
+    `complete`: a hook that fills in the fields that depend on the compiled spec.
+    """
 
     timers: dict[str, Timer] = field(default_factory=dict)
     default: Timer = Timer()

@@ -1,8 +1,11 @@
-"""How to run a user's spec: the file NAME.run.toml beside NAME.spec, and the definition `decided` in the spec.
+"""How to run a user's spec: the file NAME.run.toml beside NAME.spec, and the definition `decided`
+in the spec.
 
-The file has what `impl/<protocol>/` has for the shipped protocols.  `decided()` of a process says what its clients wait for:
+The file has what `impl/<protocol>/` has for the shipped protocols.  `decided()` of a process says
+what its clients wait for:
 
-- a sequence that grows: the commands that are executed, or records with a command in one field.  Then the spec serves a store.
+- a sequence that grows: the commands that are executed, or records with a command in one field.
+  Then the spec serves a store.
 - a bool or an option: a node has decided as soon as this is neither `false` nor `none`.
 """
 
@@ -22,11 +25,20 @@ from spectrace.core.typed.types import Bool, Option, Record, Seq, Sort, Type
 from spectrace.core.typed.values import Value
 from spectrace.engines.python.node import CompiledProcesses
 from spectrace.language.settings import parse_duration, validate_sizes
-from spectrace_impl.runtime.protocol import COMMANDS, EAGER, Operation, Protocol, Service, Timer, protocol_of
+from spectrace_impl.runtime.protocol import (
+    COMMANDS,
+    EAGER,
+    Operation,
+    Protocol,
+    Service,
+    Timer,
+    protocol_of,
+)
 
 KEYS = ("timers", "sizes", "accepts", "begins", "replaces_leader", "one_machine")
 TIMER_KEYS = ("after", "resets", "each")
-DECIDED, LEADS = "decided", "leads"
+DECIDED = "decided"
+LEADS = "leads"
 
 
 def read_run_file(model: Model) -> str | None:
@@ -36,7 +48,9 @@ def read_run_file(model: Model) -> str | None:
 
 
 def protocol_for(model: Model, text: str | None = None) -> Protocol:
-    """The Protocol for a spec, from its package in `impl`, the text of NAME.run.toml, and its definitions.  Raises UsageError."""
+    """The Protocol for a spec, from its package in `impl`, the text of NAME.run.toml, and its
+    definitions.  Raises UsageError.
+    """
     protocol = protocol_of(model.name)
     table = RunFile(model, text, protocol) if text is not None else None
     protocol = table.protocol() if table else protocol
@@ -47,9 +61,15 @@ def protocol_for(model: Model, text: str | None = None) -> Protocol:
     if isinstance(decided.body.type, Seq):
         action, sort = find_accepting_action(model, decided, served)
         sizes = {**protocol.sizes, sort: COMMANDS}
-        return replace(protocol, sizes=sizes, complete=lambda p, nodes: _with_service(p, nodes, decided, action, sort))
+        return replace(
+            protocol,
+            sizes=sizes,
+            complete=lambda p, nodes: _with_service(p, nodes, decided, action, sort),
+        )
     if not isinstance(decided.body.type, Bool | Option):
-        raise UsageError(f"{model.place(decided)}: `{DECIDED}` is neither a sequence nor a bool nor an option")
+        raise UsageError(
+            f"{model.place(decided)}: `{DECIDED}` is neither a sequence nor a bool nor an option"
+        )
     begins = table.begins if table else ()
     return replace(protocol, complete=lambda p, nodes: _with_operation(p, nodes, decided, begins))
 
@@ -60,7 +80,7 @@ def find_definition(model: Model, name: str) -> Def | None:
     return found if found and found.process and all(n == "self" for n, _ in found.params) else None
 
 
-# ── decisions ────────────────────────────────────────────────────────────────────────────────────────────────────────
+# decisions
 
 
 def find_accepting_action(model: Model, decided: Def, name: str | None) -> tuple[str, str]:
@@ -71,24 +91,39 @@ def find_accepting_action(model: Model, decided: Def, name: str | None) -> tuple
     if name is not None:
         able = {n: s for n, s in able.items() if n == name}
     if len(able) != 1:
-        why = f"{', '.join(able)} could each take the commands" if able else "no action takes what it holds as its only parameter"
-        raise UsageError(f"{model.place(decided)}: `{DECIDED}`: {why}", f'name it in the file NAME{RUN_FILE}: accepts = "ACTION"')
+        why = (
+            f"{', '.join(able)} could each take the commands"
+            if able
+            else "no action takes what it holds as its only parameter"
+        )
+        raise UsageError(
+            f"{model.place(decided)}: `{DECIDED}`: {why}",
+            f'name it in the file NAME{RUN_FILE}: accepts = "ACTION"',
+        )
     return next(iter(able.items()))
 
 
 def _parameter_sort(a: Action) -> Sort | None:
-    """The sort of an action's only parameter; None for a handler, or for an action with other parameters."""
+    """The sort of an action's only parameter; None for a handler, or for an action with other
+    parameters.
+    """
     types = [t for n, t in a.params if n != "self"]
-    return types[0] if a.receive is None and len(types) == 1 and isinstance(types[0], Sort) else None
+    return (
+        types[0] if a.receive is None and len(types) == 1 and isinstance(types[0], Sort) else None
+    )
 
 
 def _parts(t: Type) -> list[Type]:
-    """The types of the fields of a record type, or else the type itself; options are replaced by their element types."""
+    """The types of the fields of a record type, or else the type itself; options are replaced by
+    their element types.
+    """
     inner = [f for _, f in t.fields] if isinstance(t, Record) else [t]
     return [x.elem if isinstance(x, Option) else x for x in inner]
 
 
-def _with_service(p: Protocol, nodes: CompiledProcesses, decided: Def, action: str, sort: str) -> Protocol:
+def _with_service(
+    p: Protocol, nodes: CompiledProcesses, decided: Def, action: str, sort: str
+) -> Protocol:
     value, elem = nodes.definition(decided, True), decided.body.type.elem  # type: ignore[attr-defined]
     part = next(i for i, t in enumerate(_parts(elem)) if isinstance(t, Sort) and t.name == sort)
 
@@ -98,15 +133,28 @@ def _with_service(p: Protocol, nodes: CompiledProcesses, decided: Def, action: s
 
     accepts = next(process for process in nodes.processes.values() if action in process.spontaneous)
     ((param, _),) = accepts.spontaneous[action].params
-    leads = _leads(nodes) or (lambda state, me: True)  # an action that is not enabled refuses by itself
+    # an action that is not enabled refuses by itself
+    leads = _leads(nodes) or (lambda state, me: True)
     replica = None if accepts.name == decided.process else decided.process
-    return replace(p, service=Service(action, param, sort, leads, committed, replica), leads=p.leads or _leads(nodes))
+    return replace(
+        p,
+        service=Service(action, param, sort, leads, committed, replica),
+        leads=p.leads or _leads(nodes),
+    )
 
 
-def _with_operation(p: Protocol, nodes: CompiledProcesses, decided: Def, begins: tuple[str, ...]) -> Protocol:
-    process, value = nodes.processes[str(decided.process)], nodes.definition(decided, True)
-    every = [*process.spontaneous, *(a.action.name for handlers in process.handlers.values() for a in handlers)]
-    operation = Operation(process.name, begins or tuple(every), lambda state: value(state, None) or None)
+def _with_operation(
+    p: Protocol, nodes: CompiledProcesses, decided: Def, begins: tuple[str, ...]
+) -> Protocol:
+    process = nodes.processes[str(decided.process)]
+    value = nodes.definition(decided, True)
+    every = [
+        *process.spontaneous,
+        *(a.action.name for handlers in process.handlers.values() for a in handlers),
+    ]
+    operation = Operation(
+        process.name, begins or tuple(every), lambda state: value(state, None) or None
+    )
     return replace(p, operations={DECIDED: operation}, leads=p.leads or _leads(nodes))
 
 
@@ -115,16 +163,20 @@ def _leads(nodes: CompiledProcesses) -> Callable[[dict[str, Any], Any], bool] | 
     found = find_definition(nodes.instance.model, LEADS)
     if found is None:
         return None
-    value, own = nodes.definition(found), nodes.processes[str(found.process)].vars.keys()
+    value = nodes.definition(found)
+    own = nodes.processes[str(found.process)].vars.keys()
     return lambda state, me: own <= state.keys() and bool(value(state, me))
 
 
-# ── the file ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+# the file
 
 
 @dataclass
 class RunFile:
-    """The content of NAME.run.toml.  `base`: the settings of the protocol's package, which the file overrides."""
+    """The content of NAME.run.toml.
+
+    `base`: the settings of the protocol's package, which the file overrides.
+    """
 
     model: Model
     text: str
@@ -145,7 +197,11 @@ class RunFile:
         """`base` with the settings of the file.  Raises UsageError."""
         timers = self.data.get("timers", {})
         if not isinstance(timers, Mapping) or not isinstance(self.data.get("sizes", {}), Mapping):
-            raise self.file.mistake("`timers` and `sizes` are tables", None, 'for example [timers] and Timeout = "150ms..300ms"')
+            raise self.file.mistake(
+                "`timers` and `sizes` are tables",
+                None,
+                'for example [timers] and Timeout = "150ms..300ms"',
+            )
         self._known(timers, self.actions(), "action")
         try:
             sizes = validate_sizes(self.model, self.data.get("sizes", {}))
@@ -153,27 +209,32 @@ class RunFile:
             raise self.file.mistake(why.text.removeprefix("-D "), "sizes", why.hint) from None
         return replace(
             self.base,
-            timers={**self.base.timers, **{name: self._timer(name, given) for name, given in timers.items()}},
+            timers={
+                **self.base.timers,
+                **{name: self._timer(name, given) for name, given in timers.items()},
+            },
             sizes={**self.base.sizes, **sizes},
-            replaces_leader=self._names("replaces_leader", self.actions()) or self.base.replaces_leader,
+            replaces_leader=self._names("replaces_leader", self.actions())
+            or self.base.replaces_leader,
             one_machine=self._names("one_machine", self.model.processes) or self.base.one_machine,
         )
 
     def _timer(self, name: str, given: Any) -> Timer:
         table = given if isinstance(given, Mapping) else {"after": given}
         self._known(table, TIMER_KEYS, "key of a timer")
-        after, resets, each = table.get("after"), table.get("resets", []), table.get("each", False)
+        after = table.get("after")
+        resets = table.get("resets", [])
+        each = table.get("each", False)
         every = [a.name for a in self.model.actions]
         if after == "eager":
             return EAGER
         try:
             low, high = (parse_duration(part) for part in (str(after).split("..", 1) * 2)[:2])
         except UsageError:
-            low, high = 1.0, 0.0
+            low = 1.0
+            high = 0.0
         if low > high or not isinstance(each, bool) or not isinstance(resets, list):
-            hint = (
-                f'for example {name} = "50ms", "50ms..100ms", "eager" or {{ after = "150ms..300ms", resets = ["{every[-1]}"] }}'
-            )
+            hint = f'for example {name} = "50ms", "50ms..100ms", "eager" or {{ after = "150ms..300ms", resets = ["{every[-1]}"] }}'
             raise self.file.mistake(f"{name}: this is no timer", name, hint)
         self._known(dict.fromkeys(map(str, resets)), every, "action")
         return Timer(low, high, tuple(resets), each=each)
@@ -190,7 +251,9 @@ class RunFile:
         for name in given:
             if name not in known:
                 raise self.file.mistake(
-                    f"there is no {what} `{name}`", name, suggest_name(name, known) or f"there are {', '.join(known)}"
+                    f"there is no {what} `{name}`",
+                    name,
+                    suggest_name(name, known) or f"there are {', '.join(known)}",
                 )
 
 

@@ -20,7 +20,9 @@ def parse_timers(text: str) -> dict[str, Bounds]:
     for item in filter(None, (part.strip() for part in text.split(","))):
         name, equals, times = (part.strip() for part in item.partition("="))
         if not equals or not name or not times:
-            raise UsageError(f"--timers {item}: it takes ACTION=TIME or ACTION=LEAST..MOST", EXAMPLE)
+            raise UsageError(
+                f"--timers {item}: it takes ACTION=TIME or ACTION=LEAST..MOST", EXAMPLE
+            )
         if name in found:
             raise UsageError(f"--timers {item}: `{name}` is given twice")
         try:
@@ -34,12 +36,17 @@ def parse_timers(text: str) -> dict[str, Bounds]:
 def with_timers(plan: ClusterPlan, given: Mapping[str, Bounds | float]) -> ClusterPlan:
     """The plan with these delays for its timers.  Raises UsageError."""
     if not isinstance(given, Mapping):
-        raise UsageError(f"timers={given!r}: it takes a dict", "for example timers={'Timeout': (0.15, 0.3)}")
-    timers, known = dict(plan.protocol.timers), _timed(plan)
+        raise UsageError(
+            f"timers={given!r}: it takes a dict", "for example timers={'Timeout': (0.15, 0.3)}"
+        )
+    timers = dict(plan.protocol.timers)
+    known = _timed(plan)
     for name, times in given.items():
         if name not in known:
             hint = suggest_name(str(name), known) or f"there are {', '.join(known)}"
-            raise UsageError(f"--timers {name}: no timer of {plan.nodes.instance.model.name} has this name", hint)
+            raise UsageError(
+                f"--timers {name}: no timer of {plan.nodes.instance.model.name} has this name", hint
+            )
         low, high = _bounds(name, times)
         timers[name] = replace(plan.protocol.timer(name), low=low, high=high)
     return replace(plan, protocol=replace(plan.protocol, timers=timers))
@@ -49,22 +56,28 @@ def _timed(plan: ClusterPlan) -> list[str]:
     """The actions that nodes try after a delay."""
     protocol = plan.protocol
     names = dict.fromkeys(name for p in plan.nodes.processes.values() for name in p.spontaneous)
-    return [name for name in names if not protocol.timer(name).eager and not protocol.needs_client(name)]
+    return [
+        name for name in names if not protocol.timer(name).eager and not protocol.needs_client(name)
+    ]
 
 
 def _bounds(name: str, times: Bounds | float) -> Bounds:
     pair = tuple(times) if isinstance(times, tuple | list) else (times, times)
     if len(pair) != 2 or any(isinstance(t, bool) or not isinstance(t, int | float) for t in pair):
         raise UsageError(
-            f"timers={{{name!r}: {times!r}}}: it takes seconds, or the least and the most", "for example (0.15, 0.3)"
+            f"timers={{{name!r}: {times!r}}}: it takes seconds, or the least and the most",
+            "for example (0.15, 0.3)",
         )
     low, high = pair
     if not 0 < low <= high <= MAX_SECONDS:
         raise UsageError(
-            f"--timers {name}: {low:g} to {high:g} seconds", "the delays are longer than nothing, the shortest first"
+            f"--timers {name}: {low:g} to {high:g} seconds",
+            "the delays are longer than nothing, the shortest first",
         )
     if high < MIN_INTERVAL:
-        raise UsageError(f"--timers {name}: {high:g} seconds", "a timer takes at least a microsecond")
+        raise UsageError(
+            f"--timers {name}: {high:g} seconds", "a timer takes at least a microsecond"
+        )
     return float(low), float(high)
 
 

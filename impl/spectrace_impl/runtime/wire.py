@@ -1,7 +1,8 @@
 """What nodes and clients send over TCP: values as msgpack, in frames.
 
-`unpack(pack(v, t), t) == v`.  An integer of more than 64 bits is a string of hexadecimal digits.  Sets are sorted, so equal
-values have equal bytes.  A frame is its length in four bytes, then msgpack.
+`unpack(pack(v, t), t) == v`.  An integer of more than 64 bits is a string of hexadecimal digits.
+Sets are sorted, so equal values have equal bytes.  A frame is its length in four bytes, then
+msgpack.
 """
 
 from __future__ import annotations
@@ -14,7 +15,8 @@ import msgspec
 from spectrace.core.typed import types
 from spectrace.core.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
-ENCODER, DECODER = msgspec.msgpack.Encoder(), msgspec.msgpack.Decoder()
+ENCODER = msgspec.msgpack.Encoder()
+DECODER = msgspec.msgpack.Decoder()
 MAX_FRAME = 1 << 26  # bytes of a frame between nodes
 MAX_SHORT_FRAME = 1 << 16  # bytes of an introduction, a client's request or an acknowledgement
 CLIENT = "a client"  # the introduction of a client; a node introduces itself by its name
@@ -110,12 +112,19 @@ def encode_frame(data: Any) -> bytes:
     return len(body).to_bytes(4, "big") + body
 
 
-async def read_frame(reader: asyncio.StreamReader, limit: int = MAX_FRAME, decoder: Any = DECODER) -> Any:
-    """The next frame, of at most `limit` bytes.  Raises BadFrame, and asyncio.IncompleteReadError at the end of the stream."""
+async def read_frame(
+    reader: asyncio.StreamReader, limit: int = MAX_FRAME, decoder: Any = DECODER
+) -> Any:
+    """The next frame, of at most `limit` bytes.
+
+    Raises BadFrame, and asyncio.IncompleteReadError at the end of the stream.
+    """
     start = await reader.readexactly(4)
     length = int.from_bytes(start, "big")
     if length > limit:
-        raise BadFrame(f"it begins with {start!r}" if start.isascii() else f"a frame of {length} bytes")
+        raise BadFrame(
+            f"it begins with {start!r}" if start.isascii() else f"a frame of {length} bytes"
+        )
     data = await reader.readexactly(length)
     try:
         return decoder.decode(data)

@@ -1,4 +1,6 @@
-"""Ray's own command, without its dashboard and its usage reports: `python -m spectrace.checking.distributed start --head`."""
+"""Ray's own command, without its dashboard and its usage reports: `python -m
+spectrace.checking.distributed start --head`.
+"""
 
 from __future__ import annotations
 

@@ -10,14 +10,16 @@ from typing import Any
 
 from spectrace.checking.distributed.cluster import RayCluster
 
-GRACE_SECONDS = 60.0  # extra seconds after a call's time limit, since its process may have to start first
+# extra seconds after a call's time limit, since its process may have to start first
+GRACE_SECONDS = 60.0
 POLL_SECONDS = 0.5  # between checks of the time limits
 
 
 @dataclass(frozen=True)
 class RemoteCall:
-    """A module-level function, its arguments (which may be Ray object references), and its time limit in seconds.  `key`
-    identifies the call among the results."""
+    """A module-level function, its arguments (which may be Ray object references), and its time
+    limit in seconds.  `key` identifies the call among the results.
+    """
 
     key: Any
     function: Callable[..., Any]
@@ -44,7 +46,8 @@ class CallPool:
 
     def results(self, calls: Iterable[RemoteCall]) -> Iterator[tuple[Any, Any]]:
         """Yields the key of each call with its result or Failure, in order of completion."""
-        ray, waiting = self.cluster.ray, deque(calls)
+        ray = self.cluster.ray
+        waiting = deque(calls)
         remote = ray.remote(num_cpus=1, max_retries=0, scheduling_strategy="SPREAD")(_called)
         try:
             while waiting or self.running:
@@ -56,9 +59,17 @@ class CallPool:
                     call, since = self.running.pop(ref)
                     yield call.key, self._result(ref, since)
                 for ref, (call, since) in list(self.running.items()):
-                    if call.limit is not None and time.monotonic() - since > call.limit * 1.1 + GRACE_SECONDS:
+                    if (
+                        call.limit is not None
+                        and time.monotonic() - since > call.limit * 1.1 + GRACE_SECONDS
+                    ):
                         self._end(ref)
-                        yield call.key, CallFailure(time.monotonic() - since, True, "it did not end at the time limit")
+                        yield (
+                            call.key,
+                            CallFailure(
+                                time.monotonic() - since, True, "it did not end at the time limit"
+                            ),
+                        )
         finally:
             for ref in list(self.running):
                 self._end(ref)

@@ -1,7 +1,8 @@
 """A connection to a Ray cluster: an existing one, or a private one started on this machine.
 
-Ray sends usage reports, and its head node queries cloud metadata services even if reports are off.  The dashboard process does
-both, so a private cluster is started without that process.  It listens on 127.0.0.1 only.
+Ray sends usage reports, and its head node queries cloud metadata services even if reports are off.
+The dashboard process does both, so a private cluster is started without that process.  It listens
+on 127.0.0.1 only.
 """
 
 from __future__ import annotations
@@ -28,14 +29,17 @@ CONNECT_SECONDS = 10.0  # timeout for connecting to a cluster
 READY_SECONDS = 60.0  # timeout for its machines to respond
 MAX_FOLDER_BYTES = 39  # Ray adds 64 for its sockets, whose paths have at most 103 on macOS
 RAY_MISSING = UsageError("Ray is not installed", "python -m pip install 'spectrace[ray]'")
-DISABLED_METHODS = ("start_api_server", "start_monitor")  # the dashboard with its reports, and the autoscaler
+# the dashboard with its reports, and the autoscaler
+DISABLED_METHODS = ("start_api_server", "start_monitor")
 _CONNECTION_LOCK = threading.RLock()  # a process has one connection to Ray, so threads take turns
 
 
 @dataclass(frozen=True)
 class WorkerPlacement:
-    """Where a worker runs.  node, name: Ray's id of the machine, and its host name.  store: the bytes of memory that Ray's object
-    store takes there.  sharing: how many workers the machine has."""
+    """Where a worker runs.  node, name: Ray's id of the machine, and its host name.  store: the
+    bytes of memory that Ray's object store takes there.  sharing: how many workers the machine
+    has.
+    """
 
     node: str
     name: str
@@ -57,15 +61,23 @@ class RayCluster:
         return sum(place.threads for place in self.places)
 
     def at(self, place: WorkerPlacement, soft: bool = False) -> dict[str, Any]:
-        """Ray options that pin a task or actor to a place.  soft: it may run elsewhere if that machine is lost."""
+        """Ray options that pin a task or actor to a place.
+
+        soft: it may run elsewhere if that machine is lost.
+        """
         strategies = import_module("ray.util.scheduling_strategies")
-        return {"scheduling_strategy": strategies.NodeAffinitySchedulingStrategy(place.node, soft=soft)}
+        return {
+            "scheduling_strategy": strategies.NodeAffinitySchedulingStrategy(place.node, soft=soft)
+        }
 
 
 @contextmanager
 def connect(address: str, workers: int) -> Iterator[RayCluster]:
-    """Connects to HOST:PORT, or with `local` starts a private cluster of `workers` workers (at least 2).  Raises UsageError."""
-    ray, workers = _ray(address), max(MIN_WORKERS, workers)
+    """Connects to HOST:PORT, or with `local` starts a private cluster of `workers` workers (at
+    least 2).  Raises UsageError.
+    """
+    ray = _ray(address)
+    workers = max(MIN_WORKERS, workers)
     with _CONNECTION_LOCK:
         if ray.is_initialized():  # by the program that calls the library
             yield _checked(ray, 0)
@@ -81,25 +93,37 @@ def connect(address: str, workers: int) -> Iterator[RayCluster]:
 
 
 def _short_folder() -> str:
-    """Makes a temporary folder with a path that is short enough for Ray's sockets.  Raises UsageError."""
+    """Makes a temporary folder with a path that is short enough for Ray's sockets.
+
+    Raises UsageError.
+    """
     for parent in (tempfile.gettempdir(), "/tmp", "/var/tmp"):
         with suppress(OSError):
             folder = tempfile.mkdtemp(prefix="spectrace-ray-", dir=parent)
             if len(os.fsencode(folder)) <= MAX_FOLDER_BYTES:
                 return folder
             os.rmdir(folder)
-    raise UsageError("Ray needs a temporary folder with a short path", "set TMPDIR to a folder of at most 16 characters")
+    raise UsageError(
+        "Ray needs a temporary folder with a short path",
+        "set TMPDIR to a folder of at most 16 characters",
+    )
 
 
 def _start(ray: Any, address: str, workers: int, folder: str | None) -> None:
     """Connects to a cluster, or starts one with its files in a folder.  Raises UsageError."""
     quiet = {"logging_level": "CRITICAL", "log_to_driver": False}
-    setattr(import_module("ray._private.worker"), "print_to_stdstream", _nothing)  # else Ray reports dead workers on stdout
+    # else Ray reports dead workers on stdout
+    setattr(import_module("ray._private.worker"), "print_to_stdstream", _nothing)
     try:
         if folder is None:
             ray.init(address, **quiet)
             return
-        settings = {"num_cpus": workers, "num_gpus": 0, "include_dashboard": False, "object_store_memory": STORE_BYTES}
+        settings = {
+            "num_cpus": workers,
+            "num_gpus": 0,
+            "include_dashboard": False,
+            "object_store_memory": STORE_BYTES,
+        }
         with without_reports(import_module("ray._private.node").Node):
             ray.init(LOCAL, _node_ip_address=LOOPBACK, _temp_dir=folder, **settings, **quiet)
     except ConnectionError as why:
@@ -122,16 +146,20 @@ def _ray(address: str) -> Any:
     """Imports Ray with the settings for this address.  Raises UsageError."""
     host, _, port = address.rpartition(":")
     if address != LOCAL and (not host or not port.isdigit() or "/" in host):
-        raise UsageError(f"{address!r} is no address of a Ray cluster", "it is HOST:PORT, or `local`")
+        raise UsageError(
+            f"{address!r} is no address of a Ray cluster", "it is HOST:PORT, or `local`"
+        )
     os.environ["RAY_USAGE_STATS_ENABLED"] = "0"
-    if address == LOCAL or host in (LOOPBACK, "localhost"):  # else Ray looks for an address that others can reach
+    # else Ray looks for an address that others can reach
+    if address == LOCAL or host in (LOOPBACK, "localhost"):
         os.environ["RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER"] = "0"
     if address != LOCAL:
         try:
             socket.create_connection((host.strip("[]"), int(port)), CONNECT_SECONDS).close()
         except (OSError, OverflowError) as why:
             raise UsageError(
-                f"nothing answers at {address}: {why}", "`spectrace docs several-machines` says how to start a cluster"
+                f"nothing answers at {address}: {why}",
+                "`spectrace docs several-machines` says how to start a cluster",
             ) from None
     try:
         return import_module("ray")
@@ -141,10 +169,16 @@ def _ray(address: str) -> Any:
 
 @contextmanager
 def without_reports(node: Any) -> Iterator[None]:
-    """A context in which Ray starts no dashboard.  Raises UsageError if that cannot be prevented in this version of Ray."""
+    """A context in which Ray starts no dashboard.
+
+    Raises UsageError if that cannot be prevented in this version of Ray.
+    """
     kept = {name: getattr(node, name, None) for name in DISABLED_METHODS}
     if not all(kept.values()):
-        raise UsageError("this version of Ray cannot be started without its usage reports", "python -m pip install ray==2.61")
+        raise UsageError(
+            "this version of Ray cannot be started without its usage reports",
+            "python -m pip install ray==2.61",
+        )
     for name in DISABLED_METHODS:
         setattr(node, name, _nothing)
     try:
@@ -155,18 +189,25 @@ def without_reports(node: Any) -> Iterator[None]:
 
 
 def _checked(ray: Any, workers: int) -> RayCluster:
-    """The cluster, after checking that all machines have this version of spectrace.  workers: the number of workers of a private
-    cluster; 0 for any other, which gets one on each machine.  Raises UsageError."""
+    """The cluster, after checking that all machines have this version of spectrace.  workers: the
+    number of workers of a private cluster; 0 for any other, which gets one on each machine.  Raises
+    UsageError.
+    """
     nodes = [node for node in ray.nodes() if node["Alive"] and node["Resources"].get("CPU", 0) >= 1]
     if not nodes:
-        raise UsageError("the cluster has no machine with a free processor", "`ray status` shows what it has")
+        raise UsageError(
+            "the cluster has no machine with a free processor", "`ray status` shows what it has"
+        )
     places = []
     for node in nodes:
         has = node["Resources"]
         known = node["NodeID"], node["NodeManagerHostname"] or node["NodeManagerAddress"]
-        store, cores = int(has.get("object_store_memory", 0)), int(has["CPU"])
+        store = int(has.get("object_store_memory", 0))
+        cores = int(has["CPU"])
         places += (
-            [WorkerPlacement(*known, 1, store, workers)] * workers if workers else [WorkerPlacement(*known, cores, store, 1)]
+            [WorkerPlacement(*known, 1, store, workers)] * workers
+            if workers
+            else [WorkerPlacement(*known, cores, store, 1)]
         )
     cluster = RayCluster(ray, places)
     import_module("ray.cloudpickle").register_pickle_by_value(installed)
@@ -177,12 +218,25 @@ def _checked(ray: Any, workers: int) -> RayCluster:
         try:
             found = ray.get(answer, timeout=READY_SECONDS)
         except ray.exceptions.GetTimeoutError:
-            raise UsageError(f"{place.name} does not answer", "`ray status` shows what it does") from None
+            raise UsageError(
+                f"{place.name} does not answer", "`ray status` shows what it does"
+            ) from None
         if found != mine:
             has = f"spectrace {found[0]}" if found[0] else "no spectrace"
             has += " with other code" if found[0] == mine[0] else ""
-            raise UsageError(f"{place.name} has {has}, and this machine has {mine[0]}", "all need the same version")
+            raise UsageError(
+                f"{place.name} has {has}, and this machine has {mine[0]}",
+                "all need the same version",
+            )
     return cluster
 
 
-__all__ = ["LOCAL", "RAY_MISSING", "READY_SECONDS", "RayCluster", "WorkerPlacement", "connect", "without_reports"]
+__all__ = [
+    "LOCAL",
+    "RAY_MISSING",
+    "READY_SECONDS",
+    "RayCluster",
+    "WorkerPlacement",
+    "connect",
+    "without_reports",
+]

@@ -1,7 +1,9 @@
-"""Copies of the checkpoints of all shares (see share.py), in a folder that every machine can access.
+"""Copies of the checkpoints of all shares (see share.py), in a folder that every machine can
+access.
 
-Each share works on its machine's local disk and copies the new data after each checkpoint.  So the search survives the loss of a
-machine, and can be resumed later, even with a different number of machines.
+Each share works on its machine's local disk and copies the new data after each checkpoint.  So the
+search survives the loss of a machine, and can be resumed later, even with a different number of
+machines.
 """
 
 from __future__ import annotations
@@ -55,10 +57,17 @@ class ShareCopy:
             shutil.copyfile(self.path / name, target / name)
 
 
-def repartition(folder: Path, before: int, words: int, places: str, count: int, me: int, owners: int) -> Iterator[Iterator[Rows]]:
-    """Repartitions copies saved by `before` shares: for each of the first `count` levels, the states that now belong to share
-    `me` out of `owners`.  `words`, `places`: the size of a state, and the hash of its layout.  Raises Unusable, OSError."""
-    old = [reopen_levels(_folder(folder / f"{k}-of-{before}"), words, places, count) for k in range(before)]
+def repartition(
+    folder: Path, before: int, words: int, places: str, count: int, me: int, owners: int
+) -> Iterator[Iterator[Rows]]:
+    """Repartitions copies saved by `before` shares: for each of the first `count` levels, the
+    states that now belong to share `me` out of `owners`.  `words`, `places`: the size of a state,
+    and the hash of its layout.  Raises Unusable, OSError.
+    """
+    old = [
+        reopen_levels(_folder(folder / f"{k}-of-{before}"), words, places, count)
+        for k in range(before)
+    ]
     try:
         for level in range(count):
             yield _owned_rows(old, level, me, owners)
@@ -75,7 +84,9 @@ def _owned_rows(old: list[DiskLevels], level: int, me: int, owners: int) -> Iter
     for levels in old:
         index = levels.level(level)
         for i in range(0, len(index), BLOCKS_PER_READ):
-            yield split_by_owner(levels.file.rows(index[i : i + BLOCKS_PER_READ]), owners)[me].copy()
+            yield split_by_owner(levels.file.rows(index[i : i + BLOCKS_PER_READ]), owners)[
+                me
+            ].copy()
 
 
 def remove_stale_copies(folder: Path, owners: int | None = None) -> None:

@@ -30,7 +30,9 @@ LOCAL_STATES = 1 << 20  # states found locally before the workers take over
 class DistributedExploration(Exploration):
     """An exploration that may use a cluster."""
 
-    def __init__(self, instance: Instance, cluster: RayCluster, symmetry: bool = True, deadlock: bool = True) -> None:
+    def __init__(
+        self, instance: Instance, cluster: RayCluster, symmetry: bool = True, deadlock: bool = True
+    ) -> None:
         super().__init__(instance, symmetry, deadlock)
         self.cluster = cluster
 
@@ -39,7 +41,12 @@ class DistributedExploration(Exploration):
         return not isinstance(self.search, DistributedSearch)
 
     def _searched(
-        self, limits: Limits, threads: int, progress: Callable[[Progress], None] | None, folder: SearchFolder | None, *_: Any
+        self,
+        limits: Limits,
+        threads: int,
+        progress: Callable[[Progress], None] | None,
+        folder: SearchFolder | None,
+        *_: Any,
     ) -> SearchOutcome:
         if folder:
             self._held.callback(folder.hold())
@@ -51,7 +58,9 @@ class DistributedExploration(Exploration):
         if folder:
             remove_stale_copies(folder.path)
         stays_local = limits.max_states is not None and limits.max_states <= LOCAL_STATES
-        first = self._local_search(limits if stays_local else replace(limits, max_states=LOCAL_STATES), threads, progress)
+        first = self._local_search(
+            limits if stays_local else replace(limits, max_states=LOCAL_STATES), threads, progress
+        )
         outcome = first.run()
         if stays_local or outcome.stopped_by != "states":
             return outcome
@@ -61,10 +70,16 @@ class DistributedExploration(Exploration):
                 return outcome
         return self._on_cluster(limits, progress, folder, clock, first)
 
-    def _local_search(self, limits: Limits, threads: int, progress: Callable[[Progress], None] | None) -> MemorySearch:
+    def _local_search(
+        self, limits: Limits, threads: int, progress: Callable[[Progress], None] | None
+    ) -> MemorySearch:
         """A search on this machine."""
         self.search = search = MemorySearch(
-            self._kernel(), limits, threads, progress, (self.compiled.break_even_seconds, self._improved)
+            self._kernel(),
+            limits,
+            threads,
+            progress,
+            (self.compiled.break_even_seconds, self._improved),
         )
         return search
 
@@ -78,39 +93,62 @@ class DistributedExploration(Exploration):
         saved: dict[str, Any] | None = None,
     ) -> SearchOutcome:
         """Continues on the cluster, from the levels of the local search or from a checkpoint."""
-        count, sizes = len(self.cluster.places), saved["sizes"] if saved else []
-        known = SearchCounters(**{name: saved[name] for name in SearchCounters.__dataclass_fields__}) if saved else first.known()
+        count = len(self.cluster.places)
+        sizes = saved["sizes"] if saved else []
+        known = (
+            SearchCounters(**{name: saved[name] for name in SearchCounters.__dataclass_fields__})
+            if saved
+            else first.known()
+        )
         rows = first.initial_states() if saved else next(first.states())
         assert rows is not None
-        task = WorkerTask.of(self, rows[0].copy(), count, limits.max_memory, folder.path.resolve() if folder else None)
+        task = WorkerTask.of(
+            self,
+            rows[0].copy(),
+            count,
+            limits.max_memory,
+            folder.path.resolve() if folder else None,
+        )
         keep = partial(self._write_checkpoint, folder) if folder else None
         try:
             self.workers = Workers(self.cluster, task, len(sizes), saved["owners"] if saved else 0)
-            search = DistributedSearch(first.kernel, limits, self.workers, known, clock, progress, sizes, keep)
+            search = DistributedSearch(
+                first.kernel, limits, self.workers, known, clock, progress, sizes, keep
+            )
             self.search = search
             outcome = search.run(() if saved else first.hand_over())
         except ShareLost as why:
             said = str(why) or "a worker ended before it had saved anything"
-            raise StatesLost(said, "if their memory was full: --max-memory SIZE is for each worker") from None
+            raise StatesLost(
+                said, "if their memory was full: --max-memory SIZE is for each worker"
+            ) from None
         if search.recorded and folder:
             self._saved = folder.path
         return outcome
 
-    def _write_checkpoint(self, folder: SearchFolder, sizes: list[int], known: SearchCounters) -> None:
+    def _write_checkpoint(
+        self, folder: SearchFolder, sizes: list[int], known: SearchCounters
+    ) -> None:
         """Writes the checkpoint metadata needed to resume."""
         owners = len(self.cluster.places)
         for me, place in enumerate(self.cluster.places):
             if not (folder.path / f"{me}-of-{owners}").exists():
-                raise UsageError(f"{place.name} does not reach {folder.path.resolve()}", "--save needs a folder that all share")
+                raise UsageError(
+                    f"{place.name} does not reach {folder.path.resolve()}",
+                    "--save needs a folder that all share",
+                )
         folder.write(SHARED, self._layout_hash(), {"sizes": sizes, "owners": owners, **vars(known)})
         remove_stale_copies(folder.path, owners)
 
     def _result(self, o: SearchOutcome) -> Result:
-        found, name = super()._result(o), self._graph_property
+        found = super()._result(o)
+        name = self._graph_property
         if self.in_memory or name is None or found.verdict is not Verdict.HOLDS:
             return found
         why = f"{name} is asked of all states at once, which takes one machine, without --ray"
-        return found.with_(verdict=Verdict.UNKNOWN, exhaustive=False, stopped_by="memory", message=why)
+        return found.with_(
+            verdict=Verdict.UNKNOWN, exhaustive=False, stopped_by="memory", message=why
+        )
 
     def true_somewhere(self, conditions: list[Expr]) -> set[Expr]:
         if self.in_memory:

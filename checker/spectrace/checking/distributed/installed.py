@@ -1,4 +1,7 @@
-"""What a machine has installed.  Ray pickles this function by value, so it also runs where spectrace is missing."""
+"""What a machine has installed.
+
+Ray pickles this function by value, so it also runs where spectrace is missing.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,9 @@ def installed_version() -> tuple[str, str]:
     from importlib import import_module
 
     try:
-        return import_module("spectrace").__version__, import_module("spectrace.core.typed.cache_keys").code_version()
+        return import_module("spectrace").__version__, import_module(
+            "spectrace.core.typed.cache_keys"
+        ).code_version()
     except ImportError:
         return "", ""
 

@@ -1,7 +1,9 @@
-"""Coordinates a search whose states are partitioned among machines.  It is independent of the transport and of specs.
+"""Coordinates a search whose states are partitioned among machines.  It is independent of the
+transport and of specs.
 
-It starts from the levels of an in-memory search.  If a share is lost, all roll back to the last level that all had saved.
-Invariant: counts, events and path lengths equal those of a search on one machine.
+It starts from the levels of an in-memory search.  If a share is lost, all roll back to the last
+level that all had saved.  Invariant: counts, events and path lengths equal those of a search on one
+machine.
 """
 
 from __future__ import annotations
@@ -24,7 +26,12 @@ from spectrace.engines.native.searching.external import SearchClock
 from spectrace.engines.native.searching.findings import Findings, SearchCounters
 from spectrace.engines.native.searching.partition import Cells, Kernel, Rows
 from spectrace.engines.native.searching.sampling import sample_rows
-from spectrace.engines.native.searching.search import PROGRESS_SECONDS, SearchOutcome, memory_budget, path_backwards
+from spectrace.engines.native.searching.search import (
+    PROGRESS_SECONDS,
+    SearchOutcome,
+    memory_budget,
+    path_backwards,
+)
 from spectrace.engines.native.searching.states import StateStore
 
 OWN_MEMORY = 64 << 20  # bytes for the kernels that the coordinator calls; it stores no states
@@ -84,22 +91,37 @@ class DistributedSearch(StateStore):
         sizes: Iterable[int] = (),
         record: Callable[[list[int], SearchCounters], None] | None = None,
     ) -> None:
-        """sizes: the sizes of the levels that the shares already have.  record: called after a checkpoint with the level sizes
-        and counters, to store what is needed to resume."""
+        """sizes: the sizes of the levels that the shares already have.  record: called after a
+        checkpoint with the level sizes and counters, to store what is needed to resume.
+        """
         super().__init__(kernel, OWN_MEMORY)
-        self.limits, self.shares, self.clock, self.progress = limits, shares, clock, progress
+        self.limits = limits
+        self.shares = shares
+        self.clock = clock
+        self.progress = progress
         self._end = clock.end
         self._found = Findings(kernel.stop, kernel.watch)
         self._rows_by_id: list[tuple[Rows, int]] = []  # states that have an id, with their depths
-        witnesses = {which: (self._new_id(row, depth), depth) for which, (row, depth) in known.witnesses.items()}
+        witnesses = {
+            which: (self._new_id(row, depth), depth)
+            for which, (row, depth) in known.witnesses.items()
+        }
         self._found.restore(witnesses)
-        self._now = Rollback(list(sizes), known.transitions, known.cut, known.outside, np.array(known.stats, np.int64), witnesses)
+        self._now = Rollback(
+            list(sizes),
+            known.transitions,
+            known.cut,
+            known.outside,
+            np.array(known.stats, np.int64),
+            witnesses,
+        )
         self._saved = copy.deepcopy(self._now)
         self._exhausted = False
         self._loads: list[ShareLoad] = []
         self._reported = self._last_saved = time.perf_counter()
         self._save_interval = 0.0
-        self.record, self.recorded = record, False
+        self.record = record
+        self.recorded = False
         self.lost = 0  # how often the search had to roll back because a share was lost
         self._losses: list[int] = []  # the levels of the most recent losses
 
@@ -148,14 +170,19 @@ class DistributedSearch(StateStore):
     def _limit(self) -> str | None:
         if len(self._now.sizes) - 1 == self.limits.max_depth:
             return "depth"
-        return "states" if self.limits.max_states is not None and self._distinct > self.limits.max_states else None
+        return (
+            "states"
+            if self.limits.max_states is not None and self._distinct > self.limits.max_states
+            else None
+        )
 
     def _level(self) -> str | None:
         """Explores a level.  Returns the reason to stop, or None."""
         self._each("expand", self._found.want)
         self._each("exchange")
         found: list[LevelFindings] = self._each("end_level")
-        now, level = self._now, len(self._now.sizes) - 1
+        now = self._now
+        level = len(self._now.sizes) - 1
         now.transitions += sum(one.transitions for one in found)
         now.cut += sum(one.cut for one in found)
         now.stats = now.stats + np.sum([one.stats for one in found], axis=0)
@@ -168,7 +195,10 @@ class DistributedSearch(StateStore):
         return "event" if self._found.events else "done" if self._exhausted else None
 
     def _each(self, step: str, *args: Any) -> list[Any]:
-        """Calls a method of all shares, with the seconds left as its last argument.  Raises DistributedLimitReached if a limit ends any call."""
+        """Calls a method of all shares, with the seconds left as its last argument.
+
+        Raises DistributedLimitReached if a limit ends any call.
+        """
         left = None if self._end is None else self._end - time.perf_counter()
         if left is not None and left <= 0:
             raise DistributedLimitReached("time")
@@ -203,25 +233,36 @@ class DistributedSearch(StateStore):
 
     def _known(self) -> SearchCounters:
         now = self._now
-        witnesses = {which: ([int(w) for w in self._rows_by_id[i][0]], depth) for which, (i, depth) in now.witnesses.items()}
-        return SearchCounters(now.transitions, [int(n) for n in now.stats], now.cut, now.outside, witnesses)
+        witnesses = {
+            which: ([int(w) for w in self._rows_by_id[i][0]], depth)
+            for which, (i, depth) in now.witnesses.items()
+        }
+        return SearchCounters(
+            now.transitions, [int(n) for n in now.stats], now.cut, now.outside, witnesses
+        )
 
     def _roll_back(self) -> None:
-        """Rolls back to the last saved level.  Raises ShareLost if this level has failed too often."""
+        """Rolls back to the last saved level.
+
+        Raises ShareLost if this level has failed too often.
+        """
         self.lost += 1
         level = len(self._now.sizes)
         self._losses = [*self._losses[-ATTEMPTS:], level]
         if self._losses.count(level) > ATTEMPTS:
             raise ShareLost(f"workers end again and again in level {level}")
         self._now = copy.deepcopy(self._saved)
-        self._found, self._exhausted = Findings(self.kernel.stop, self.kernel.watch), False
+        self._found = Findings(self.kernel.stop, self.kernel.watch)
+        self._exhausted = False
         self._found.restore(self._now.witnesses)
         self.shares.restore(len(self._now.sizes))
 
     # -- what was found
 
     def _outcome(self, stopped: str) -> SearchOutcome:
-        now, distinct, most = self._now, self._distinct, self.limits.max_states
+        now = self._now
+        distinct = self._distinct
+        most = self.limits.max_states
         if stopped != "interrupt":
             self._loads = self._query("load")
         return SearchOutcome(
@@ -236,7 +277,9 @@ class DistributedSearch(StateStore):
             events=self._found.events,
             witnesses=self._found.witnesses,
             seconds=time.perf_counter() - self.clock.began,
-            cpu_seconds=time.process_time() - self.clock.cpu + sum(load.cpu_seconds for load in self._loads),
+            cpu_seconds=time.process_time()
+            - self.clock.cpu
+            + sum(load.cpu_seconds for load in self._loads),
             peak_memory_bytes=sum(load.memory for load in self._loads),
             bytes_per_state=sum(load.disk for load in self._loads) / max(1, distinct),
         )
@@ -248,12 +291,23 @@ class DistributedSearch(StateStore):
         self._reported, self._loads = now, self.shares.all("load")
         if self.progress:
             left, new, transitions, memory = (
-                sum(getattr(load, name) for load in self._loads) for name in ("left", "new", "transitions", "memory")
+                sum(getattr(load, name) for load in self._loads)
+                for name in ("left", "new", "transitions", "memory")
             )
-            sizes, seconds = self._now.sizes, now - self.clock.began
-            depth, levels = max(0, len(sizes) - 1), tuple(sizes[-3:])
+            sizes = self._now.sizes
+            seconds = now - self.clock.began
+            depth = max(0, len(sizes) - 1)
+            levels = tuple(sizes[-3:])
             self.progress(
-                Progress(self._distinct + new, self._now.transitions + transitions, left, depth, seconds, memory, levels)
+                Progress(
+                    self._distinct + new,
+                    self._now.transitions + transitions,
+                    left,
+                    depth,
+                    seconds,
+                    memory,
+                    levels,
+                )
             )
 
     # -- the states
@@ -272,17 +326,28 @@ class DistributedSearch(StateStore):
 
     def path(self, state_id: int) -> Rows:
         def least(level: int, row: Rows) -> Rows:
-            found: list[Rows] = [one for one in self._query("source", level, row) if one is not None]
+            found: list[Rows] = [
+                one for one in self._query("source", level, row) if one is not None
+            ]
             return min(found, key=tuple)
 
         self._halt.clear()
-        return path_backwards(self.kernel, memory_budget(self.limits), self.level_sizes, *self._rows_by_id[state_id], least)
+        return path_backwards(
+            self.kernel,
+            memory_budget(self.limits),
+            self.level_sizes,
+            *self._rows_by_id[state_id],
+            least,
+        )
 
     def row(self, state_id: int) -> Rows:
         return self._rows_by_id[state_id][0]
 
     def _query(self, question: str, *args: Any) -> list[Any]:
-        """Queries all shares.  All levels are saved by now, so a lost share can be restored and asked again."""
+        """Queries all shares.
+
+        All levels are saved by now, so a lost share can be restored and asked again.
+        """
         while True:
             try:
                 return self.shares.all(question, *args)

@@ -1,8 +1,8 @@
 """A share: the hash partition of the states that one machine owns.
 
-A level has three phases with a barrier after each: `expand` finds the successors of the last level, `exchange` sends them to
-their owners, and `end_level` keeps the new ones.  Invariant: only its owner stores a state, and all shares have the same number
-of levels.
+A level has three phases with a barrier after each: `expand` finds the successors of the last level,
+`exchange` sends them to their owners, and `end_level` keeps the new ones.  Invariant: only its
+owner stores a state, and all shares have the same number of levels.
 """
 
 from __future__ import annotations
@@ -18,7 +18,13 @@ from numpy.typing import NDArray
 from spectrace.base.limits import Limits
 from spectrace.engines.native.searching.blockfile import BlockFile, Index, merge_rows, pack_rows
 from spectrace.engines.native.searching.checkpoint import SearchFolder
-from spectrace.engines.native.searching.external import DiskSearch, FileRun, LimitReached, MemoryRun, SearchClock
+from spectrace.engines.native.searching.external import (
+    DiskSearch,
+    FileRun,
+    LimitReached,
+    MemoryRun,
+    SearchClock,
+)
 from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.levels import DiskLevels
 from spectrace.engines.native.searching.partition import FIRST_BITS, Cells, Kernel, Rows
@@ -46,8 +52,9 @@ def split_by_owner(rows: Rows, owners: int) -> list[Rows]:
 
 
 def reopen_levels(folder: SearchFolder, words: int, places: str, count: int) -> DiskLevels:
-    """The first `count` levels that a share has saved in a folder.  `words`, `places`: the size of a state, and the hash of its
-    layout.  Raises Unusable, OSError."""
+    """The first `count` levels that a share has saved in a folder.  `words`, `places`: the size of
+    a state, and the hash of its layout.  Raises Unusable, OSError.
+    """
     saved = replace(folder, resumes=True).read(places)
     assert saved
     known = {**saved[1], "sizes": saved[1]["sizes"][:count], "blocks": saved[1]["blocks"][:count]}
@@ -56,7 +63,10 @@ def reopen_levels(folder: SearchFolder, words: int, places: str, count: int) -> 
 
 @dataclass
 class LevelFindings:
-    """What a share found in a level.  events: the least state for each entry of EVENT_STATES (kernels/fields.py)."""
+    """What a share found in a level.
+
+    events: the least state for each entry of EVENT_STATES (kernels/fields.py).
+    """
 
     stopped: str | None = None
     new: int = 0
@@ -68,7 +78,10 @@ class LevelFindings:
 
 @dataclass(frozen=True)
 class ShareLoad:
-    """A share's progress in the current phase, and its resource usage.  left: states still to be expanded."""
+    """A share's progress in the current phase, and its resource usage.
+
+    left: states still to be expanded.
+    """
 
     left: int
     new: int
@@ -79,8 +92,9 @@ class ShareLoad:
 
 
 class Share(DiskSearch):
-    """Share `me` out of `owners`.  known: one state that was found already, such as an initial one; the caches of recent states
-    are filled with it at first."""
+    """Share `me` out of `owners`.  known: one state that was found already, such as an initial one;
+    the caches of recent states are filled with it at first.
+    """
 
     def __init__(
         self,
@@ -97,8 +111,12 @@ class Share(DiskSearch):
         nothing = SearchCounters(stats=[0] * max(1, kernel.actions))
         clock = SearchClock(time.perf_counter(), time.process_time(), None)
         super().__init__(kernel, Limits(), threads, memory, levels, nothing, clock, better=better)
-        self.me, self.owners, self.send = me, owners, send
-        self._received = BlockFile(levels.folder.path / "received", kernel.words, 0, levels.folder.spare)
+        self.me = me
+        self.owners = owners
+        self.send = send
+        self._received = BlockFile(
+            levels.folder.path / "received", kernel.words, 0, levels.folder.spare
+        )
         self._arrived: list[Index] = []
         self._counted = self._counters()
         for part in self._parts:
@@ -127,7 +145,10 @@ class Share(DiskSearch):
     # -- a level
 
     def expand(self, want: int, seconds: float | None) -> str | None:
-        """Finds the successors of the last level; returns what stopped it, if anything.  want: the predicates to look for."""
+        """Finds the successors of the last level; returns what stopped it, if anything.
+
+        want: the predicates to look for.
+        """
         self._found.want = want
         self._improve()
         return self._within(seconds, lambda: self._expand(len(self.levels.sizes) - 1))
@@ -161,8 +182,11 @@ class Share(DiskSearch):
         self._received.cut()
         if not stopped:
             self.levels.add(index[0])
-        now, before = self._counters(), self._counted
-        events, self._event_rows, self._counted = self._event_rows, {}, now
+        now = self._counters()
+        before = self._counted
+        events = self._event_rows
+        self._event_rows = {}
+        self._counted = now
         transitions, cut, *_ = (int(n) for n in now - before)
         new = 0 if stopped else self.levels.sizes[-1]
         return LevelFindings(stopped, new, transitions, cut, (now - before)[2:], events)
@@ -179,10 +203,13 @@ class Share(DiskSearch):
 
     def load(self) -> ShareLoad:
         """Progress and resource usage.  Thread-safe."""
-        new, transitions = self._merged, int((self._counters() - self._counted)[0])
+        new = self._merged
+        transitions = int((self._counters() - self._counted)[0])
         used = self._runs.size + self._received.size + self.levels.used_bytes
         self._note_peak()
-        return ShareLoad(self._left, new, transitions, self._peak, used, time.process_time() - self._cpu)
+        return ShareLoad(
+            self._left, new, transitions, self._peak, used, time.process_time() - self._cpu
+        )
 
     # -- questions about the states
 
@@ -209,4 +236,12 @@ class Share(DiskSearch):
         super().close()
 
 
-__all__ = ["LevelFindings", "Packet", "Send", "Share", "ShareLoad", "reopen_levels", "split_by_owner"]
+__all__ = [
+    "LevelFindings",
+    "Packet",
+    "Send",
+    "Share",
+    "ShareLoad",
+    "reopen_levels",
+    "split_by_owner",
+]

@@ -1,6 +1,7 @@
 """Runs the shares of a search as Ray actors.
 
-A worker is an actor with one share.  It sends states to the workers that own them, which receive them on separate threads.
+A worker is an actor with one share.  It sends states to the workers that own them, which receive
+them on separate threads.
 """
 
 from __future__ import annotations
@@ -27,20 +28,25 @@ from spectrace.engines.native.searching.memory import available_memory
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.temporary import make_temporary_folder
 
-MEMORY_SHARE = 0.85  # the fraction of a machine's available memory that its workers use, if no limit is given
+# the fraction of a machine's available memory that its workers use, if no limit is given
+MEMORY_SHARE = 0.85
 MIN_MEMORY = 256 << 20
 MAX_IN_FLIGHT = 8  # most packets that a worker may have in flight
 POLL_SECONDS = 0.2  # between polls of a running step
 CLEANUP_SECONDS = 10.0  # timeout for the workers' clean-up
 SAVE_HINT = "--save FOLDER, on a disk that all machines reach, keeps copies"
 ATTEMPTS = 3  # how often replacing a dead worker is tried
-POST, WATCH = "post", "watch"  # concurrency groups for calls that must not wait for the running step
+# concurrency groups for calls that must not wait for the running step
+POST = "post"
+WATCH = "watch"
 
 
 @dataclass(frozen=True)
 class WorkerTask:
-    """The configuration of the workers.  instance: the pickled Instance.  known: one state that was found already (see Share).
-    owners: the number of shares.  name: of the spec.  copies: the shared folder for copies of checkpoints."""
+    """The configuration of the workers.  instance: the pickled Instance.  known: one state that was
+    found already (see Share).  owners: the number of shares.  name: of the spec.  copies: the
+    shared folder for copies of checkpoints.
+    """
 
     instance: bytes
     symmetry: bool
@@ -53,11 +59,24 @@ class WorkerTask:
 
     @staticmethod
     def of(
-        exploration: Exploration, known: Rows, owners: int, max_memory: int | None = None, copies: Path | None = None
+        exploration: Exploration,
+        known: Rows,
+        owners: int,
+        max_memory: int | None = None,
+        copies: Path | None = None,
     ) -> WorkerTask:
         instance = serialize(exploration.instance)
         name = exploration.instance.model.name
-        return WorkerTask(instance, exploration.symmetry, exploration.deadlock, known, owners, name, max_memory, copies)
+        return WorkerTask(
+            instance,
+            exploration.symmetry,
+            exploration.deadlock,
+            known,
+            owners,
+            name,
+            max_memory,
+            copies,
+        )
 
 
 class ShareExploration(Exploration):
@@ -69,11 +88,29 @@ class ShareExploration(Exploration):
         return self._layout_hash()
 
     def share(self, folder: SearchFolder, levels: int, worker: ShareWorker, send: Send) -> Share:
-        """Opens the share with the first `levels` levels in the folder.  Raises CheckpointError, OSError."""
-        words, places, better = self.compiled.layout.words, self.places, (self.compiled.break_even_seconds, self._improved)
-        found = reopen_levels(folder, words, places, levels) if levels else DiskLevels(folder, words, places)
+        """Opens the share with the first `levels` levels in the folder.
+
+        Raises CheckpointError, OSError.
+        """
+        words = self.compiled.layout.words
+        places = self.places
+        better = (self.compiled.break_even_seconds, self._improved)
+        found = (
+            reopen_levels(folder, words, places, levels)
+            if levels
+            else DiskLevels(folder, words, places)
+        )
         task = worker.task
-        settings = worker.threads, worker.memory, found, worker.me, task.owners, task.known, send, better
+        settings = (
+            worker.threads,
+            worker.memory,
+            found,
+            worker.me,
+            task.owners,
+            task.known,
+            send,
+            better,
+        )
         self.search = search = Share(self._kernel(), *settings)
         return search
 
@@ -86,7 +123,8 @@ class ShareWorker:
         import ray
 
         self.ray: Any = ray
-        self.task, self.me = task, me
+        self.task = task
+        self.me = me
         instance: Instance = deserialize(task.instance)
         self.exploration = ShareExploration(instance, task.symmetry, task.deadlock)
         self.threads = place.threads
@@ -102,11 +140,14 @@ class ShareWorker:
 
     @with_deep_stack
     def open(self, path: str | None, levels: int, before: int) -> str:
-        """Opens the share with the first `levels` levels in `path` or, if that is gone, in the copies saved by `before`
-        shares.  Returns the path of its folder.  Raises CheckpointError, OSError."""
+        """Opens the share with the first `levels` levels in `path` or, if that is gone, in the
+        copies saved by `before` shares.  Returns the path of its folder.  Raises CheckpointError,
+        OSError.
+        """
         if self.share:
             self.share.close()
-        task, there = self.task, path is not None and Path(path).exists()
+        task = self.task
+        there = path is not None and Path(path).exists()
         self.copy = ShareCopy(task.copies, self.me, task.owners) if task.copies else None
         if self.folder is None:
             known = SearchFolder(Path(path or ""), False, {}, {}, "", made=True)
@@ -121,20 +162,25 @@ class ShareWorker:
         """Takes the levels from the copies."""
         if not self.copy or not self.task.copies:
             raise CheckpointError(f"there is no folder {path}")
-        words, places = self.exploration.compiled.layout.words, self.exploration.places
+        words = self.exploration.compiled.layout.words
+        places = self.exploration.places
         if before == self.task.owners:
             self.copy.verify(words, places, levels)
             self.copy.fetch(folder.path)
             self.share = self.exploration.share(folder, levels, self, self._send)
             return str(folder.path)
         self.share = self.exploration.share(folder, 0, self, self._send)
-        if stopped := self.share.take(repartition(self.task.copies, before, words, places, levels, self.me, self.task.owners)):
+        if stopped := self.share.take(
+            repartition(self.task.copies, before, words, places, levels, self.me, self.task.owners)
+        ):
             raise CheckpointError(f"the levels in {self.task.copies} could not be read: {stopped}")
         return str(folder.path)
 
     def set_peers(self, peers: list[Any], epoch: int) -> None:
         """Sets the peers and starts a new epoch.  Packets from earlier epochs are dropped."""
-        self.peers, self.epoch, self.sent = peers, epoch, deque()
+        self.peers = peers
+        self.epoch = epoch
+        self.sent = deque()
 
     @with_deep_stack
     def step(self, name: str, *args: Any) -> Any:
@@ -149,7 +195,9 @@ class ShareWorker:
         if owner == self.me:
             self.receive(packet, self.epoch)
             return
-        self.sent.append(self.peers[owner].receive.options(concurrency_group=POST).remote(packet, self.epoch))
+        self.sent.append(
+            self.peers[owner].receive.options(concurrency_group=POST).remote(packet, self.epoch)
+        )
         self._wait(MAX_IN_FLIGHT)
 
     def _wait(self, most: int) -> None:
@@ -202,9 +250,13 @@ class Workers:
     epochs: int = 0
 
     def __post_init__(self) -> None:
-        self.actors = [self._start_actor(me, place.threads) for me, place in enumerate(self.cluster.places)]
+        self.actors = [
+            self._start_actor(me, place.threads) for me, place in enumerate(self.cluster.places)
+        ]
         self._check_started()
-        self.paths = self._answers([actor.open.remote(None, self.levels, self.before) for actor in self.actors])
+        self.paths = self._answers(
+            [actor.open.remote(None, self.levels, self.before) for actor in self.actors]
+        )
         self._start_epoch()
 
     @property
@@ -220,11 +272,15 @@ class Workers:
 
     def _check_started(self) -> None:
         """Raises UsageError if a machine is busy with other work."""
-        ray, asked = self.cluster.ray, {actor.load.remote(): n for n, actor in enumerate(self.actors)}
+        ray = self.cluster.ray
+        asked = {actor.load.remote(): n for n, actor in enumerate(self.actors)}
         _, waiting = ray.wait(list(asked), num_returns=len(asked), timeout=READY_SECONDS)
         if waiting:
             name = self.cluster.places[asked[waiting[0]]].name
-            raise UsageError(f"{name} has not started a worker within a minute", "`ray status` shows what uses its processors")
+            raise UsageError(
+                f"{name} has not started a worker within a minute",
+                "`ray status` shows what uses its processors",
+            )
 
     def _start_epoch(self) -> None:
         self.epochs += 1
@@ -232,7 +288,8 @@ class Workers:
 
     def _answers(self, asked: list[Any], meanwhile: Callable[[], None] | None = None) -> list[Any]:
         """Waits for the results of remote calls.  Raises ShareLost as soon as a worker has died."""
-        ray, waiting = self.cluster.ray, list(asked)
+        ray = self.cluster.ray
+        waiting = list(asked)
         try:
             while waiting:
                 done, waiting = ray.wait(waiting, num_returns=len(waiting), timeout=POLL_SECONDS)
@@ -249,7 +306,9 @@ class Workers:
 
     def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
         if step == "load":
-            return self._answers([actor.load.options(concurrency_group=WATCH).remote() for actor in self.actors])
+            return self._answers(
+                [actor.load.options(concurrency_group=WATCH).remote() for actor in self.actors]
+            )
         return self._answers([actor.step.remote(step, *args) for actor in self.actors], meanwhile)
 
     def one(self, owner: int, step: str, *args: Any) -> Any:
@@ -260,7 +319,10 @@ class Workers:
         return self._answers([actor.ask.remote(question, *args) for actor in self.actors])
 
     def restore(self, levels: int) -> None:
-        """Replaces dead workers, and rolls all back to their first `levels` levels.  Raises StatesLost if a folder is gone."""
+        """Replaces dead workers, and rolls all back to their first `levels` levels.
+
+        Raises StatesLost if a folder is gone.
+        """
         for actor in self.actors:
             actor.halt.options(concurrency_group=WATCH).remote()
         for me, path in enumerate(self.paths):
@@ -271,7 +333,9 @@ class Workers:
         name = self.cluster.places[me].name
         for _ in range(ATTEMPTS):
             try:
-                return str(self._answers([self.actors[me].open.remote(path, levels, self.count)])[0])
+                return str(
+                    self._answers([self.actors[me].open.remote(path, levels, self.count)])[0]
+                )
             except ShareLost:
                 self.cluster.ray.kill(self.actors[me])
                 self.actors[me] = self._start_actor(me, 0)
@@ -283,7 +347,8 @@ class Workers:
         ray = self.cluster.ray
         for actor in self.actors:
             actor.halt.options(concurrency_group=WATCH).remote()
-        with suppress(Exception):  # an unresponsive worker leaves its folder; the next search on that machine removes it
+        # an unresponsive worker leaves its folder; the next search on that machine removes it
+        with suppress(Exception):
             ray.get([actor.end.remote() for actor in self.actors], timeout=CLEANUP_SECONDS)
         for actor in self.actors:
             ray.kill(actor)
@@ -291,7 +356,11 @@ class Workers:
 
 def _loss_errors(ray: Any) -> tuple[type[Exception], ...]:
     """What Ray raises when a worker or its machine has ended."""
-    return ray.exceptions.RayActorError, ray.exceptions.ObjectLostError, ray.exceptions.NodeDiedError
+    return (
+        ray.exceptions.RayActorError,
+        ray.exceptions.ObjectLostError,
+        ray.exceptions.NodeDiedError,
+    )
 
 
 __all__ = ["ShareWorker", "StatesLost", "WorkerTask", "Workers"]

@@ -12,7 +12,13 @@ from typing import TYPE_CHECKING, Any
 from spectrace.base import arguments
 from spectrace.base.arguments import suggest_name
 from spectrace.base.command_result import CommandResult
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, interruptible, memory_limit
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    interruptible,
+    memory_limit,
+)
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.checking.mutants.changes import KINDS, generate_mutants
@@ -38,13 +44,23 @@ EXAMPLE_STEPS = 3  # only this many last steps of an example are shown
 class Weakening(CommandResult):
     """The changes of a spec, and the result of each.
 
-    verdict: "done", or "unknown" if a limit or Ctrl-C came before the last change (`stopped_by`).  unnoticed: the changes that no
-    property notices, first those that reach new states."""
+    verdict: "done", or "unknown" if a limit or Ctrl-C came before the last change (`stopped_by`).
+    unnoticed: the changes that no property notices, first those that reach new states.
+    """
 
     def __init__(
-        self, instance: Instance, trials: list[MutantOutcome], changes: int, stopped_by: str | None, seconds: float
+        self,
+        instance: Instance,
+        trials: list[MutantOutcome],
+        changes: int,
+        stopped_by: str | None,
+        seconds: float,
     ) -> None:
-        self.instance, self.trials, self.changes, self.stopped_by, self.total = instance, trials, changes, stopped_by, seconds
+        self.instance = instance
+        self.trials = trials
+        self.changes = changes
+        self.stopped_by = stopped_by
+        self.total = seconds
         self.verdict = "unknown" if stopped_by else "done"
 
     @property
@@ -60,9 +76,12 @@ class Weakening(CommandResult):
     def properties(self) -> dict[str, tuple[int, int]]:
         """For each property: how many changes it notices, and how many only it notices."""
         i = self.instance
-        names = [p.name for kind in (i.properties, i.temporal, i.refinements, i.scenarios) for p in kind]
+        names = [
+            p.name for kind in (i.properties, i.temporal, i.refinements, i.scenarios) for p in kind
+        ]
         noticed = [t.by for t in self.trials if t.verdict == "noticed"]
-        all_, alone = Counter(n for by in noticed for n in by), Counter(by[0] for by in noticed if len(by) == 1)
+        all_ = Counter(n for by in noticed for n in by)
+        alone = Counter(by[0] for by in noticed if len(by) == 1)
         return {n: (all_[n], alone[n]) for n in dict.fromkeys([*names, *all_])}
 
     def _counts(self) -> dict[str, int]:
@@ -80,7 +99,9 @@ class Weakening(CommandResult):
             "changes": self.changes,
             "tried": len(self.trials),
             **self._counts(),
-            "properties": [{"name": n, "notices": m, "alone": k} for n, (m, k) in self.properties.items()],
+            "properties": [
+                {"name": n, "notices": m, "alone": k} for n, (m, k) in self.properties.items()
+            ],
             "unnoticed_changes": [_data(t, source) for t in self.unnoticed],
             "all_changes": [_data(t, source) for t in self.trials],
         }
@@ -88,32 +109,62 @@ class Weakening(CommandResult):
     # text
 
     def lines(self) -> list[str]:
-        i, n = self.instance, self._counts()
-        given, total = report.format_sizes(i), report.format_count(self.changes, "change")
+        i = self.instance
+        n = self._counts()
+        given = report.format_sizes(i)
+        total = report.format_count(self.changes, "change")
         tried = f"{len(self.trials):,} of {total}" if self.stopped_by else total
-        counts = f"{n['noticed']:,} noticed by properties, {n['unnoticed']:,} unnoticed, {n['same']:,} without any effect"
-        out = [f"{i.model.name} · {i.name}" + (f" ({given})" if given else ""), f"{tried}: {counts}; {self.total:.1f} s"]
+        counts = (
+            f"{n['noticed']:,} noticed by properties, {n['unnoticed']:,} unnoticed, "
+            f"{n['same']:,} without any effect"
+        )
+        out = [
+            f"{i.model.name} · {i.name}" + (f" ({given})" if given else ""),
+            f"{tried}: {counts}; {self.total:.1f} s",
+        ]
         out += [f"  stopped by {report.STOPS[self.stopped_by]}"] if self.stopped_by else []
         out += (
-            [f"  {n['undecided']:,} undecided, as there are too many states (--max-states) or too large ones"]
+            [
+                f"  {n['undecided']:,} undecided, as there are too many states (--max-states) or "
+                "too large ones"
+            ]
             if n["undecided"]
             else []
         )
         for title, found in (
             ("unnoticed, and the protocol can do more:", [t for t in self.unnoticed if t.more]),
-            ("unnoticed, and it does less, or takes other steps:", [t for t in self.unnoticed if not t.more]),
+            (
+                "unnoticed, and it does less, or takes other steps:",
+                [t for t in self.unnoticed if not t.more],
+            ),
         ):
-            out += ["", title, *(line for t in found[:MAX_LISTED] for line in _rows(t, i.model.source.name))] if found else []
-            out += [f"  and {len(found) - MAX_LISTED:,} more, which --json lists"] if len(found) > MAX_LISTED else []
+            out += (
+                [
+                    "",
+                    title,
+                    *(line for t in found[:MAX_LISTED] for line in _rows(t, i.model.source.name)),
+                ]
+                if found
+                else []
+            )
+            out += (
+                [f"  and {len(found) - MAX_LISTED:,} more, which --json lists"]
+                if len(found) > MAX_LISTED
+                else []
+            )
         return [*out, "", "how many changes each property notices:", *self._properties()]
 
     def _properties(self) -> list[str]:
         wide = max(map(len, self.properties), default=0)
-        return [f"  {n:{wide}} {m:5,}" + (f", {k:,} of them alone" if k else "") for n, (m, k) in self.properties.items()]
+        return [
+            f"  {n:{wide}} {m:5,}" + (f", {k:,} of them alone" if k else "")
+            for n, (m, k) in self.properties.items()
+        ]
 
 
 def _rows(t: MutantOutcome, file: str) -> list[str]:
-    edit, steps = t.change.edit, report.format_count(len(t.steps), "step")
+    edit = t.change.edit
+    steps = report.format_count(len(t.steps), "step")
     last = "; ".join(["…"] * (len(t.steps) > EXAMPLE_STEPS) + t.steps[-EXAMPLE_STEPS:])
     example = [f"      new after {steps}: {last}"] if t.steps else []
     return [f"  {file}:{edit.span.line}  {t.change.where}: {edit.text}", *example]
@@ -155,22 +206,31 @@ def weaken(
         for trial in found.unnoticed:
             print(trial.change.edit.span.line, trial.change.edit.text)
 
-    The instance has to hold.  kinds: any of "quorum", "durable", "require", "condition", "send", "assignment" and "comparison".
-    max_states: the limit for each changed instance.  max_memory is in bytes, time_limit in seconds, for all changes together.
-    progress: is called with the number of changes tried, the number of all, and the text of the last one.  Raises what `check`
-    does, and Mistake if the instance does not hold."""
+    The instance has to hold.  kinds: any of "quorum", "durable", "require", "condition", "send",
+    "assignment" and "comparison".  max_states: the limit for each changed instance.  max_memory is
+    in bytes, time_limit in seconds, for all changes together.  progress: is called with the number
+    of changes tried, the number of all, and the text of the last one.  Raises what `check` does,
+    and Mistake if the instance does not hold.
+    """
     from spectrace.checking.mutants.trials import MutantRunner
 
     started = time.perf_counter()
     for kind in kinds:
         if kind not in KINDS:
-            raise UsageError(f"--kinds {kind}: no such changes", suggest_name(kind, KINDS) or f"there are {', '.join(KINDS)}")
+            raise UsageError(
+                f"--kinds {kind}: no such changes",
+                suggest_name(kind, KINDS) or f"there are {', '.join(KINDS)}",
+            )
     arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
     seconds = arguments.validate_seconds(time_limit=time_limit)
     end = None if seconds is None else started + seconds
     model = model_of(spec)
     bound, _ = bind_within(model, instance, sizes, Limits(None, None, max_memory, seconds))
-    todo = [c for c in generate_mutants(model, find_declaration(model, instance)) if c.edit.kind in kinds]
+    todo = [
+        c
+        for c in generate_mutants(model, find_declaration(model, instance))
+        if c.edit.kind in kinds
+    ]
     done: list[MutantOutcome] = []
     stopped: str | None = None
     try:
@@ -194,15 +254,28 @@ def weaken(
 
 def _check_original(instance: Instance, seen: VariantFindings) -> None:
     """Raises UsageError if the unchanged instance has a violation or too many states."""
-    name, model = f"{instance.model.name} · {instance.name}", instance.model
+    name = f"{instance.model.name} · {instance.name}"
+    model = instance.model
     if seen.false:
         others = (d for n, d in model.instances.items() if n != instance.name)
-        holding = next((d.name for d in others if d.expect is None or d.expect.verdict == "holds"), None)
-        hint = f"take one that holds: -i {holding}" if holding else "weaken takes an instance that holds"
-        raise UsageError(f"{name} does not hold ({', '.join(seen.false)}), so no change can be noticed", hint)
+        holding = next(
+            (d.name for d in others if d.expect is None or d.expect.verdict == "holds"), None
+        )
+        hint = (
+            f"take one that holds: -i {holding}"
+            if holding
+            else "weaken takes an instance that holds"
+        )
+        raise UsageError(
+            f"{name} does not hold ({', '.join(seen.false)}), so no change can be noticed", hint
+        )
     if seen.stopped == "bound":
         raise UsageError(
-            f"{name} has no verdict, as its bound cuts steps that liveness may need", "take another instance with -i"
+            f"{name} has no verdict, as its bound cuts steps that liveness may need",
+            "take another instance with -i",
         )
     if seen.stopped:
-        raise UsageError(f"{name} has more than {seen.states:,} states", "take a smaller instance with -i or -D, or --max-states")
+        raise UsageError(
+            f"{name} has more than {seen.states:,} states",
+            "take a smaller instance with -i or -D, or --max-states",
+        )

@@ -1,6 +1,8 @@
-"""Small changes (mutants) of a spec.  They are made in the Model, so each is typed and bound like any other spec.
+"""Small changes (mutants) of a spec.  They are made in the Model, so each is typed and bound like
+any other spec.
 
-Only the protocol is changed: actions, and the definitions and quorums that they use.  Properties keep the original definitions.
+Only the protocol is changed: actions, and the definitions and quorums that they use.  Properties
+keep the original definitions.
 """
 
 from __future__ import annotations
@@ -34,10 +36,12 @@ KINDS = {  # the important ones first
 class SpecMutant:
     """A changed spec.
 
-    where: the action, definition or process.  actions: the indices of the declared actions that may have changed.  faults: may
-    the crash actions have changed?  claims: the spec with the quorum changed everywhere, to check its claims that quorums
-    intersect.  conditions: may properties, the bound or other actions have changed, because they ask
-    whether a changed action is `enabled`?"""
+    where: the action, definition or process.  actions: the indices of the declared actions that may
+    have changed.  faults: may the crash actions have changed?  claims: the spec with the quorum
+    changed everywhere, to check its claims that quorums intersect.  conditions: may properties, the
+    bound or other actions have changed, because they ask
+    whether a changed action is `enabled`?
+    """
 
     edit: Edit
     where: str
@@ -51,13 +55,21 @@ class SpecMutant:
 def generate_mutants(model: Model, instance: InstanceDecl) -> list[SpecMutant]:
     """All changes of a spec, the important kinds first, each kind in the order of the text."""
     spec = _Spec(model, instance)
-    found = [*spec.actions(), *spec.restarts(), *spec.definitions(), *spec.quorums(), *spec.durable()]
+    found = [
+        *spec.actions(),
+        *spec.restarts(),
+        *spec.definitions(),
+        *spec.quorums(),
+        *spec.durable(),
+    ]
     order = list(KINDS)
     # Only the spec's own text, not imported or generated code.
     found = [c for c in found if c.edit.span.line < LINES_PER_MODULE and not c.edit.span.empty]
     asked = _asked_actions(model, instance)
     found = [replace(c, conditions=True) if c.actions & asked else c for c in found]
-    return sorted(found, key=lambda c: (order.index(c.edit.kind), c.edit.span.line, c.edit.span.column))
+    return sorted(
+        found, key=lambda c: (order.index(c.edit.kind), c.edit.span.line, c.edit.span.column)
+    )
 
 
 def _asked_actions(model: Model, instance: InstanceDecl) -> set[int]:
@@ -70,13 +82,18 @@ def _asked_actions(model: Model, instance: InstanceDecl) -> set[int]:
     nodes += [e for r in model.refinements for e in r.mapping.values()]
     nodes += [s for a in model.actions for s in a.body]
     nodes += [s for p in model.processes.values() for s in p.on_restart]
-    questions = [x for x in walk_with_definitions(model, *filter(None, nodes)) if isinstance(x, ir.Enabled)]
+    questions = [
+        x for x in walk_with_definitions(model, *filter(None, nodes)) if isinstance(x, ir.Enabled)
+    ]
     named = {id(a) for question in questions for a in actions_named(model, question)}
     return {i for i, a in enumerate(model.actions) if id(a) in named}
 
 
 def _with_body(action: Action, body: Block) -> Action:
-    """The action with another body.  A `discard` is both its first guard and a condition for the network."""
+    """The action with another body.
+
+    A `discard` is both its first guard and a condition for the network.
+    """
     if action.receive is None or action.receive.discard is None:
         return replace(action, body=body)
     discard = None
@@ -90,17 +107,27 @@ class _Spec:
     """Makes the changes of one spec."""
 
     def __init__(self, model: Model, instance: InstanceDecl) -> None:
-        self.model, self.instance, self.editor = model, instance, EditEnumerator(model.source)
+        self.model = model
+        self.instance = instance
+        self.editor = EditEnumerator(model.source)
 
     def actions(self) -> Iterator[SpecMutant]:
         for i, a in enumerate(self.model.actions):
             where = f"{a.process}: {a.name}" if a.process else a.name
             for body, edit in self.editor.block(a.body):
-                changed = (*self.model.actions[:i], _with_body(a, body), *self.model.actions[i + 1 :])
+                changed = (
+                    *self.model.actions[:i],
+                    _with_body(a, body),
+                    *self.model.actions[i + 1 :],
+                )
                 if changed[i].receive == a.receive:
-                    yield SpecMutant(edit, where, replace(self.model, actions=changed), frozenset((i,)))
+                    yield SpecMutant(
+                        edit, where, replace(self.model, actions=changed), frozenset((i,))
+                    )
                 else:
-                    yield self._discarding(SpecMutant(edit, where, replace(self.model, actions=changed)))
+                    yield self._discarding(
+                        SpecMutant(edit, where, replace(self.model, actions=changed))
+                    )
 
     def _discarding(self, change: SpecMutant) -> SpecMutant:
         """A change of a `discard`, which any step may carry out."""
@@ -111,17 +138,33 @@ class _Spec:
         for p in self.model.processes.values():
             for body, edit in self.editor.block(p.on_restart):
                 changed = {**self.model.processes, p.name: replace(p, on_restart=body)}
-                yield SpecMutant(edit, f"{p.name}: on restart", replace(self.model, processes=changed), faults=True)
+                yield SpecMutant(
+                    edit,
+                    f"{p.name}: on restart",
+                    replace(self.model, processes=changed),
+                    faults=True,
+                )
 
     def durable(self) -> Iterator[SpecMutant]:
         """Changes of what a crash resets."""
         crashing = {f.target for f in self.instance.faults if f.kind == "crash"}
         for v in self.model.vars.values():
-            kept = v.durable and v.name not in self.instance.volatile and v.name not in self.instance.durable
+            kept = (
+                v.durable
+                and v.name not in self.instance.volatile
+                and v.name not in self.instance.durable
+            )
             if v.process in crashing and kept and not v.ghost and v.span:
                 declared = replace(self.instance, volatile=(*self.instance.volatile, v.name))
-                model = replace(self.model, instances={**self.model.instances, declared.name: declared})
-                yield SpecMutant(Edit("durable", f"`{v.name}` is not durable", v.span), str(v.process), model, faults=True)
+                model = replace(
+                    self.model, instances={**self.model.instances, declared.name: declared}
+                )
+                yield SpecMutant(
+                    Edit("durable", f"`{v.name}` is not durable", v.span),
+                    str(v.process),
+                    model,
+                    faults=True,
+                )
 
     def definitions(self) -> Iterator[SpecMutant]:
         for d in self.model.defs.values():
@@ -135,8 +178,12 @@ class _Spec:
             d = self.model.defs[q.name]
             if q.span and self._is_used(d):
                 body = _with_smaller(d.body)
-                change = self._redefined(Edit("quorum", f"each `{q.name}` may lack a member", q.span), d, body)
-                claims = replace(self.model, defs={**self.model.defs, d.name: replace(d, body=body)})
+                change = self._redefined(
+                    Edit("quorum", f"each `{q.name}` may lack a member", q.span), d, body
+                )
+                claims = replace(
+                    self.model, defs={**self.model.defs, d.name: replace(d, body=body)}
+                )
                 yield replace(change, claims=claims) if claimed else change
 
     # definitions that actions use
@@ -150,7 +197,12 @@ class _Spec:
     def _restart_calls(self) -> set[str]:
         """The definitions that `on restart` uses, if the instance has crashes."""
         crashing = {f.target for f in self.instance.faults if f.kind == "crash"}
-        return _used(tuple(s for p in self.model.processes.values() if p.name in crashing for s in p.on_restart), self.model.defs)
+        return _used(
+            tuple(
+                s for p in self.model.processes.values() if p.name in crashing for s in p.on_restart
+            ),
+            self.model.defs,
+        )
 
     def _is_used(self, d: Def) -> bool:
         return bool(self._users(d)) or d.name in self._restart_calls
@@ -160,22 +212,32 @@ class _Spec:
         return frozenset(i for i, calls in enumerate(self._calls) if d.name in calls)
 
     def _redefined(self, edit: Edit, d: Def, body: ir.Expr) -> SpecMutant:
-        """The spec whose actions use a changed definition.  Actions call copies of all definitions, since any of them may call
-        the changed one; properties keep the originals."""
+        """The spec whose actions use a changed definition.  Actions call copies of all definitions,
+        since any of them may call the changed one; properties keep the originals.
+        """
 
         def call(e: ir.Expr) -> ir.Expr:
             return replace(e, name=f"{e.name}#changed") if isinstance(e, ir.Call) else e
 
-        m, changed = self.model, {**self.model.defs, d.name: replace(d, body=body)}
-        copies = {f"{n}#changed": replace(x, name=f"{n}#changed", body=rewrite(x.body, call)) for n, x in changed.items()}
+        m = self.model
+        changed = {**self.model.defs, d.name: replace(d, body=body)}
+        copies = {
+            f"{n}#changed": replace(x, name=f"{n}#changed", body=rewrite(x.body, call))
+            for n, x in changed.items()
+        }
 
         def calling_copies(block: Block) -> Block:
             return map_expressions(block, lambda e: rewrite(e, call))
 
         actions = tuple(_with_body(a, calling_copies(a.body)) for a in m.actions)
-        processes = {name: replace(p, on_restart=calling_copies(p.on_restart)) for name, p in m.processes.items()}
+        processes = {
+            name: replace(p, on_restart=calling_copies(p.on_restart))
+            for name, p in m.processes.items()
+        }
         model = replace(m, defs={**m.defs, **copies}, actions=actions, processes=processes)
-        change = SpecMutant(edit, d.name, model, self._users(d), faults=d.name in self._restart_calls)
+        change = SpecMutant(
+            edit, d.name, model, self._users(d), faults=d.name in self._restart_calls
+        )
         guards = tuple(a.body[0] for a in m.actions if a.receive and a.receive.discard is not None)
         return self._discarding(change) if d.name in _used(guards, m.defs) else change
 
@@ -197,11 +259,15 @@ def _used(body: Block, defs: dict[str, Def]) -> set[str]:
 
 
 def _with_smaller(family: ir.Expr) -> ir.Expr:
-    """The family plus its sets with one member removed: `{q for q in subsets(S) if exists a: S. q | {a} in family}`."""
+    """The family plus its sets with one member removed: `{q for q in subsets(S) if exists a: S. q |
+    {a} in family}`.
+    """
     assert isinstance(family.type, types.Set) and isinstance(family.type.elem, types.Set)
-    of, member = family.type.elem, family.type.elem.elem
+    of = family.type.elem
+    member = family.type.elem.elem
     everyone = ir.Apply(types.Set(member), "all", (), member)
-    q, a = ir.Local(of, fresh_name("q")), ir.Local(member, fresh_name("a"))
+    q = ir.Local(of, fresh_name("q"))
+    a = ir.Local(member, fresh_name("a"))
     whole = build("union", (q, apply("set", a)))
     near = ir.Quant(types.BOOL, "exists", a.name, everyone, build("member", (whole, family)))
     return ir.SetOf(family.type, q.name, apply("subsets", everyone), near, q)

@@ -44,7 +44,9 @@ class EditEnumerator:
             case ir.Require():
                 if not _is_and(s.cond):
                     yield from self._left_out("require", s)
-                yield from (((replace(s, cond=e),), edit) for e, edit in self.expression(s.cond, "require"))
+                yield from (
+                    ((replace(s, cond=e),), edit) for e, edit in self.expression(s.cond, "require")
+                )
             case ir.Assign():
                 yield from self._left_out("assignment", s)
                 yield from (((replace(s, value=e),), edit) for e, edit in self.expression(s.value))
@@ -57,7 +59,9 @@ class EditEnumerator:
             case ir.IfStmt():
                 yield from (((replace(s, cond=e),), edit) for e, edit in self._condition(s.cond))
                 yield from (((replace(s, then=body),), edit) for body, edit in self.block(s.then))
-                yield from (((replace(s, orelse=body),), edit) for body, edit in self.block(s.orelse))
+                yield from (
+                    ((replace(s, orelse=body),), edit) for body, edit in self.block(s.orelse)
+                )
             case ir.ForAll():
                 yield from (((replace(s, body=body),), edit) for body, edit in self.block(s.body))
 
@@ -68,7 +72,12 @@ class EditEnumerator:
     def _condition(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
         """Edits of the condition of an `if` or a `choose`, including its replacement by true."""
         if e != TRUE and e.span and not _is_and(e):
-            yield TRUE, Edit("condition", f"without the condition `{snippet(self.source, e.span)}`", e.span)
+            yield (
+                TRUE,
+                Edit(
+                    "condition", f"without the condition `{snippet(self.source, e.span)}`", e.span
+                ),
+            )
         yield from self.expression(e)
 
     def expression(self, e: ir.Expr, kind: str = "condition") -> Iterator[tuple[ir.Expr, Edit]]:
@@ -76,7 +85,10 @@ class EditEnumerator:
         if _is_and(e):
             for part in _conjuncts(e):
                 if part.span and (rest := _without(e, part)):
-                    yield rest, Edit(kind, f"without `{snippet(self.source, part.span)}`", part.span)
+                    yield (
+                        rest,
+                        Edit(kind, f"without `{snippet(self.source, part.span)}`", part.span),
+                    )
         yield from self._inside(e)
 
     def _inside(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
@@ -94,11 +106,18 @@ class EditEnumerator:
         greater = 0 if e.op in ("gt", "ge") else 1
         for size in _sizes(e.args[greater]):
             args = tuple(_one_more(a, size) if i == greater else a for i, a in enumerate(e.args))
-            yield replace(e, args=args), Edit("quorum", f"`{snippet(self.source, span)}` with a member less", span)
+            yield (
+                replace(e, args=args),
+                Edit("quorum", f"`{snippet(self.source, span)}` with a member less", span),
+            )
 
     def _other_comparisons(self, e: ir.Apply, span: Span) -> Iterator[tuple[ir.Expr, Edit]]:
         left, right = (snippet(self.source, a.span) for a in e.args)
-        if not left or not right or (e.op == "eq" and not all(isinstance(a.type, types.Int) for a in e.args)):
+        if (
+            not left
+            or not right
+            or (e.op == "eq" and not all(isinstance(a.type, types.Int) for a in e.args))
+        ):
             return
         for op in OTHER_COMPARISONS[e.op]:
             text = f"`{left} {SIGNS[op]} {right}` instead of `{left} {SIGNS[e.op]} {right}`"
@@ -138,7 +157,8 @@ def _without(e: ir.Expr, part: ir.Expr) -> ir.Expr | None:
         return None
     if not (isinstance(e, ir.If) and _is_and(e)):
         return e
-    a, b = _without(e.cond, part), _without(e.then, part)
+    a = _without(e.cond, part)
+    b = _without(e.then, part)
     return b if a is None else a if b is None else replace(e, cond=a, then=b)
 
 
@@ -161,17 +181,26 @@ def _mapped(s: ir.Stmt, f: Callable[[ir.Expr], ir.Expr]) -> ir.Stmt:
         case ir.Require():
             return replace(s, cond=f(s.cond))
         case ir.Assign():
-            return replace(s, path=tuple(p if isinstance(p, str) else f(p) for p in s.path), value=f(s.value))
+            return replace(
+                s, path=tuple(p if isinstance(p, str) else f(p) for p in s.path), value=f(s.value)
+            )
         case ir.LetStmt():
             return replace(s, value=f(s.value))
         case ir.Choose():
             return replace(s, domain=f(s.domain), where=f(s.where))
         case ir.IfStmt():
-            return replace(s, cond=f(s.cond), then=map_expressions(s.then, f), orelse=map_expressions(s.orelse, f))
+            return replace(
+                s,
+                cond=f(s.cond),
+                then=map_expressions(s.then, f),
+                orelse=map_expressions(s.orelse, f),
+            )
         case ir.ForAll():
             return replace(s, domain=f(s.domain), body=map_expressions(s.body, f))
         case ir.Send():
-            return replace(s, args=tuple(map(f, s.args)), to=optional(s.to), sender=optional(s.sender))
+            return replace(
+                s, args=tuple(map(f, s.args)), to=optional(s.to), sender=optional(s.sender)
+            )
     return s
 
 

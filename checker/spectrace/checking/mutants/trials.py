@@ -1,4 +1,6 @@
-"""Runs the changed specs: does a property notice the change, and if not, does the protocol behave differently?"""
+"""Runs the changed specs: does a property notice the change, and if not, does the protocol behave
+differently?
+"""
 
 from __future__ import annotations
 
@@ -25,9 +27,10 @@ from spectrace.sizing.exploring import explore_with
 class MutantOutcome:
     """The outcome of a change.
 
-    verdict: "noticed", "unnoticed" (all properties hold, but the behaviour differs), "same" (the behaviour is unchanged) or
-    "undecided" (a limit was hit).  by: what noticed it.  more, less: does it reach new states, does it miss old ones?  steps: the
-    labels of a shortest behaviour to a new state.
+    verdict: "noticed", "unnoticed" (all properties hold, but the behaviour differs), "same" (the
+    behaviour is unchanged) or "undecided" (a limit was hit).  by: what noticed it.  more, less:
+    does it reach new states, does it miss old ones?  steps: the labels of a shortest behaviour to a
+    new state.
     """
 
     change: SpecMutant
@@ -39,13 +42,23 @@ class MutantOutcome:
 
 
 class MutantRunner:
-    """Tries changes of an instance.  max_states: the limit for each changed instance.  end: the deadline.  Raises Late,
-    KeyboardInterrupt, TooWide, and Mistake if there is no initial state."""
+    """Tries changes of an instance.  max_states: the limit for each changed instance.  end: the
+    deadline.  Raises Late, KeyboardInterrupt, TooWide, and Mistake if there is no initial state.
+    """
 
     def __init__(
-        self, instance: Instance, sizes: Mapping[str, Size], deadlock: bool, max_states: int | None, end: float | None
+        self,
+        instance: Instance,
+        sizes: Mapping[str, Size],
+        deadlock: bool,
+        max_states: int | None,
+        end: float | None,
     ) -> None:
-        self.instance, self.sizes, self.deadlock, self.max_states, self.end = instance, dict(sizes), deadlock, max_states, end
+        self.instance = instance
+        self.sizes = dict(sizes)
+        self.deadlock = deadlock
+        self.max_states = max_states
+        self.end = end
         self.variants = Variants(instance, deadlock)
         self.original = self.variants.original.look(self._limits())
         if self.original.stopped == "size":
@@ -59,22 +72,30 @@ class MutantRunner:
                 self.variants.close()
                 where = "" if instance.bound is None else " within its bound"
                 raise UsageError(
-                    f"{instance.model.name} · {instance.name} has no initial state{where}, so no change can be noticed"
+                    f"{instance.model.name} · {instance.name} has no initial state{where}, "
+                    "so no change can be noticed"
                 )
             self._check_other_properties(instance, self.original)
         byzantine = [i for i, a in enumerate(instance.actions) if a.kind == "byzantine"]
-        self._always = frozenset(byzantine)  # derived from the process's other actions, so any change may affect them
+        # derived from the process's other actions, so any change may affect them
+        self._always = frozenset(byzantine)
         self._faults = frozenset(range(len(instance.model.actions), len(instance.actions)))
 
     def _limits(self) -> Limits:
-        return Limits(self.max_states, None, None, None if self.end is None else seconds_left(self.end))
+        return Limits(
+            self.max_states, None, None, None if self.end is None else seconds_left(self.end)
+        )
 
     def _check_other_properties(self, instance: Instance, seen: VariantFindings) -> None:
         """Also checks liveness, refinements and scenarios, and adds their violations to `seen`."""
         if not instance.temporal and not instance.refinements:
             found = [follow_scenario(instance, s, self._limits()) for s in instance.scenarios]
-            seen.false += [f.scenario.name for f in found if f.status != "unknown" and not f.expected]
-            seen.stopped = next((f.stopped_by or "event" for f in found if f.status == "unknown"), None)
+            seen.false += [
+                f.scenario.name for f in found if f.status != "unknown" and not f.expected
+            ]
+            seen.stopped = next(
+                (f.stopped_by or "event" for f in found if f.status == "unknown"), None
+            )
         else:
             result = explore(instance, self._limits(), deadlock=self.deadlock)
             if result.verdict is Verdict.UNKNOWN:
@@ -89,7 +110,11 @@ class MutantRunner:
         try:
             if change.claims:
                 check_assumptions(Binder(change.claims, self.instance.sizes))
-            instance = bind(replace(change.model, capacities=self.instance.model.capacities), self.instance.name, self.sizes)
+            instance = bind(
+                replace(change.model, capacities=self.instance.model.capacities),
+                self.instance.name,
+                self.sizes,
+            )
         except AssumptionFails:
             return MutantOutcome(change, "noticed", ["assumption"])
         except BindError:
@@ -99,7 +124,9 @@ class MutantRunner:
         if change.conditions:
             variant = self.variants.recompiled(instance)
         else:
-            changed = change.actions | self._always | (self._faults if change.faults else frozenset())
+            changed = (
+                change.actions | self._always | (self._faults if change.faults else frozenset())
+            )
             variant = self.variants.variant(instance, changed)
         try:
             return self._judged(change, variant)
@@ -116,13 +143,23 @@ class MutantRunner:
         self._check_other_properties(variant.instance, seen)
         if seen.false or seen.stopped:
             return MutantOutcome(change, "noticed" if seen.false else "undecided", seen.false)
-        new, less = self.variants.first_new(variant), self.variants.misses(variant)
+        new = self.variants.first_new(variant)
+        less = self.variants.misses(variant)
         if new is None and not less and self.variants.same_steps(variant):
             return MutantOutcome(change, "same")
-        return MutantOutcome(change, "unnoticed", [], new is not None, less, [] if new is None else _labels(variant, new))
+        return MutantOutcome(
+            change,
+            "unnoticed",
+            [],
+            new is not None,
+            less,
+            [] if new is None else _labels(variant, new),
+        )
 
     def _from_scratch(self, change: SpecMutant, instance: Instance) -> MutantOutcome:
-        """Explores a change from scratch because it alters the state layout, as when a message is never sent any more."""
+        """Explores a change from scratch because it alters the state layout, as when a message is
+        never sent any more.
+        """
         result = explore(replace(instance, view=()), self._limits(), deadlock=self.deadlock)
         if result.verdict is Verdict.UNKNOWN:
             return MutantOutcome(change, "undecided")
@@ -141,8 +178,11 @@ def _failure_name(result: Result) -> str:
 
 def _labels(variant: Variant, state: int) -> list[str]:
     """The labels of the steps to the state with this index."""
-    trace, display = variant.trace(state), Display(variant.instance)
-    return [display.label(step, before) for step, before in zip(trace.steps, trace.states, strict=False)]
+    trace = variant.trace(state)
+    display = Display(variant.instance)
+    return [
+        display.label(step, before) for step, before in zip(trace.steps, trace.states, strict=False)
+    ]
 
 
 __all__ = ["MutantOutcome", "MutantRunner"]

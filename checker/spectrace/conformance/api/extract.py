@@ -13,8 +13,10 @@ from spectrace.report.document import TextDocument, file_of
 
 @dataclass(kw_only=True)
 class Extracted(TextDocument):
-    """events: one for each line of `text` but the first, which is a header.  counts: the lines that were read and left out,
-    and the events of each rule.  warnings: what may have been lost.  summary: both as lines of text."""
+    """events: one for each line of `text` but the first, which is a header.  counts: the lines that
+    were read and left out, and the events of each rule.  warnings: what may have been lost.
+    summary: both as lines of text.
+    """
 
     events: list[dict[str, Any]] = field(repr=False)
     counts: dict[str, Any] = field(default_factory=dict, repr=False)
@@ -23,24 +25,40 @@ class Extracted(TextDocument):
 
 
 @arguments.validate_arguments
-def extract(rules: str | Path, logs: str | Path | Sequence[str | Path], *, output: str | Path | None = None) -> Extracted:
+def extract(
+    rules: str | Path, logs: str | Path | Sequence[str | Path], *, output: str | Path | None = None
+) -> Extracted:
     """Makes a log that `validate` can read from text logs, by regular expressions.
 
         for event in spectrace.extract("events.toml", ["a.log", "b.log"]).events:
             print(event["at"], event["ev"])
 
-    rules: a TOML file that says how lines look and what they are.  logs: one for each node.  output: the file to write, which is
-    compressed if its name ends in `.gz`.  Raises Mistake."""
+    rules: a TOML file that says how lines look and what they are.  logs: one for each node.
+    output: the file to write, which is compressed if its name ends in `.gz`.  Raises Mistake.
+    """
     from spectrace.conformance.events import extract as extraction
     from spectrace.conformance.events.extract_report import ExtractionReport
 
-    names, file = arguments.validate_paths(logs=logs), file_of(output)
+    names = arguments.validate_paths(logs=logs)
+    file = file_of(output)
     report = ExtractionReport(extraction.read_rules(rules))
-    header, *events = extraction.extract_events(report.rules, [Path(name) for name in names], report)
+    header, *events = extraction.extract_events(
+        report.rules, [Path(name) for name in names], report
+    )
     content = extraction.encode_events([header, *events], "")
     if file:
-        spec_files.write(file, extraction.encode_events([header, *events], file.name) if file.name.endswith(".gz") else content)
-    details = {"rules": str(rules), "logs": names, "file": str(file) if file else None, "events": len(events)}
+        spec_files.write(
+            file,
+            extraction.encode_events([header, *events], file.name)
+            if file.name.endswith(".gz")
+            else content,
+        )
+    details = {
+        "rules": str(rules),
+        "logs": names,
+        "file": str(file) if file else None,
+        "events": len(events),
+    }
     counts = report.counts()
     warnings = report.warnings()
     return Extracted(

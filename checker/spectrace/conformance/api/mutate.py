@@ -15,16 +15,31 @@ from spectrace.conformance.api.validate import cut, name_of
 from spectrace.conformance.events.binding import load_binding
 from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.mutation.mutants import KINDS, Sampler
-from spectrace.conformance.mutation.mutate import NEAR_EVENTS, MutantOutcome, Mutation, Score, group_scores, run_mutants
+from spectrace.conformance.mutation.mutate import (
+    NEAR_EVENTS,
+    MutantOutcome,
+    Mutation,
+    Score,
+    group_scores,
+    run_mutants,
+)
 from spectrace.conformance.mutation.validators import LogValidator, RecordValidator, Validator
-from spectrace.conformance.records.record import Replay, first_line, is_header, is_record, order_lines
+from spectrace.conformance.records.record import (
+    Replay,
+    first_line,
+    is_header,
+    is_record,
+    order_lines,
+)
 from spectrace.conformance.validation.itf import is_itf
 from spectrace.conformance.validation.validate import Validation, find_binding
 from spectrace.core.typed.model import Model
 from spectrace.loading.api import model_of
 from spectrace.loading.instances import locating_errors as binding_errors
 
-MAX_FIELDS, MAX_EXAMPLES = 15, 12  # maximum rows of fields, and of examples
+# maximum rows of fields, and of examples
+MAX_FIELDS = 15
+MAX_EXAMPLES = 12
 
 
 class Scores(CommandResult):
@@ -32,8 +47,21 @@ class Scores(CommandResult):
 
     verdict = "done"
 
-    def __init__(self, spec: str, traces: list[str], binding: str | None, seed: int, lines: int, seconds: float) -> None:
-        self.spec, self.traces, self.binding, self.seed, self.count, self.seconds = spec, traces, binding, seed, lines, seconds
+    def __init__(
+        self,
+        spec: str,
+        traces: list[str],
+        binding: str | None,
+        seed: int,
+        lines: int,
+        seconds: float,
+    ) -> None:
+        self.spec = spec
+        self.traces = traces
+        self.binding = binding
+        self.seed = seed
+        self.count = lines
+        self.seconds = seconds
         self.outcomes: list[MutantOutcome] = []
 
     def _fields(self) -> dict[tuple[str, str], Score]:
@@ -70,15 +98,20 @@ class Scores(CommandResult):
         whole = _total(self.outcomes)
         rate = f", {whole.all / self.seconds:,.0f} mutants/s" if self.seconds > 0.01 else ""
         out = [
-            f"{self.spec}, {', '.join(self.traces)}: {_percent(whole.rejected, whole.different)} of {whole.different:,} mutants "
+            f"{self.spec}, {', '.join(self.traces)}: {_percent(whole.rejected, whole.different)} "
+            f"of {whole.different:,} mutants "
             f"that are not equivalent are rejected",
-            f"  {whole.rejected:,} of {whole.all:,} in all; {self.count:,} lines, seed {self.seed}, {self.seconds:.1f} s{rate}",
+            f"  {whole.rejected:,} of {whole.all:,} in all; {self.count:,} lines, "
+            f"seed {self.seed}, {self.seconds:.1f} s{rate}",
             "",
             f"  {'':12}{'mutants':>9}{'rejected':>10}{'at it':>8}{f'within {NEAR_EVENTS}':>10}"
             f"{'same':>7}{'explained':>11}{'unread':>8}",
         ]
         out += [_row(k, s) for k, s in group_scores(self.outcomes, lambda o: o.mutant.kind).items()]
-        weak = sorted(((s.rejected / s.all, k, s) for k, s in self._fields().items() if s.rejected < s.all), key=lambda x: x[:2])
+        weak = sorted(
+            ((s.rejected / s.all, k, s) for k, s in self._fields().items() if s.rejected < s.all),
+            key=lambda x: x[:2],
+        )
         if weak:
             wide = max(len(f"{e}: {f}") for _, (e, f), _ in weak[:MAX_FIELDS])
             out += ["", "fields whose changes are noticed least:"]
@@ -107,11 +140,18 @@ def _percent(part: int, whole: int) -> str:
 def _row(kind: str, s: Score) -> str:
     at, near = (_percent(s.within(n), s.rejected) for n in (0, NEAR_EVENTS))
     same, explained, unread = (s.counts[x] for x in ("same", "explained", "unread"))
-    return f"  {kind:12}{s.all:9,}{_percent(s.rejected, s.all):>10}{at:>8}{near:>10}{same:7,}{explained:11,}{unread:8,}"
+    return (
+        "  "
+        f"{kind:12}{s.all:9,}{_percent(s.rejected, s.all):>10}{at:>8}{near:>10}{same:7,}{explained:11,}{unread:8,}"
+    )
 
 
 def _summary(s: Score) -> str:
-    rest = ", ".join(f"{s.counts[x]:,} {x}" for x in ("explained", "same", "unread", "inconclusive") if s.counts[x])
+    rest = ", ".join(
+        f"{s.counts[x]:,} {x}"
+        for x in ("explained", "same", "unread", "inconclusive")
+        if s.counts[x]
+    )
     return f"{s.rejected:,} of {s.all:,} rejected, {rest}"
 
 
@@ -129,7 +169,9 @@ def _example(o: MutantOutcome) -> str:
     if m.kind == "field":
         old, new = (msgspec.json.encode(x).decode() for x in (m.old, m.new))
         what = f"`{m.field}` {old} → {new}"
-    return f"{o.place} ({o.title}): {what}: " + (f"rejected at {o.at}" if o.is_ == "rejected" else o.is_)
+    return f"{o.place} ({o.title}): {what}: " + (
+        f"rejected at {o.at}" if o.is_ == "rejected" else o.is_
+    )
 
 
 # ── the library function ──
@@ -153,34 +195,55 @@ def mutate(
         scores = spectrace.mutate("two_phase_commit", "run.ndjson", "binding.toml", kinds=["field"])
         print(scores.data()["all"]["rejected"])
 
-    kinds: any of "field" (another value), "drop", "duplicate" and "swap".  limit: the most changes of each kind.  horizon: a
-    change counts as accepted if this many events after it are explained.  Raises what `validate` does, and Mistake if the log is
-    rejected."""
+    kinds: any of "field" (another value), "drop", "duplicate" and "swap".  limit: the most changes
+    of each kind.  horizon: a change counts as accepted if this many events after it are explained.
+    Raises what `validate` does, and Mistake if the log is rejected.
+    """
     for k in kinds:
         if k not in KINDS:
-            raise UsageError(f"--kinds {k}: no such mutants", suggest_name(k, KINDS) or f"there are {', '.join(KINDS)}")
+            raise UsageError(
+                f"--kinds {k}: no such mutants",
+                suggest_name(k, KINDS) or f"there are {', '.join(KINDS)}",
+            )
     arguments.check_numbers(1, limit=limit, horizon=horizon)
     arguments.check_numbers(0, seed=seed)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
-    started, names, seed = time.perf_counter(), arguments.validate_paths(traces=traces), arguments.choose_seed(seed)
-    model, logs = model_of(spec), [Log(t) for t in names]
+    started = time.perf_counter()
+    names = arguments.validate_paths(traces=traces)
+    seed = arguments.choose_seed(seed)
+    model = model_of(spec)
+    logs = [Log(t) for t in names]
     with binding_errors(model, given=True):
-        mutation, used, record = _mutation(name_of(spec), model, names, logs, binding, instance, horizon)
+        mutation, used, record = _mutation(
+            name_of(spec), model, names, logs, binding, instance, horizon
+        )
     bad = mutation.first_rejected()
     if bad is not None:
-        raise UsageError(f"{bad.place}: the log is not accepted, so there is no score", "`spectrace validate` says why")
-    sampler = Sampler(mutation.files, seed, lambda x: record and (is_header(x) or x.data.get("event") == "run"))
+        raise UsageError(
+            f"{bad.place}: the log is not accepted, so there is no score",
+            "`spectrace validate` says why",
+        )
+    sampler = Sampler(
+        mutation.files, seed, lambda x: record and (is_header(x) or x.data.get("event") == "run")
+    )
     mutants = [m for k in kinds for m in sampler.draw(k, limit)]
     scores = Scores(model.name, names, used, seed, sum(map(len, mutation.files)), 0.0)
     scores.outcomes = sorted(
-        run_mutants(mutation, mutants, jobs), key=lambda o: (KINDS.index(o.mutant.kind), o.mutant.file, o.mutant.at, repr(o))
+        run_mutants(mutation, mutants, jobs),
+        key=lambda o: (KINDS.index(o.mutant.kind), o.mutant.file, o.mutant.at, repr(o)),
     )
     scores.seconds = time.perf_counter() - started
     return scores
 
 
 def _mutation(
-    spec: str, model: Model, traces: list[str], logs: list[Log], binding: str | Path | None, instance: str | None, horizon: int
+    spec: str,
+    model: Model,
+    traces: list[str],
+    logs: list[Log],
+    binding: str | Path | None,
+    instance: str | None,
+    horizon: int,
 ) -> tuple[Mutation, str | None, bool]:
     """The Mutation that validates mutants, the binding's file, and whether the log is a record."""
     files: list[list[LogLine]] = [list(log) for log in logs]

@@ -13,7 +13,12 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.base import arguments
 from spectrace.base.command_result import CommandResult
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+)
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.conformance.events.binding import Binding, load_binding
@@ -34,11 +39,16 @@ from spectrace.loading.instances import locating_errors as binding_errors
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
 
-MAX_LINES, WIDTH = 40, 200  # maximum lines of a rejection, and characters of a line
+# maximum lines of a rejection, and characters of a line
+MAX_LINES = 40
+WIDTH = 200
 
 
 class Validated(CommandResult):
-    """The answer of a validation.  verdict: "accept", "reject", or "inconclusive" (a limit was reached)."""
+    """The answer of a validation.
+
+    verdict: "accept", "reject", or "inconclusive" (a limit was reached).
+    """
 
     traces: list[str]
 
@@ -59,7 +69,9 @@ class Validated(CommandResult):
         from spectrace.report.diagrams.diagram import Diagram
 
         claim, *facts = self.lines()
-        return Diagram(", ".join(self.traces), claim, self.verdict == "reject", [f.strip() for f in facts])
+        return Diagram(
+            ", ".join(self.traces), claim, self.verdict == "reject", [f.strip() for f in facts]
+        )
 
     def draw(self, form: str = "html") -> str:
         from spectrace.report.diagrams.formats import render_diagram
@@ -71,7 +83,9 @@ class LogAnswer(Validated):
     """The answer for logs with a binding, and for ITF files."""
 
     def __init__(self, traces: list[str], result: LogResult, diagnosis: Diagnosis | None) -> None:
-        self.traces, self.result, self.diagnosis = traces, result, diagnosis
+        self.traces = traces
+        self.result = result
+        self.diagnosis = diagnosis
         self.coverage = Coverage(result)
 
     @property
@@ -80,11 +94,19 @@ class LogAnswer(Validated):
 
     @property
     def place(self) -> str | None:
-        return self.result.stopped.event.place if self.result.verdict == "reject" and self.result.stopped else None
+        return (
+            self.result.stopped.event.place
+            if self.result.verdict == "reject" and self.result.stopped
+            else None
+        )
 
     @property
     def exit(self) -> int:
-        return Exit.INTERRUPTED if self.result.interrupted and not self.result.stopped else self.result.exit
+        return (
+            Exit.INTERRUPTED
+            if self.result.interrupted and not self.result.stopped
+            else self.result.exit
+        )
 
     def pictured(self) -> bool:
         return self.diagnosis is not None
@@ -94,11 +116,19 @@ class LogAnswer(Validated):
 
         if self.result.stopped is None or self.diagnosis is None:
             return super().picture()
-        claim, facts = f"{self.verdict}: {self._claim().partition(', ')[0]}", [f"reads as {self.diagnosis.reads_as}"]
+        claim = f"{self.verdict}: {self._claim().partition(', ')[0]}"
+        facts = [f"reads as {self.diagnosis.reads_as}"]
         if self.result.explanations > 1:
-            facts.append(f"{self.result.explanations:,} behaviours explain the events before; the values are those of one")
+            facts.append(
+                f"{self.result.explanations:,} behaviours explain the events before; "
+                "the values are those of one"
+            )
         return draw_rejected_log(
-            self.result, title=self._title(), claim=claim, facts=facts, why=self._diagnosis(self.diagnosis)[3:]
+            self.result,
+            title=self._title(),
+            claim=claim,
+            facts=facts,
+            why=self._diagnosis(self.diagnosis)[3:],
         )
 
     # ── JSON ──
@@ -120,7 +150,9 @@ class LogAnswer(Validated):
             "thorough": r.thorough,
             "ignored": dict(r.rules.ignored),
             "unknown_messages": dict(r.rules.messages.unknown),
-            "silent": {q.silent.do: n for q, n in zip(r.rules.silent_rules, self.silent(), strict=True)},
+            "silent": {
+                q.silent.do: n for q, n in zip(r.rules.silent_rules, self.silent(), strict=True)
+            },
             "seconds": round(r.seconds, 3),
             "lines_per_second": round(r.lines / r.seconds) if r.seconds else None,
             "warnings": self.warnings(),
@@ -137,7 +169,9 @@ class LogAnswer(Validated):
     def silent(self) -> tuple[int, ...]:
         """The number of silent steps of each kind, in the explanation with the fewest."""
         r = self.result
-        return min((c.used for c in r.search.frontier), key=sum, default=(0,) * len(r.rules.silent_rules))
+        return min(
+            (c.used for c in r.search.frontier), key=sum, default=(0,) * len(r.rules.silent_rules)
+        )
 
     # ── text ──
 
@@ -161,20 +195,29 @@ class LogAnswer(Validated):
                 return f"{head}: all {r.events:,} events are explained"
             case "reject":
                 assert r.stopped
-                return f"{r.stopped.event.place}: nothing explains this event, the {r.explained + 1:,}. of {head}"
+                return (
+                    f"{r.stopped.event.place}: nothing explains this event, "
+                    f"the {r.explained + 1:,}. of {head}"
+                )
         return f"{head}: {r.why}, after {r.explained:,} events"
 
     def _counts(self) -> list[str]:
         r = self.result
         rate = f", {r.lines / r.seconds:,.0f} lines/s" if r.seconds > 0.01 else ""
         out = [
-            f"{r.lines:,} lines, {r.explanations:,} explaining states (at most {r.search.statistics.most:,}), "
+            f"{r.lines:,} lines, {r.explanations:,} explaining states (at most "
+            f"{r.search.statistics.most:,}), "
             f"{r.seconds:.2f} s{rate}"
         ]
         if r.rules.ignored:
-            out.append("ignored: " + ", ".join(f"{n:,} by `{text}`" for text, n in r.rules.ignored.items()))
+            out.append(
+                "ignored: " + ", ".join(f"{n:,} by `{text}`" for text, n in r.rules.ignored.items())
+            )
         if r.rules.messages.unknown:
-            out.append("messages that the spec has not: " + ", ".join(f"{n:,} {k}" for k, n in r.rules.messages.unknown.items()))
+            out.append(
+                "messages that the spec has not: "
+                + ", ".join(f"{n:,} {k}" for k, n in r.rules.messages.unknown.items())
+            )
         used = [(q.silent.do, n) for q, n in zip(r.rules.silent_rules, self.silent(), strict=True)]
         if used:
             out.append("silent steps: " + ", ".join(f"{n:,} {do}" for do, n in used))
@@ -183,7 +226,12 @@ class LogAnswer(Validated):
     def _diagnosis(self, d: Diagnosis) -> list[str]:
         import msgspec
 
-        out = [f"  {msgspec.json.encode(d.line).decode()}", f"  reads as {d.reads_as}", "", f"why ({d.about}):"]
+        out = [
+            f"  {msgspec.json.encode(d.line).decode()}",
+            f"  reads as {d.reads_as}",
+            "",
+            f"why ({d.about}):",
+        ]
         out += [f"  {x}" for x in d.reasons] or ["  no step is possible"]
         for title, rows in (
             ("possible instead:", d.enabled[:6]),
@@ -202,8 +250,18 @@ def cut(text: str) -> str:
 class RecordAnswer(Validated):
     """The answer for a record of `spectrace run`."""
 
-    def __init__(self, traces: list[str], found: record.RecordResult, seconds: float, logs: Sequence[Log] = ()) -> None:
-        self.traces, self.found, self.seconds, self.verdict, self.logs = traces, found, seconds, found.verdict, logs
+    def __init__(
+        self,
+        traces: list[str],
+        found: record.RecordResult,
+        seconds: float,
+        logs: Sequence[Log] = (),
+    ) -> None:
+        self.traces = traces
+        self.found = found
+        self.seconds = seconds
+        self.verdict = found.verdict
+        self.logs = logs
 
     def pictured(self) -> bool:
         return True
@@ -212,23 +270,30 @@ class RecordAnswer(Validated):
         """The recorded run, up to the rejected line."""
         from spectrace.report.diagrams.records import diagram_from_record, lines_until
 
-        f, why = self.found, self.found.rejected
+        f = self.found
+        why = self.found.rejected
         file, _, number = f.place.rpartition(":")
         lines = (e.lines[0] for e in record.read_in_order(self.logs)[1])
-        told = {"wrong": why is not None, "why": [f"why ({why.about}):", *(f"  {x}" for x in why.reasons)] if why else []}
+        told = {
+            "wrong": why is not None,
+            "why": [f"why ({why.about}):", *(f"  {x}" for x in why.reasons)] if why else [],
+        }
         claim = (
             f"{f.verdict}: {f.place}: the spec does not allow this"
             if why
             else f"{f.verdict}: all {f.lines:,} lines are explained"
         )
-        return diagram_from_record(lines_until(lines, file, int(number or 0)), title=self._title(), claim=claim, **told)
+        return diagram_from_record(
+            lines_until(lines, file, int(number or 0)), title=self._title(), claim=claim, **told
+        )
 
     @property
     def place(self) -> str | None:
         return self.found.place if self.found.rejected else None
 
     def data(self) -> dict[str, Any]:
-        f, why = self.found, self.found.rejected
+        f = self.found
+        why = self.found.rejected
         return {
             "spec": f.instance.model.name,
             "traces": self.traces,
@@ -240,7 +305,11 @@ class RecordAnswer(Validated):
             "seconds": round(self.seconds, 3),
             "coverage": {"actions": dict(sorted(f.actions.items()))},
             "unchecked": f.unchecked,
-            "clients": {"requests": f.counts["invoke"], "answers": f.counts["return"], "explained": f.served},
+            "clients": {
+                "requests": f.counts["invoke"],
+                "answers": f.counts["return"],
+                "explained": f.served,
+            },
             "diagnosis": {
                 "place": f.place,
                 "line": f.line,
@@ -255,21 +324,47 @@ class RecordAnswer(Validated):
     def lines(self, coverage: bool = False) -> list[str]:
         import msgspec
 
-        f, why = self.found, self.found.rejected
+        f = self.found
+        why = self.found.rejected
         name = f"{f.instance.model.name}, {', '.join(self.traces)}"
-        head = f"{f.place}: the spec does not allow this, in {name}" if why else f"{name}: all {f.lines:,} lines are explained"
-        out = [f"{f.verdict.upper()}  {head}", f"  a record of `spectrace run`; {f.steps:,} steps, {self.seconds:.2f} s"]
+        head = (
+            f"{f.place}: the spec does not allow this, in {name}"
+            if why
+            else f"{name}: all {f.lines:,} lines are explained"
+        )
+        out = [
+            f"{f.verdict.upper()}  {head}",
+            f"  a record of `spectrace run`; {f.steps:,} steps, {self.seconds:.2f} s",
+        ]
         if why:
-            out += [f"  {msgspec.json.encode(f.line).decode()}", "", f"why ({why.about}):", *(f"  {x}" for x in why.reasons)]
+            out += [
+                f"  {msgspec.json.encode(f.line).decode()}",
+                "",
+                f"why ({why.about}):",
+                *(f"  {x}" for x in why.reasons),
+            ]
         if not why and f.counts["return"]:
-            told = "linearizable, in the order in which nodes executed it" if f.served else "nothing says where it was executed"
-            out.append(f"  {f.counts['invoke']:,} requests of clients, {f.counts['return']:,} answers: {told}")
-        out += [f"  not checked, as it needs too many or too large values: {', '.join(f.unchecked)}"] if f.unchecked else []
+            told = (
+                "linearizable, in the order in which nodes executed it"
+                if f.served
+                else "nothing says where it was executed"
+            )
+            out.append(
+                f"  {f.counts['invoke']:,} requests of clients, {f.counts['return']:,} answers: "
+                f"{told}"
+            )
+        out += (
+            [f"  not checked, as it needs too many or too large values: {', '.join(f.unchecked)}"]
+            if f.unchecked
+            else []
+        )
         late = "not checked, as the record does not begin with the run"
         out += [f"  {late}: {', '.join(f.unknown)}"] if f.unknown else []
         never = sorted({a.name for a in f.instance.actions} - f.actions.keys())
         if coverage:
-            out += [f"  {n:,} × {a}" for a, n in sorted(f.actions.items())] + [f"  never: {', '.join(never)}"] * bool(never)
+            out += [f"  {n:,} × {a}" for a, n in sorted(f.actions.items())] + [
+                f"  never: {', '.join(never)}"
+            ] * bool(never)
         return [cut(x) for x in out]
 
 
@@ -286,14 +381,31 @@ class Unfinished(Validated):
     verdict = "inconclusive"
 
     def __init__(self, spec: str, traces: list[str], why: str, line: str, seconds: float) -> None:
-        self.spec, self.traces, self.why, self.line, self.seconds = spec, traces, why, line, seconds
+        self.spec = spec
+        self.traces = traces
+        self.why = why
+        self.line = line
+        self.seconds = seconds
 
     def data(self) -> dict[str, Any]:
-        told = {"spec": self.spec, "traces": self.traces, "verdict": self.verdict, "why": self.why, "interrupted": False}
-        return {**told, "last_line": self.line or None, "seconds": round(self.seconds, 3), "diagnosis": None}
+        told = {
+            "spec": self.spec,
+            "traces": self.traces,
+            "verdict": self.verdict,
+            "why": self.why,
+            "interrupted": False,
+        }
+        return {
+            **told,
+            "last_line": self.line or None,
+            "seconds": round(self.seconds, 3),
+            "diagnosis": None,
+        }
 
     def lines(self, coverage: bool = False) -> list[str]:
-        where = f"the last line read was {self.line}" if self.line else "before the first line was read"
+        where = (
+            f"the last line read was {self.line}" if self.line else "before the first line was read"
+        )
         return [f"INCONCLUSIVE  {self.spec}, {', '.join(self.traces)}: {self.why}; {where}"]
 
 
@@ -313,15 +425,23 @@ def validate(
         found = spectrace.validate("two_phase_commit", "run.ndjson", "binding.toml")
         print(found.verdict, found.place)
 
-    traces: NDJSON files (.gz too), of one run; an ITF file; or a record of `spectrace run`.  binding: maps lines to steps
-    (default: binding.toml beside the trace).  follow: waits for more lines, until Ctrl-C or a rejection.  max_memory is in bytes,
-    time_limit in seconds.  Raises UsageError for a log or a binding that cannot be read, and what `bind` does."""
+    traces: NDJSON files (.gz too), of one run; an ITF file; or a record of `spectrace run`.
+    binding: maps lines to steps (default: binding.toml beside the trace).  follow: waits for more
+    lines, until Ctrl-C or a rejection.  max_memory is in bytes, time_limit in seconds.  Raises
+    UsageError for a log or a binding that cannot be read, and what `bind` does.
+    """
     arguments.check_numbers(1, max_memory=max_memory)
-    seconds, names = arguments.validate_seconds(time_limit=time_limit), arguments.validate_paths(traces=traces)
+    seconds = arguments.validate_seconds(time_limit=time_limit)
+    names = arguments.validate_paths(traces=traces)
     started = time.perf_counter()
     Log.latest = None
     try:
-        with enforce_limits(None if seconds is None else started + seconds, memory_limit(max_memory)), limit_search_time():
+        with (
+            enforce_limits(
+                None if seconds is None else started + seconds, memory_limit(max_memory)
+            ),
+            limit_search_time(),
+        ):
             found = _validated(spec, names, binding, instance, follow)
             found.total = time.perf_counter() - started
             return found
@@ -342,7 +462,11 @@ def name_of(spec: str | Path | Model) -> str:
 
 
 def _validated(
-    spec: str | Path | Model, traces: list[str], binding: str | Path | Binding | None, instance: str | None, follow: bool
+    spec: str | Path | Model,
+    traces: list[str],
+    binding: str | Path | Binding | None,
+    instance: str | None,
+    follow: bool,
 ) -> Validated:
     model = model_of(spec)
     if binding is None and not follow:
@@ -351,13 +475,20 @@ def _validated(
             return _recorded(model, traces, logs)
         if itf := next(filter(is_itf, logs), None):
             if len(logs) > 1:
-                raise UsageError(f"{itf.name} is an ITF file, of a whole behaviour; such files are validated one by one")
+                raise UsageError(
+                    f"{itf.name} is an ITF file, of a whole behaviour; "
+                    "such files are validated one by one"
+                )
             return _answer(model, traces, [itf], lambda: ItfValidation(model, itf, instance))
     if follow:
         if len(traces) > 1 or traces == ["-"]:
             raise UsageError("--follow takes one file")
         wait_for(traces[0])
-    rules = binding if isinstance(binding, Binding) else load_binding(binding or find_binding(name_of(spec), traces))
+    rules = (
+        binding
+        if isinstance(binding, Binding)
+        else load_binding(binding or find_binding(name_of(spec), traces))
+    )
     if follow:
         return _followed(model, traces, rules, instance)
     logs = [Log(t) for t in traces]
@@ -371,10 +502,13 @@ def _followed(model: Model, traces: list[str], rules: Binding, instance: str | N
         raise UsageError("--follow takes a file that is not packed")
 
     def end(*_: object) -> None:
-        log.follow, log.interrupted = False, True
+        log.follow = False
+        log.interrupted = True
 
     with handling(signal.SIGINT, end):
-        return _answer(model, traces, [log], lambda: Validation(model, rules, [log], instance), True)
+        return _answer(
+            model, traces, [log], lambda: Validation(model, rules, [log], instance), True
+        )
 
 
 @contextmanager
@@ -391,21 +525,31 @@ def handling(number: int, handler: Callable[..., None]) -> Iterator[None]:
 
 
 def _validate_growing(make: Callable[[], Validation]) -> LogResult:
-    """The verdict on a growing log.  The log may determine the sizes of the instance: if they have grown since the start, a
-    rejected log is read again from the beginning."""
+    """The verdict on a growing log.  The log may determine the sizes of the instance: if they have
+    grown since the start, a rejected log is read again from the beginning.
+    """
     now = make()
     while (result := now.run(True)).verdict == "reject":
-        before, now = now.instance, make()
+        before = now.instance
+        now = make()
         if (before.sizes, before.names) == (now.instance.sizes, now.instance.names):
             break
     return result
 
 
-def _answer(model: Model, traces: list[str], logs: list[Log], make: Callable[[], Validation], follow: bool = False) -> LogAnswer:
+def _answer(
+    model: Model,
+    traces: list[str],
+    logs: list[Log],
+    make: Callable[[], Validation],
+    follow: bool = False,
+) -> LogAnswer:
     with binding_errors(model, given=True):
         result = _validate_growing(make) if follow else make().run()
     result.interrupted = any(log.interrupted for log in logs)
     result.warnings = [
-        f"{log.name}:{log.truncated_line}: this last line is cut off, and left out" for log in logs if log.truncated_line
+        f"{log.name}:{log.truncated_line}: this last line is cut off, and left out"
+        for log in logs
+        if log.truncated_line
     ]
     return LogAnswer(traces, result, diagnose(result, logs) if result.stopped else None)

@@ -1,7 +1,8 @@
-"""The file format of bindings, which map the lines of a log to a spec.  `explaining/rules` interprets them.
+"""The file format of bindings, which map the lines of a log to a spec.  `explaining/rules`
+interprets them.
 
-`spectrace docs validate` explains them by examples.  Mistakes name the line of the binding where possible; unknown keys are
-mistakes.
+`spectrace docs validate` explains them by examples.  Mistakes name the line of the binding where
+possible; unknown keys are mistakes.
 """
 
 from __future__ import annotations
@@ -19,8 +20,10 @@ Texts = dict[str, Any]
 
 @dataclass
 class EventSection:
-    """One kind of event.  `do`: its steps (empty if the event only reports the state).  `set`: the initial values it gives.
-    `at`, here and in the other lists of tables: the line of the table in the binding, 0 if unknown."""
+    """One kind of event.  `do`: its steps (empty if the event only reports the state).  `set`: the
+    initial values it gives.  `at`, here and in the other lists of tables: the line of the table in
+    the binding, 0 if unknown.
+    """
 
     name: str = ""
     when: str = "true"
@@ -38,8 +41,9 @@ class EventSection:
 
 @dataclass
 class SilentSteps:
-    """Steps that are not logged: `do` may happen before an event that matches `when`, at most `limit` times in total and `run`
-    times in a row."""
+    """Steps that are not logged: `do` may happen before an event that matches `when`, at most
+    `limit` times in total and `run` times in a row.
+    """
 
     do: str = ""
     when: str = "true"
@@ -51,8 +55,9 @@ class SilentSteps:
 
 @dataclass
 class UnloggedSteps:
-    """Before an event that matches `when`, its process may have been killed between taking a step and logging it.  `do`: the
-    candidates for that step."""
+    """Before an event that matches `when`, its process may have been killed between taking a step
+    and logging it.  `do`: the candidates for that step.
+    """
 
     when: str = "false"
     do: str | list[str] = ""
@@ -61,8 +66,10 @@ class UnloggedSteps:
 
 @dataclass
 class Sends:
-    """The messages that an event sent.  `each`: an expression for their list.  `as_`: the name of one item of it, in the
-    expressions `message`, `id`, `to` and `lost`.  `complete`: the list omits no message."""
+    """The messages that an event sent.  `each`: an expression for their list.  `as_`: the name of
+    one item of it, in the expressions `message`, `id`, `to` and `lost`.  `complete`: the list omits
+    no message.
+    """
 
     each: str = "[]"
     as_: str = "it"
@@ -75,7 +82,10 @@ class Sends:
 
 @dataclass
 class Receives:
-    """The message that an event received.  `open`: it may come from outside the log, so it need not have been sent."""
+    """The message that an event received.
+
+    `open`: it may come from outside the log, so it need not have been sent.
+    """
 
     when: str = "false"
     message: str = "msg"
@@ -86,8 +96,9 @@ class Receives:
 
 @dataclass
 class OrderSection:
-    """The order of events.  `by`: "file" (line order), "clock" (vector clocks), "time" (timestamps, within an uncertainty), or
-    "pairs" (each node's own order, and each send before its receive)."""
+    """The order of events.  `by`: "file" (line order), "clock" (vector clocks), "time" (timestamps,
+    within an uncertainty), or "pairs" (each node's own order, and each send before its receive).
+    """
 
     by: str = "file"
     node: str = "node"
@@ -96,16 +107,20 @@ class OrderSection:
     uncertainty: float = 0.0  # in the unit of `time`
     shuffled: bool = False  # with clocks: a file is ordered only within each node
     lazy: bool = False  # try another order only where nothing else explains an event
-    merge: bool = False  # merge several files by `time`; with clocks, `time` orders concurrent events
-    loose: str = "true"  # by time: only events that meet this condition may take effect later than they are logged
+    # merge several files by `time`; with clocks, `time` orders concurrent events
+    merge: bool = False
+    # by time: only events that meet this condition may take effect later than they are logged
+    loose: str = "true"
     sent: str = "missing"  # by time: the id of the message that an event sends
-    received: str = "missing"  # the id that it receives; if no earlier line has sent that, the event is not postponed
+    # the id that it receives; if no earlier line has sent that, the event is not postponed
+    received: str = "missing"
 
 
 @dataclass
 class AgreeSection:
-    """Events on which the expression `of` has equal values must also have equal values of `field`, where both are present.  For
-    facts that no variable of the spec holds."""
+    """Events on which the expression `of` has equal values must also have equal values of `field`,
+    where both are present.  For facts that no variable of the spec holds.
+    """
 
     of: str = "missing"
     field: str = "missing"
@@ -114,8 +129,9 @@ class AgreeSection:
 
 @dataclass
 class GroupSection:
-    """Lines that form one event: consecutive ones with the same `by`, or those from `begin` to `end`.  `per`: the node of a line;
-    the lines of each node are grouped separately."""
+    """Lines that form one event: consecutive ones with the same `by`, or those from `begin` to
+    `end`.  `per`: the node of a line; the lines of each node are grouped separately.
+    """
 
     by: str | None = None
     begin: str | None = None
@@ -179,13 +195,19 @@ RENAMED = {"as": "as_", "from": "sender"}
 
 
 def _fill(b: Binding, target: Any, data: dict[str, Any], where: str) -> None:
-    """Sets the attributes of `target` from a TOML table, checking each value against the declared type."""
+    """Sets the attributes of `target` from a TOML table, checking each value against the declared
+    type.
+    """
     known = [f for f in target.__dataclass_fields__ if f not in ("file", "text", "at")]
     for key, value in data.items():
         name = RENAMED.get(key, key)
         if name not in known or (key in RENAMED.values()):
             shown = sorted({v: k for k, v in RENAMED.items()}.get(k, k) for k in known)
-            raise b.mistake(f"{where} has no `{key}`", key, suggest_name(key, shown) or f"it has {', '.join(shown)}")
+            raise b.mistake(
+                f"{where} has no `{key}`",
+                key,
+                suggest_name(key, shown) or f"it has {', '.join(shown)}",
+            )
         if target is b and name in TABLES:
             _check_type(b, value, dict, key, where)
             _fill(b, getattr(b, name), value, f"[{name}]")
@@ -199,7 +221,11 @@ def _fill(b: Binding, target: Any, data: dict[str, Any], where: str) -> None:
 
 def _item(b: Binding, name: str, i: int, data: Any) -> Any:
     item = TABLE_LISTS[name]()
-    heads = [n for n, line in enumerate(b.text.split("\n"), 1) if re.match(rf"\s*\[\[\s*{name}\s*\]\]", line)]
+    heads = [
+        n
+        for n, line in enumerate(b.text.split("\n"), 1)
+        if re.match(rf"\s*\[\[\s*{name}\s*\]\]", line)
+    ]
     item.at = heads[i] if i < len(heads) else 0
     _check_type(b, data, dict, name, f"[[{name}]]")
     _fill(b, item, data, f"[[{name}]]")
@@ -219,13 +245,29 @@ def _check_field(b: Binding, target: Any, name: str, value: Any, key: str, where
         wanted = (bool,) if kind == "bool" else (int,)
     elif kind == "float":
         wanted = (int, float)
-    if name in ("id", "to", "sender", "when", "by", "each", "message", "lost", "node") and kind.startswith("str"):
+    if name in (
+        "id",
+        "to",
+        "sender",
+        "when",
+        "by",
+        "each",
+        "message",
+        "lost",
+        "node",
+    ) and kind.startswith("str"):
         wanted = (str,)
     if not isinstance(value, wanted) or (wanted == (int,) and isinstance(value, bool)):
-        raise b.mistake(f"`{key}` of {where} is {_shown(value)}, and should be {_type_in_words(wanted[0])}", key)
+        raise b.mistake(
+            f"`{key}` of {where} is {_shown(value)}, and should be {_type_in_words(wanted[0])}", key
+        )
     if isinstance(value, list) and not all(isinstance(x, str) for x in value):
         raise b.mistake(f"`{key}` of {where} is a list of texts", key)
-    if name in ("fields", "names") and isinstance(value, dict) and not all(isinstance(x, str) for x in value.values()):
+    if (
+        name in ("fields", "names")
+        and isinstance(value, dict)
+        and not all(isinstance(x, str) for x in value.values())
+    ):
         raise b.mistake(f"`{key}` gives each name a text", key)
     if name in ("values", "message") and isinstance(value, dict):
         for inner in value.values():
@@ -234,7 +276,9 @@ def _check_field(b: Binding, target: Any, name: str, value: Any, key: str, where
 
 def _check_type(b: Binding, value: Any, kind: type, key: str, where: str) -> None:
     if not isinstance(value, kind):
-        raise b.mistake(f"`{key}` of {where} is {_shown(value)}, and should be {_type_in_words(kind)}", key)
+        raise b.mistake(
+            f"`{key}` of {where} is {_shown(value)}, and should be {_type_in_words(kind)}", key
+        )
 
 
 def _type_in_words(t: type) -> str:

@@ -1,7 +1,8 @@
 """Finds the next event of a log that is ordered by vector clocks, or by send/receive pairs.
 
-There is one queue of events for each file or node.  The head of a queue is either ready, or waits for one thing: a message to be
-sent, or another node's clock to reach a count.  So each event is examined only a few times, however many queues there are.
+There is one queue of events for each file or node.  The head of a queue is either ready, or waits
+for one thing: a message to be sent, or another node's clock to reach a count.  So each event is
+examined only a few times, however many queues there are.
 """
 
 from __future__ import annotations
@@ -18,10 +19,13 @@ Heap = list[tuple[Any, int, LogEvent]]
 
 
 class CausalOrder:
-    """What has happened so far (the last clock of each node, and the messages sent), and the queues of waiting events.
+    """What has happened so far (the last clock of each node, and the messages sent), and the queues
+    of waiting events.
 
-    `by`: "clock" or "pairs".  `sent`, `received`: the message ids of an event.  `forgets`: a restarted node may have forgotten
-    the clocks of others.  `gaps`: collects the places where a line of a node is missing."""
+    `by`: "clock" or "pairs".  `sent`, `received`: the message ids of an event.  `forgets`: a
+    restarted node may have forgotten the clocks of others.  `gaps`: collects the places where a
+    line of a node is missing.
+    """
 
     def __init__(
         self,
@@ -31,19 +35,29 @@ class CausalOrder:
         forgets: bool,
         gaps: list[str],
     ) -> None:
-        self.by, self.sent, self.received, self.forgets, self.gaps = by, sent, received, forgets, gaps
-        self.waiting, self.read = 0, 0  # how many events are queued, and how many were ever added
+        self.by = by
+        self.sent = sent
+        self.received = received
+        self.forgets = forgets
+        self.gaps = gaps
+        # how many events are queued, and how many were ever added
+        self.waiting = 0
+        self.read = 0
         self.last: dict[str, int] = {}  # node → its own count in its last event
         self.clocks: dict[str, dict[str, int]] = {}
         self.ids: set[Any] = set()  # the ids of messages that were sent
-        self.message_clocks: dict[Any, dict[str, int]] = {}  # by clock: the clock of each message in flight
+        # by clock: the clock of each message in flight
+        self.message_clocks: dict[Any, dict[str, int]] = {}
         self.queues: dict[Any, deque[LogEvent]] = {}
         self.ready: Heap = []  # events that can be next, by time
         self.heads: Heap = []  # the first event of each queue, in the order they were read
         self.for_id: dict[Any, list[LogEvent]] = defaultdict(list)  # events that wait for a message
-        self.for_count: dict[str, Heap] = defaultdict(list)  # events that wait for a node's clock to reach a count
-        self.own: dict[str, Heap] = defaultdict(list)  # the queued events of each node, by their own count
-        self.skipped_counts: dict[str, int] = {}  # node → the count up to which it was not waited for
+        # events that wait for a node's clock to reach a count
+        self.for_count: dict[str, Heap] = defaultdict(list)
+        # the queued events of each node, by their own count
+        self.own: dict[str, Heap] = defaultdict(list)
+        # node → the count up to which it was not waited for
+        self.skipped_counts: dict[str, int] = {}
         self.skipped_ids: set[Any] = set()  # messages that were not waited for
         self.misordered = False  # an event was taken before its cause, which was added later
 
@@ -54,7 +68,8 @@ class CausalOrder:
     def add(self, e: LogEvent, key: Any) -> None:
         self.read += 1
         self.waiting += 1
-        e.seq, e.queue = self.read, key
+        e.seq = self.read
+        e.queue = key
         queue = self.queues.setdefault(key, deque())
         queue.append(e)
         if e.clock:
@@ -76,14 +91,20 @@ class CausalOrder:
         if self.by == "pairs" and self.sent:
             return not self.skipped_ids.isdisjoint(self.sent(e.data))
         node = str(e.node)
-        return node in e.clock and node in self.skipped_counts and e.clock[node] <= self.skipped_counts[node]
+        return (
+            node in e.clock
+            and node in self.skipped_counts
+            and e.clock[node] <= self.skipped_counts[node]
+        )
 
     def _add_head(self, e: LogEvent) -> None:
         heappush(self.heads, (e.seq, e.seq, e))
         self._register(e)
 
     def _register(self, e: LogEvent) -> None:
-        """Registers the head of a queue as ready, or under the message or count that it waits for."""
+        """Registers the head of a queue as ready, or under the message or count that it waits
+        for.
+        """
         if self.by == "pairs" and self.received:
             got = self.received(e.data)
             if got is not MISSING and got not in self.ids:
@@ -114,16 +135,28 @@ class CausalOrder:
                     self._register(other)
 
     def _advance_clock(self, e: LogEvent) -> None:
-        """Checks an event's clock against its node's previous clock and the received message's, then wakes the waiting events."""
-        node, count = str(e.node), e.clock[str(e.node)]
+        """Checks an event's clock against its node's previous clock and the received message's,
+        then wakes the waiting events.
+        """
+        node = str(e.node)
+        count = e.clock[str(e.node)]
         _top(self.own[node])
         if node in self.last and count <= self.last[node]:
-            e.clock_error = f"the vector clock of {node} does not go on: it is {count}, and was {self.last[node]} before"
+            e.clock_error = (
+                f"the vector clock of {node} does not go on: it is {count}, "
+                f"and was {self.last[node]} before"
+            )
         elif (before := self.last.get(node)) is not None and count > before + 1:
-            self.gaps.append(f"{e.place}: the vector clock of {node} is {count}, and was {before} in its line before")
+            self.gaps.append(
+                f"{e.place}: the vector clock of {node} is {count}, "
+                f"and was {before} in its line before"
+            )
         if not self.forgets:
-            e.clock_error = e.clock_error or _clock_behind(e.clock, self.clocks.get(node, {}), "as before")
-        self.last[node], self.clocks[node] = count, e.clock
+            e.clock_error = e.clock_error or _clock_behind(
+                e.clock, self.clocks.get(node, {}), "as before"
+            )
+        self.last[node] = count
+        self.clocks[node] = e.clock
         if self.sent and self.received:
             self._check_message_clock(e, self.received(e.data))
             e.sent_ids = tuple(self.sent(e.data))
@@ -137,30 +170,45 @@ class CausalOrder:
 
     def _check_message_clock(self, e: LogEvent, mid: Any) -> None:
         sent_at = self.message_clocks.pop(mid, {})
-        e.clock_error = e.clock_error or _clock_behind(e.clock, sent_at, "as where the message was sent")
+        e.clock_error = e.clock_error or _clock_behind(
+            e.clock, sent_at, "as where the message was sent"
+        )
         if mid is not MISSING and mid not in self.ids:
             e.unsent_id = mid
 
     def first(self) -> LogEvent | None:
-        """The next event that is ready: the earliest, if there are times, else the one that was read first."""
+        """The next event that is ready: the earliest, if there are times, else the one that was
+        read first.
+        """
         return _top(self.ready)
 
     def forced(self) -> LogEvent | None:
-        """The next event when none is ready: the first that waits for no queued event (its predecessors are missing from the
-        logs), else the first that was read.  May set its `log_truncated` or `clock_error`."""
-        first, passed, found = _top(self.heads), [], None
+        """The next event when none is ready: the first that waits for no queued event (its
+        predecessors are missing from the logs), else the first that was read.  May set its
+        `log_truncated` or `clock_error`.
+        """
+        first = _top(self.heads)
+        passed = []
+        found = None
         while found is None and (e := _top(self.heads)) is not None:
             passed.append(heappop(self.heads))
-            if e.clock and not any(self._is_queued(n, k) for n, k in e.clock.items() if n != str(e.node)):
+            if e.clock and not any(
+                self._is_queued(n, k) for n, k in e.clock.items() if n != str(e.node)
+            ):
                 found = e
         for entry in passed:
             heappush(self.heads, entry)
         if found is not None:
-            missing = [n for n, k in found.clock.items() if self.last.get(n, 0) < k and n != str(found.node)]
+            missing = [
+                n
+                for n, k in found.clock.items()
+                if self.last.get(n, 0) < k and n != str(found.node)
+            ]
             found.log_truncated = not any(_top(self.own[n]) for n in missing)
         elif first is not None and first.clock:
             first.clock_error = (
-                f"its vector clock says that it happened after {self._queued_cause(first)}, which stands later in the log"
+                f"its vector clock says that it happened after {self._queued_cause(first)}, "
+                "which stands later in the log"
             )
         return found or first
 
@@ -171,7 +219,11 @@ class CausalOrder:
 
     def _queued_cause(self, e: LogEvent) -> str | None:
         """A queued event that happened before e."""
-        before = (_top(self.own[n]) for n, k in e.clock.items() if n != str(e.node) and self._is_queued(n, k))
+        before = (
+            _top(self.own[n])
+            for n, k in e.clock.items()
+            if n != str(e.node) and self._is_queued(n, k)
+        )
         return min(((f.seq, f.place) for f in before if f), default=(0, None))[1]
 
 
@@ -179,7 +231,9 @@ class PairClocks:
     """Gives vector clocks to events that are ordered by pairs.  `shared_ids`: collects the ids that
     several nodes send.  These order nothing, as it is unknown which send was received."""
 
-    def __init__(self, sent: Callable[[Fields], list[Any]], received: Getter, shared_ids: set[Any]) -> None:
+    def __init__(
+        self, sent: Callable[[Fields], list[Any]], received: Getter, shared_ids: set[Any]
+    ) -> None:
         self.sent = sent
         self.received = received
         self.shared_ids = shared_ids
@@ -217,5 +271,7 @@ def _clock_behind(clock: dict[str, int], known: dict[str, int], how: str) -> str
     """An error message if `clock` is behind `known` in some component, else ""."""
     for n, k in known.items():
         if clock.get(n, 0) < k:
-            return f"its vector clock has {clock.get(n, 0)} for {n}, and must have at least {k}, {how}"
+            return (
+                f"its vector clock has {clock.get(n, 0)} for {n}, and must have at least {k}, {how}"
+            )
     return ""

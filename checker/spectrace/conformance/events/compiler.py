@@ -1,10 +1,12 @@
 """Compiles expressions over fields to Python code that can only read the fields of a line.
 
-People share bindings, so their expressions are untrusted.  Python parses the text, and a new syntax tree is built from the
-result: each allowed kind of node has a method that translates it, and all other kinds are refused.
+People share bindings, so their expressions are untrusted.  Python parses the text, and a new syntax
+tree is built from the result: each allowed kind of node has a method that translates it, and all
+other kinds are refused.
 
-Invariant: no name, attribute or target of the text gets into the code.  Fields become constant keys, variables of comprehensions
-are renamed, functions come from the module `functions`, and there is no attribute access.
+Invariant: no name, attribute or target of the text gets into the code.  Fields become constant
+keys, variables of comprehensions are renamed, functions come from the module `functions`, and there
+is no attribute access.
 """
 
 from __future__ import annotations
@@ -20,15 +22,22 @@ from spectrace.base.errors import UsageError
 from spectrace.base.python_code import without_syntax_warnings
 from spectrace.conformance.events.regex import compile_pattern, shorten
 
-MAX_LENGTH, MAX_DEPTH = 20_000, 100  # characters of an expression; levels of nesting
+# characters of an expression; levels of nesting
+MAX_LENGTH = 20_000
+MAX_DEPTH = 100
 WORDS = {"null": None, "none": None, "true": True, "false": False}
-LINE, GET, NAMED, MISSING_NAME = "_line", "_get", "_named", "_missing"  # names in the generated code
+# names in the generated code
+LINE = "_line"
+GET = "_get"
+NAMED = "_named"
+MISSING_NAME = "_missing"
 
 # A field may be named like a Python keyword, except for the keywords that expressions use.
 OPERATORS = {"and", "or", "not", "in", "is", "if", "else", "for"}
 MARK = "\N{MIDDLE DOT}"  # appended to such a name for parsing; Python accepts it in identifiers
 TOKENS = re.compile(
-    r"""'''.*?'''|\"\"\".*?\"\"\"|'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|(?P<dot>\.\s*)?\b(?P<word>[^\W\d]\w*)""", re.DOTALL
+    r"""'''.*?'''|\"\"\".*?\"\"\"|'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|(?P<dot>\.\s*)?\b(?P<word>[^\W\d]\w*)""",
+    re.DOTALL,
 )
 
 
@@ -37,7 +46,9 @@ def _escaped(text: str) -> str:
 
     def marked(found: re.Match[str]) -> str:
         word = found["word"]
-        reserved = word in kwlist and (found["dot"] or word not in {*OPERATORS, "True", "False", "None"})
+        reserved = word in kwlist and (
+            found["dot"] or word not in {*OPERATORS, "True", "False", "None"}
+        )
         return found[0] + MARK if reserved else found[0]
 
     return TOKENS.sub(marked, text)
@@ -46,13 +57,18 @@ def _escaped(text: str) -> str:
 def parse_expression(text: str) -> ast.expr:
     """The syntax tree of an expression.  Raises UsageError."""
     if len(text) > MAX_LENGTH:
-        raise UsageError(f"`{shorten(text)}` has {len(text):,} letters, which is too long for an expression over fields")
+        raise UsageError(
+            f"`{shorten(text)}` has {len(text):,} letters, which is too long for an expression "
+            "over fields"
+        )
     try:
         with without_syntax_warnings():
             tree = ast.parse(_escaped(text.strip()), mode="eval").body
     except (SyntaxError, ValueError, RecursionError, MemoryError) as why:
         said = getattr(why, "msg", None) or str(why) or "it is nested too deep"
-        raise UsageError(f"`{shorten(text)}` is no expression over fields: {said.replace(MARK, '')}") from None
+        raise UsageError(
+            f"`{shorten(text)}` is no expression over fields: {said.replace(MARK, '')}"
+        ) from None
     level: list[ast.AST] = [tree]
     for _ in range(MAX_DEPTH):
         for x in level:
@@ -81,7 +97,10 @@ def free_names(e: ast.AST, bound: frozenset[str] = frozenset()) -> Iterator[str]
 
 
 class FieldDefinitions:
-    """Names for other expressions (the binding's `[fields]`).  Raises UsageError if a definition is circular."""
+    """Names for other expressions (the binding's `[fields]`).
+
+    Raises UsageError if a definition is circular.
+    """
 
     def __init__(self, trees: dict[str, ast.expr]) -> None:
         self.trees = trees
@@ -93,7 +112,10 @@ class FieldDefinitions:
 
     def _follow(self, name: str, direct: dict[str, set[str]], path: list[str]) -> None:
         if name in path or len(path) > MAX_DEPTH:
-            raise UsageError(f"the field `{name}` is defined " + ("by itself" if name in path else "by too many others"))
+            raise UsageError(
+                f"the field `{name}` is defined "
+                + ("by itself" if name in path else "by too many others")
+            )
         if name in self.uses:
             return
         for other in direct[name] & direct.keys():
@@ -105,16 +127,29 @@ Keys = tuple[Any, ...]  # the keys that lead to a part of a line
 
 
 class Formula:
-    """One expression and the syntax tree built from it.  `functions`: the names of the functions it may call."""
+    """One expression and the syntax tree built from it.
 
-    def __init__(self, text: str, tree: ast.expr, names: FieldDefinitions, functions: Iterable[str]) -> None:
-        self.text, self.names, self.functions = text, names, list(functions)
-        self.bound: dict[str, str] = {}  # variables of the comprehensions around the current node → their new names
+    `functions`: the names of the functions it may call.
+    """
+
+    def __init__(
+        self, text: str, tree: ast.expr, names: FieldDefinitions, functions: Iterable[str]
+    ) -> None:
+        self.text = text
+        self.names = names
+        self.functions = list(functions)
+        # variables of the comprehensions around the current node → their new names
+        self.bound: dict[str, str] = {}
         self.renamed_variables = 0
         keys = keys_of(tree, names, self.bound)
         self.body = _indexing(keys) if keys is not None else self.expr(tree)
-        calls = {n.func.id for n in ast.walk(self.body) if isinstance(n, ast.Call) and isinstance(n.func, ast.Name)}
-        self.is_costly = bool(calls - {GET, "has", "get", "len", "abs"})  # more than a lookup of fields
+        calls = {
+            n.func.id
+            for n in ast.walk(self.body)
+            if isinstance(n, ast.Call) and isinstance(n.func, ast.Name)
+        }
+        # more than a lookup of fields
+        self.is_costly = bool(calls - {GET, "has", "get", "len", "abs"})
 
     def code(self) -> Any:
         """The code of a function of a line."""
@@ -124,11 +159,16 @@ class Formula:
             with without_syntax_warnings():
                 return compile(ast.fix_missing_locations(made), "<binding>", "eval")
         except (RecursionError, MemoryError, SyntaxError, ValueError):
-            raise UsageError(f"`{shorten(self.text)}` is too much for an expression over fields") from None
+            raise UsageError(
+                f"`{shorten(self.text)}` is too much for an expression over fields"
+            ) from None
 
     def refused(self, node: ast.AST) -> UsageError:
         what = ast.unparse(node) if isinstance(node, ast.expr) else type(node).__name__.lower()
-        return UsageError(f"`{shorten(self.text)}`: `{shorten(what)}` is not possible in an expression over fields")
+        return UsageError(
+            f"`{shorten(self.text)}`: `{shorten(what)}` is not possible in an expression over "
+            "fields"
+        )
 
     def expr(self, e: ast.expr) -> ast.expr:
         """Translates a node."""
@@ -163,21 +203,30 @@ class Formula:
     def subscript(self, e: ast.Subscript) -> ast.expr:
         if isinstance(e.slice, ast.Slice):
             ends = (e.slice.lower, e.slice.upper, e.slice.step)
-            return _call("_part", self.expr(e.value), *(ast.Constant(None) if x is None else self.expr(x) for x in ends))
+            return _call(
+                "_part",
+                self.expr(e.value),
+                *(ast.Constant(None) if x is None else self.expr(x) for x in ends),
+            )
         return _call(GET, self.expr(e.value), self.expr(e.slice))
 
     # ── operators ──
 
     def bool_op(self, e: ast.BoolOp) -> ast.expr:
-        return ast.BoolOp(ast.And() if isinstance(e.op, ast.And) else ast.Or(), self.exprs(e.values))
+        return ast.BoolOp(
+            ast.And() if isinstance(e.op, ast.And) else ast.Or(), self.exprs(e.values)
+        )
 
     def unary(self, e: ast.UnaryOp) -> ast.expr:
         if not isinstance(e.op, ast.Not | ast.USub):
             raise self.refused(e)
-        return ast.UnaryOp(ast.Not() if isinstance(e.op, ast.Not) else ast.USub(), self.expr(e.operand))
+        return ast.UnaryOp(
+            ast.Not() if isinstance(e.op, ast.Not) else ast.USub(), self.expr(e.operand)
+        )
 
     def binary(self, e: ast.BinOp) -> ast.expr:
-        a, b = self.expr(e.left), self.expr(e.right)
+        a = self.expr(e.left)
+        b = self.expr(e.right)
         plain = _is_number(a) or _is_number(b)  # the result is not much longer than an operand
         match e.op:
             case ast.Add():
@@ -195,11 +244,27 @@ class Formula:
         raise self.refused(e)
 
     def compare(self, e: ast.Compare) -> ast.expr:
-        known = (ast.Eq, ast.NotEq, ast.Lt, ast.LtE, ast.Gt, ast.GtE, ast.In, ast.NotIn, ast.Is, ast.IsNot)
+        known = (
+            ast.Eq,
+            ast.NotEq,
+            ast.Lt,
+            ast.LtE,
+            ast.Gt,
+            ast.GtE,
+            ast.In,
+            ast.NotIn,
+            ast.Is,
+            ast.IsNot,
+        )
         if not all(type(op) in known for op in e.ops):
             raise self.refused(e)
         sides = self.exprs((e.left, *e.comparators))
-        if self.bound and len(sides) == 2 and isinstance(e.ops[0], ast.In | ast.NotIn) and not _is_literal(sides[1]):
+        if (
+            self.bound
+            and len(sides) == 2
+            and isinstance(e.ops[0], ast.In | ast.NotIn)
+            and not _is_literal(sides[1])
+        ):
             found = _call("_among", *sides)
             return found if isinstance(e.ops[0], ast.In) else ast.UnaryOp(ast.Not(), found)
         return ast.Compare(sides[0], [type(op)() for op in e.ops], sides[1:])
@@ -218,7 +283,8 @@ class Formula:
         if name == "matches" and len(e.args) == 2 and isinstance(e.args[1], ast.Constant):
             compile_pattern(e.args[1].value)
         if name in ("any", "all") and len(e.args) == 1 and isinstance(e.args[0], ast.GeneratorExp):
-            return _call(name, self.comprehension(e.args[0], ast.GeneratorExp))  # a generator, so that it stops early
+            # a generator, so that it stops early
+            return _call(name, self.comprehension(e.args[0], ast.GeneratorExp))
         return _call(name, *self.exprs(e.args))
 
     # ── lists, sets and dictionaries ──
@@ -241,7 +307,8 @@ class Formula:
         return self.comprehension(e, ast.DictComp)
 
     def comprehension(self, e: Any, kind: Callable[..., ast.expr]) -> ast.expr:
-        around, self.bound = self.bound, dict(self.bound)
+        around = self.bound
+        self.bound = dict(self.bound)
         parts = []
         for g in e.generators:
             if g.is_async:
@@ -285,10 +352,16 @@ def keys_of(e: ast.expr, names: FieldDefinitions, bound: dict[str, str]) -> Keys
                     names.keys[name] = keys_of(names.trees[name], names, {})
                 return names.keys[name]
             return () if name == "_" else (name,)
-        case ast.Attribute(value=base, attr=key) | ast.Subscript(value=base, slice=ast.Constant(value=str() | int() as key)):
+        case (
+            ast.Attribute(value=base, attr=key)
+            | ast.Subscript(value=base, slice=ast.Constant(value=str() | int() as key))
+        ):
             inner = keys_of(base, names, bound)
-        case ast.Subscript(value=base, slice=ast.UnaryOp(op=ast.USub(), operand=ast.Constant(value=int(n)))):
-            inner, key = keys_of(base, names, bound), -n
+        case ast.Subscript(
+            value=base, slice=ast.UnaryOp(op=ast.USub(), operand=ast.Constant(value=int(n)))
+        ):
+            inner = keys_of(base, names, bound)
+            key = -n
         case _:
             return None
     return None if inner is None else (*inner, key)
@@ -303,7 +376,9 @@ def _indexing(keys: Keys) -> ast.expr:
 
 
 def _lookup(keys: Keys) -> ast.expr:
-    """Like `_indexing`, but for use inside a larger expression: a missing part is MISSING and does not raise."""
+    """Like `_indexing`, but for use inside a larger expression: a missing part is MISSING and does
+    not raise.
+    """
     found: ast.expr = _name(LINE)
     for key in keys:
         found = _call(GET, found, ast.Constant(key))

@@ -28,14 +28,16 @@ class LogEvent:
     source: int = 0  # the number of its file
     deadline: float = inf  # only events up to this time may have overtaken it
     sent_ids: tuple[Any, ...] = ()  # with clocks: of the messages that it sends
-    unsent_id: Any = MISSING  # with clocks: it receives this id, but its clock knows no event that sends it
+    # with clocks: it receives this id, but its clock knows no event that sends it
+    unsent_id: Any = MISSING
     queue: Any = None  # the queue where it waits for its turn
     finished: bool = False  # it has left its queue
     log_truncated: bool = False  # its clock counts an event that no log has: a log is truncated
 
     @property
     def place(self) -> str:
-        first, last = self.lines[0], self.lines[-1]
+        first = self.lines[0]
+        last = self.lines[-1]
         return first.place if len(self.lines) == 1 else f"{first.place}-{last.number}"
 
 
@@ -73,11 +75,17 @@ class Grouping:
                 yield _event(waiting.popleft())
         yield from map(_event, waiting)
 
-    def _add(self, line: LogLine, waiting: deque[_OpenGroup], current: dict[Any, _OpenGroup]) -> None:
+    def _add(
+        self, line: LogLine, waiting: deque[_OpenGroup], current: dict[Any, _OpenGroup]
+    ) -> None:
         node = make_hashable(self.per(line.data))
         group = current.get(node)
         key = make_hashable(self.by(line.data)) if self.by else None
-        starts = bool(self.begin(line.data)) if self.begin else key is None or group is None or group.key != key
+        starts = (
+            bool(self.begin(line.data))
+            if self.begin
+            else key is None or group is None or group.key != key
+        )
         if group is None or starts:
             if group is not None:
                 group.done = True

@@ -1,8 +1,10 @@
-"""Expressions over the fields of a line, like `msg.entries[0][1]` or `ev == "recv" and src != node`.
+"""Expressions over the fields of a line, like `msg.entries[0][1]` or
+`ev == "recv" and src != node`.
 
-They are a subset of Python's.  Names are fields of the line (`_["in"]` for a field named like an operator), `.` and `[…]` select
-parts, `null`, `true` and `false` are as in JSON.  A missing field is `missing`; so is anything computed from it, except that
-comparisons with it are false (`!=` and `not in`: true).  `compiler` accepts this subset only, `functions` limits its cost.
+They are a subset of Python's.  Names are fields of the line (`_["in"]` for a field named like an
+operator), `.` and `[…]` select parts, `null`, `true` and `false` are as in JSON.  A missing field
+is `missing`; so is anything computed from it, except that comparisons with it are false (`!=` and
+`not in`: true).  `compiler` accepts this subset only, `functions` limits its cost.
 """
 
 from __future__ import annotations
@@ -14,7 +16,14 @@ from types import CodeType
 from typing import Any
 
 from spectrace.base.errors import UsageError
-from spectrace.conformance.events.compiler import GET, MISSING_NAME, NAMED, FieldDefinitions, Formula, parse_expression
+from spectrace.conformance.events.compiler import (
+    GET,
+    MISSING_NAME,
+    NAMED,
+    FieldDefinitions,
+    Formula,
+    parse_expression,
+)
 from spectrace.conformance.events.functions import MISSING, ExpressionBudget
 from spectrace.conformance.events.regex import TooCostly, shorten
 from spectrace.conformance.events.toml_file import TomlFile
@@ -37,7 +46,10 @@ class Round(dict[str, Any]):
 
 
 def get(base: Any, key: Any) -> Any:
-    """A part of a JSON value, MISSING if there is none.  The common cases avoid exceptions, which are slow."""
+    """A part of a JSON value, MISSING if there is none.
+
+    The common cases avoid exceptions, which are slow.
+    """
     if base is MISSING:
         return MISSING
     if type(base) is list and type(key) is int:
@@ -51,16 +63,20 @@ def get(base: Any, key: Any) -> Any:
 
 
 def key_of(x: Any) -> Any:
-    """A value as a key, such as the id of a message: null counts as missing, lists and objects become text."""
+    """A value as a key, such as the id of a message: null counts as missing, lists and objects
+    become text.
+    """
     return MISSING if x is None else str(x) if isinstance(x, list | dict) else x
 
 
 class FieldCompiler:
-    """Compiles expressions.  `defined`: names for other expressions (the binding's `[fields]`).  `file`: their source file.
-    Raises UsageError."""
+    """Compiles expressions.  `defined`: names for other expressions (the binding's `[fields]`).
+    `file`: their source file.  Raises UsageError.
+    """
 
     def __init__(self, defined: dict[str, str] | None = None, file: TomlFile | None = None) -> None:
-        self.file, self.budget = file, ExpressionBudget()
+        self.file = file
+        self.budget = ExpressionBudget()
         trees = {name: self._parsed(text, None) for name, text in (defined or {}).items()}
         try:
             self.names = FieldDefinitions(trees)
@@ -75,8 +91,12 @@ class FieldCompiler:
             **self.budget.operators,
         }
         self.codes = _codes(repr(defined or {}))
-        self.getters = {name: self._guarded(self._code(tree, (defined or {})[name], None)[0]) for name, tree in trees.items()}
-        self.by_round = {name for name, uses in self.names.uses.items() if "i" in uses}  # names that depend on the round
+        self.getters = {
+            name: self._guarded(self._code(tree, (defined or {})[name], None)[0])
+            for name, tree in trees.items()
+        }
+        # names that depend on the round
+        self.by_round = {name for name, uses in self.names.uses.items() if "i" in uses}
         self.line: Fields | None = None
         self.known: dict[str, Any] = {}
 
@@ -88,7 +108,8 @@ class FieldCompiler:
                 return self.getters[name](fields)
             fields = fields.line
         if self.line is not fields:
-            self.line, self.known = fields, {}
+            self.line = fields
+            self.known = {}
         if name not in self.known:
             self.known[name] = self.getters[name](fields)
         return self.known[name]
@@ -100,8 +121,10 @@ class FieldCompiler:
         return lambda fields: fields.get(name, MISSING)
 
     def read(self, text: Any, near: Any = None) -> Getter:
-        """The expression as a function of the fields of a line; anything but a string is a constant.  `near`: what to search for
-        in the file to locate an error (default: `text`).  Raises UsageError."""
+        """The expression as a function of the fields of a line; anything but a string is a
+        constant.  `near`: what to search for in the file to locate an error (default: `text`).
+        Raises UsageError.
+        """
         if not isinstance(text, str):
             return lambda _: text
         code, is_costly = self.codes.get(text) or self._code(self._parsed(text, near), text, near)
@@ -147,7 +170,14 @@ class FieldCompiler:
         def value(fields: Fields) -> Any:
             try:
                 return run(fields)
-            except (TypeError, ValueError, LookupError, ArithmeticError, AttributeError, RecursionError):
+            except (
+                TypeError,
+                ValueError,
+                LookupError,
+                ArithmeticError,
+                AttributeError,
+                RecursionError,
+            ):
                 return MISSING
 
         return value
@@ -155,8 +185,20 @@ class FieldCompiler:
 
 @lru_cache(maxsize=16)
 def _codes(defined: str) -> dict[str, Code]:
-    """The cache of compiled expressions, by text, for these definitions.  Every pass of a validation needs them again."""
+    """The cache of compiled expressions, by text, for these definitions.
+
+    Every pass of a validation needs them again.
+    """
     return {}
 
 
-__all__ = ["MISSING", "ExpressionTooCostly", "FieldCompiler", "Fields", "Getter", "Round", "get", "key_of"]
+__all__ = [
+    "MISSING",
+    "ExpressionTooCostly",
+    "FieldCompiler",
+    "Fields",
+    "Getter",
+    "Round",
+    "get",
+    "key_of",
+]

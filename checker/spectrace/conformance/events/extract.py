@@ -1,7 +1,9 @@
-"""Extracts events from text logs, by the regular expressions in a TOML file (`extract_rules`); written as NDJSON for `validate`.
+"""Extracts events from text logs, by the regular expressions in a TOML file (`extract_rules`);
+written as NDJSON for `validate`.
 
-Each log belongs to one node and is in order.  Between logs, messages come before their receipts; otherwise time decides.
-Invariant: the result is never empty; `mismatch` explains why no line is an event.  `ExtractionReport` counts whatever is left out.
+Each log belongs to one node and is in order.  Between logs, messages come before their receipts;
+otherwise time decides.  Invariant: the result is never empty; `mismatch` explains why no line is an
+event.  `ExtractionReport` counts whatever is left out.
 """
 
 from __future__ import annotations
@@ -32,13 +34,17 @@ from spectrace.conformance.logs.encodings import DAMAGED, open_text
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.logs.times import tiebreak
 
-ROTATED = re.compile(r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))(?:\.(?:gz|bz2|xz|zst))?")
+ROTATED = re.compile(
+    r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))(?:\.(?:gz|bz2|xz|zst))?"
+)
 
 
 @dataclass
 class ExtractedEvent:
-    """An event with its fields and time.  `after`: the event that sent the message it receives.  `done`: it has its place in the
-    merged order.  `written_time`: its time with all digits, as the log has it."""
+    """An event with its fields and time.  `after`: the event that sent the message it receives.
+    `done`: it has its place in the merged order.  `written_time`: its time with all digits, as the
+    log has it.
+    """
 
     fields: dict[str, Any]
     time: float
@@ -52,12 +58,17 @@ class ExtractedEvent:
         return self.time, tiebreak(self.written_time)
 
 
-def extract_events(rules: ExtractionRules, paths: list[Path], report: ExtractionReport | None = None) -> Iterator[dict[str, Any]]:
-    """The events of some logs in one order, after a header line.  `-` is standard input.  `report`: gets the counts and warnings.
-    Raises UsageError."""
+def extract_events(
+    rules: ExtractionRules, paths: list[Path], report: ExtractionReport | None = None
+) -> Iterator[dict[str, Any]]:
+    """The events of some logs in one order, after a header line.  `-` is standard input.  `report`:
+    gets the counts and warnings.  Raises UsageError.
+    """
     report = report or ExtractionReport(rules)
     names = _log_names(paths)
-    readers = [_LogReader(rules, path, name, report) for path, name in zip(paths, names, strict=True)]
+    readers = [
+        _LogReader(rules, path, name, report) for path, name in zip(paths, names, strict=True)
+    ]
     with limit_search_time():
         logs = [_events_of(pieces, report) for pieces in _rotated(readers)]
         if not report.lines:
@@ -65,7 +76,9 @@ def extract_events(rules: ExtractionRules, paths: list[Path], report: Extraction
         if not any(logs):
             raise NoLineMatches(rules, [(r.name, r.sample) for r in readers]).mistake()
         _pair_messages(rules, [e for events in logs for e in events])
-    nodes = sorted({key_of(e.fields.get("node")) for events in logs for e in events} - {MISSING}, key=str)
+    nodes = sorted(
+        {key_of(e.fields.get("node")) for events in logs for e in events} - {MISSING}, key=str
+    )
     yield {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
     for i, e in enumerate(_merged(logs), 2):
         yield {"i": i, **e.fields}
@@ -80,22 +93,33 @@ def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[Extra
         return sorted(events, key=lambda e: e.moment)
     for before, event in pairwise(events):
         if event.time < before.time:
-            report.note("events that are earlier than the one before, and stay after it", event.fields["at"])
+            report.note(
+                "events that are earlier than the one before, and stay after it", event.fields["at"]
+            )
     return events
 
 
 def _log_names(paths: list[Path]) -> list[str]:
-    """The names of the logs in events: file names, with as many folders as are needed to tell them apart."""
+    """The names of the logs in events: file names, with as many folders as are needed to tell them
+    apart.
+    """
     known = [Path(os.path.abspath(p)).parts for p in paths]
     most = max(map(len, known), default=1)
     n = next((n for n in range(1, most) if len({x[-n:] for x in known}) == len(set(known))), most)
-    return ["/".join(x[-n:]) if len({y for y in known if y[-1] == x[-1]}) > 1 else x[-1] for x in known]
+    return [
+        "/".join(x[-n:]) if len({y for y in known if y[-1] == x[-1]}) > 1 else x[-1] for x in known
+    ]
 
 
 def _rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
-    """Groups rotated files by log, oldest first: `app.log.2.gz`, `app.log.1`, `app.log`.  They share the tables of `learn`."""
+    """Groups rotated files by log, oldest first: `app.log.2.gz`, `app.log.1`, `app.log`.
+
+    They share the tables of `learn`.
+    """
     given = {r.path.absolute(): r for r in readers}
-    pieces: dict[Path, list[tuple[tuple[int, str], _LogReader]]] = {path: [((1, ""), r)] for path, r in given.items()}
+    pieces: dict[Path, list[tuple[tuple[int, str], _LogReader]]] = {
+        path: [((1, ""), r)] for path, r in given.items()
+    }
     for path, reader in given.items():
         found = ROTATED.fullmatch(path.name)
         main_log = path.with_name(found["log"]) if found else path
@@ -111,12 +135,18 @@ def _rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
 class _LogReader:
     """One log while it is read."""
 
-    def __init__(self, rules: ExtractionRules, path: Path, name: str, report: ExtractionReport) -> None:
-        self.rules, self.path, self.name = rules, path, name
+    def __init__(
+        self, rules: ExtractionRules, path: Path, name: str, report: ExtractionReport
+    ) -> None:
+        self.rules = rules
+        self.path = path
+        self.name = name
         self.report = report
         self.main_log = path  # for a rotated file: the log that it belongs to
         self.groups = LineGroups(rules)
-        self.kinds = [(r, [(part, p.search, p.pattern) for part, p in r.match]) for r in rules.events]
+        self.kinds = [
+            (r, [(part, p.search, p.pattern) for part, p in r.match]) for r in rules.events
+        ]
         self.known: dict[str, Any] = defaultdict(dict)  # tables filled by `learn`
         self.time = 0.0
         self.sample: list[tuple[int, str]] = []  # the first lines, for `mismatch`
@@ -132,7 +162,9 @@ class _LogReader:
                 yield from self._record_events(record, {**self.known, **named})
                 WATCHDOG.pattern = ""
         except (TooCostly, ExpressionTooCostly) as why:
-            raise UsageError(f"{self.name}:{records.number}: {self._pattern_place()}{why}") from None
+            raise UsageError(
+                f"{self.name}:{records.number}: {self._pattern_place()}{why}"
+            ) from None
         finally:
             WATCHDOG.pattern = ""
 
@@ -160,7 +192,9 @@ class _LogReader:
         if any(self._find_rule(groups) for groups in self.groups.all(trimmed, known)):
             self.report.note("lines that match only without the spaces around them", place)
 
-    def _find_rule(self, groups: dict[str, Any], place: str = "") -> tuple[int, dict[str, Any]] | None:
+    def _find_rule(
+        self, groups: dict[str, Any], place: str = ""
+    ) -> tuple[int, dict[str, Any]] | None:
         """The index of the first rule that applies, and the groups with those of its patterns.
 
         `place`: the line, if conditions without a value are to be reported."""
@@ -179,26 +213,40 @@ class _LogReader:
                 if holds:
                     return index, fields
                 if holds is MISSING and place:
-                    self.report.note(f"{self.rules.place_of(rule)}: lines for which `when` has no value", place)
+                    self.report.note(
+                        f"{self.rules.place_of(rule)}: lines for which `when` has no value", place
+                    )
         return None
 
     def _apply_rule(
         self, rule: ExtractionRule, fields: dict[str, Any], groups: dict[str, Any], place: str
     ) -> ExtractedEvent | None:
-        """Stores what the rule learns from a line, and returns the event; None if the rule gives no fields."""
-        given = {k: _copied(g(fields)) for k, g in (self.rules.give | rule.give).items()} if rule.give else {}
-        for table, key, value in [(t, key_of(k(fields)), _copied(v(fields))) for t, (k, v) in rule.learn.items()]:
+        """Stores what the rule learns from a line, and returns the event; None if the rule gives no
+        fields.
+        """
+        given = (
+            {k: _copied(g(fields)) for k, g in (self.rules.give | rule.give).items()}
+            if rule.give
+            else {}
+        )
+        for table, key, value in [
+            (t, key_of(k(fields)), _copied(v(fields))) for t, (k, v) in rule.learn.items()
+        ]:
             self.known[table][key] = value
         if not rule.give:
             return None
         if str(self.path) == "-" and "node" in given and given["node"] in (None, MISSING):
-            raise UsageError("standard input has no name, and `node` is made of it", "give the log as a file")
+            raise UsageError(
+                "standard input has no name, and `node` is made of it", "give the log as a file"
+            )
         event = ExtractedEvent({}, self.time)
         if self.rules.time is not None:
             self._set_time(event, fields, groups, place)
         for name, value in given.items():
             if type(value) is not str and _has_missing(value):
-                self.report.note(f"{self.rules.place_of(rule)}: events in which `{name}` has no value", place)
+                self.report.note(
+                    f"{self.rules.place_of(rule)}: events in which `{name}` has no value", place
+                )
             elif name == "at":
                 self.report.note("events whose `at` is replaced by their file and line", place)
             else:
@@ -206,8 +254,13 @@ class _LogReader:
         event.fields["at"] = place
         return event
 
-    def _set_time(self, event: ExtractedEvent, fields: dict[str, Any], groups: dict[str, Any], place: str) -> None:
-        """Gives an event the time of its line, or else that of the event before.  Raises UsageError."""
+    def _set_time(
+        self, event: ExtractedEvent, fields: dict[str, Any], groups: dict[str, Any], place: str
+    ) -> None:
+        """Gives an event the time of its line, or else that of the event before.
+
+        Raises UsageError.
+        """
         rules = self.rules
         assert rules.time is not None
         is_text = type(groups) is PlainLine
@@ -221,21 +274,32 @@ class _LogReader:
             return
         seconds = rules.times.after(said, self.time)
         if seconds is None:
-            how = f"as `time_format` says: {rules.times.format}" if rules.times.format else "of a kind that is known"
-            hint = "`time` is the group, or an expression over groups; `time_format` how it is written"
+            how = (
+                f"as `time_format` says: {rules.times.format}"
+                if rules.times.format
+                else "of a kind that is known"
+            )
+            hint = (
+                "`time` is the group, or an expression over groups; `time_format` how it is written"
+            )
             raise UsageError(f"{place}: `{said}` is no time {how}", hint)
         self.time = event.time = event.fields["ts"] = seconds
         event.written_time = said
 
     def _file_groups(self) -> dict[str, Any]:
-        """The groups that `file` matches in the file's name, or else in its path with one folder, two folders, and so on."""
+        """The groups that `file` matches in the file's name, or else in its path with one folder,
+        two folders, and so on.
+        """
         if str(self.path) == "-":
             return dict.fromkeys(self.rules.file.groupindex)
         parts = Path(os.path.abspath(self.main_log)).parts
         for n in range(1, len(parts) + 1):
             if found := self.rules.file.search("/".join(parts[-n:]).replace("//", "/")):
                 return found.groupdict()
-        raise UsageError(f"{self.path}: its name does not match `file` of {self.rules.name}: {self.rules.file.pattern}")
+        raise UsageError(
+            f"{self.path}: its name does not match `file` of {self.rules.name}: "
+            f"{self.rules.file.pattern}"
+        )
 
     def _text(self) -> Iterator[str]:
         source = Log("-") if str(self.path) == "-" else None  # a copy on disk
@@ -244,7 +308,9 @@ class _LogReader:
                 for line in f:
                     yield line.rstrip("\n")
         except (*DAMAGED, UnicodeError) as why:
-            raise UsageError(f"{self.path}: {(getattr(why, 'strerror', None) or str(why)).lower()}") from None
+            raise UsageError(
+                f"{self.path}: {(getattr(why, 'strerror', None) or str(why)).lower()}"
+            ) from None
 
     def _pattern_place(self) -> str:
         """The place of the current regular expression in the rules."""
@@ -285,7 +351,9 @@ def _pair_messages(rules: ExtractionRules, events: list[ExtractedEvent]) -> None
 
 
 def _merged(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
-    """Merges the logs: each keeps its own order, sends come before their receives, and otherwise time decides."""
+    """Merges the logs: each keeps its own order, sends come before their receives, and otherwise
+    time decides.
+    """
     if len(logs) == 1:
         yield from logs[0]
         return

@@ -29,9 +29,14 @@ def rule_expressions(rule: dict[str, Any]) -> list[Any]:
     return [*rule.get("give", {}).values(), *learned, rule.get("when")]
 
 
-def check_names(source: TomlFile, names: Iterable[str], known: set[str], near: Any, what: str) -> None:
+def check_names(
+    source: TomlFile, names: Iterable[str], known: set[str], near: Any, what: str
+) -> None:
     """Raises Mistake for a name that is not known.  `what`: what such a name should be."""
     for name in sorted(set(names) - known):
         groups = ", ".join(sorted(known))
-        hint = suggest_name(name, known) or f"there are {groups}; a text needs quotes, as in \"'{name}'\""
+        hint = (
+            suggest_name(name, known)
+            or f"there are {groups}; a text needs quotes, as in \"'{name}'\""
+        )
         raise source.mistake(f"`{name}` is no {what}", near, hint)

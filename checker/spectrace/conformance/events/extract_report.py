@@ -46,7 +46,11 @@ class ExtractionReport:
     def counts(self) -> dict[str, Any]:
         """The counts as JSON."""
         rules = [
-            {"line": rule.at, "matches": self.matches[i], "events": self.matches[i] if rule.give else 0}
+            {
+                "line": rule.at,
+                "matches": self.matches[i],
+                "events": self.matches[i] if rule.give else 0,
+            }
             for i, rule in enumerate(self.rules.events)
         ]
         return {
@@ -62,7 +66,9 @@ class ExtractionReport:
         for index, rule in enumerate(self.rules.events):
             count = self.matches[index]
             noun = "event" if rule.give else "line"
-            lines.append(f"  {self.rules.place_of(rule)}: {count:,} {noun}{'' if count == 1 else 's'}")
+            lines.append(
+                f"  {self.rules.place_of(rule)}: {count:,} {noun}{'' if count == 1 else 's'}"
+            )
         if self.unreadable.count:
             lines.append(f"  not in the format of a line: {self.unreadable}")
         if self.unmatched.count:

@@ -1,4 +1,5 @@
-"""Rules for `spectrace extract`: the format of lines, which lines are events, and which fields the events get.
+"""Rules for `spectrace extract`: the format of lines, which lines are events, and which fields the
+events get.
 
 `spectrace docs extract` explains the file format.  Errors give the line number.
 """
@@ -36,16 +37,29 @@ KEYS = (
     "give",
 )
 Pattern = re.Pattern[str]
-TIMES = ("time", "ts", "timestamp", "@timestamp", "t", "asctime", "datetime", "eventTime", "__REALTIME_TIMESTAMP")
-PATTERN_PART = re.compile(r"\[\^\]?(?:\\.|[^\]\\])*\]|\\.|\n", re.DOTALL)  # a negated class, an escape, a line break
+TIMES = (
+    "time",
+    "ts",
+    "timestamp",
+    "@timestamp",
+    "t",
+    "asctime",
+    "datetime",
+    "eventTime",
+    "__REALTIME_TIMESTAMP",
+)
+# a negated class, an escape, a line break
+PATTERN_PART = re.compile(r"\[\^\]?(?:\\.|[^\]\\])*\]|\\.|\n", re.DOTALL)
 GROUP = "group of any pattern"
 
 
 @dataclass
 class ExtractionRule:
-    """One kind of event.  `match`: groups of a line, each with a pattern that it must contain.  `give`: the fields of the event.
-    `learn`: what is stored for later lines, as table → (key, value).  `when`: a further condition.  `at`: its line in the
-    file.  `reads_text`: it also applies to whole lines that are not JSON."""
+    """One kind of event.  `match`: groups of a line, each with a pattern that it must contain.
+    `give`: the fields of the event.  `learn`: what is stored for later lines, as table → (key,
+    value).  `when`: a further condition.  `at`: its line in the file.  `reads_text`: it also
+    applies to whole lines that are not JSON.
+    """
 
     match: list[tuple[str, Pattern]]
     give: dict[str, Getter]
@@ -57,8 +71,10 @@ class ExtractionRule:
 
 @dataclass
 class MessagePairing:
-    """Matches messages with their receipts: those with equal keys, first in first out.  `send`, `receive`: whether an event sends
-    or receives a message.  `sent`, `received`: the key of that message."""
+    """Matches messages with their receipts: those with equal keys, first in first out.  `send`,
+    `receive`: whether an event sends or receives a message.  `sent`, `received`: the key of that
+    message.
+    """
 
     send: Getter
     receive: Getter
@@ -70,10 +86,13 @@ class MessagePairing:
 class ExtractionRules:
     """A file of rules, compiled.
 
-    `line`: the patterns that split a line into groups; without any, the whole line is one group named "line".  `json`, `logfmt`:
-    the groups whose text is parsed in these notations, for more fields.  `each`: the list of objects in a line, if a line has
-    several.  `file`: a pattern for the name of a log, which gives more groups.  `time`: the time of a line as it is written (None
-    if lines have no time), which `times` parses.  `meta`: more fields for the header.  `give`: fields of every event."""
+    `line`: the patterns that split a line into groups; without any, the whole line is one group
+    named "line".  `json`, `logfmt`: the groups whose text is parsed in these notations, for more
+    fields.  `each`: the list of objects in a line, if a line has several.  `file`: a pattern for
+    the name of a log, which gives more groups.  `time`: the time of a line as it is written (None
+    if lines have no time), which `times` parses.  `meta`: more fields for the header.  `give`:
+    fields of every event.
+    """
 
     source: TomlFile
     line: list[Pattern]
@@ -114,7 +133,11 @@ class _File:
         self.source = TomlFile(str(path), read_toml(path))
         self.data = self.source.data()
         self.check_keys(self.data, KEYS, "the file", None)
-        self.heads = [n for n, x in enumerate(self.source.text.split("\n"), 1) if re.match(r"\s*\[\[\s*event\s*\]\]", x)]
+        self.heads = [
+            n
+            for n, x in enumerate(self.source.text.split("\n"), 1)
+            if re.match(r"\s*\[\[\s*event\s*\]\]", x)
+        ]
         self.reader = FieldCompiler(self.texts(self.data, "fields"), self.source)
 
     def check_keys(self, data: Any, keys: tuple[str, ...], where: str, near: Any) -> None:
@@ -122,7 +145,11 @@ class _File:
             raise self.source.mistake(f"{where} is a table", near)
         for key in data:
             if key not in keys:
-                raise self.source.mistake(f"{where} has no `{key}`", key, suggest_name(key, keys) or f"it has {', '.join(keys)}")
+                raise self.source.mistake(
+                    f"{where} has no `{key}`",
+                    key,
+                    suggest_name(key, keys) or f"it has {', '.join(keys)}",
+                )
 
     def table(self, data: dict[str, Any], key: str) -> dict[str, Any]:
         found = data.get(key, {})
@@ -148,7 +175,9 @@ class _File:
         try:
             return [compile_pattern(x) for x in (given if isinstance(given, list) else [given])]
         except UsageError as why:
-            raise self.source.mistake(why.text, given if isinstance(given, str) else near, why.hint) from None
+            raise self.source.mistake(
+                why.text, given if isinstance(given, str) else near, why.hint
+            ) from None
 
     def names(self, key: str, default: list[str]) -> list[str]:
         """A string, or a list of strings."""
@@ -168,8 +197,14 @@ class _File:
             if not isinstance(entry, dict) or set(entry) != {"key", "value"}:
                 raise self.source.mistake(f"`{table}` of `learn` is {{ key = …, value = … }}", at)
             learn[table] = self.reader.read(entry["key"]), self.reader.read(entry["value"])
-        match = [(part, p) for part, given in self.table(r, "match").items() for p in self.patterns(given, at)]
-        return ExtractionRule(match, self.getters(r, "give"), learn, self.reader.read(r.get("when", "true")), at)
+        match = [
+            (part, p)
+            for part, given in self.table(r, "match").items()
+            for p in self.patterns(given, at)
+        ]
+        return ExtractionRule(
+            match, self.getters(r, "give"), learn, self.reader.read(r.get("when", "true")), at
+        )
 
     def pair(self, p: Any) -> MessagePairing:
         keys = ("send", "receive", "sent", "received")
@@ -177,21 +212,32 @@ class _File:
         if lacking := [k for k in keys if k not in p]:
             hint = "conditions `send` and `receive`, and their keys `sent`, `received`"
             raise self.source.mistake(f"[[pair]] needs `{lacking[0]}`", "[[pair]]", hint)
-        reader = FieldCompiler(file=self.source)  # over the fields that events give, not over groups
+        # over the fields that events give, not over groups
+        reader = FieldCompiler(file=self.source)
         return MessagePairing(*(reader.read(p[k]) for k in keys))
 
     def rules(self) -> ExtractionRules:
         events = self.data.get("event")
         if not isinstance(events, list) or not events:
             raise self.source.mistake(
-                "it needs an [[event]], which says which lines are events", None, "see `spectrace docs extract`"
+                "it needs an [[event]], which says which lines are events",
+                None,
+                "see `spectrace docs extract`",
             )
         line = self.patterns(self.data["line"], "line") if "line" in self.data else []
         line = [re.compile(p.pattern, re.MULTILINE) if spans_lines(p) else p for p in line]
         logfmt = self.names("logfmt", [])
         json = self.names("json", [] if line or logfmt else ["line"])
-        timeless = "time" not in self.data and not json + logfmt and not any("time" in p.groupindex for p in line)
-        time = self.reader.read(self.text("time", "time")) if "time" in self.data or not json + logfmt else _usual_time
+        timeless = (
+            "time" not in self.data
+            and not json + logfmt
+            and not any("time" in p.groupindex for p in line)
+        )
+        time = (
+            self.reader.read(self.text("time", "time"))
+            if "time" in self.data or not json + logfmt
+            else _usual_time
+        )
         pairs = self.data.get("pair", [])
         pairs = pairs if isinstance(pairs, list) else [pairs]
         rules = ExtractionRules(
@@ -206,7 +252,10 @@ class _File:
             self.times(),
             self.table(self.data, "meta"),
             self.getters(self.data, "give"),
-            [self.rule(r, self.heads[i] if i < len(self.heads) else 0) for i, r in enumerate(events)],
+            [
+                self.rule(r, self.heads[i] if i < len(self.heads) else 0)
+                for i, r in enumerate(events)
+            ],
             [self.pair(p) for p in pairs],
         )
         self.check_groups(rules)
@@ -214,12 +263,16 @@ class _File:
         return rules
 
     def check_groups(self, rules: ExtractionRules) -> None:
-        """Raises UsageError for a name that is no group, and marks the rules that read whole lines."""
+        """Raises UsageError for a name that is no group, and marks the rules that read whole
+        lines.
+        """
         of_line = {name for p in (*rules.line, rules.file) for name in p.groupindex}
         of_line |= {table for rule in rules.events for table in rule.learn}
         if not rules.line:
             of_line.add("line")
-        known = of_line | {name for rule in rules.events for _, p in rule.match for name in p.groupindex}
+        known = of_line | {
+            name for rule in rules.events for _, p in rule.match for name in p.groupindex
+        }
         common = list(self.table(self.data, "give").values())
         is_complete = not (rules.json or rules.logfmt or rules.each)  # no fields come from the log
         is_whole_line = self.data.keys().isdisjoint(("line", "json", "logfmt", "each"))
@@ -229,25 +282,45 @@ class _File:
             if is_complete:
                 check_names(self.source, matched, of_line, rule.at, "group of `line` or `file`")
                 for expression in expressions:
-                    check_names(self.source, names_in(expression, self.reader), known, expression, GROUP)
+                    check_names(
+                        self.source, names_in(expression, self.reader), known, expression, GROUP
+                    )
             elif is_whole_line:
-                used = matched if "line" in matched else matched.union(*(names_in(x, self.reader) for x in expressions))
+                used = (
+                    matched
+                    if "line" in matched
+                    else matched.union(*(names_in(x, self.reader) for x in expressions))
+                )
                 rule.reads_text = "line" in used and used <= known
 
     def check_pairs(self, rules: ExtractionRules, pairs: list[dict[str, Any]]) -> None:
         """Raises UsageError if a [[pair]] reads a field that no event has."""
-        given = {"ts", "at", "mid", *rules.give, *(name for rule in rules.events for name in rule.give)}
+        given = {
+            "ts",
+            "at",
+            "mid",
+            *rules.give,
+            *(name for rule in rules.events for name in rule.give),
+        }
         reader = FieldCompiler()
         for pair in pairs:
             for expression in pair.values():
-                check_names(self.source, names_in(expression, reader), given, expression, "field of any event")
+                check_names(
+                    self.source,
+                    names_in(expression, reader),
+                    given,
+                    expression,
+                    "field of any event",
+                )
 
     def encoding(self) -> str | None:
         name = self.text("encoding", "")
         try:
             "".encode(name or "utf-8")
         except (LookupError, UnicodeError, ValueError):
-            raise self.source.mistake(f"`{name}` is no encoding", "encoding", "for example latin-1 or cp1252") from None
+            raise self.source.mistake(
+                f"`{name}` is no encoding", "encoding", "for example latin-1 or cp1252"
+            ) from None
         return name or None
 
     def times(self) -> AnyTimeReader:

@@ -1,7 +1,8 @@
 """Functions and operators of expressions over fields, with limits on memory and time.
 
-Comprehensions, and operations that can build a large value, are charged to a budget; more than MAX_ITEMS for one expression on
-one line raises TooCostly.  Nothing here reads attributes, so expressions only ever see JSON values.
+Comprehensions, and operations that can build a large value, are charged to a budget; more than
+MAX_ITEMS for one expression on one line raises TooCostly.  Nothing here reads attributes, so
+expressions only ever see JSON values.
 """
 
 from __future__ import annotations
@@ -126,7 +127,9 @@ class ExpressionBudget:
             self.spend(len(a) * max(b, 0))
         elif isinstance(b, SEQUENCES) and isinstance(a, int):
             self.spend(len(b) * max(a, 0))
-        elif isinstance(a, int) and isinstance(b, int) and a.bit_length() + b.bit_length() > MAX_BITS:
+        elif (
+            isinstance(a, int) and isinstance(b, int) and a.bit_length() + b.bit_length() > MAX_BITS
+        ):
             raise TooCostly("the number gets too large")
         return a * b
 

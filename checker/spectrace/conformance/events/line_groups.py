@@ -1,4 +1,6 @@
-"""Splits a line into named groups, as the rules specify: by a regular expression, and by parsing JSON or logfmt."""
+"""Splits a line into named groups, as the rules specify: by a regular expression, and by parsing
+JSON or logfmt.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +33,9 @@ class LineGroups:
         self.has_broken_json = False  # in the last line
 
     def all(self, text: str, known: Fields) -> Iterator[Fields]:
-        """The groups of each object in a line, merged over `known`; nothing if the line does not match."""
+        """The groups of each object in a line, merged over `known`; nothing if the line does not
+        match.
+        """
         if (groups := self.split(text)) is not None:
             yield from self.objects({**known, **groups})
 
@@ -59,7 +63,10 @@ class LineGroups:
         return [{**groups, **x} if isinstance(x, dict) else {**groups, "item": x} for x in items]
 
     def _add_fields(self, groups: Fields) -> bool:
-        """Parses the groups that hold JSON or logfmt and adds their fields.  False if the line needs such fields and has none."""
+        """Parses the groups that hold JSON or logfmt and adds their fields.
+
+        False if the line needs such fields and has none.
+        """
         added = not self.rules.json and not self.rules.logfmt
         self.has_broken_json = False
         for name in self.rules.json:
@@ -88,7 +95,13 @@ def lookup(groups: Fields, name: str) -> Any:
 
 def as_text(x: Any) -> str:
     """A value as a string for a regular expression to match."""
-    return x if isinstance(x, str) else "" if x is None or x is MISSING else msgspec.json.encode(x).decode()
+    return (
+        x
+        if isinstance(x, str)
+        else ""
+        if x is None or x is MISSING
+        else msgspec.json.encode(x).decode()
+    )
 
 
 def _object(x: Any) -> Fields | None:

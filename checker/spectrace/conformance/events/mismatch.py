@@ -1,6 +1,8 @@
-"""Explains why rules for text logs match no line: the closest line, and the part of the regular expression where the match ends.
+"""Explains why rules for text logs match no line: the closest line, and the part of the regular
+expression where the match ends.
 
-A regular expression is cut after each of its parts, and the longest prefix that matches is found by bisection.
+A regular expression is cut after each of its parts, and the longest prefix that matches is found by
+bisection.
 """
 
 from __future__ import annotations
@@ -17,7 +19,9 @@ from spectrace.conformance.events.regex import TooCostly, search, shorten
 
 MAX_LINES = 8  # lines that are compared with every rule
 MAX_SHOWN = 50  # characters of a pattern or line in a message
-GROUP_START = re.compile(r"\((?:\?(?P<kind>P<\w+>|:|=|!|<=|<!|>|[aiLmsux]+\)|[aiLmsux-]+:|P=\w+\)|#[^)]*\)|\(\w+\)))?")
+GROUP_START = re.compile(
+    r"\((?:\?(?P<kind>P<\w+>|:|=|!|<=|<!|>|[aiLmsux]+\)|[aiLmsux-]+:|P=\w+\)|#[^)]*\)|\(\w+\)))?"
+)
 QUANTIFIER = re.compile(r"(?:[*+?]|\{\d*,?\d*\})[?+]?")
 
 Sample = list[tuple[int, str]]  # lines with their numbers
@@ -25,7 +29,9 @@ Sample = list[tuple[int, str]]  # lines with their numbers
 
 @dataclass
 class _Group:
-    """An open group: the number of cuts before it, and whether it can only be matched as a whole."""
+    """An open group: the number of cuts before it, and whether it can only be matched as a
+    whole.
+    """
 
     cuts: int
     whole: bool = False
@@ -33,8 +39,10 @@ class _Group:
 
 @dataclass(order=True)
 class PartialMatch:
-    """How far a regular expression matches a text.  `head`: the longest prefix of the pattern that matches, of `length`
-    characters.  `pattern_left`, `text_left`: what remains of the pattern and of the text."""
+    """How far a regular expression matches a text.  `head`: the longest prefix of the pattern that
+    matches, of `length` characters.  `pattern_left`, `text_left`: what remains of the pattern and
+    of the text.
+    """
 
     length: int
     head: str = field(compare=False)
@@ -45,21 +53,28 @@ class PartialMatch:
         if not self.head:
             return f"not even its beginning matches, `{_start(self.pattern_left)}`"
         where = f"in `{_start(self.text_left)}`" if self.text_left else "after that"
-        return f"it matches up to `{_end(self.head)}`, but then `{_start(self.pattern_left)}` is not {where}"
+        return (
+            f"it matches up to `{_end(self.head)}`, but then `{_start(self.pattern_left)}` is not "
+            f"{where}"
+        )
 
 
 def cut_positions(pattern: str) -> list[tuple[int, int]]:
-    """The positions where a regular expression can be cut, with the number of groups open there.  A prefix up to a cut matches
-    whatever the whole pattern matches."""
+    """The positions where a regular expression can be cut, with the number of groups open there.  A
+    prefix up to a cut matches whatever the whole pattern matches.
+    """
     found: list[tuple[int, int]] = []
     open_: list[_Group] = []
     i = 0
     while i < len(pattern):
         c = pattern[i]
         if c == "(" and (head := GROUP_START.match(pattern, i)):
-            i, kind = head.end(), head["kind"] or ""
+            i = head.end()
+            kind = head["kind"] or ""
             if not kind.endswith(")"):
-                open_.append(_Group(len(found), kind in ("=", "!", "<=", "<!", ">") or kind.startswith("(")))
+                open_.append(
+                    _Group(len(found), kind in ("=", "!", "<=", "<!", ">") or kind.startswith("("))
+                )
             continue
         if c == "|":
             if not open_:
@@ -90,7 +105,8 @@ def match_partially(pattern: Pattern, text: str, anchored: bool) -> PartialMatch
     if search(pattern, text, anchored):
         return PartialMatch(len(pattern.pattern), pattern.pattern, "", "")
     places = cut_positions(pattern.pattern)
-    low, best = 0, None
+    low = 0
+    best = None
     high = len(places)
     while low < high:
         mid = (low + high) // 2
@@ -101,11 +117,14 @@ def match_partially(pattern: Pattern, text: str, anchored: bool) -> PartialMatch
         except (re.error, TooCostly, OverflowError, RecursionError):
             found = None
         if found:
-            low, best = mid + 1, found
+            low = mid + 1
+            best = found
         else:
             high = mid
     end = places[low - 1][0] if best else 0
-    return PartialMatch(end, pattern.pattern[:end], pattern.pattern[end:], text[best.end() :] if best else text)
+    return PartialMatch(
+        end, pattern.pattern[:end], pattern.pattern[end:], text[best.end() :] if best else text
+    )
 
 
 def _start(text: str) -> str:
@@ -122,49 +141,80 @@ class NoLineMatches:
 
     def __init__(self, rules: ExtractionRules, logs: list[tuple[str, Sample]]) -> None:
         self.rules = rules
-        self.lines = [(f"{name}:{number}", text) for name, sample in logs for number, text in sample]
+        self.lines = [
+            (f"{name}:{number}", text) for name, sample in logs for number, text in sample
+        ]
 
     def mistake(self) -> UsageError:
         groups = LineGroups(self.rules)
         matched = [(at, text, m) for at, text in self.lines for m in groups.all(text, {})]
-        if not matched and (not self.rules.line or any(p.match(text) for p in self.rules.line for _, text in self.lines)):
+        if not matched and (
+            not self.rules.line
+            or any(p.match(text) for p in self.rules.line for _, text in self.lines)
+        ):
             at, text = self.lines[0]
             where = "" if not self.rules.each else ", or `each` finds none in it"
             hint = f"it is `{shorten(text)}`; `line` says how a line of text looks"
-            return UsageError(f"{at}: no line has fields in {'logfmt' if self.rules.logfmt else 'JSON'}{where}", hint)
+            return UsageError(
+                f"{at}: no line has fields in {'logfmt' if self.rules.logfmt else 'JSON'}{where}",
+                hint,
+            )
         if not matched:
             fits = [
-                (match_partially(p, self._text_from(index) if spans_lines(p) else text, True), p, at, text)
+                (
+                    match_partially(p, self._text_from(index) if spans_lines(p) else text, True),
+                    p,
+                    at,
+                    text,
+                )
                 for index, (at, text) in enumerate(self.lines[:MAX_LINES])
                 for p in self.rules.line
             ]
             best, pattern, at, text = max(fits, key=lambda x: x[0])  # the first one wins a tie
             place = self.rules.source.mistake("", pattern.pattern).text.rstrip(": ")
             return UsageError(
-                f"{at}: no line matches `line` ({place}).  This one comes closest: {best.describe()}",
+                f"{at}: no line matches `line` ({place}).  This one comes closest: "
+                f"{best.describe()}",
                 f"it is `{shorten(text)}`",
             )
         tries = [x for at, text, m in matched[:MAX_LINES] for x in self._rule_fits(at, text, m)]
         _, _, described, at, text = max(tries, key=lambda x: x[:2])
-        return UsageError(f"{at}: no line is an event.  This one comes closest: {described}", f"it is `{shorten(text)}`")
+        return UsageError(
+            f"{at}: no line is an event.  This one comes closest: {described}",
+            f"it is `{shorten(text)}`",
+        )
 
     def _text_from(self, index: int) -> str:
         """A line and those after it."""
         return "\n".join(text for _, text in self.lines[index : index + MAX_LINES])
 
-    def _rule_fits(self, at: str, text: str, groups: Fields) -> Iterator[tuple[int, int, str, str, str]]:
-        """For each rule: how many parts of a line match, how far the first failing part matches, an explanation, and the line."""
+    def _rule_fits(
+        self, at: str, text: str, groups: Fields
+    ) -> Iterator[tuple[int, int, str, str, str]]:
+        """For each rule: how many parts of a line match, how far the first failing part matches, an
+        explanation, and the line.
+        """
         for rule in self.rules.events:
             which = f"the [[event]] at {self.rules.name}:{rule.at}"
-            fits = [(match_partially(p, as_text(lookup(groups, part)), False), part) for part, p in rule.match]
+            fits = [
+                (match_partially(p, as_text(lookup(groups, part)), False), part)
+                for part, p in rule.match
+            ]
             if bad := [x for x in fits if x[0].pattern_left]:
                 closest, part = bad[0]
-                yield len(fits) - len(bad), closest.length, f"for `{part}` of {which}, {closest.describe()}", at, text
+                yield (
+                    len(fits) - len(bad),
+                    closest.length,
+                    f"for `{part}` of {which}, {closest.describe()}",
+                    at,
+                    text,
+                )
             else:
                 yield (
                     len(fits) + 1,
                     0,
-                    f"{which} matches, but " + ("its `when` is false" if rule.give else "gives no fields"),
+                    f"{which} matches, but "
+                    + ("its `when` is false" if rule.give else "gives no fields"),
                     at,
                     text,
                 )

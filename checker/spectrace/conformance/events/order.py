@@ -1,7 +1,9 @@
-"""Puts the events of a log in one order that agrees with what is known of it: one linear extension of a partial order.
+"""Puts the events of a log in one order that agrees with what is known of it: one linear extension
+of a partial order.
 
-`Ordering.events` streams such an order.  `may_wait(e, f)` says whether e, which came first, may also happen after f.  It
-defines the partial order: an order of the events is possible if it reverses only such pairs.
+`Ordering.events` streams such an order.  `may_wait(e, f)` says whether e, which came first, may
+also happen after f.  It defines the partial order: an order of the events is possible if it
+reverses only such pairs.
 """
 
 from __future__ import annotations
@@ -27,21 +29,31 @@ class Ordering:
     """The order of events as the binding defines it, for a number of `files`."""
 
     def __init__(self, binding: Binding, reader: FieldCompiler, files: int = 1) -> None:
-        self.binding, self.kind = binding, binding.order.by
+        self.binding = binding
+        self.kind = binding.order.by
         if self.kind not in ("file", "clock", "time", "pairs"):
-            raise binding.mistake(f"the order is by file, clock, time or pairs, not by `{self.kind}`", self.kind)
-        self.node, self.clock, self.time = (reader.read(x) for x in (binding.order.node, binding.order.clock, binding.order.time))
-        self.loose, self.sent_id, self.received_id = (
-            reader.read(x) for x in (binding.order.loose, binding.order.sent, binding.order.received)
+            raise binding.mistake(
+                f"the order is by file, clock, time or pairs, not by `{self.kind}`", self.kind
+            )
+        self.node, self.clock, self.time = (
+            reader.read(x) for x in (binding.order.node, binding.order.clock, binding.order.time)
         )
-        self.grouping, self.agreement = Grouping(binding, reader), Agreement(binding, reader)
+        self.loose, self.sent_id, self.received_id = (
+            reader.read(x)
+            for x in (binding.order.loose, binding.order.sent, binding.order.received)
+        )
+        self.grouping = Grouping(binding, reader)
+        self.agreement = Agreement(binding, reader)
         self.times = TimeReader()
         self.by_time = False  # timestamps order the events that clocks leave concurrent
         self.ignore = [reader.read(x) for x in binding.ignore]
-        merges = binding.order.merge and (self.kind == "file" or (self.kind == "clock" and not binding.order.shuffled))
+        merges = binding.order.merge and (
+            self.kind == "file" or (self.kind == "clock" and not binding.order.shuffled)
+        )
         self.only_ties = merges  # the only open order is that of equal times in different files
         self.reorders = files > 1 if merges else self.kind != "file"  # other orders may be possible
-        self.shared_ids: set[Any] = set()  # by pairs: ids that several nodes send, as far as is known
+        # by pairs: ids that several nodes send, as far as is known
+        self.shared_ids: set[Any] = set()
         self.max_read_ahead: float = MAX_READ_AHEAD
         self.gave_up_waiting = False  # an event was yielded without its cause, which may come later
         self.misordered = False  # such a cause did come later
@@ -50,7 +62,9 @@ class Ordering:
         self.sent: Callable[[Fields], list[Any]] | None = None
         self.received: Getter | None = None
         if self.kind == "pairs" and not (binding.send.id and binding.receive.id):
-            raise binding.mistake("an order by pairs needs the `id` of [send] and of [receive]", "pairs")
+            raise binding.mistake(
+                "an order by pairs needs the `id` of [send] and of [receive]", "pairs"
+            )
         if self.kind in ("pairs", "clock") and binding.send.id and binding.receive.id:
             self.sent, self.received = message_ids(binding, reader)
 
@@ -60,7 +74,11 @@ class Ordering:
         timed = self.kind == "time" or (merge and self.kind == "file")
         self.by_time = merge and self.kind == "clock" and not self.binding.order.shuffled
         streams = [self._events_of(log, n, timed, len(logs) > 1) for n, log in enumerate(logs)]
-        ordered = self._merged(streams, timed) if timed or self.kind != "file" else (e for s in streams for e in s)
+        ordered = (
+            self._merged(streams, timed)
+            if timed or self.kind != "file"
+            else (e for s in streams for e in s)
+        )
         if self.kind == "time":
             ordered = self._with_deadlines(ordered)
         elif self.kind == "pairs" and self.sent and self.received:
@@ -73,8 +91,13 @@ class Ordering:
                 e.deadline = e.time
             yield e
 
-    def _events_of(self, log: Iterable[LogLine], source: int, timed: bool, merged: bool) -> Iterator[LogEvent]:
-        """The events of one log, with their nodes, clocks and times.  An ignored event needs neither."""
+    def _events_of(
+        self, log: Iterable[LogLine], source: int, timed: bool, merged: bool
+    ) -> Iterator[LogEvent]:
+        """The events of one log, with their nodes, clocks and times.
+
+        An ignored event needs neither.
+        """
         last = -inf
         for e in self.grouping.events(log):
             e.node = make_hashable(self.node(e.data))
@@ -115,20 +138,26 @@ class Ordering:
             return {}
         if not isinstance(clock, dict) or not all(isinstance(n, int) for n in clock.values()):
             raise UsageError(
-                f"{e.place}: `{self.binding.order.clock}` is not a vector clock: an object with a number for each node"
+                f"{e.place}: `{self.binding.order.clock}` is not a vector clock: "
+                "an object with a number for each node"
             )
         if str(e.node) not in clock:
             raise UsageError(f"{e.place}: the vector clock has nothing for `{e.node}` itself")
         return clock
 
     def _time_of(self, e: LogEvent, last: float, log: Iterable[LogLine]) -> float:
-        """The time of an event.  An event of no node, such as a header, may have none: then it has that of its predecessor."""
+        """The time of an event.
+
+        An event of no node, such as a header, may have none: then it has that of its
+        predecessor.
+        """
         t = self._seconds(e, is_table=isinstance(log, Log) and bool(log.columns))
         if t is None and (self.by_time or (e.node is None and self.time(e.data) is MISSING)):
             return last
         if t is None:
             raise UsageError(
-                f"{e.place}: `{self.binding.order.time}` is neither a number nor a date", "dates are written as in ISO 8601"
+                f"{e.place}: `{self.binding.order.time}` is neither a number nor a date",
+                "dates are written as in ISO 8601",
             )
         return t
 
@@ -146,7 +175,8 @@ class Ordering:
         if timed:
             yield from _by_time(streams)
             return
-        causal, live = CausalOrder(self.kind, self.sent, self.received, self.forgets, self.gaps), list(enumerate(streams))
+        causal = CausalOrder(self.kind, self.sent, self.received, self.forgets, self.gaps)
+        live = list(enumerate(streams))
         by_node = self.kind == "pairs" or self.binding.order.shuffled
         while True:
             if self.by_time:  # the next event of each file is needed to compare times
@@ -208,7 +238,10 @@ class Agreement:
         return [(key_of(of(data)), field_(data)) for _, of, field_ in self.rules]
 
     def conflict(self, e: LogEvent, statements: Statements) -> str:
-        """How an event contradicts an earlier one, "" if it does not.  Adds what the event says to `statements`."""
+        """How an event contradicts an earlier one, "" if it does not.
+
+        Adds what the event says to `statements`.
+        """
         if not self.rules or any(x(e.data) is True for x in self.ignored):
             return ""
         for n, (key, value) in enumerate(self.content(e.data)):
@@ -217,7 +250,10 @@ class Agreement:
             before, place = statements.setdefault((n, key), (value, e.place))
             if before != value:
                 rule = self.rules[n][0]
-                return f"`{rule.field}` is {value} here, but {before} at {place}, where `{rule.of}` is the same"
+                return (
+                    f"`{rule.field}` is {value} here, but {before} at {place}, "
+                    f"where `{rule.of}` is the same"
+                )
         return ""
 
 
@@ -227,10 +263,16 @@ def _by_time(streams: list[Iterator[LogEvent]]) -> Iterator[LogEvent]:
     yield from heapq.merge(*streams, key=lambda e: e.time)
 
 
-def message_ids(binding: Binding, reader: FieldCompiler) -> tuple[Callable[[Fields], list[Any]], Getter]:
+def message_ids(
+    binding: Binding, reader: FieldCompiler
+) -> tuple[Callable[[Fields], list[Any]], Getter]:
     """The ids that an event sends, and the one that it receives, as functions."""
-    s, r = binding.send, binding.receive
-    each, one, got, when = reader.read(s.each), reader.read(s.id), reader.read(r.id), reader.read(r.when)
+    s = binding.send
+    r = binding.receive
+    each = reader.read(s.each)
+    one = reader.read(s.id)
+    got = reader.read(r.id)
+    when = reader.read(r.when)
 
     def sent(data: Fields) -> list[Any]:
         items = each(data)

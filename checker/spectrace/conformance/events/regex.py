@@ -1,7 +1,9 @@
-"""Regular expressions from users' files: errors in them become Mistakes, and a search that takes too long is stopped.
+"""Regular expressions from users' files: errors in them become Mistakes, and a search that takes
+too long is stopped.
 
-`(a+)+b` needs exponential time on some lines.  Inside `limit_search_time`, a timer of CPU time stops a search after
-SEARCH_SECONDS.  That needs the main thread and a system with such timers; elsewhere nothing stops it.
+`(a+)+b` needs exponential time on some lines.  Inside `limit_search_time`, a timer of CPU time
+stops a search after SEARCH_SECONDS.  That needs the main thread and a system with such timers;
+elsewhere nothing stops it.
 """
 
 from __future__ import annotations
@@ -25,16 +27,23 @@ class TooCostly(Exception):
 
 
 class Watchdog(threading.local):
-    """Stops a search that lasts for too many ticks of the timer.  Callers that search often set `number` and `pattern`
-    themselves.  Each thread has its own fields; the timer sees those of the main thread."""
+    """Stops a search that lasts for too many ticks of the timer.  Callers that search often set
+    `number` and `pattern` themselves.  Each thread has its own fields; the timer sees those of the
+    main thread.
+    """
 
     def __init__(self) -> None:
-        self.number, self.pattern = 0, ""  # searches so far; the current pattern, empty between searches
-        self.number_at_last_tick, self.ticks, self.on = -1, 0, False
+        # searches so far; the current pattern, empty between searches
+        self.number = 0
+        self.pattern = ""
+        self.number_at_last_tick = -1
+        self.ticks = 0
+        self.on = False
 
     def tick(self, *_: object) -> None:
         if not self.pattern or self.number != self.number_at_last_tick:
-            self.number_at_last_tick, self.ticks = self.number, 0
+            self.number_at_last_tick = self.number
+            self.ticks = 0
             return
         self.ticks += 1
         if self.ticks * TIMER_SECONDS >= SEARCH_SECONDS:
@@ -76,16 +85,22 @@ def search(pattern: re.Pattern[str], text: str, anchored: bool = False) -> re.Ma
 def compile_pattern(text: Any) -> re.Pattern[str]:
     """The compiled regular expression.  Raises UsageError."""
     if not isinstance(text, str):
-        raise UsageError(f"`{shorten(str(text))}` is not a regular expression, but should be a text")
+        raise UsageError(
+            f"`{shorten(str(text))}` is not a regular expression, but should be a text"
+        )
     if len(text) > MAX_PATTERN:
-        raise UsageError(f"`{shorten(text)}` has {len(text):,} letters, which is too long for a regular expression")
+        raise UsageError(
+            f"`{shorten(text)}` has {len(text):,} letters, which is too long for a regular "
+            "expression"
+        )
     try:
         return re.compile(text)
     except re.error as why:
         raise UsageError(f"`{shorten(text)}` is no regular expression: {why}") from None
     except (OverflowError, RecursionError, MemoryError) as why:
         raise UsageError(
-            f"`{shorten(text)}` is too much for a regular expression: {str(why) or 'it is nested too deep'}"
+            f"`{shorten(text)}` is too much for a regular expression: "
+            f"{str(why) or 'it is nested too deep'}"
         ) from None
 
 

@@ -62,7 +62,9 @@ class TextRecords:
                 continue
             for pattern, is_long in patterns:
                 WATCHDOG.pattern = pattern.pattern
-                match = pattern.match(text, starts[index]) if is_long else pattern.match(record.text)
+                match = (
+                    pattern.match(text, starts[index]) if is_long else pattern.match(record.text)
+                )
                 if match:
                     count = match[0].removesuffix("\n").count("\n") + 1
                     record.text = "\n".join(lines[index : index + count])

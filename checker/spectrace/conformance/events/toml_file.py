@@ -22,19 +22,33 @@ class TomlFile:
 
     def mistake(self, what: str, near: Any = None, hint: str | None = None) -> UsageError:
         """A Mistake with the line of `near`, which is a line number or a text in the file."""
-        at = near if isinstance(near, int) else self._line(near) if isinstance(near, str) and near else 0
+        at = (
+            near
+            if isinstance(near, int)
+            else self._line(near)
+            if isinstance(near, str) and near
+            else 0
+        )
         return UsageError(f"{self.file}{f':{at}' if at else ''}: {what}", hint)
 
     def _line(self, near: str) -> int:
-        """The line of a text: as a whole value or key if possible, else as a part of one.  0 if it is nowhere."""
-        forms = dict.fromkeys((near, near.replace("\\", "\\\\").replace('"', '\\"'), near.replace("\\", "\\\\")))
-        lines = [(n, x) for n, x in enumerate(self.text.split("\n"), 1) if not x.lstrip().startswith("#")]
+        """The line of a text: as a whole value or key if possible, else as a part of one.
+
+        0 if it is nowhere.
+        """
+        forms = dict.fromkeys(
+            (near, near.replace("\\", "\\\\").replace('"', '\\"'), near.replace("\\", "\\\\"))
+        )
+        lines = [
+            (n, x) for n, x in enumerate(self.text.split("\n"), 1) if not x.lstrip().startswith("#")
+        ]
         for make in (r"""(["']){}\1""", r"""^\s*["']?{}["']?\s*=""", r"(?<!\w){}(?!\w)", "{}"):
             for form in forms:
                 pattern = re.compile(make.replace("{}", re.escape(form)))
                 if found := next((n for n, x in lines if pattern.search(x)), 0):
                     return found
-        at = next((i for f in forms if (i := self.text.find(f)) >= 0), -1)  # a text over several lines
+        # a text over several lines
+        at = next((i for f in forms if (i := self.text.find(f)) >= 0), -1)
         return self.text.count("\n", 0, at) + 1 if at >= 0 else 0
 
     def data(self) -> dict[str, Any]:
@@ -43,7 +57,9 @@ class TomlFile:
             return tomllib.loads(self.text)
         except tomllib.TOMLDecodeError as why:
             at = re.search(r"\(at line (\d+), column \d+\)", str(why))
-            raise self.mistake(f"not TOML: {str(why).split(' (at')[0]}", int(at[1]) if at else None) from None
+            raise self.mistake(
+                f"not TOML: {str(why).split(' (at')[0]}", int(at[1]) if at else None
+            ) from None
         except RecursionError:
             raise self.mistake("not TOML: it is nested too deep") from None
 

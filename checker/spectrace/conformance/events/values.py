@@ -1,7 +1,8 @@
 """Reads JSON values of a log as values of the spec, by the expected type.
 
-Numbers, bools, members of enums and names of identities stand for themselves; null is none; lists are sequences, sets and tuples;
-objects are records and maps.  `[values.TYPE]` of a binding translates other notations.
+Numbers, bools, members of enums and names of identities stand for themselves; null is none; lists
+are sequences, sets and tuples; objects are records and maps.  `[values.TYPE]` of a binding
+translates other notations.
 """
 
 from __future__ import annotations
@@ -31,8 +32,9 @@ class UnreadableValue(Exception):
 
 
 class ForeignValue(UsageError):
-    """A value that no state of the spec can have, in a field that was readable on other lines.  This means that the log
-    contradicts the spec, not that the binding is wrong."""
+    """A value that no state of the spec can have, in a field that was readable on other lines.
+    This means that the log contradicts the spec, not that the binding is wrong.
+    """
 
 
 def text_of(j: Any) -> str:
@@ -45,13 +47,19 @@ def text_of(j: Any) -> str:
 
 
 class Decoder:
-    """Reads JSON as values of one instance.  `written`: type → notation in the log → notation in the spec."""
+    """Reads JSON as values of one instance.
+
+    `written`: type → notation in the log → notation in the spec.
+    """
 
     def __init__(self, instance: Instance, written: dict[str, dict[str, str]]) -> None:
         self.written = written
         self.readers: dict[int, tuple[types.Type, Callable[[Any], Value]]] = {}
         self.readable_fields: set[str] = set()  # fields that were readable at least once
-        self.identities = {s: {name: Id(s, i) for i, name in enumerate(_names(instance, s))} for s in instance.model.sorts}
+        self.identities = {
+            s: {name: Id(s, i) for i, name in enumerate(_names(instance, s))}
+            for s in instance.model.sorts
+        }
 
     def read(self, t: types.Type, j: Any) -> Value:
         """The value of type t.  Ranges are not checked.  Raises UnreadableValue."""
@@ -61,8 +69,9 @@ class Decoder:
         return known[1](j)
 
     def field(self, at: Any, t: types.Type, j: Any, text: str) -> Value:
-        """The value of a field of the event `at`.  `text`: the field as the binding writes it.  If the value is not of type t,
-        raises Foreign, or Mistake if the field was never readable."""
+        """The value of a field of the event `at`.  `text`: the field as the binding writes it.  If
+        the value is not of type t, raises Foreign, or Mistake if the field was never readable.
+        """
         try:
             found = self.read(t, j)
         except UnreadableValue as why:
@@ -72,14 +81,18 @@ class Decoder:
         return found
 
     def _reader(self, t: types.Type) -> Callable[[Any], Value]:
-        """A reader for values of one type, which handles the common cases without looking at the type."""
+        """A reader for values of one type, which handles the common cases without looking at the
+        type.
+        """
         if getattr(t, "name", None) in self.written:
             return lambda j: self._read(t, j)
         match t:
             case types.Int():
                 return lambda j: j if type(j) is int else self._read(t, j)
             case types.Sort(s, _) | types.Enum(s, _):
-                known = self.identities[s] if isinstance(t, types.Sort) else {m: m for m in t.members}
+                known = (
+                    self.identities[s] if isinstance(t, types.Sort) else {m: m for m in t.members}
+                )
                 return lambda j: known[j] if type(j) is str and j in known else self._read(t, j)
             case types.Option(e) if getattr(e, "name", None) not in self.written:
                 inner = self._reader(e)
@@ -93,7 +106,9 @@ class Decoder:
                 )
             case types.Seq(e, _):
                 each = self._reader(e)
-                return lambda j: tuple([each(x) for x in j]) if type(j) is list else self._read(t, j)
+                return lambda j: (
+                    tuple([each(x) for x in j]) if type(j) is list else self._read(t, j)
+                )
         return lambda j: self._read(t, j)
 
     def _read(self, t: types.Type, j: Any) -> Value:
@@ -118,7 +133,9 @@ class Decoder:
             case types.Enum(_, members):
                 if j in members:
                     return j
-                raise UnreadableValue(f"{_shown(j)} is no {types.show(t)}", self._hint(name, j, members))
+                raise UnreadableValue(
+                    f"{_shown(j)} is no {types.show(t)}", self._hint(name, j, members)
+                )
             case types.Sort(s, _):
                 return self._identity(s, j)
             case _ if isinstance(j, list | dict):
@@ -137,7 +154,13 @@ class Decoder:
 
     def _identity(self, sort: str, j: Any) -> Id:
         known = self.identities[sort]
-        found = known.get(j) if isinstance(j, str) else known.get(text_of(j)) if not isinstance(j, list | dict) else None
+        found = (
+            known.get(j)
+            if isinstance(j, str)
+            else known.get(text_of(j))
+            if not isinstance(j, list | dict)
+            else None
+        )
         if found is None:
             raise UnreadableValue(f"{_shown(j)} is no {sort}", self._hint(sort, j, known))
         return found
@@ -149,10 +172,14 @@ class Decoder:
 
     def _structure(self, t: types.Type, j: Any) -> Value:
         match t:
-            case types.Record(name, fields) if isinstance(j, dict) and all(f in j for f, _ in fields):
+            case types.Record(name, fields) if isinstance(j, dict) and all(
+                f in j for f, _ in fields
+            ):
                 return Rec(name, tuple(self.read(ft, j[f]) for f, ft in fields))
             case types.Record(name, fields) if isinstance(j, list) and len(j) == len(fields):
-                return Rec(name, tuple(self.read(ft, x) for (_, ft), x in zip(fields, j, strict=True)))
+                return Rec(
+                    name, tuple(self.read(ft, x) for (_, ft), x in zip(fields, j, strict=True))
+                )
             case types.Tuple(es) if isinstance(j, list) and len(j) == len(es):
                 return tuple(self.read(e, x) for e, x in zip(es, j, strict=True))
             case types.Seq(e, _) if isinstance(j, list):
@@ -170,7 +197,10 @@ class Decoder:
                     return Sparse(self.read(v, j[REST]), pairs)
                 raise UnreadableValue(f"{_shown(j)} lacks the value of all other keys, `{REST}`")
             case types.MapOf(k, v) if isinstance(j, dict):
-                found = {self.read(k, int(x) if isinstance(k, types.Int) else x): self.read(v, y) for x, y in j.items()}
+                found = {
+                    self.read(k, int(x) if isinstance(k, types.Int) else x): self.read(v, y)
+                    for x, y in j.items()
+                }
                 if len(found) == types.card(k):
                     return Map(found)
                 raise UnreadableValue(f"{_shown(j)} should have each {types.show(k)} as a key")
@@ -178,7 +208,10 @@ class Decoder:
 
 
 def _is_whole_number(text: str) -> bool:
-    """Is this an integer in another notation, as `12.00` or `1e3`?  1.79801E+18 is a rounded one."""
+    """Is this an integer in another notation, as `12.00` or `1e3`?
+
+    1.79801E+18 is a rounded one.
+    """
     if not DECIMAL.fullmatch(text) or ROUNDED.fullmatch(text):
         return False
     return Decimal(text) == int(Decimal(text))

@@ -1,7 +1,9 @@
-"""Jepsen histories: EDN (history.edn: a series or a vector of maps), and the columns of history.txt.
+"""Jepsen histories: EDN (history.edn: a series or a vector of maps), and the columns of
+history.txt.
 
-EDN becomes JSON: keywords and symbols become strings without the colon; lists, vectors and sets become lists; tags are dropped.
-The members of a set are sorted.  Each form comes with its line number.
+EDN becomes JSON: keywords and symbols become strings without the colon; lists, vectors and sets
+become lists; tags are dropped.  The members of a set are sorted.  Each form comes with its line
+number.
 """
 
 from __future__ import annotations
@@ -23,7 +25,8 @@ TOKEN = re.compile(
 NUMBER = re.compile(r"[-+]?\d+[NM]?$|[-+]?\d+/\d+$|[-+]?\d*\.?\d+(?:[eE][-+]?\d+)?M?$")
 WORDS = {"nil": None, "true": True, "false": False}
 COLUMNS = re.compile(r"(?:^|.*?\s)(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(.*))?$")
-OTHER_TYPE = re.compile(r"(?:^|.*?\s)(\d+)\s+:(\S+)\s+:(\S+)(?:\s+(.*))?$")  # for the reader to refuse
+# for the reader to refuse
+OTHER_TYPE = re.compile(r"(?:^|.*?\s)(\d+)\s+:(\S+)\s+:(\S+)(?:\s+(.*))?$")
 
 
 MAX_DIGITS = 4300  # digits; `int` refuses more
@@ -38,7 +41,10 @@ class NotEdn(Exception):
 
 
 def parse_forms(text: str) -> Iterator[tuple[int, Any]]:
-    """The forms of a text with their line numbers; if the text is a single vector, its items.  Raises NotEdn."""
+    """The forms of a text with their line numbers; if the text is a single vector, its items.
+
+    Raises NotEdn.
+    """
     found = list(_items(_tokens(text), None))
     if len(found) == 1 and isinstance(found[0][1], _List):
         yield from found[0][1].items
@@ -76,7 +82,8 @@ def to_json(x: Any) -> Any:
 
 
 def _tokens(text: str) -> Iterator[tuple[int, str, str]]:
-    at, line = 0, 1
+    at = 0
+    line = 1
     while at < len(text):
         m = TOKEN.match(text, at)
         if m is None:
@@ -90,7 +97,8 @@ def _tokens(text: str) -> Iterator[tuple[int, str, str]]:
 
 def _items(tokens: Iterator[tuple[int, str, str]], close: str | None) -> Iterator[tuple[int, Any]]:
     """The forms up to a closing bracket or the end, without those that `#_` discards."""
-    line, left_out = 1, 0
+    line = 1
+    left_out = 0
     for line, kind, text in tokens:
         if kind == "discard":
             left_out += 1

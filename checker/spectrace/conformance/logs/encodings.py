@@ -1,4 +1,7 @@
-"""Files as text, compressed or not, in UTF-8, UTF-16 or UTF-32.  Bytes that are not valid UTF-8 are read as latin-1."""
+"""Files as text, compressed or not, in UTF-8, UTF-16 or UTF-32.
+
+Bytes that are not valid UTF-8 are read as latin-1.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,8 @@ from spectrace.base.errors import UsageError
 from spectrace.base.source import MARKS
 
 LATIN = "spectrace-latin"
-PACKED = {b"\x1f\x8b": gzip.open, b"BZh": bz2.open, b"\xfd7zXZ\x00": lzma.open}  # by the first bytes
+# by the first bytes
+PACKED = {b"\x1f\x8b": gzip.open, b"BZh": bz2.open, b"\xfd7zXZ\x00": lzma.open}
 ZSTD = b"\x28\xb5\x2f\xfd"
 DAMAGED = (OSError, EOFError, lzma.LZMAError)  # raised while a damaged file is read
 
@@ -39,13 +43,18 @@ def open_decompressed(path: Path) -> BinaryIO:
 
 
 def _zstd(path: Path) -> Any:
-    """Opens a Zstandard file: with the standard library from Python 3.14, otherwise with the package `zstandard`."""
+    """Opens a Zstandard file: with the standard library from Python 3.14, otherwise with the
+    package `zstandard`.
+    """
     for module in ("compression.zstd", "zstandard"):
         try:
             return import_module(module).open(path, "rb")
         except ImportError:
             continue
-    raise UsageError(f"{path} is compressed by Zstandard", "`python -m pip install zstandard`, or unpack it by `zstd -d`")
+    raise UsageError(
+        f"{path} is compressed by Zstandard",
+        "`python -m pip install zstandard`, or unpack it by `zstd -d`",
+    )
 
 
 def encoding_of(first: bytes) -> str:
@@ -54,7 +63,8 @@ def encoding_of(first: bytes) -> str:
         if first.startswith(mark):
             return name
     some = first[:64]
-    if len(some) >= 4 and some.count(0) * 3 >= len(some):  # ASCII characters in UTF-16 have one zero byte each
+    # ASCII characters in UTF-16 have one zero byte each
+    if len(some) >= 4 and some.count(0) * 3 >= len(some):
         return "utf-16-be" if some[0] == 0 else "utf-16-le"
     return "utf-8"
 

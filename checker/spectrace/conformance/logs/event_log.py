@@ -1,12 +1,15 @@
-"""Writes the log of one node, in the format of `spectrace validate`.  Needs only the standard library.
+"""Writes the log of one node, in the format of `spectrace validate`.  Needs only the standard
+library.
 
     log = EventLog("n1", "n1.ndjson")
     with log.step("recv", received=header, term=3) as step:      # or @log.step("tick") over a function
         header = step.send("n2", {"type": "vote", "term": 3})    # travels with the message
         step["role"] = "leader"
 
-A step is one atomic piece of work and becomes one line.  Its vector clock orders the logs of several nodes.
-Invariant: the node's own entry of the clock grows by one with each line, and each received clock is merged before it.
+A step is one atomic piece of work and becomes one line.  Its vector clock orders the logs of
+several nodes.
+Invariant: the node's own entry of the clock grows by one with each line, and each received clock is
+merged before it.
 """
 
 from __future__ import annotations
@@ -26,22 +29,40 @@ Header = dict[str, Any]
 
 
 class EventLog:
-    """The log of one node.  `to`: a file, to which lines are appended, or an object with `write`.  `incarnation`: a new number
-    after each restart, so that message ids stay unique.  `clock`: the vector clock of the last line before a restart."""
+    """The log of one node.  `to`: a file, to which lines are appended, or an object with `write`.
+    `incarnation`: a new number after each restart, so that message ids stay unique.  `clock`: the
+    vector clock of the last line before a restart.
+    """
 
-    def __init__(self, node: str, to: str | Path | TextIO, incarnation: int = 0, clock: Mapping[str, int] | None = None) -> None:
+    def __init__(
+        self,
+        node: str,
+        to: str | Path | TextIO,
+        incarnation: int = 0,
+        clock: Mapping[str, int] | None = None,
+    ) -> None:
         self.node, self.incarnation = (
             arguments.convert_argument("node", node, Hashable),
             incarnation,
         )  # numbers can name nodes, too
-        self.clock: dict[str, int] = arguments.convert_argument("clock", clock or {}, Mapping[Hashable, int])
+        self.clock: dict[str, int] = arguments.convert_argument(
+            "clock", clock or {}, Mapping[Hashable, int]
+        )
         self.out = _opened(to)
-        self.lock, self.sent = threading.RLock(), 0
+        self.lock = threading.RLock()
+        self.sent = 0
 
     def step(self, ev: str, received: Header | None = None, **fields: Any) -> Step:
-        """One step, as a context or a decorator.  `received`: the header of the message that it handles."""
-        if received and not (isinstance(received, Mapping) and received.keys() >= {"src", "mid", "vc"}):
-            raise arguments.InvalidArgumentError(f"received={received!r}: it takes the header that `send` returned")
+        """One step, as a context or a decorator.
+
+        `received`: the header of the message that it handles.
+        """
+        if received and not (
+            isinstance(received, Mapping) and received.keys() >= {"src", "mid", "vc"}
+        ):
+            raise arguments.InvalidArgumentError(
+                f"received={received!r}: it takes the header that `send` returned"
+            )
         return Step(self, ev, received, fields)
 
     def event(self, ev: str, **fields: Any) -> None:
@@ -71,8 +92,13 @@ def _opened(to: str | Path | TextIO) -> TextIO:
 class Step(ContextDecorator):
     """One line while it is built; fields can be set until the step ends."""
 
-    def __init__(self, log: EventLog, ev: str, received: Header | None, fields: dict[str, Any]) -> None:
-        self.log, self.ev, self.received, self.fields = log, ev, received, fields
+    def __init__(
+        self, log: EventLog, ev: str, received: Header | None, fields: dict[str, Any]
+    ) -> None:
+        self.log = log
+        self.ev = ev
+        self.received = received
+        self.fields = fields
         self.data: dict[str, Any] = {}
         self.dropped = False
 
@@ -90,7 +116,12 @@ class Step(ContextDecorator):
             self.data |= {"src": self.received["src"], "mid": self.received["mid"]}
         return self
 
-    def __exit__(self, kind: type[BaseException] | None, why: BaseException | None, where: TracebackType | None) -> None:
+    def __exit__(
+        self,
+        kind: type[BaseException] | None,
+        why: BaseException | None,
+        where: TracebackType | None,
+    ) -> None:
         try:
             error = {"error": repr(why)} if why else {}
             if self.dropped and not why:
@@ -107,9 +138,17 @@ class Step(ContextDecorator):
         """Cancels the line.  For a step that changed nothing and sent nothing."""
         self.dropped = True
 
-    def send(self, to: str, msg: Any = None, field: str = "sent", form: Callable[[str, Any, str], Any] | None = None) -> Header:
-        """Records a message to a node.  Returns its header, which must travel with it, for `step(…, received=…)` there.  `field`:
-        the list in the line that gets the entry.  `form(to, msg, id)`: builds that entry in another shape."""
+    def send(
+        self,
+        to: str,
+        msg: Any = None,
+        field: str = "sent",
+        form: Callable[[str, Any, str], Any] | None = None,
+    ) -> Header:
+        """Records a message to a node.  Returns its header, which must travel with it, for
+        `step(…, received=…)` there.  `field`: the list in the line that gets the entry.
+        `form(to, msg, id)`: builds that entry in another shape.
+        """
         log = self.log
         log.sent += 1
         mid = f"{log.node}.{log.incarnation}.{log.sent}"

@@ -1,4 +1,7 @@
-"""Logs in JSON that are not NDJSON: an array of objects, or a table as pandas writes it.  Neither is streamed."""
+"""Logs in JSON that are not NDJSON: an array of objects, or a table as pandas writes it.
+
+Neither is streamed.
+"""
 
 from __future__ import annotations
 
@@ -11,37 +14,56 @@ import msgspec
 
 Row = tuple[int, Any]  # line number and content
 MAX_LITERAL = 10_000  # longest Python literal in a cell, in characters
-FRAME = re.compile(rb'\s*\{\s*"(?:(?:columns|index)"\s*:\s*\[|schema"\s*:\s*\{\s*"fields"|[^"]*"\s*:\s*\{\s*"0"\s*:)')
+FRAME = re.compile(
+    rb'\s*\{\s*"(?:(?:columns|index)"\s*:\s*\[|schema"\s*:\s*\{\s*"fields"|[^"]*"\s*:\s*\{\s*"0"\s*:)'
+)
 
 
 def parse_literal(x: str) -> Any:
     """Parses a Python list, tuple or dict literal; returns the text unchanged if it is not one."""
     try:
-        return msgspec.json.decode(msgspec.json.encode(ast.literal_eval(x))) if len(x) <= MAX_LITERAL else x
+        return (
+            msgspec.json.decode(msgspec.json.encode(ast.literal_eval(x)))
+            if len(x) <= MAX_LITERAL
+            else x
+        )
     except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError):
         return x
 
 
 def pandas_rows(data: bytes) -> Iterator[Row] | None:
-    """The rows of a table that pandas wrote as one JSON object, whatever its `orient`; None if it is not one."""
+    """The rows of a table that pandas wrote as one JSON object, whatever its `orient`; None if it
+    is not one.
+    """
     try:
         whole = msgspec.json.decode(data)
     except (msgspec.DecodeError, RecursionError):
         return None
     names, rows = whole.get("columns"), whole.get("data")
-    if isinstance(names, list) and isinstance(rows, list) and all(isinstance(r, list) and len(r) == len(names) for r in rows):
+    if (
+        isinstance(names, list)
+        and isinstance(rows, list)
+        and all(isinstance(r, list) and len(r) == len(names) for r in rows)
+    ):
         return enumerate((dict(zip(map(str, names), r, strict=True)) for r in rows), 1)
     if isinstance(rows, list) and isinstance(whole.get("schema"), dict):
         return enumerate(rows, 1)
     names, columns = list(whole), list(whole.values())
     if not all(isinstance(c, dict) and c.keys() == columns[0].keys() for c in columns):
         return None
-    return enumerate((dict(zip(names, r, strict=True)) for r in zip(*(c.values() for c in columns), strict=True)), 1)
+    return enumerate(
+        (
+            dict(zip(names, r, strict=True))
+            for r in zip(*(c.values() for c in columns), strict=True)
+        ),
+        1,
+    )
 
 
 def array_items(data: bytes, decoder: msgspec.json.Decoder[Any]) -> Iterator[Row]:
     """The items of a JSON array.  Raises DecodeError."""
-    at, line = 0, 1
+    at = 0
+    line = 1
     for raw in msgspec.json.decode(data, type=list[msgspec.Raw]):
         item = bytes(raw)
         start = data.index(item, at)

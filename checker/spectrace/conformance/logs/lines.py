@@ -49,7 +49,9 @@ class LogLine:
 
 def wait_for(name: str) -> None:
     """Waits until a log that is followed exists and has a line."""
-    while not Path(name).exists() or (Path(name).is_file() and b"\n" not in Path(name).read_bytes()[:1_000_000]):
+    while not Path(name).exists() or (
+        Path(name).is_file() and b"\n" not in Path(name).read_bytes()[:1_000_000]
+    ):
         time.sleep(POLL_SECONDS)
 
 
@@ -69,10 +71,15 @@ class _LogType(type):
 
 
 class Log(metaclass=_LogType):
-    """A log that can be read several times.  `latest`: the log that was read last; `at`: its last line number."""
+    """A log that can be read several times.
+
+    `latest`: the log that was read last; `at`: its last line number.
+    """
 
     def __init__(self, name: str) -> None:
-        self.follow, self.interrupted = False, False  # wait for more lines at the end; the user has interrupted the wait
+        # wait for more lines at the end; the user has interrupted the wait
+        self.follow = False
+        self.interrupted = False
         self.at = 0
         self.columns: list[str] = []  # of a table, once it is read
         self.table_rows: list[tuple[int, Any]] | None = None  # kept for the next pass
@@ -83,7 +90,8 @@ class Log(metaclass=_LogType):
         if not self.path.is_file():
             what = "is a directory" if self.path.is_dir() else "no such file"
             raise UsageError(
-                f"{name}: {what}", "a trace is an NDJSON file (compressed, too), an ITF file, or `-`"
+                f"{name}: {what}",
+                "a trace is an NDJSON file (compressed, too), an ITF file, or `-`",
             ) from not_a_file(name)
 
     def _spooled(self) -> Path:
@@ -103,7 +111,9 @@ class Log(metaclass=_LogType):
             known = encoding_of(data[:64])
             return data if known == "utf-8" else data.decode(known).encode()
         except UnicodeError:
-            raise UsageError(f"{self.name}: it begins as {known.upper()}, but later bytes are not") from None
+            raise UsageError(
+                f"{self.name}: it begins as {known.upper()}, but later bytes are not"
+            ) from None
         except DAMAGED as why:
             raise UsageError(f"{self.name}: {_reason(why)}") from None
 
@@ -111,7 +121,9 @@ class Log(metaclass=_LogType):
         """The content as a table (CSV); None if it is not one.  Raises UsageError."""
         data = self.bytes()
         if data.startswith(WORKBOOKS):
-            raise UsageError(f"{self.name}: this is a workbook or an archive", "save the table as CSV")
+            raise UsageError(
+                f"{self.name}: this is a workbook or an archive", "save the table as CSV"
+            )
         return read_table(data.decode("utf-8", LATIN), self.name)
 
     def _rows(self, f: BinaryIO) -> Iterator[Raw]:
@@ -134,20 +146,26 @@ class Log(metaclass=_LogType):
     def _check_unchanged(self, f: BinaryIO) -> None:
         """Raises OSError if a log that is followed was replaced or truncated."""
         try:
-            now, was = self.path.stat(), os.fstat(f.fileno())
+            now = self.path.stat()
+            was = os.fstat(f.fileno())
         except FileNotFoundError:
             return  # perhaps it is being replaced
         if (now.st_dev, now.st_ino) != (was.st_dev, was.st_ino) or now.st_size < f.tell():
-            raise OSError("another file has its name now, or it was cut; a log that is followed only grows")
+            raise OSError(
+                "another file has its name now, or it was cut; a log that is followed only grows"
+            )
 
     def __iter__(self) -> Iterator[LogLine]:
-        number, Log.latest = 0, self
+        number = 0
+        Log.latest = self
         try:
             with self.open() as f:
                 start = f.peek(4096)  # type: ignore[attr-defined]
                 rows, known = self._rows(f), encoding_of(start[:64])
                 if not self.follow and (not start.startswith(b"{") or FRAME.match(start)):
-                    items = self._layout(start.decode(known, "replace").removeprefix("\ufeff").lstrip())
+                    items = self._layout(
+                        start.decode(known, "replace").removeprefix("\ufeff").lstrip()
+                    )
                     if items is not None:
                         yield from (self._line(n, x) for n, x in items)
                         return
@@ -170,7 +188,9 @@ class Log(metaclass=_LogType):
                     self.at = number
                     yield LogLine(self.name, number, data)
         except UnicodeError as why:
-            raise UsageError(f"{self.name}:{number + 1}: no {why.encoding.upper()}: {why.reason}") from None  # type: ignore[attr-defined]
+            raise UsageError(
+                f"{self.name}:{number + 1}: no {why.encoding.upper()}: {why.reason}"
+            ) from None  # type: ignore[attr-defined]
         except msgspec.DecodeError as why:
             raise UsageError(f"{self.name}:{number}: not JSON: {why}", self._hint(number)) from None
         except RecursionError:
@@ -202,27 +222,42 @@ class Log(metaclass=_LogType):
         return LogLine(self.name, number, data)
 
     def _no_object(self, number: int, raw: Raw) -> UsageError:
-        return UsageError(f"{self.name}:{number}: not a JSON object: {_cut(raw)}", "each line of a log is one object")
+        return UsageError(
+            f"{self.name}:{number}: not a JSON object: {_cut(raw)}",
+            "each line of a log is one object",
+        )
 
     def _hint(self, number: int) -> str | None:
         """A hint for a line that is not JSON."""
         if number != 1:
-            return "`spectrace extract` leaves out lines that are no events: see `spectrace docs extract`"
+            return (
+                "`spectrace extract` leaves out lines that are no events: "
+                "see `spectrace docs extract`"
+            )
         with self.open() as f:
             first = f.readline(1000).strip()
         if first.startswith(b"```"):
             return "remove the code fence around the log"
         if first.startswith((b"{", b"[")):
-            return "a log has one object a line; `jq -c .` writes one that is spread over several lines so"
+            return (
+                "a log has one object a line; `jq -c .` writes one that is spread over several "
+                "lines so"
+            )
         return "`spectrace extract` converts text logs: see `spectrace docs extract`"
 
 
 def decode_line(raw: Raw, decoder: msgspec.json.Decoder[Any] = DECODER) -> Any:
-    """Decodes a line.  Also accepts NaN, Infinity and printed Python dicts, which some programs write instead of JSON."""
+    """Decodes a line.
+
+    Also accepts NaN, Infinity and printed Python dicts, which some programs write instead of
+    JSON.
+    """
     try:
         return decoder.decode(raw)
     except msgspec.DecodeError:
-        if raw.startswith(b"{'") and isinstance(found := parse_literal(raw.decode(errors="replace").strip()), dict):
+        if raw.startswith(b"{'") and isinstance(
+            found := parse_literal(raw.decode(errors="replace").strip()), dict
+        ):
             return found
         if b"NaN" not in raw and b"Infinity" not in raw:
             raise

@@ -123,7 +123,9 @@ def _split_rows(text: str, separator: str, name: str) -> Iterator[Cells]:
             cell = cell_pattern.match(text, position)
             if cell is None:
                 what = f"the quotes of cell {len(cells) + 1} do not close at its end"
-                raise UsageError(f"{name}:{number}: {what}", 'inside of quotes, a quote is written ""')
+                raise UsageError(
+                    f"{name}:{number}: {what}", 'inside of quotes, a quote is written ""'
+                )
             cells.append(cell[1])
             end = cell[2]
             position = cell.end()

@@ -1,5 +1,6 @@
-"""Times in logs as seconds since 1970: dates with or without a time zone, and numbers of seconds, milli-, micro- or
-nanoseconds."""
+"""Times in logs as seconds since 1970: dates with or without a time zone, and numbers of seconds,
+milli-, micro- or nanoseconds.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +28,9 @@ USUAL_FORMATS = (
     "%H:%M:%S.%f",  # logback
     "%H:%M:%S",
 )
-UTC_ENDS = re.compile(r"(?: ?(?:UTC|GMT)| ([+-]\d\d:?(?:\d\d)?)(?: [A-Z]{3,4})?)(?: m=[+-][\d.]+)?$")
+UTC_ENDS = re.compile(
+    r"(?: ?(?:UTC|GMT)| ([+-]\d\d:?(?:\d\d)?)(?: [A-Z]{3,4})?)(?: m=[+-][\d.]+)?$"
+)
 BELOW_MICROSECONDS = re.compile(r":\d\d[.,]\d{6}(\d{1,12})")
 FLOAT_LETTERS = 16  # a float keeps all digits of a number that is written with at most so many
 
@@ -72,15 +75,23 @@ def parse_date(text: str) -> datetime | None:
 
 
 class TimeReader:
-    """Reads times.  `format`: "" (a number or an ISO 8601 date), a unit of numbers, "iso", or a format of `strptime`.  `zone`:
-    the time zone of dates without one; default: that of the machine."""
+    """Reads times.  `format`: "" (a number or an ISO 8601 date), a unit of numbers, "iso", or a
+    format of `strptime`.  `zone`: the time zone of dates without one; default: that of the
+    machine.
+    """
 
     def __init__(self, format: str = "", zone: str = "") -> None:
-        self.format, self.zone = format, _zone(zone)
-        self.places = UNITS.get(format)  # decimal places of the unit; if None, guessed from the first number
-        self.yearless = bool(format) and format not in ("iso", *UNITS) and not re.search(r"%[YyGcx]", format)
+        self.format = format
+        self.zone = _zone(zone)
+        # decimal places of the unit; if None, guessed from the first number
+        self.places = UNITS.get(format)
+        self.yearless = (
+            bool(format) and format not in ("iso", *UNITS) and not re.search(r"%[YyGcx]", format)
+        )
         # Seconds after which times in this format repeat; 0: never.
-        self.period = 0 if not self.yearless else 366 * DAY if re.search(r"%[djbBm]", format) else DAY
+        self.period = (
+            0 if not self.yearless else 366 * DAY if re.search(r"%[djbBm]", format) else DAY
+        )
 
     def read(self, x: Any) -> float | None:
         """Seconds since 1970; None if it is not a time."""
@@ -95,8 +106,9 @@ class TimeReader:
         return self._number(x)
 
     def after(self, x: Any, last: float) -> float | None:
-        """The time of a log's next line.  `last`: the time of the line before.  A date without year or day may be in the next
-        year or on the next day."""
+        """The time of a log's next line.  `last`: the time of the line before.  A date without year
+        or day may be in the next year or on the next day.
+        """
         t: float | None = self.read(x)
         if t is not None and self.period:
             t += self.period * max(0, round((last - t) / self.period))
@@ -118,9 +130,12 @@ class TimeReader:
         return None if found is None else self._seconds(found)
 
     def _parsed(self, text: str) -> float | None:
-        text, form = re.sub(r"(?<=[.,]\d{6})\d+", "", text), self.format  # %f has six digits
+        # %f has six digits
+        text = re.sub(r"(?<=[.,]\d{6})\d+", "", text)
+        form = self.format
         if self.yearless:
-            text, form = f"{DEFAULT_YEAR} {text}", f"%Y {form}"
+            text = f"{DEFAULT_YEAR} {text}"
+            form = f"%Y {form}"
         try:
             return self._seconds(datetime.strptime(text, form))
         except ValueError:
@@ -136,10 +151,15 @@ class TimeReader:
 
 
 class AnyTimeReader:
-    """Times in one of several formats: the first that fits.  Without a format, the usual ones are tried."""
+    """Times in one of several formats: the first that fits.
+
+    Without a format, the usual ones are tried.
+    """
 
     def __init__(self, formats: list[str], zone: str = "") -> None:
-        self.every = [TimeReader(f, zone) for f in (("", *USUAL_FORMATS) if formats == [""] else formats)]
+        self.every = [
+            TimeReader(f, zone) for f in (("", *USUAL_FORMATS) if formats == [""] else formats)
+        ]
         self.format = " or ".join(formats)
 
     def after(self, x: Any, last: float) -> float | None:
@@ -165,4 +185,6 @@ def _zone(name: str) -> tzinfo | None:
     try:
         return ZoneInfo(name)
     except (KeyError, ValueError, OSError):
-        raise UsageError(f"`{name}` is no time zone", "for example UTC, +02:00 or Europe/Zurich") from None
+        raise UsageError(
+            f"`{name}` is no time zone", "for example UTC, +02:00 or Europe/Zurich"
+        ) from None

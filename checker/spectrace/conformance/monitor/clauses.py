@@ -1,10 +1,12 @@
 """Checks properties incrementally: the cost depends on what changed, not on the size of the state.
 
-A property is split into clauses.  A clause is a `forall` over processes with a guard, and either a plain body or a body for every
-index of a sequence (a *scan*).  Logs grow, and what held for their first entries still holds while its inputs are unchanged.  So
-a scan caches up to which index its body held, and for which inputs.  It resumes at the first index that a change can affect: a
-changed item at (or near) the index, or a comparison of the index with a changed number.  Any other change restarts it.  Where two
-sequences must have a common *prefix*, the length already compared is cached.
+A property is split into clauses.  A clause is a `forall` over processes with a guard, and either a
+plain body or a body for every index of a sequence (a *scan*).  Logs grow, and what held for their
+first entries still holds while its inputs are unchanged.  So a scan caches up to which index its
+body held, and for which inputs.  It resumes at the first index that a change can affect: a changed
+item at (or near) the index, or a comparison of the index with a changed number.  Any other change
+restarts it.  Where two sequences must have a common *prefix*, the length already compared is
+cached.
 
 Invariant: a cached result is true for the inputs cached with it, whatever was checked in between.
 """
@@ -27,7 +29,9 @@ from spectrace.core.typed.traversal import free_names, parts
 from spectrace.core.typed.types import Int, Option, Seq, Tuple, Type, card, values
 from spectrace.core.typed.values import Value
 
-FIRST, END = "first", "end"  # cannot collide: names of a spec are numbered
+# cannot collide: names of a spec are numbered
+FIRST = "first"
+END = "end"
 MAX_CASES = 64  # quantifiers over at most this many values are expanded
 
 Evaluate = Callable[[ir.Expr, dict[str, Value]], Value]  # evaluates an expression in an environment
@@ -35,8 +39,10 @@ Evaluate = Callable[[ir.Expr, dict[str, Value]], Value]  # evaluates an expressi
 
 @dataclass(frozen=True)
 class ClauseInput:
-    """Something a body depends on besides the index.  kind: "items" of a sequence, up to the index + `offset`; a "bound" that the
-    index is compared with; or any other "value".  `names`: values of quantified variables in the expression."""
+    """Something a body depends on besides the index.  kind: "items" of a sequence, up to the index
+    + `offset`; a "bound" that the index is compared with; or any other "value".  `names`: values of
+    quantified variables in the expression.
+    """
 
     kind: str
     expr: ir.Expr
@@ -54,8 +60,9 @@ class ClauseInput:
 
 @dataclass
 class Scan:
-    """A body for every index of the sequence `over`.  `name`: the variable of the index.  `rest`: the same quantifier, over the
-    indices from FIRST to END only."""
+    """A body for every index of the sequence `over`.  `name`: the variable of the index.  `rest`:
+    the same quantifier, over the indices from FIRST to END only.
+    """
 
     name: str
     over: ir.Expr
@@ -71,10 +78,14 @@ class Scan:
 
 @dataclass
 class Prefix:
-    """A comparison of the prefixes of two sequences.  `sides`: each sequence with the length of its prefix (None: all of it)."""
+    """A comparison of the prefixes of two sequences.
+
+    `sides`: each sequence with the length of its prefix (None: all of it).
+    """
 
     sides: tuple[tuple[ir.Expr, ir.Expr | None], tuple[ir.Expr, ir.Expr | None]]
-    known: dict[int, tuple[Any, Any, int]] = field(default_factory=dict)  # row → both sequences, and the length compared so far
+    # row → both sequences, and the length compared so far
+    known: dict[int, tuple[Any, Any, int]] = field(default_factory=dict)
 
     def exprs(self) -> tuple[ir.Expr, ...]:
         """Both sequences, each with its length."""
@@ -82,20 +93,32 @@ class Prefix:
         return a, _length(a) if m is None else m, b, _length(b) if n is None else n
 
     def same(self, row: dict[str, Value], found: tuple[Any, ...]) -> bool | None:
-        """Are the prefixes equal?  `found`: the values of `exprs`.  None if a length is outside of its sequence."""
+        """Are the prefixes equal?
+
+        `found`: the values of `exprs`.  None if a length is outside of its sequence.
+        """
         a, m, b, n = found
         if not (
-            0 <= m <= (a.n if type(a) is SharedSequence else len(a)) and 0 <= n <= (b.n if type(b) is SharedSequence else len(b))
+            0 <= m <= (a.n if type(a) is SharedSequence else len(a))
+            and 0 <= n <= (b.n if type(b) is SharedSequence else len(b))
         ):
             return None
         if m != n or a is b:
             return bool(m == n)
-        if type(a) is SharedSequence and type(b) is SharedSequence and (both := shared_prefix(a, b)) is not None:
+        if (
+            type(a) is SharedSequence
+            and type(b) is SharedSequence
+            and (both := shared_prefix(a, b)) is not None
+        ):
             return bool(both >= n)
         before = self.known.get(id(row))
         if before and before[2] >= n and before[0] is a and before[1] is b:
             return True
-        sure = min(before[2], common_prefix_length(before[0], a), common_prefix_length(before[1], b)) if before else 0
+        sure = (
+            min(before[2], common_prefix_length(before[0], a), common_prefix_length(before[1], b))
+            if before
+            else 0
+        )
         if sure < n and a[sure:n] != b[sure:n]:
             return False
         self.known[id(row)] = a, b, max(sure, n)
@@ -104,9 +127,10 @@ class Prefix:
 
 @dataclass
 class PropertyClause:
-    """A part of a property.  `cells`: the variables that it reads, with the binders that index them (None: read in other ways
-    too).  `rows`: all assignments of values to the binders.  `frame`: the inputs of the scan or prefix as one expression; its
-    value is None if the guard is false."""
+    """A part of a property.  `cells`: the variables that it reads, with the binders that index them
+    (None: read in other ways too).  `rows`: all assignments of values to the binders.  `frame`: the
+    inputs of the scan or prefix as one expression; its value is None if the guard is false.
+    """
 
     property: Property
     binders: tuple[tuple[str, Type], ...]
@@ -117,7 +141,8 @@ class PropertyClause:
     frame: ir.Expr | None = None
     cells: dict[str, frozenset[str] | None] = field(default_factory=dict)
     rows: list[dict[str, Value]] = field(default_factory=list)
-    rows_by_binder: dict[tuple[str, Value], list[dict[str, Value]]] = field(default_factory=dict)  # by a binder and its value
+    # by a binder and its value
+    rows_by_binder: dict[tuple[str, Value], list[dict[str, Value]]] = field(default_factory=dict)
 
     def first_expr(self) -> ir.Expr:
         """The expression to evaluate first: the frame, or else the body."""
@@ -133,15 +158,22 @@ class PropertyClause:
         return self.scan is None or self._scan_holds(self.scan, row, found, value)
 
     def holds_without_frame(self, row: dict[str, Value], value: Evaluate) -> bool:
-        """Evaluates the clause without the frame, which raised a fault; the body may stop before the expression that faults."""
+        """Evaluates the clause without the frame, which raised a fault; the body may stop before
+        the expression that faults.
+        """
         if self.guard is not None and not value(self.guard, row):
             return True
         if (scan := self.scan) is None:
             return bool(value(self.body, row))
-        return all(value(self.body, {**row, scan.name: i}) for i in range(len(value(scan.over, row))))
+        return all(
+            value(self.body, {**row, scan.name: i}) for i in range(len(value(scan.over, row)))
+        )
 
-    def _scan_holds(self, scan: Scan, row: dict[str, Value], found: tuple[Any, ...], value: Evaluate) -> bool:
-        over, start = found[0], 0
+    def _scan_holds(
+        self, scan: Scan, row: dict[str, Value], found: tuple[Any, ...], value: Evaluate
+    ) -> bool:
+        over = found[0]
+        start = 0
         n = over.n if type(over) is SharedSequence else len(over)
         before = scan.known.get(id(row))
         if before is not None:
@@ -156,7 +188,9 @@ class PropertyClause:
 
 
 def is_cheap(c: PropertyClause) -> bool:
-    """Does the body of a clause, and its guard, only quantify over small types, so that it stays cheap in long runs?"""
+    """Does the body of a clause, and its guard, only quantify over small types, so that it stays
+    cheap in long runs?
+    """
     return not any(map(_is_expensive, (c.body, *((c.guard,) if c.guard else ()))))
 
 
@@ -167,11 +201,15 @@ def common_prefix_length(a: tuple[Value, ...], b: tuple[Value, ...]) -> int:
 
 
 def split_into_clauses(instance: Instance, p: Property) -> Iterator[PropertyClause]:
-    """Splits a property into clauses: it holds if all of them do.  A clause may fault if an earlier one is false."""
+    """Splits a property into clauses: it holds if all of them do.
+
+    A clause may fault if an earlier one is false.
+    """
     for binders, guards, body, scan in _split(p.expr, (), ()):
         prefix = _prefix(body) if scan is None else None
         if scan is None and prefix is None:
-            body, guard = _implies(guards, body), None
+            body = _implies(guards, body)
+            guard = None
         else:
             guard = _and(guards) if guards else None
         c = PropertyClause(p, binders, guard, body, scan, prefix, _frame(guard, scan or prefix))
@@ -181,7 +219,10 @@ def split_into_clauses(instance: Instance, p: Property) -> Iterator[PropertyClau
                 known = c.cells.get(var, frozenset())
                 c.cells[var] = None if b is None or known is None else known | {b}
         names = [n for n, _ in binders]
-        c.rows = [dict(zip(names, row, strict=True)) for row in product(*(list(values(t)) for _, t in binders))]
+        c.rows = [
+            dict(zip(names, row, strict=True))
+            for row in product(*(list(values(t)) for _, t in binders))
+        ]
         for row in c.rows:
             for item in row.items():
                 c.rows_by_binder.setdefault(item, []).append(row)
@@ -202,7 +243,11 @@ def _as_tuple(exprs: tuple[ir.Expr, ...]) -> ir.Expr:
     """The expressions as a tuple, with a `let` that all of them share hoisted out."""
     first = exprs[0]
     if isinstance(first, ir.Let):
-        inner = [e.body for e in exprs if isinstance(e, ir.Let) and (e.name, e.value) == (first.name, first.value)]
+        inner = [
+            e.body
+            for e in exprs
+            if isinstance(e, ir.Let) and (e.name, e.value) == (first.name, first.value)
+        ]
         if len(inner) == len(exprs):
             body = _as_tuple(tuple(inner))
             return replace(first, type=body.type, body=body)
@@ -226,15 +271,21 @@ def _implies(guards: tuple[ir.Expr, ...], body: ir.Expr) -> ir.Expr:
 
 def _and(guards: tuple[ir.Expr, ...]) -> ir.Expr:
     first, *rest = guards
-    return ir.If(first.type, first, _and(tuple(rest)), ir.Const(first.type, False)) if rest else first
+    return (
+        ir.If(first.type, first, _and(tuple(rest)), ir.Const(first.type, False)) if rest else first
+    )
 
 
 Part = tuple[tuple[tuple[str, Type], ...], tuple[ir.Expr, ...], ir.Expr, Scan | None]
 
 
-def _split(e: ir.Expr, binders: tuple[tuple[str, Type], ...], guards: tuple[ir.Expr, ...]) -> Iterator[Part]:
+def _split(
+    e: ir.Expr, binders: tuple[tuple[str, Type], ...], guards: tuple[ir.Expr, ...]
+) -> Iterator[Part]:
     match e:
-        case ir.Quant(kind="forall", name=n, domain=ir.Apply(op="all", attr=t), body=body) if card(t) <= MAX_CASES:
+        case ir.Quant(kind="forall", name=n, domain=ir.Apply(op="all", attr=t), body=body) if (
+            card(t) <= MAX_CASES
+        ):
             yield from _split(body, (*binders, (n, t)), guards)
         case ir.If(cond=a, then=b, orelse=ir.Const(value=False)):  # a and b
             yield from _split(a, binders, guards)
@@ -243,18 +294,23 @@ def _split(e: ir.Expr, binders: tuple[tuple[str, Type], ...], guards: tuple[ir.E
             yield from _split(b, binders, (*guards, a))
         case ir.Let() if (inner := _push_let(e)) is not e:
             yield from _split(inner, binders, guards)
-        case ir.Quant(kind="forall", name=n, domain=ir.Apply(op="indices", args=(over,)), body=body) if isinstance(
-            over.type, Seq
-        ) and not _reads_messages(body):
+        case ir.Quant(
+            kind="forall", name=n, domain=ir.Apply(op="indices", args=(over,)), body=body
+        ) if isinstance(over.type, Seq) and not _reads_messages(body):
             yield binders, guards, body, _scan(e, n, over, body)
         case _:
             yield binders, guards, e, None
 
 
 def _scan(e: ir.Quant, i: str, over: ir.Expr, body: ir.Expr) -> Scan:
-    """`forall i in indices(over): body`.  Inputs that read no variable are constant in a row, and are left out."""
+    """`forall i in indices(over): body`.
+
+    Inputs that read no variable are constant in a row, and are left out.
+    """
     t = Int(0, None)
-    rest = replace(e, domain=ir.Apply(e.domain.type, "range", (ir.Local(t, FIRST), ir.Local(t, END))))
+    rest = replace(
+        e, domain=ir.Apply(e.domain.type, "range", (ir.Local(t, FIRST), ir.Local(t, END)))
+    )
     return Scan(i, over, [x for x in dict.fromkeys(_inputs(body, i)) if any(_reads(x.expr))], rest)
 
 
@@ -276,7 +332,8 @@ def _prefix(e: ir.Expr) -> Prefix | None:
             return Prefix(sides) if any(end is not None for _, end in sides) else None
         case ir.Let() if (inner := _prefix(e.body)) is not None:
             (a, m), (b, n) = (
-                (replace(e, type=x.type, body=x), end and replace(e, type=end.type, body=end)) for x, end in inner.sides
+                (replace(e, type=x.type, body=x), end and replace(e, type=end.type, body=end))
+                for x, end in inner.sides
             )
             return Prefix(((a, m), (b, n)))
     return None
@@ -301,13 +358,19 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
             isinstance(s.type, Seq) and i not in free_names(s) and _offset(at, i) is not None
         ):
             yield ClauseInput("items", s, max(_offset(at, i) or 0, 0), mine)
-        case ir.Apply(op="lt" | "le" | "gt" | "ge", args=(a, b)) if _offset(a, i) == 0 and i not in free_names(b):
+        case ir.Apply(op="lt" | "le" | "gt" | "ge", args=(a, b)) if _offset(
+            a, i
+        ) == 0 and i not in free_names(b):
             yield ClauseInput("bound", b, 0, mine)
-        case ir.Apply(op="lt" | "le" | "gt" | "ge", args=(a, b)) if _offset(b, i) == 0 and i not in free_names(a):
+        case ir.Apply(op="lt" | "le" | "gt" | "ge", args=(a, b)) if _offset(
+            b, i
+        ) == 0 and i not in free_names(a):
             yield ClauseInput("bound", a, 0, mine)
         case ir.Local():
             pass
-        case ir.Quant(name=n) | ir.Fold(name=n) | ir.SetOf(name=n) if (t := _small_domain(e)) is not None:
+        case ir.Quant(name=n) | ir.Fold(name=n) | ir.SetOf(name=n) if (
+            t := _small_domain(e)
+        ) is not None:
             for v in values(t):
                 for x in _quantified(e):
                     yield from _inputs(x, i, (*names, (n, v)))
@@ -315,9 +378,11 @@ def _inputs(e: ir.Expr, i: str, names: tuple[tuple[str, Value], ...] = ()) -> It
             for of in _inputs(body, i, names):
                 within = replace(e, type=of.expr.type, body=of.expr)
                 yield replace(of, expr=within, names=names) if n in free_names(of.expr) else of
-        case ir.Let(name=n, value=v, body=body) if i not in free_names(body) and _offset(v, i) == 0:  # the index by another name
+        # the index by another name
+        case ir.Let(name=n, value=v, body=body) if i not in free_names(body) and _offset(v, i) == 0:
             yield from _inputs(body, n, names)
-        case ir.Quant() | ir.Fold() | ir.SetOf() | ir.Mapping() | ir.Let():  # its bound variable has no value outside
+        # its bound variable has no value outside
+        case ir.Quant() | ir.Fold() | ir.SetOf() | ir.Mapping() | ir.Let():
             yield from (ClauseInput("value", x) for x in _reads(e))
         case _:
             for x in parts(e):
@@ -377,8 +442,9 @@ def _is_expensive(e: ir.Expr) -> bool:
 def reads_at(
     instance: Instance, e: ir.Expr, binders: frozenset[str], names: dict[str, str] | None = None
 ) -> Iterator[tuple[str, str | None]]:
-    """The variables that an expression reads, each with the binder that indexes it (None: any other way).  `names`: local names
-    for binders."""
+    """The variables that an expression reads, each with the binder that indexes it (None: any other
+    way).  `names`: local names for binders.
+    """
     names = names or {}
     match e:
         case ir.Apply(op="index", args=(ir.Read() as var, key)):
@@ -407,4 +473,12 @@ def _binder(e: ir.Expr, binders: frozenset[str], names: dict[str, str]) -> str |
     return e.name if e.name in binders else names.get(e.name)
 
 
-__all__ = ["ClauseInput", "PropertyClause", "Scan", "common_prefix_length", "is_cheap", "reads_at", "split_into_clauses"]
+__all__ = [
+    "ClauseInput",
+    "PropertyClause",
+    "Scan",
+    "common_prefix_length",
+    "is_cheap",
+    "reads_at",
+    "split_into_clauses",
+]

@@ -1,9 +1,11 @@
-"""Tracks which messages have left a set network because their receivers discard them; properties see only the rest.
+"""Tracks which messages have left a set network because their receivers discard them; properties
+see only the rest.
 
-Exploration removes such messages in the step that makes them useless (`core/instantiate/discard.py`), and they stay useless.
+Exploration removes such messages in the step that makes them useless
+(`core/instantiate/discard.py`), and they stay useless.
 
-Invariant: `alive` holds the messages that a receiver may still use, of the kinds that properties read and receivers can
-discard.
+Invariant: `alive` holds the messages that a receiver may still use, of the kinds that properties
+read and receivers can discard.
 """
 
 from __future__ import annotations
@@ -19,11 +21,18 @@ from spectrace.core.typed.values import Rec
 
 
 class DiscardedMessages:
-    """Tracks messages of the kinds in `asked`.  The object is falsy if none of these kinds is ever discarded."""
+    """Tracks messages of the kinds in `asked`.
+
+    The object is falsy if none of these kinds is ever discarded.
+    """
 
     def __init__(self, instance: Instance, asked: set[str]) -> None:
         self.instance = instance
-        discarded = {a.receive.message for a in instance.model.actions if a.receive and a.receive.discard is not None}
+        discarded = {
+            a.receive.message
+            for a in instance.model.actions
+            if a.receive and a.receive.discard is not None
+        }
         found = find_discards(instance) if discarded & asked else []
         self.tests = {d.message: d.of(Local(d.record, "m")) for d in found if d.message in asked}
         self.reads = {name: reads(e) for name, e in self.tests.items()}
@@ -39,12 +48,17 @@ class DiscardedMessages:
         return other
 
     def after(self, state: State, written: Iterable[str], sent: Iterable[Rec]) -> list[Rec]:
-        """The messages that became useless by a step that wrote these variables and sent these messages."""
-        written, new = set(written), dict.fromkeys(m for m in sent if m.name in self.tests)
+        """The messages that became useless by a step that wrote these variables and sent these
+        messages.
+        """
+        written = set(written)
+        new = dict.fromkeys(m for m in sent if m.name in self.tests)
         old = [m for m in self.alive if not written.isdisjoint(self.reads[m.name])]
         self.alive |= new
         world = EvaluationScope(self.instance, state)
-        gone = [m for m in dict.fromkeys((*old, *new)) if evaluate(self.tests[m.name], {"m": m}, world)]
+        gone = [
+            m for m in dict.fromkeys((*old, *new)) if evaluate(self.tests[m.name], {"m": m}, world)
+        ]
         for m in gone:
             del self.alive[m]
         return gone

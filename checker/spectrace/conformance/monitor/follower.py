@@ -1,9 +1,11 @@
-"""Follows one run of an unbounded spec step by step: `Follower` holds the global state and checks the properties.
+"""Follows one run of an unbounded spec step by step: `Follower` holds the global state and checks
+the properties.
 
-The network is not part of the state.  A separate log keeps the kinds of messages that properties read: with a set network all
-that were sent and can still be used, otherwise those in flight.  An invariant is checked after each step that can affect it.  If
-it cannot be split into cheap `split_into_clauses`, it is checked less and less often as the run grows, and once more at the end.  The caller
-(a simulation or a recorded run) provides the steps and compares the results.
+The network is not part of the state.  A separate log keeps the kinds of messages that properties
+read: with a set network all that were sent and can still be used, otherwise those in flight.  An
+invariant is checked after each step that can affect it.  If it cannot be split into cheap
+`split_into_clauses`, it is checked less and less often as the run grows, and once more at the end.
+The caller (a simulation or a recorded run) provides the steps and compares the results.
 """
 
 from __future__ import annotations
@@ -27,15 +29,23 @@ from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Property
 from spectrace.core.typed.types import MapOf, Seq
 from spectrace.core.typed.values import Bag, Map, Rec, Value
-from spectrace.engines.python.compiled import CompiledAction, CompiledInstance, CompiledProperty, Disabled, unwrap_choice
+from spectrace.engines.python.compiled import (
+    CompiledAction,
+    CompiledInstance,
+    CompiledProperty,
+    Disabled,
+    unwrap_choice,
+)
 from spectrace.engines.python.module import DomainTooLarge
 
-STEPS_PER_RATE = 200  # the first 200 relevant steps are all checked, then every 2nd of the next 200, then every 3rd, …
+# the first 200 relevant steps are all checked, then every 2nd of the next 200, then every 3rd, …
+STEPS_PER_RATE = 200
 
 
 class MessageLog:
-    """Messages that were sent, indexed by any of their fields: `values in log.seen(name, positions)`.  `after`: for step
-    properties, the log after the step."""
+    """Messages that were sent, indexed by any of their fields:
+    `values in log.seen(name, positions)`.  `after`: for step properties, the log after the step.
+    """
 
     def __init__(self) -> None:
         self.after: MessageLog | None = None
@@ -45,7 +55,9 @@ class MessageLog:
         self.values: dict[tuple[str, int, tuple[int, ...]], dict[Any, Counter[Value]]] = {}
 
     def seen(self, name: str, at: tuple[int, ...]) -> Counter[Any]:
-        """The number of messages for each combination of values at these positions; absent combinations are left out."""
+        """The number of messages for each combination of values at these positions; absent
+        combinations are left out.
+        """
         if (name, at) not in self.found:
             self.found[name, at] = Counter()
             for m, n in self.all.items():
@@ -75,10 +87,14 @@ class MessageLog:
     def copy(self) -> MessageLog:
         """A copy with the same messages."""
         other = MessageLog()
-        other.all, other.total, other.found = self.all.copy(), self.total, {k: v.copy() for k, v in self.found.items()}
+        other.all = self.all.copy()
+        other.total = self.total
+        other.found = {k: v.copy() for k, v in self.found.items()}
         return other
 
-    def _group(self, groups: dict[Any, Counter[Value]], i: int, at: tuple[int, ...], m: Rec, n: int) -> None:
+    def _group(
+        self, groups: dict[Any, Counter[Value]], i: int, at: tuple[int, ...], m: Rec, n: int
+    ) -> None:
         found = groups.setdefault(tuple(m.values[j] for j in at), Counter())
         found[m.values[i]] += n
         if found[m.values[i]] <= 0:
@@ -93,7 +109,10 @@ class MessageLog:
 
 @dataclass(frozen=True)
 class PropertyFinding:
-    """A violated property.  kind: "invariant" | "step" | "fault".  `fault`: set for the last kind."""
+    """A violated property.
+
+    kind: "invariant" | "step" | "fault".  `fault`: set for the last kind.
+    """
 
     kind: str
     name: str
@@ -110,22 +129,38 @@ class NotEnabled(Exception):
 
 
 class Follower:
-    """The global state, with its properties checked.  `processes`: checks begin once this many processes have started."""
+    """The global state, with its properties checked.
+
+    `processes`: checks begin once this many processes have started.
+    """
 
     def __init__(self, instance: Instance, processes: int) -> None:
-        self.instance, self.processes = instance, processes
+        self.instance = instance
+        self.processes = processes
         self.compiled, values, costly = _functions(Same(instance))
         self.empty = new_root()
-        cells = {n: v.type.val if v.keyed and isinstance(v.type, MapOf) else v.type for n, v in instance.vars.items()}
+        cells = {
+            n: v.type.val if v.keyed and isinstance(v.type, MapOf) else v.type
+            for n, v in instance.vars.items()
+        }
         self.sequences = frozenset(n for n, t in cells.items() if isinstance(t, Seq))
         self.state: State = self._shared(next(start_states(instance)), self.sequences)
         self.log = MessageLog()
-        self.logged = {name for p in self.compiled.predicates for name in p.asks}  # messages that a property asks about
-        read = [m for m in instance.messages.values() if any(p.depends({m.var}) for p in self.compiled.predicates)]
-        self.networks = {m.name: m.var for m in read}  # kept in the state, as `enabled` of a handler reads them there
+        # messages that a property asks about
+        self.logged = {name for p in self.compiled.predicates for name in p.asks}
+        read = [
+            m
+            for m in instance.messages.values()
+            if any(p.depends({m.var}) for p in self.compiled.predicates)
+        ]
+        # kept in the state, as `enabled` of a handler reads them there
+        self.networks = {m.name: m.var for m in read}
         self.logged |= self.networks.keys()
-        self.previous_log = MessageLog()  # the log before the last step, of the messages that step properties ask about
-        self.read_by_step_properties = {name for p in self.compiled.predicates if p.property.kind == "step" for name in p.asks}
+        # the log before the last step, of the messages that step properties ask about
+        self.previous_log = MessageLog()
+        self.read_by_step_properties = {
+            name for p in self.compiled.predicates if p.property.kind == "step" for name in p.asks
+        }
         self.changes: tuple[tuple[Rec, int], ...] = ()  # from `previous_log` to `log`
         self.counts_in_flight = IN_FLIGHT in instance.vars
         if self.counts_in_flight:
@@ -137,43 +172,64 @@ class Follower:
         rest = [p for p in self.compiled.predicates if p.property.name not in names]
         self.invariants = [p for p in rest if p.property.kind in ("invariant", "lemma")]
         self.step_properties = [p for p in rest if p.property.kind == "step"]
-        self.relevant_steps: Counter[str] = Counter()  # invariant → steps that could have affected it
+        # invariant → steps that could have affected it
+        self.relevant_steps: Counter[str] = Counter()
         self.started: set[Value] = set()
-        self.owned: dict[str, list[tuple[str, bool]]] = {}  # process → its variables, and whether they are indexed by the process
-        self.witnesses: dict[str, int] = {}  # `reachable` property → the step at which it was found true
+        # process → its variables, and whether they are indexed by the process
+        self.owned: dict[str, list[tuple[str, bool]]] = {}
+        # `reachable` property → the step at which it was found true
+        self.witnesses: dict[str, int] = {}
         self.taken = 0  # steps so far, including starts of processes
 
     def keep_messages(self) -> None:
-        """Keeps messages of all kinds, even those that no property reads.  Call it before the first step."""
+        """Keeps messages of all kinds, even those that no property reads.
+
+        Call it before the first step.
+        """
         self.logged = set(self.instance.messages)
         self.discarded = DiscardedMessages(self.instance, self.logged)
 
     def copy(self) -> Follower:
         """An independent copy."""
         other = copy(self)
-        other.log, other.relevant_steps, other.started = self.log.copy(), self.relevant_steps.copy(), set(self.started)
-        other.unreached, other.witnesses, other.discarded = list(self.unreached), dict(self.witnesses), self.discarded.copy()
+        other.log = self.log.copy()
+        other.relevant_steps = self.relevant_steps.copy()
+        other.started = set(self.started)
+        other.unreached = list(self.unreached)
+        other.witnesses = dict(self.witnesses)
+        other.discarded = self.discarded.copy()
         other.previous_log = self.previous_log.copy()
         return other
 
     def own(self, process: str, me: Value) -> State:
         """The variables of one process, by name."""
-        state, mine = self.state, self.owned.get(process)
+        state = self.state
+        mine = self.owned.get(process)
         if mine is None:
             of = [v for v in self.instance.vars.values() if v.process == process and not v.ghost]
             mine = self.owned[process] = [(v.name, v.keyed) for v in of]
         return {n: state[n][me] if keyed else state[n] for n, keyed in mine}
 
     def take(
-        self, step: CompiledAction, me: Value, params: tuple[Value, ...], received: Rec | None, choose: Callable[[int], Value]
+        self,
+        step: CompiledAction,
+        me: Value,
+        params: tuple[Value, ...],
+        received: Rec | None,
+        choose: Callable[[int], Value],
     ) -> list[Rec]:
-        """Takes a step and returns the messages it sends.  `choose(site)`: the choice made there.  Raises NotEnabled, EvaluationError."""
+        """Takes a step and returns the messages it sends.
+
+        `choose(site)`: the choice made there.  Raises NotEnabled, EvaluationError.
+        """
         a = step.action
         given = (me, *params) if a.params and a.params[0][0] == "self" else params
         fields: tuple[Value, ...] = ()
         if received is not None and a.receive:
             fields = received.values[: len(a.receive.fields)]
-        sender = received.values[-1] if received is not None and a.receive and a.receive.sender else None
+        sender = (
+            received.values[-1] if received is not None and a.receive and a.receive.sender else None
+        )
 
         def pick(site: int, every: Iterable[Value], options: Any) -> Value:
             x = choose(site)
@@ -200,7 +256,9 @@ class Follower:
             if m.name in self.logged and (self.instance.network != "set" or m not in self.log.all):
                 self._count(m, 1)
         if self.discarded:
-            for m in self.discarded.after(self.state, step.writes, [m for m in sent if m in self.log.all]):
+            for m in self.discarded.after(
+                self.state, step.writes, [m for m in sent if m in self.log.all]
+            ):
                 self._count(m, -1)
         if self.counts_in_flight:
             self.state = {**self.state, IN_FLIGHT: self.log.total}
@@ -215,11 +273,17 @@ class Follower:
             self.state = {**self.state, var: _changed(self.state[var], m, n)}
 
     def start(self, who: Value, me: Value, own: State) -> PropertyFinding | None:
-        """A process has started with the initial values `own`.  `who`: the name of its node.  `me`: its identity."""
+        """A process has started with the initial values `own`.
+
+        `who`: the name of its node.  `me`: its identity.
+        """
         before = self.state
         for v, x in own.items():
             old = self.state[v]
-            self.state = {**self.state, v: old.set(me, x) if isinstance(old, Map) and self.instance.vars[v].keyed else x}
+            self.state = {
+                **self.state,
+                v: old.set(me, x) if isinstance(old, Map) and self.instance.vars[v].keyed else x,
+            }
         self.state = self._shared(self.state, own.keys() & self.sequences)
         return self.check_start(who, before)
 
@@ -241,10 +305,17 @@ class Follower:
         self.started.add(who)
         return self._check(before, None) if len(self.started) == self.processes else None
 
-    def check(self, before: State, step: CompiledAction, sent: Iterable[Rec], received: Rec | None) -> PropertyFinding | None:
+    def check(
+        self, before: State, step: CompiledAction, sent: Iterable[Rec], received: Rec | None
+    ) -> PropertyFinding | None:
         """Checks the properties after a step."""
         self.taken += 1
-        messages = {*(m.name for m in sent), *([received.name] if received else []), *self.networks.values(), IN_FLIGHT}
+        messages = {
+            *(m.name for m in sent),
+            *([received.name] if received else []),
+            *self.networks.values(),
+            IN_FLIGHT,
+        }
         self.previous_log.after = self.log
         return self._check(before, {*step.writes, *messages})
 
@@ -262,12 +333,21 @@ class Follower:
                 return found
         return None
 
-    def _evaluate(self, p: CompiledProperty, before: State, log: MessageLog) -> PropertyFinding | None:
-        """The violation or fault of a property, if any.  A `reachable` property that is true is noted in `witnesses`."""
+    def _evaluate(
+        self, p: CompiledProperty, before: State, log: MessageLog
+    ) -> PropertyFinding | None:
+        """The violation or fault of a property, if any.
+
+        A `reachable` property that is true is noted in `witnesses`.
+        """
         try:
             holds = p.holds(before, self.state, log)
         except EvaluationError as fault:
-            return _finding(p.property, fault) if self.cheap_properties.is_spec_fault(p.property, fault) else None
+            return (
+                _finding(p.property, fault)
+                if self.cheap_properties.is_spec_fault(p.property, fault)
+                else None
+            )
         if p.property.kind != "reachable":
             return None if holds else _finding(p.property, None)
         if holds:
@@ -307,17 +387,26 @@ def _changed(network: Value, m: Rec, n: int) -> Value:
     *_, to, sender = m.values
     queue = network[sender][to]
     at = queue.index(m) if m in queue else len(queue)
-    return network.set(sender, network[sender].set(to, (*queue, m) if n > 0 else (*queue[:at], *queue[at + 1 :])))
+    return network.set(
+        sender, network[sender].set(to, (*queue, m) if n > 0 else (*queue[:at], *queue[at + 1 :]))
+    )
 
 
 @lru_cache(maxsize=16)
 def _functions(of: Same[Instance]) -> tuple[CompiledInstance, Valuations, frozenset[str]]:
-    """The compiled functions of an instance (cached, as many runs share it), and the properties that are too costly to check
-    after each step: they read messages, or have a clause that is not cheap."""
+    """The compiled functions of an instance (cached, as many runs share it), and the properties
+    that are too costly to check after each step: they read messages, or have a clause that is not
+    cheap.
+    """
     instance = of.it
-    compiled, values = CompiledInstance(instance, log=True), Valuations(instance)
+    compiled = CompiledInstance(instance, log=True)
+    values = Valuations(instance)
     known = {p.property.name: p for p in compiled.predicates}
-    cheap = {p.name for p in instance.properties if p.name in known and not known[p.name].asks and _is_cheap(values, p)}
+    cheap = {
+        p.name
+        for p in instance.properties
+        if p.name in known and not known[p.name].asks and _is_cheap(values, p)
+    }
     return compiled, values, frozenset(p.name for p in instance.properties if p.name not in cheap)
 
 

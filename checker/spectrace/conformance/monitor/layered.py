@@ -1,8 +1,8 @@
 """Maps with thousands of keys, for logs with thousands of nodes.
 
-A plain `Map` is copied on every update.  A `LayeredMap` map shares a large base with its predecessors and copies only a small
-overlay of recent changes.  When the overlay grows to about the square root of the base's size, the two are merged.  It equals the
-plain map with the same pairs.
+A plain `Map` is copied on every update.  A `LayeredMap` map shares a large base with its
+predecessors and copies only a small overlay of recent changes.  When the overlay grows to about the
+square root of the base's size, the two are merged.  It equals the plain map with the same pairs.
 """
 
 from __future__ import annotations
@@ -19,13 +19,21 @@ MAX_PREDECESSORS = 7  # how many a map remembers, besides the direct one
 
 
 class LayeredMap(Map):
-    """A total map with many keys.  Invariant: the keys of `_upper` are also in `_lower`; `_sum` is the sum of the hashes of all
-    pairs."""
+    """A total map with many keys.  Invariant: the keys of `_upper` are also in `_lower`; `_sum` is
+    the sum of the hashes of all pairs.
+    """
 
     __slots__ = ("_lower", "_sum", "_upper")
 
-    def __init__(self, lower: dict[Value, Value], upper: dict[Value, Value] | None = None, total: int | None = None) -> None:
-        self._lower, self._upper, self._sum = lower, upper or {}, total
+    def __init__(
+        self,
+        lower: dict[Value, Value],
+        upper: dict[Value, Value] | None = None,
+        total: int | None = None,
+    ) -> None:
+        self._lower = lower
+        self._upper = upper or {}
+        self._sum = total
 
     def __missing__(self, key: Value) -> Value:
         return self._upper[key] if key in self._upper else self._lower[key]
@@ -123,4 +131,7 @@ def layer_large_maps(state: State) -> State:
     """The state with large maps replaced by layered ones."""
     if not any(type(x) is Map and len(x) >= MIN_LAYERED_KEYS for x in state.values()):
         return state
-    return {v: LayeredMap(dict(x)) if type(x) is Map and len(x) >= MIN_LAYERED_KEYS else x for v, x in state.items()}
+    return {
+        v: LayeredMap(dict(x)) if type(x) is Map and len(x) >= MIN_LAYERED_KEYS else x
+        for v, x in state.items()
+    }

@@ -1,6 +1,8 @@
-"""Checks the properties of a spec after each step, and only those cases of `forall p, q: P` that the step can have changed.
+"""Checks the properties of a spec after each step, and only those cases of `forall p, q: P` that
+the step can have changed.
 
-A property does not hold where it has a spec fault.  `split_into_clauses` limits the cost of each case.
+A property does not hold where it has a spec fault.  `split_into_clauses` limits the cost of each
+case.
 """
 
 from __future__ import annotations
@@ -9,7 +11,12 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.conformance.monitor.clauses import Evaluate, PropertyClause, reads_at, split_into_clauses
+from spectrace.conformance.monitor.clauses import (
+    Evaluate,
+    PropertyClause,
+    reads_at,
+    split_into_clauses,
+)
 from spectrace.conformance.monitor.steps import Valuation, Valuations, is_overflow
 from spectrace.core.semantics.interpreter import EvaluationError, State
 from spectrace.core.typed.instance import Instance
@@ -37,18 +44,24 @@ class PropertyChecker:
     """Checks what a step can have changed."""
 
     def __init__(self, values: Valuations, skip: Iterable[str]) -> None:
-        self.values, skipped = values, set(skip)
-        kept = [p for p in values.instance.properties if p.kind != "reachable" and p.name not in skipped]
+        self.values = values
+        skipped = set(skip)
+        kept = [
+            p for p in values.instance.properties if p.kind != "reachable" and p.name not in skipped
+        ]
         self.clauses = [c for p in kept for c in split_into_clauses(values.instance, p)]
         self.last: State | None = None  # the last state that was checked and found correct
         self.plans: dict[Changed | None, Plan] = {}
-        self.pending: dict[int, Rows] = {}  # clause of a step property → rows to check again, even if unchanged
+        # clause of a step property → rows to check again, even if unchanged
+        self.pending: dict[int, Rows] = {}
         self.without_room: dict[
             str, EvaluationError
         ] = {}  # properties that could not be evaluated in some state, for lack of room
 
     def breach(self, before: State | None, after: State) -> PropertyViolation | None:
-        """The first property that does not hold after a step; `before` is None for an initial state."""
+        """The first property that does not hold after a step; `before` is None for an initial
+        state.
+        """
         if before is None or before is not self.last:
             self.pending.clear()
         self.last = None
@@ -77,7 +90,13 @@ class PropertyChecker:
         return None
 
     def _first_breach(
-        self, c: PropertyClause, first_value: Valuation, rows: Rows, state: State, after: State | None, value: Evaluate
+        self,
+        c: PropertyClause,
+        first_value: Valuation,
+        rows: Rows,
+        state: State,
+        after: State | None,
+        value: Evaluate,
     ) -> PropertyViolation | None:
         """The first of `rows` in which a clause does not hold."""
         for row in rows:
@@ -90,21 +109,26 @@ class PropertyChecker:
                     return breach
         return None
 
-    def _breach_without_frame(self, c: PropertyClause, row: dict[str, Value], value: Evaluate) -> PropertyViolation | None:
+    def _breach_without_frame(
+        self, c: PropertyClause, row: dict[str, Value], value: Evaluate
+    ) -> PropertyViolation | None:
         try:
             return None if c.holds_without_frame(row, value) else _breach(c, row)
         except EvaluationError as fault:
             return _breach(c, row, fault) if self.is_spec_fault(c.property, fault) else None
 
     def is_spec_fault(self, p: Property, fault: EvaluationError) -> bool:
-        """False if the property lacks room, now or earlier: a clause that was not evaluated may be the guard of later ones."""
+        """False if the property lacks room, now or earlier: a clause that was not evaluated may be
+        the guard of later ones.
+        """
         if is_overflow(fault):
             self.without_room.setdefault(p.name, fault)
         return p.name not in self.without_room
 
     def _step_rows(self, c: PropertyClause, rows: Rows) -> Rows:
-        """The rows of a step property to check: those that this step changed, and those that the previous step changed, where
-        even a step that changes nothing may now be a violation."""
+        """The rows of a step property to check: those that this step changed, and those that the
+        previous step changed, where even a step that changes nothing may now be a violation.
+        """
         before = self.pending.get(id(c), c.rows)
         self.pending[id(c)] = rows
         if not before or before is rows or rows is c.rows:
@@ -116,7 +140,11 @@ class PropertyChecker:
     def _plan(self, changed: Changed | None) -> Plan:
         """The clauses to check after these variables changed, with their rows; None: all."""
         found = [
-            (c, self.values.function(c.first_expr()), c.rows if changed is None else self._rows(c, dict(changed)))
+            (
+                c,
+                self.values.function(c.first_expr()),
+                c.rows if changed is None else self._rows(c, dict(changed)),
+            )
             for c in self.clauses
         ]
         if len(self.plans) >= MAX_PLANS:
@@ -128,7 +156,8 @@ class PropertyChecker:
         """The rows whose binders include a process with a changed cell, or all rows."""
         touched: dict[str, set[Value]] = {}
         for var in changed.keys() & c.cells.keys():
-            binders, keys = c.cells[var], changed[var]
+            binders = c.cells[var]
+            keys = changed[var]
             if binders is None or keys is None or not c.binders:
                 return c.rows
             for b in binders:
@@ -136,13 +165,17 @@ class PropertyChecker:
         return _merged([c.rows_by_binder[n, k] for n, keys in touched.items() for k in keys])
 
 
-def _breach(c: PropertyClause, row: dict[str, Value], fault: EvaluationError | None = None) -> PropertyViolation:
+def _breach(
+    c: PropertyClause, row: dict[str, Value], fault: EvaluationError | None = None
+) -> PropertyViolation:
     return PropertyViolation(c.property, tuple((base_name(n), v) for n, v in row.items()), fault)
 
 
 def _changes(before: State, after: State) -> Changed:
-    """What changed between two states: each variable with the keys that changed, None if it has no keys.  A plain tuple counts as
-    changed if it is another object, as comparing long ones is slow."""
+    """What changed between two states: each variable with the keys that changed, None if it has no
+    keys.  A plain tuple counts as changed if it is another object, as comparing long ones is
+    slow.
+    """
     out: list[tuple[str, tuple[Value, ...] | None]] = []
     for v, x in after.items():
         if x is not (old := before[v]):
@@ -161,7 +194,12 @@ def reads_network(instance: Instance, skip: list[str]) -> bool:
     """Does an action or a property (except those in `skip`) ask which messages were sent?"""
     networks = {v.name for v in instance.vars.values() if v.hidden == "network"}
     exprs = [p.expr for p in instance.properties if p.kind != "reachable" and p.name not in skip]
-    exprs += [e for a in instance.actions if a.kind in ("action", "handler", "crash") for e in expressions(a.body)]
+    exprs += [
+        e
+        for a in instance.actions
+        if a.kind in ("action", "handler", "crash")
+        for e in expressions(a.body)
+    ]
     return any(var in networks for e in exprs for var, _ in reads_at(instance, e, frozenset()))
 
 

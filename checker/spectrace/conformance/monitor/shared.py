@@ -1,11 +1,14 @@
-"""Sequences of a run: `SharedSequence` is a tuple that shares its items with all sequences that begin the same way.
+"""Sequences of a run: `SharedSequence` is a tuple that shares its items with all sequences that
+begin the same way.
 
-The long logs of nodes in a run differ only at their ends.  All sequences that grow from one `new_root` are paths in one tree.  A
-`Chain` is a run of items; where a sequence continues differently, another chain branches off.  Appending, taking a prefix and
-comparing two sequences take constant time, however long they are.
-Invariant: a sequence ends in the chain that has its last item, so two sequences of one root are equal if and only if they end at
-the same place of the same chain.  A Shared equals, and hashes like, the tuple of its items.  Read it only through its methods,
-never through those of `tuple` in C.
+The long logs of nodes in a run differ only at their ends.  All sequences that grow from one
+`new_root` are paths in one tree.  A `Chain` is a run of items; where a sequence continues
+differently, another chain branches off.  Appending, taking a prefix and comparing two sequences
+take constant time, however long they are.
+Invariant: a sequence ends in the chain that has its last item, so two sequences of one root are
+equal if and only if they end at the same place of the same chain.  A Shared equals, and hashes
+like, the tuple of its items.  Read it only through its methods, never through those of `tuple` in
+C.
 """
 
 from __future__ import annotations
@@ -17,13 +20,16 @@ from weakref import ref
 
 
 class Chain:
-    """Items from position `start` on.  `before`: the chains on the path to it, with their starts in `starts`.  `forks`: the
-    chains that branch off, by position; weak references, so unused ones are freed."""
+    """Items from position `start` on.  `before`: the chains on the path to it, with their starts in
+    `starts`.  `forks`: the chains that branch off, by position; weak references, so unused ones are
+    freed.
+    """
 
     __slots__ = ("__weakref__", "before", "forks", "items", "root", "start", "starts")
 
     def __init__(self, parent: Chain | None, start: int, items: list[Any]) -> None:
-        self.start, self.items = start, items
+        self.start = start
+        self.items = items
         self.before: tuple[Chain, ...] = (*parent.before, parent) if parent else ()
         self.starts: tuple[int, ...] = (*parent.starts, parent.start) if parent else ()
         self.root: Any = parent.root if parent else object()
@@ -70,11 +76,16 @@ class SharedSequence(tuple[Any, ...]):
         """The first n items.  n is at most the length."""
         if n == self.n:
             return self
-        return _shared(self.chain.at(n - 1), n) if n > 0 else _shared((*self.chain.before, self.chain)[0], 0)
+        return (
+            _shared(self.chain.at(n - 1), n)
+            if n > 0
+            else _shared((*self.chain.before, self.chain)[0], 0)
+        )
 
     def push(self, x: Any) -> SharedSequence:
         """The sequence with one more item."""
-        c, n = self.chain, self.n
+        c = self.chain
+        n = self.n
         at = n - c.start
         if at == len(c.items):
             c.items.append(x)
@@ -87,7 +98,13 @@ class SharedSequence(tuple[Any, ...]):
         while start < stop:
             c = self.chain.at(start)
             j = len(c.before) + 1
-            end = stop if c is self.chain else min(stop, self.chain.starts[j] if j < len(self.chain.starts) else self.chain.start)
+            end = (
+                stop
+                if c is self.chain
+                else min(
+                    stop, self.chain.starts[j] if j < len(self.chain.starts) else self.chain.start
+                )
+            )
             out += c.items[start - c.start : end - c.start]
             start = end
         return out
@@ -112,7 +129,11 @@ class SharedSequence(tuple[Any, ...]):
     def __eq__(self, other: object) -> bool:
         if type(other) is SharedSequence and other.chain.root is self.chain.root:
             return self.chain is other.chain and self.n == other.n
-        return isinstance(other, tuple) and len(other) == self.n and self._between(0, self.n) == list(other)
+        return (
+            isinstance(other, tuple)
+            and len(other) == self.n
+            and self._between(0, self.n) == list(other)
+        )
 
     def __ne__(self, other: object) -> bool:
         return not self == other
@@ -132,7 +153,8 @@ class SharedSequence(tuple[Any, ...]):
 
 def _shared(chain: Chain, n: int) -> SharedSequence:
     v = tuple.__new__(SharedSequence)
-    v.chain, v.n = chain, n
+    v.chain = chain
+    v.n = n
     return v
 
 
@@ -143,13 +165,18 @@ def new_root() -> SharedSequence:
 
 def common_prefix(a: SharedSequence, b: SharedSequence) -> int | None:
     """The length of the common prefix; None if the sequences have different roots."""
-    c, d = a.chain, b.chain
+    c = a.chain
+    d = b.chain
     if c is d:
         return min(a.n, b.n)
     if c.root is not d.root:
         return None
-    way, other = (*c.before, c), (*d.before, d)
-    j = next((i for i, (x, y) in enumerate(zip(way, other, strict=False)) if x is not y), min(len(way), len(other)))
+    way = (*c.before, c)
+    other = (*d.before, d)
+    j = next(
+        (i for i, (x, y) in enumerate(zip(way, other, strict=False)) if x is not y),
+        min(len(way), len(other)),
+    )
     ends = (w[j].start if j < len(w) else s.n for w, s in ((way, a), (other, b)))
     return min(ends)
 

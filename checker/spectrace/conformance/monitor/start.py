@@ -13,7 +13,10 @@ from spectrace.core.typed.values import Value
 
 
 def start_states(instance: Instance) -> Iterator[State]:
-    """The initial states.  Raises UsageError if there is none, BindError if an initial value faults."""
+    """The initial states.
+
+    Raises UsageError if there is none, BindError if an initial value faults.
+    """
     without_value: dict[str, Var] = {}
 
     def every(v: Var, _: Value, values: list[Value]) -> list[Value]:
@@ -29,9 +32,15 @@ def start_states(instance: Instance) -> Iterator[State]:
 
 
 def no_initial_state(instance: Instance, variable: Node) -> UsageError:
-    """The error for a spec without an initial state.  `variable`: the declaration whose set of initial values is empty."""
+    """The error for a spec without an initial state.
+
+    `variable`: the declaration whose set of initial values is empty.
+    """
     model = instance.model
-    return UsageError(f"{model.place(variable)}: {model.name} has no initial state, as this variable has no value to choose from")
+    return UsageError(
+        f"{model.place(variable)}: {model.name} has no initial state, "
+        "as this variable has no value to choose from"
+    )
 
 
 __all__ = ["no_initial_state", "start_states"]

@@ -1,7 +1,9 @@
-"""Runs the actions of an instance with the parameters, choices and received message that an event gives.
+"""Runs the actions of an instance with the parameters, choices and received message that an event
+gives.
 
-The search accesses the spec only through `StepRunner`, which compiles the instance (engines/python) and the expressions of the
-binding.  Parameters that an event does not give are enumerated if they have few values.
+The search accesses the spec only through `StepRunner`, which compiles the instance (engines/python)
+and the expressions of the binding.  Parameters that an event does not give are enumerated if they
+have few values.
 """
 
 from __future__ import annotations
@@ -34,25 +36,37 @@ Valuation = Callable[[State, State | None, Env], Value]
 
 
 class TooManyOpenValues(Exception):
-    """An event leaves a parameter open, and there are too many ways (`n`) to choose the open parameters."""
+    """An event leaves a parameter open, and there are too many ways (`n`) to choose the open
+    parameters.
+    """
 
     def __init__(self, action: Transition, name: str, n: int) -> None:
         super().__init__(
-            f"`{action.name}` can be taken in {n:,} ways, as the event does not give its parameter `{base_name(name)}`"
+            f"`{action.name}` can be taken in {n:,} ways, as the event does not give its "
+            f"parameter `{base_name(name)}`"
         )
         self.name = base_name(name)
 
 
 def is_overflow(fault: EvaluationError) -> bool:
-    """Is the fault only that a value outgrew a size that the spec leaves out?  That is a limit of this program.
-    Compiled code does not set `fault.needs`, so for its faults the types of the `Fit` are compared."""
+    """Is the fault only that a value outgrew a size that the spec leaves out?  That is a limit of
+    this program.
+    Compiled code does not set `fault.needs`, so for its faults the types of the `Fit` are
+    compared.
+    """
     e = fault.node
-    return bool(fault.needs) or (isinstance(e, Fit) and is_subtype(e.value.type, with_capacities_of(e.type, e.value.type)))
+    return bool(fault.needs) or (
+        isinstance(e, Fit) and is_subtype(e.value.type, with_capacities_of(e.type, e.value.type))
+    )
 
 
 def fault_text(instance: Instance, fault: EvaluationError) -> str:
     """A fault with its place, for a diagnosis."""
-    what = "a value is too large for this program" if is_overflow(fault) else "the spec has a fault here"
+    what = (
+        "a value is too large for this program"
+        if is_overflow(fault)
+        else "the spec has a fault here"
+    )
     return f"{what}: {fault.text} ({instance.model.place(fault.node)})"
 
 
@@ -75,7 +89,9 @@ class Valuations:
         return known[1]
 
     def valuation(self, e: Expr) -> Valuation:
-        """Compiles an expression to a function of a state, the next state and the values of names."""
+        """Compiles an expression to a function of a state, the next state and the values of
+        names.
+        """
         module = GeneratedModule(self.instance)
         w = StatementWriter(module)
         names = sorted(_free(e))
@@ -85,7 +101,10 @@ class Valuations:
         lines = ["def value(S, AFTER, ENV):"]
         lines += [f"{INDENT}{w.env[n]} = ENV[{n!r}]" for n in names]
         for key, local in w.vars.items():
-            lines.append(f"{INDENT}{local} = {'AFTER' if key.endswith(chr(39)) else 'S'}[{key.rstrip(chr(39))!r}]")
+            lines.append(
+                f"{INDENT}{local} = "
+                f"{'AFTER' if key.endswith(chr(39)) else 'S'}[{key.rstrip(chr(39))!r}]"
+            )
         module.add([*lines, *(INDENT + line for line in w.out), f"{INDENT}return {text}"])
         made: Any = module.execute()["value"]
         return made  # type: ignore[no-any-return]
@@ -98,7 +117,10 @@ def _actions(instance: Same[Instance], network_outside: bool) -> CompiledInstanc
 
 
 class StepRunner(Valuations):
-    """An instance that can be run.  `network_outside`: messages are kept outside of the state, whose network stays empty."""
+    """An instance that can be run.
+
+    `network_outside`: messages are kept outside of the state, whose network stays empty.
+    """
 
     def __init__(self, instance: Instance, network_outside: bool) -> None:
         super().__init__(instance)
@@ -108,35 +130,60 @@ class StepRunner(Valuations):
         except DomainTooLarge as why:
             place = instance.model.place(why.node)
             raise UsageError(
-                f"{place}: {why}", "make it smaller in [sizes]: `{ max = FIELD }` is the least that a log needs"
+                f"{place}: {why}",
+                "make it smaller in [sizes]: `{ max = FIELD }` is the least that a log needs",
             ) from None
         self.steps = {id(s.action): s for s in self.compiled.steps}
         open_ = {id(a): [(n, card(t)) for n, t in a.params] for a in instance.actions}
-        self.large_params = {a: ways if prod(n for _, n in ways) > MAX_VALUES else [] for a, ways in open_.items()}
-        self.discard_guards = {id(a): _guard(a) for a in instance.actions if a.receive and a.receive.discard is not None}
-        nets = {instance.messages[a.receive.message].var for a in instance.actions if a.receive and id(a) in self.discard_guards}
-        self.discarding = () if network_outside else tuple(nets)  # the network variables from which messages are discarded
-        self.has_large_maps = any(n >= MIN_LAYERED_KEYS for n in instance.sizes.values() if isinstance(n, int))
-        self.refusals: Counter[int] = Counter()  # `require` or `choose` → how often it refused a step
+        self.large_params = {
+            a: ways if prod(n for _, n in ways) > MAX_VALUES else [] for a, ways in open_.items()
+        }
+        self.discard_guards = {
+            id(a): _guard(a)
+            for a in instance.actions
+            if a.receive and a.receive.discard is not None
+        }
+        nets = {
+            instance.messages[a.receive.message].var
+            for a in instance.actions
+            if a.receive and id(a) in self.discard_guards
+        }
+        # the network variables from which messages are discarded
+        self.discarding = () if network_outside else tuple(nets)
+        self.has_large_maps = any(
+            n >= MIN_LAYERED_KEYS for n in instance.sizes.values() if isinstance(n, int)
+        )
+        # `require` or `choose` → how often it refused a step
+        self.refusals: Counter[int] = Counter()
 
-    def outcomes(self, action: Transition, given: Env, message: Rec | None, state: State) -> Iterator[ActionOutcome]:
-        """All outcomes of an action in a state, with these parameters and choices (by their names in the spec) and this message.
-        An outcome that faults has no state."""
+    def outcomes(
+        self, action: Transition, given: Env, message: Rec | None, state: State
+    ) -> Iterator[ActionOutcome]:
+        """All outcomes of an action in a state, with these parameters and choices (by their names
+        in the spec) and this message.  An outcome that faults has no state.
+        """
         self.check_open_parameters(action, given)
-        for choices, _, result in self.compiled._ways(self.steps[id(action)], state, given, message):
+        for choices, _, result in self.compiled._ways(
+            self.steps[id(action)], state, given, message
+        ):
             if isinstance(result, EvaluationError):
                 yield ActionOutcome(None, choices, message, (), result)
             elif isinstance(result, int):
                 self.refusals[result] += 1
             else:
                 yield ActionOutcome(
-                    layer_large_maps(result[0]) if self.has_large_maps else result[0], choices, message, tuple(result[1])
+                    layer_large_maps(result[0]) if self.has_large_maps else result[0],
+                    choices,
+                    message,
+                    tuple(result[1]),
                 )
 
     def deliverable(self, state: State, m: MessageType, receiver: Value) -> Iterable[Rec]:
         """The messages of a kind that a receiver (None: any) can take now, in any order."""
         if receiver is None and m.to is not None and self.instance.network == "fifo":
-            return [x for to in values(m.to) for x in self.compiled.deliverable_messages(m, state, to)]
+            return [
+                x for to in values(m.to) for x in self.compiled.deliverable_messages(m, state, to)
+            ]
         return self.compiled.deliverable_messages(m, state, receiver)
 
     def discarded(self, before: State, after: State, sent: Iterable[Rec]) -> Iterator[Rec]:
@@ -144,42 +191,63 @@ class StepRunner(Valuations):
         for var in self.discarding:
             if after[var] is not before[var]:
                 yield from before[var] - after[var]
-        yield from (m for m in sent if (var := self.instance.messages[m.name].var) in self.discarding and m not in after[var])
+        yield from (
+            m
+            for m in sent
+            if (var := self.instance.messages[m.name].var) in self.discarding
+            and m not in after[var]
+        )
 
     def discards(self, action: Transition, given: Env, m: Rec, state: State) -> bool:
         """Does a handler discard this message?"""
-        net, guard = self.instance.messages[m.name].var, self.discard_guards[id(action)]
+        net = self.instance.messages[m.name].var
+        guard = self.discard_guards[id(action)]
         if not self.network_outside and m not in state[net]:
             state = {**state, net: state[net] | {m}}
         ways = self.compiled._ways(self.steps[id(action)], state, given, m)
-        return any(isinstance(result, int) and self.compiled.place(result) == guard for _, _, result in ways)
+        return any(
+            isinstance(result, int) and self.compiled.place(result) == guard
+            for _, _, result in ways
+        )
 
     def with_message(self, state: State, m: Rec) -> State:
         """The state with one more message in the network."""
         if self.network_outside:
             return state
-        var, content = self.instance.messages[m.name].var, state[self.instance.messages[m.name].var]
+        var = self.instance.messages[m.name].var
+        content = state[self.instance.messages[m.name].var]
         if self.instance.network == "set":
             return {**state, var: content | {m}}
         if self.instance.network == "bag":
             return {**state, var: content.add(m)}
-        sender, to = m.values[-1], m.values[-2]
-        return {**state, var: content.set(sender, content[sender].set(to, (m, *content[sender][to])))}
+        sender = m.values[-1]
+        to = m.values[-2]
+        return {
+            **state,
+            var: content.set(sender, content[sender].set(to, (m, *content[sender][to]))),
+        }
 
     def text(self, node: Require) -> str:
         """The place of a guard, and its source line."""
-        source, span = self.instance.model.source, node.span
+        source = self.instance.model.source
+        span = node.span
         return f"line {line_name(span.line)}: {source.line(span.line).strip()}" if span else ""
 
     def check_open_parameters(self, action: Transition, given: Env) -> None:
-        """Raises TooManyOpenValues if the parameters that are not given have too many values together."""
-        left = [(n, name) for name, n in self.large_params[id(action)] if base_name(name) not in given]
+        """Raises TooManyOpenValues if the parameters that are not given have too many values
+        together.
+        """
+        left = [
+            (n, name) for name, n in self.large_params[id(action)] if base_name(name) not in given
+        ]
         if left and prod(n for n, _ in left) > MAX_VALUES:
             raise TooManyOpenValues(action, max(left)[1], prod(n for n, _ in left))
 
 
 def _guard(a: Transition) -> Require:
-    """The guard of a handler that may discard its message: the first `require` after the implicit guards of its process."""
+    """The guard of a handler that may discard its message: the first `require` after the implicit
+    guards of its process.
+    """
     return next(s for s in a.body if isinstance(s, Require) and s.span is not None)
 
 

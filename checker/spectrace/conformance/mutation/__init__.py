@@ -1,1 +1,3 @@
-"""Mutation testing of a spec and its binding: small changes of an accepted log should be rejected."""
+"""Mutation testing of a spec and its binding: small changes of an accepted log should be
+rejected.
+"""

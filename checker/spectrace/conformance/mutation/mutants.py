@@ -1,8 +1,9 @@
-"""Draws small changes of a log: a field with another value, a missing line, a line that occurs twice, two neighbours swapped.
+"""Draws small changes of a log: a field with another value, a missing line, a line that occurs
+twice, two neighbours swapped.
 
-The new value of a field is plausible: a value of the same field on another line, a number changed by one, the negated bool, or a
-list without one item.  The sample is drawn with a seed: first a line, then a field, then a place in it and a value, so that long
-lists do not dominate.
+The new value of a field is plausible: a value of the same field on another line, a number changed
+by one, the negated bool, or a list without one item.  The sample is drawn with a seed: first a
+line, then a field, then a place in it and a value, so that long lists do not dominate.
 """
 
 from __future__ import annotations
@@ -23,7 +24,10 @@ Path = tuple[str | int, ...]
 
 @dataclass(frozen=True)
 class Mutant:
-    """One change.  `file`, `at`: the file and the index of the line; for a field also its path and both values."""
+    """One change.
+
+    `file`, `at`: the file and the index of the line; for a field also its path and both values.
+    """
 
     kind: str
     file: int
@@ -68,7 +72,10 @@ def _put(data: Any, path: Path, value: Any) -> Any:
 
 
 def format_path(path: Path) -> str:
-    """A path as text.  The items of a list share one name, but those of a nested list (a row) have a name each."""
+    """A path as text.
+
+    The items of a list share one name, but those of a nested list (a row) have a name each.
+    """
     text = ""
     for before, key in zip((None, *path), path, strict=False):
         if isinstance(key, int):
@@ -91,11 +98,23 @@ def mutable_fields(value: Any, path: Path = ()) -> Iterator[tuple[Path, Any]]:
 
 
 class Sampler:
-    """Draws mutants of the lines in some files.  `skip(line)`: lines that say nothing about the behaviour."""
+    """Draws mutants of the lines in some files.
 
-    def __init__(self, files: list[list[LogLine]], seed: int, skip: Callable[[LogLine], bool]) -> None:
-        self.files, self.random, self.skip = files, random.Random(seed), skip
-        self.lines = [(f, i) for f, lines in enumerate(files) for i, line in enumerate(lines) if not skip(line)]
+    `skip(line)`: lines that say nothing about the behaviour.
+    """
+
+    def __init__(
+        self, files: list[list[LogLine]], seed: int, skip: Callable[[LogLine], bool]
+    ) -> None:
+        self.files = files
+        self.random = random.Random(seed)
+        self.skip = skip
+        self.lines = [
+            (f, i)
+            for f, lines in enumerate(files)
+            for i, line in enumerate(lines)
+            if not skip(line)
+        ]
         self._seen: dict[str, dict[str, Any]] = {}
         self._lengths: dict[str, set[int]] = {}  # lengths of lists
 
@@ -137,7 +156,9 @@ class Sampler:
         for f, i in self.lines:
             for path, old in mutable_fields(self.files[f][i].data):
                 indices = range(len(old)) if isinstance(old, list) else [0]
-                for new in (v for at in indices for v in self._alternatives(format_path(path), old, at)):
+                for new in (
+                    v for at in indices for v in self._alternatives(format_path(path), old, at)
+                ):
                     mutant = Mutant("field", f, i, path, old, new)
                     mutants[repr(mutant)] = mutant
                     if len(mutants) > limit:
@@ -160,7 +181,8 @@ class Sampler:
         if old == []:
             return []
         if isinstance(old, list):
-            # A list that has the same length on every line stands for a tuple, so no item is removed
+            # A list that has the same length on every line stands for a tuple, so no item is
+            # removed
             return [old[:i] + old[i + 1 :]] if len(self._lengths[field]) > 1 else []
         if isinstance(old, bool):
             return [not old]

@@ -1,12 +1,14 @@
-"""Mutation testing: how many small changes of an accepted log are rejected?  That measures how strict a spec and its binding are.
+"""Mutation testing: how many small changes of an accepted log are rejected?  That measures how
+strict a spec and its binding are.
 
-The original is validated once.  At the first change, the validation is copied and continues with the changed lines, until an
-event is rejected, or the copy is in the same state as the original and so accepts the rest.  It also stops after `horizon`
-accepted events.
+The original is validated once.  At the first change, the validation is copied and continues with
+the changed lines, until an event is rejected, or the copy is in the same state as the original and
+so accepts the rest.  It also stops after `horizon` accepted events.
 
-Accepted mutants are of three kinds.  *same*: the field is read, but both values mean the same to the binding, or only the order
-of independent lines changed.  *explained*: the log describes another behaviour that the spec allows.  *unread*: the binding does
-not use the field here.  The first two are equivalent to the original; the third counts against the score.
+Accepted mutants are of three kinds.  *same*: the field is read, but both values mean the same to
+the binding, or only the order of independent lines changed.  *explained*: the log describes another
+behaviour that the spec allows.  *unread*: the binding does not use the field here.  The first two
+are equivalent to the original; the third counts against the score.
 """
 
 from __future__ import annotations
@@ -30,9 +32,10 @@ NEAR_EVENTS = 3  # a rejection within this many events of the change is near
 
 @dataclass
 class MutantOutcome:
-    """The result of a mutant.  `place`, `title`: of the changed line and its event.  `is_`: rejected, same, explained, unread or
-    inconclusive.  For a rejection, `distance` is the number of events since the change, and `at` the place of the rejected
-    event."""
+    """The result of a mutant.  `place`, `title`: of the changed line and its event.  `is_`:
+    rejected, same, explained, unread or inconclusive.  For a rejection, `distance` is the number of
+    events since the change, and `at` the place of the rejected event.
+    """
 
     mutant: Mutant
     place: str
@@ -44,8 +47,17 @@ class MutantOutcome:
     def data(self) -> dict[str, Any]:
         m = self.mutant
         change = {"field": m.field, "old": m.old, "new": m.new} if m.kind == "field" else {}
-        where = {"rejected_at": self.at, "distance": self.distance} if self.is_ == "rejected" else {}
-        return {"kind": m.kind, "place": self.place, "event": self.title, **change, "outcome": self.is_, **where}
+        where = (
+            {"rejected_at": self.at, "distance": self.distance} if self.is_ == "rejected" else {}
+        )
+        return {
+            "kind": m.kind,
+            "place": self.place,
+            "event": self.title,
+            **change,
+            "outcome": self.is_,
+            **where,
+        }
 
 
 @dataclass
@@ -94,7 +106,9 @@ def format_share(part: int, whole: int) -> float | None:
     return round(part / whole, 4) if whole else None
 
 
-def group_scores(outcomes: Iterable[MutantOutcome], key: Callable[[MutantOutcome], Any]) -> dict[Any, Score]:
+def group_scores(
+    outcomes: Iterable[MutantOutcome], key: Callable[[MutantOutcome], Any]
+) -> dict[Any, Score]:
     """A score for each key, in the order in which they occur."""
     out: dict[Any, Score] = {}
     for o in outcomes:
@@ -102,12 +116,14 @@ def group_scores(outcomes: Iterable[MutantOutcome], key: Callable[[MutantOutcome
     return out
 
 
-# ── the first difference ──────────────────────────────────────────────────────────────────────────────────────────────────
+# the first difference
 
 
 @dataclass
 class Difference:
-    """How a mutant changes the list of events: from the index `at` on, `removed` events are replaced by those in `added`."""
+    """How a mutant changes the list of events: from the index `at` on, `removed` events are
+    replaced by those in `added`.
+    """
 
     mutant: Mutant
     at: int
@@ -116,30 +132,44 @@ class Difference:
 
 
 class DifferenceFinder:
-    """Finds the events that mutants change.  That is simple if each line is an event and the file is in order; otherwise the
-    changed log is ordered again."""
+    """Finds the events that mutants change.  That is simple if each line is an event and the file
+    is in order; otherwise the changed log is ordered again.
+    """
 
     def __init__(self, validator: Validator, files: list[list[LogLine]]) -> None:
-        self.validator, self.files = validator, files
+        self.validator = validator
+        self.files = files
         self.order = validator.order
         self.events = list(self.order.events(files))
         self.position = {id(line): n for n, e in enumerate(self.events) for line in e.lines}
         self.single = self.order.grouping.by is None and self.order.grouping.begin is None
-        self.simple = self.single and self.order.kind == "file" and not (self.order.binding.order.merge and len(files) > 1)
+        self.simple = (
+            self.single
+            and self.order.kind == "file"
+            and not (self.order.binding.order.merge and len(files) > 1)
+        )
 
     def of(self, m: Mutant) -> Difference:
         lines = self.files[m.file]
         new = m.applied(lines)
-        if m.kind == "field" and self.single and self._contents(new[0]) != self._contents(lines[m.at]):
+        if (
+            m.kind == "field"
+            and self.single
+            and self._contents(new[0]) != self._contents(lines[m.at])
+        ):
             return self._ordered(m, [*lines[: m.at], *new, *lines[m.at + m.span :]])
         if self.simple:
             at = self.position[id(lines[m.at])]
-            return Difference(m, at, m.span, [self._event(line, at + i) for i, line in enumerate(new)])
+            return Difference(
+                m, at, m.span, [self._event(line, at + i) for i, line in enumerate(new)]
+            )
         if self.single and m.kind == "field" and self.order.kind != "pairs":
             at = self.position[id(lines[m.at])]
-            old, alone = self.events[at], self._event(new[0], at)
+            old = self.events[at]
+            alone = self._event(new[0], at)
             if (alone.node, alone.clock, alone.time) == (old.node, old.clock, old.time):
-                alone.seq, alone.clock_error = old.seq, old.clock_error
+                alone.seq = old.seq
+                alone.clock_error = old.clock_error
                 return Difference(m, at, 1, [alone])
         return self._ordered(m, [*lines[: m.at], *new, *lines[m.at + m.span :]])
 
@@ -153,8 +183,12 @@ class DifferenceFinder:
 
     def _ordered(self, m: Mutant, lines: list[LogLine]) -> Difference:
         files = [*self.files[: m.file], lines, *self.files[m.file + 1 :]]
-        new, old = list(self.order.events(files)), self.events
-        start = next((i for i, (a, b) in enumerate(zip(old, new, strict=False)) if not _alike(a, b)), min(len(old), len(new)))
+        new = list(self.order.events(files))
+        old = self.events
+        start = next(
+            (i for i, (a, b) in enumerate(zip(old, new, strict=False)) if not _alike(a, b)),
+            min(len(old), len(new)),
+        )
         most = min(len(old), len(new)) - start
         ends = zip(reversed(old), reversed(new), strict=False)
         end = next((i for i, (a, b) in enumerate(ends) if i >= most or not _alike(a, b)), most)
@@ -169,15 +203,20 @@ def _alike(a: LogEvent, b: LogEvent) -> bool:
     )
 
 
-# ── validation ────────────────────────────────────────────────────────────────────────────────────────────────────────────
+# validation
 
 
 class Mutation:
-    """Validates mutants of a log.  `make()` creates fresh validators: cheaper ones first, and last the one that decides.
-    `horizon`: a mutant counts as accepted after this many further events."""
+    """Validates mutants of a log.  `make()` creates fresh validators: cheaper ones first, and last
+    the one that decides.  `horizon`: a mutant counts as accepted after this many further events.
+    """
 
-    def __init__(self, make: Callable[[], list[Validator]], files: list[list[LogLine]], horizon: int) -> None:
-        self.make, self.files, self.horizon = make, files, horizon
+    def __init__(
+        self, make: Callable[[], list[Validator]], files: list[list[LogLine]], horizon: int
+    ) -> None:
+        self.make = make
+        self.files = files
+        self.horizon = horizon
         self.differences = DifferenceFinder(make()[-1], files)
         self.events = self.differences.events
         self.checkpoints: list[
@@ -187,7 +226,8 @@ class Mutation:
     def first_rejected(self) -> LogEvent | None:
         """None if the original is accepted, otherwise the event that nothing explains."""
         for validator in self.make():
-            checkpoints, bad = [validator.copy()], None
+            checkpoints = [validator.copy()]
+            bad = None
             for e in self.events:
                 if not validator.take(e):
                     bad = e
@@ -200,11 +240,14 @@ class Mutation:
         return bad
 
     def outcomes(self, mutants: list[Mutant]) -> list[MutantOutcome]:
-        """The results of mutants: first of those whose log cannot be ordered, then of the others in the order of the log."""
+        """The results of mutants: first of those whose log cannot be ordered, then of the others in
+        the order of the log.
+        """
         found = [(m, self._difference(m)) for m in mutants]
         todo = sorted((p for _, p in found if p), key=lambda p: p.at)
         out = [self._rejected_without_order(m) for m, p in found if p is None]
-        validators, at = [] if self.checkpoints else self.make(), 0
+        validators = [] if self.checkpoints else self.make()
+        at = 0
         for p in todo:
             if self.checkpoints:  # a cheaper validator may have rejected the log before
                 validators = [t[p.at] for t in self.checkpoints if p.at < len(t)]
@@ -231,7 +274,9 @@ class Mutation:
         line = self.files[p.mutant.file][p.mutant.at]
         ends: tuple[int, LogEvent, str] | None = None
         title = validators[-1].title(self.events[self.differences.position[id(line)]])
-        all_checkpoints: list[Any] = self.checkpoints[len(self.checkpoints) - len(validators) :] or [None] * len(validators)
+        all_checkpoints: list[Any] = self.checkpoints[
+            len(self.checkpoints) - len(validators) :
+        ] or [None] * len(validators)
         for validator, checkpoints in zip(validators, all_checkpoints, strict=True):
             if (ends := self._run(validator, checkpoints, p)) is None:
                 return MutantOutcome(p.mutant, line.place, title, self._accepted(validators[-1], p))
@@ -239,12 +284,20 @@ class Mutation:
         n, e, cut = ends
         if cut:
             return MutantOutcome(p.mutant, line.place, title, "inconclusive")
-        return MutantOutcome(p.mutant, line.place, title, "rejected", max(0, n - max(len(p.added) - 1, 0)), e.place)
+        return MutantOutcome(
+            p.mutant, line.place, title, "rejected", max(0, n - max(len(p.added) - 1, 0)), e.place
+        )
 
-    def _run(self, validator: Validator, checkpoints: list[Validator] | None, p: Difference) -> tuple[int, LogEvent, str] | None:
-        """Validates a mutant.  None if it is accepted; otherwise the number of events from the first change to the rejected one,
-        that event, and the limit that the search reached (empty if none)."""
-        mutated, start, next_comparison = validator.copy(), p.at + p.removed, 0
+    def _run(
+        self, validator: Validator, checkpoints: list[Validator] | None, p: Difference
+    ) -> tuple[int, LogEvent, str] | None:
+        """Validates a mutant.  None if it is accepted; otherwise the number of events from the
+        first change to the rejected one, that event, and the limit that the search reached (empty
+        if none).
+        """
+        mutated = validator.copy()
+        start = p.at + p.removed
+        next_comparison = 0
         original = None if checkpoints else validator.copy()
         for n, e in enumerate(p.added):
             if not mutated.take(e):
@@ -254,7 +307,11 @@ class Mutation:
         rest = self.events[start : start + self.horizon]
         for n, e in enumerate(rest):
             if n == next_comparison:
-                to_compare = checkpoints[start + n] if checkpoints and start + n < len(checkpoints) else original
+                to_compare = (
+                    checkpoints[start + n]
+                    if checkpoints and start + n < len(checkpoints)
+                    else original
+                )
                 if to_compare and mutated.same(to_compare):
                     return None
                 next_comparison = 2 * next_comparison + 1
@@ -267,13 +324,16 @@ class Mutation:
 
     def _accepted(self, validator: Validator, p: Difference) -> str:
         """The kind of an accepted mutant."""
-        m, old = p.mutant, self._contents(validator, self.events[p.at : p.at + p.removed])
+        m = p.mutant
+        old = self._contents(validator, self.events[p.at : p.at + p.removed])
         if self._contents(validator, p.added) != old:
             return "explained"
         if m.kind != "field":
             return "same"
         never = self._difference(replace(m, new=UNUSED_VALUE))
-        unread = never is not None and never.at == p.at and self._contents(validator, never.added) == old
+        unread = (
+            never is not None and never.at == p.at and self._contents(validator, never.added) == old
+        )
         return "unread" if unread else "same"
 
     def _contents(self, validator: Validator, events: list[LogEvent]) -> list[Any]:

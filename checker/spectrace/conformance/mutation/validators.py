@@ -1,4 +1,5 @@
-"""Validations that can be copied while they run.  The original log and a mutant share a validation up to the first difference.
+"""Validations that can be copied while they run.  The original log and a mutant share a validation
+up to the first difference.
 
 `LogValidator` uses a binding, `RecordValidator` a record of `spectrace run`.
 Invariant: copies do not affect each other.
@@ -48,17 +49,25 @@ class Validator(Protocol):
 
     @property
     def cut(self) -> str:
-        """The limit that the search reached, so that a rejection may be wrong; empty if it reached none."""
+        """The limit that the search reached, so that a rejection may be wrong; empty if it reached
+        none.
+        """
 
 
 class LogValidator:
-    """Validates a log with a binding.  `frontier`: the configurations that explain the events so far.  `acted`: the nodes that
-    have had an event, not counting events that set variables."""
+    """Validates a log with a binding.  `frontier`: the configurations that explain the events so
+    far.  `acted`: the nodes that have had an event, not counting events that set variables.
+    """
 
     cheap_copies = True
 
-    def __init__(self, search: LogSearch, frontier: list[Config], acted: frozenset[Any] = frozenset()) -> None:
-        self.search, self.frontier, self.acted, self.order = search, frontier, acted, search.order
+    def __init__(
+        self, search: LogSearch, frontier: list[Config], acted: frozenset[Any] = frozenset()
+    ) -> None:
+        self.search = search
+        self.frontier = frontier
+        self.acted = acted
+        self.order = search.order
 
     @classmethod
     def of(cls, validation: Validation, thorough: bool) -> LogValidator:
@@ -91,13 +100,19 @@ class LogValidator:
         return self.search.statistics.cut
 
     def same(self, other: LogValidator) -> bool:
-        return self.acted == other.acted and _frontier_key(self.frontier) == _frontier_key(other.frontier)
+        return self.acted == other.acted and _frontier_key(self.frontier) == _frontier_key(
+            other.frontier
+        )
 
     def content(self, e: LogEvent) -> Any:
         rules = self.search.rules
         try:
             kind = rules.kind(e)
-            return None if kind is None else (id(kind), e.node, e.clock, e.time, *_contents(rules, rules.decode(e, kind)))
+            return (
+                None
+                if kind is None
+                else (id(kind), e.node, e.clock, e.time, *_contents(rules, rules.decode(e, kind)))
+            )
         except UsageError:
             return next(UNREADABLE)
 
@@ -111,7 +126,13 @@ class LogValidator:
 
 def _frontier_key(frontier: Iterable[Config]) -> set[Any]:
     return {
-        (tuple(c.state.values()), c.in_flight, c.used, tuple(id(w.decoded.event.lines[0]) for w in c.waiting)) for c in frontier
+        (
+            tuple(c.state.values()),
+            c.in_flight,
+            c.used,
+            tuple(id(w.decoded.event.lines[0]) for w in c.waiting),
+        )
+        for c in frontier
     }
 
 
@@ -129,10 +150,12 @@ def _contents(rules: BindingRules, o: DecodedEvent) -> Any:
 class RecordValidator:
     """Validates a record."""
 
-    cut, cheap_copies = "", False
+    cut = ""
+    cheap_copies = False
 
     def __init__(self, replay: Replay, order: Ordering) -> None:
-        self.replay, self.order = replay, order
+        self.replay = replay
+        self.order = order
 
     def copy(self) -> RecordValidator:
         return RecordValidator(self.replay.copy(), self.order)

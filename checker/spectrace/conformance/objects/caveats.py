@@ -47,7 +47,10 @@ def warnings(history: History, verdict: str) -> Iterator[str]:
             yield f"{pair} are different values"
         returned = next((o for o in operations if _returns_unopened_object(o)), None)
         if returned and not any(True for o in operations for _ in objects_in(o.given)):
-            yield (f"`{returned.f}` returns objects, but none is written; if a field of them holds the result, name it `value`")
+            yield (
+                f"`{returned.f}` returns objects, but none is written; "
+                "if a field of them holds the result, name it `value`"
+            )
 
 
 def _returns_unopened_object(o: ClientOperation) -> bool:

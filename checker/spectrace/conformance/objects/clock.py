@@ -1,4 +1,7 @@
-"""The times in a history, as whole ticks, with all their digits.  They may be numbers of any unit, or dates."""
+"""The times in a history, as whole ticks, with all their digits.
+
+They may be numbers of any unit, or dates.
+"""
 
 from __future__ import annotations
 
@@ -13,11 +16,20 @@ from spectrace.base.errors import UsageError
 from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.logs.tables import ROUNDED_HINT
 from spectrace.conformance.logs.times import WrittenFloat, below_microseconds, parse_date
-from spectrace.conformance.objects.fields import FIRST, LAST, LENGTHS, STAMPS, TIMES, UNITS, is_blank
+from spectrace.conformance.objects.fields import (
+    FIRST,
+    LAST,
+    LENGTHS,
+    STAMPS,
+    TIMES,
+    UNITS,
+    is_blank,
+)
 
 NUMBER = re.compile(r"-?\d{1,30}(\.\d{1,30})?(e[+-]?\d\d?)?", re.ASCII | re.IGNORECASE)
 DURATION = re.compile(r"([0-9]+(?:\.[0-9]+)?) ?([a-zµ]+)")
-MAX_SECONDS = 10**11  # a larger time without a unit is taken as milliseconds, microseconds or nanoseconds
+# a larger time without a unit is taken as milliseconds, microseconds or nanoseconds
+MAX_SECONDS = 10**11
 UNIX_SECONDS = range(10**9, 10**10)  # seconds in this range are taken as Unix time: 2001 to 2286
 UNIT_HINT = "a name can have a unit, as `start_ms` or `duration_us`"
 TICK_PLACES = 18  # decimal places of a tick, in seconds
@@ -31,13 +43,17 @@ AMBIGUOUS_DAY = re.compile(r"\d\d?/\d\d?/(?:\d\d){1,2}", re.ASCII)
 
 
 class HistoryClock:
-    """Reads times.  `units`: for each file, and each field whose name has a unit, the decimal places of that unit (3 for
-    milliseconds).  `uncertainty`: the seconds by which two clocks may differ."""
+    """Reads times.  `units`: for each file, and each field whose name has a unit, the decimal
+    places of that unit (3 for milliseconds).  `uncertainty`: the seconds by which two clocks may
+    differ.
+    """
 
     def __init__(self, units: dict[str, dict[str, int]], uncertainty: float = 0.0) -> None:
-        self.units, self.uncertainty = units, uncertainty
+        self.units = units
+        self.uncertainty = uncertainty
         self.margin = round(uncertainty * 5e8) * 10 ** (TICK_PLACES - 9)  # half of the uncertainty
-        self.places: int | None = None  # the unit of times in all other fields, guessed from the first such time
+        # the unit of times in all other fields, guessed from the first such time
+        self.places: int | None = None
         self.dated = False  # the times are Unix times or dates
         self.notation = ""  # of the first time; see `_check_notation`
 
@@ -56,7 +72,10 @@ class HistoryClock:
             self.dated = True
             microseconds = (moment - EPOCH) // timedelta(microseconds=1)
             return _scaled(microseconds, 6) + _scaled(below_microseconds(x), 0)
-        raise UsageError(f"{line.place}: `{name}` should be a time, not {x!r:.60}: a number, or a date as in ISO 8601")
+        raise UsageError(
+            f"{line.place}: `{name}` should be a time, not {x!r:.60}: a number, "
+            "or a date as in ISO 8601"
+        )
 
     def _check_notation(self, line: LogLine, name: str, notation: str) -> None:
         """Raises UsageError if a time cannot be compared with the first one."""
@@ -68,7 +87,9 @@ class HistoryClock:
         else:
             why = "the day or the month may come first"
         what = f"`{name}` is {line.data[name]!r:.60}, and {why}"
-        raise UsageError(f"{line.place}: {what}", "write all times alike, as in 2026-03-04T10:00:01Z")
+        raise UsageError(
+            f"{line.place}: {what}", "write all times alike, as in 2026-03-04T10:00:01Z"
+        )
 
     def _unit(self, x: int) -> int:
         """The unit of the first number, or of this one if both are Unix times."""
@@ -82,24 +103,35 @@ class HistoryClock:
         return places if self.dated and is_unix_time else self.places
 
     def length(self, line: LogLine, name: str) -> int | None:
-        """The duration in a field, which is a number or a text such as `1.5ms`; None if there is none.  Raises UsageError."""
+        """The duration in a field, which is a number or a text such as `1.5ms`; None if there is
+        none.  Raises UsageError.
+        """
         x = line.data.get(name)
         if is_blank(x):
             return None
         units = self.units[line.file]
         if (number := _number(x)) is not None:
-            if name not in units and (not self.dated or (self.places == 9 and number != int(number))):
+            if name not in units and (
+                not self.dated or (self.places == 9 and number != int(number))
+            ):
                 raise UsageError(f"{line.place}: which unit has `{name}`?", UNIT_HINT)
             return _scaled(number, units.get(name, self.places or 0))
         if (seconds := length_of(x)) is None:
-            raise UsageError(f"{line.place}: `{name}` should be a duration, not {x!r:.60}", UNIT_HINT)
+            raise UsageError(
+                f"{line.place}: `{name}` should be a duration, not {x!r:.60}", UNIT_HINT
+            )
         return _scaled(round(seconds * 1e9), 9)
 
     def check_unit(self, line: LogLine, name: str) -> None:
-        """For an uncertainty in seconds, the unit of the times must be known.  Raises UsageError."""
+        """For an uncertainty in seconds, the unit of the times must be known.
+
+        Raises UsageError.
+        """
         if self.uncertainty and name not in self.units[line.file] and not self.dated:
             raise UsageError(
-                f"{line.place}: which unit has `{name}`?  The clocks may differ by {self.uncertainty:g} s", UNIT_HINT
+                f"{line.place}: which unit has `{name}`?  The clocks may differ by "
+                f"{self.uncertainty:g} s",
+                UNIT_HINT,
             )
 
 
@@ -140,15 +172,26 @@ def _parse_date(text: str) -> tuple[datetime, str] | None:
     return None
 
 
-SECONDS_PER_UNIT = {name: 10.0**-places for name, places in UNITS.items()} | {"µs": 1e-6, "m": 60.0, "h": 3600.0}
+SECONDS_PER_UNIT = {name: 10.0**-places for name, places in UNITS.items()} | {
+    "µs": 1e-6,
+    "m": 60.0,
+    "h": 3600.0,
+}
 
 
 def length_of(x: Any) -> float | None:
-    """A duration in seconds, from a number or a string such as `1.5ms` or `2m3s`.  None for anything else."""
+    """A duration in seconds, from a number or a string such as `1.5ms` or `2m3s`.
+
+    None for anything else.
+    """
     if (number := _number(x)) is not None:
         return float(number)
     parts = DURATION.findall(x) if isinstance(x, str) else []
-    if not parts or any(unit not in SECONDS_PER_UNIT for _, unit in parts) or DURATION.sub("", x).strip():
+    if (
+        not parts
+        or any(unit not in SECONDS_PER_UNIT for _, unit in parts)
+        or DURATION.sub("", x).strip()
+    ):
         return None
     return float(sum(float(n) * SECONDS_PER_UNIT[unit] for n, unit in parts))
 
@@ -177,15 +220,23 @@ def is_time(x: Any) -> bool:
 
 
 def find_interval_fields(lines: list[LogLine]) -> tuple[str, str, str] | None:
-    """The names of the start, end and duration fields (one of them empty), if each operation is one line.  None if calls and
-    answers have separate lines.  Raises UsageError."""
+    """The names of the start, end and duration fields (one of them empty), if each operation is one
+    line.  None if calls and answers have separate lines.  Raises UsageError.
+    """
     for names in (TIMES, [(a, b) for a in (*FIRST, *LAST, *STAMPS) for b in LENGTHS]):
         for a, b in names:
             both = next((x for x in lines if a in x.data and b in x.data), None)
-            if both is None or isinstance(both.data[a], dict | list) or isinstance(both.data[b], dict | list):
+            if (
+                both is None
+                or isinstance(both.data[a], dict | list)
+                or isinstance(both.data[b], dict | list)
+            ):
                 continue
             if a in STAMPS:
                 hint = "name it `start` or `end`, or write two times"
-                raise UsageError(f"{both.place}: did the operation begin or end at `{a}`, which took `{b}`?", hint)
+                raise UsageError(
+                    f"{both.place}: did the operation begin or end at `{a}`, which took `{b}`?",
+                    hint,
+                )
             return (a, b, "") if b not in LENGTHS else (a, "", b) if a in FIRST else ("", a, b)
     return None

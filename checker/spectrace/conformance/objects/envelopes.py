@@ -10,7 +10,13 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.objects.fields import ERRORS, first, is_error, normalize_fields, parse_outcome
+from spectrace.conformance.objects.fields import (
+    ERRORS,
+    first,
+    is_error,
+    normalize_fields,
+    parse_outcome,
+)
 from spectrace.conformance.objects.json_values import objects_in, value_text
 
 CONTENTS = ("value", "result", "ok")  # the fields that hold the content of an envelope
@@ -63,7 +69,9 @@ def content(envelope: dict[str, Any]) -> Any:
 def resolve_sole_fields(arguments: Sequence[Any], results: Sequence[Any]) -> list[Any]:
     """The arguments.  A SoleField is an object if such objects come back, or else its value."""
     shapes = {frozenset(x) for x in arguments if isinstance(x, SoleField)}
-    returned = (frozenset(x) for result in results if result is not MISSING for x in objects_in(result))
+    returned = (
+        frozenset(x) for result in results if result is not MISSING for x in objects_in(result)
+    )
     are_objects = bool(shapes) and not shapes.isdisjoint(returned)
     resolved = []
     for argument in arguments:

@@ -1,6 +1,7 @@
 """The known field names of histories, and the known words for the outcome of an operation.
 
-Names are compared in lower case with `_` between words, and without a unit or `_time` at the end: `startTimeMs` is `start`.
+Names are compared in lower case with `_` between words, and without a unit or `_time` at the end:
+`startTimeMs` is `start`.
 """
 
 from __future__ import annotations
@@ -14,14 +15,40 @@ from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.objects.json_values import is_nan
 
-NAMES = ("f", "op", "op_type", "operation", "method", "name", "action", "func", "fn", "function", "command", "cmd")
+NAMES = (
+    "f",
+    "op",
+    "op_type",
+    "operation",
+    "method",
+    "name",
+    "action",
+    "func",
+    "fn",
+    "function",
+    "command",
+    "cmd",
+)
 CLIENTS = ("process", "client", "clientid", "client_id", "thread", "worker", "session")
 CALL_IDS = ("id", "request_id", "req_id", "call_id", "op_id")  # the same for a call and its answer
 KINDS = ("type", "kind", "event", "phase")  # is it a call or an answer?
 KEYS = ("key", "k", "register", "resource", "object", "path")
-ARGUMENTS = ("input", "args", "arg", "argument", "arguments", "params", "value", "val", "v", "body", "payload")
+ARGUMENTS = (
+    "input",
+    "args",
+    "arg",
+    "argument",
+    "arguments",
+    "params",
+    "value",
+    "val",
+    "v",
+    "body",
+    "payload",
+)
 ANSWERS = ("output", "result", "answer", "returned", "return_value", "reply", "response")
-CHANGED = ("succeeded", "success", "swapped", "applied", "acquired")  # did the operation change anything?
+# did the operation change anything?
+CHANGED = ("succeeded", "success", "swapped", "applied", "acquired")
 OLD = ("old", "expected", "expect", "from", "prev", "previous", "old_value")
 NEW = ("new", "desired", "to", "update", "new_value", "value", "val", "v")
 TIMES = (
@@ -49,14 +76,51 @@ LAST = tuple(dict.fromkeys(b for _, b in TIMES))
 LENGTHS = ("duration", "latency", "elapsed", "took", "response_time")
 STAMPS = ("time", "ts", "timestamp")
 KNOWN = {*NAMES, *CLIENTS, *FIRST, *LAST, *LENGTHS, *STAMPS}
-UNITS = {"s": 0, "sec": 0, "secs": 0, "seconds": 0, "ms": 3, "millis": 3, "us": 6, "micros": 6, "ns": 9, "nanos": 9}
+UNITS = {
+    "s": 0,
+    "sec": 0,
+    "secs": 0,
+    "seconds": 0,
+    "ms": 3,
+    "millis": 3,
+    "us": 6,
+    "micros": 6,
+    "ns": 9,
+    "nanos": 9,
+}
 UNIT = re.compile(rf"(?<=_)({'|'.join(UNITS)})$")
 
 BEGIN = {"invoke", "call", "invocation", "start", "begin", "request"}
-END = dict.fromkeys(("ok", "return", "response", "end", "success", "succeeded", "done", "complete", "completed", "finish"), "ok")
+END = dict.fromkeys(
+    (
+        "ok",
+        "return",
+        "response",
+        "end",
+        "success",
+        "succeeded",
+        "done",
+        "complete",
+        "completed",
+        "finish",
+    ),
+    "ok",
+)
 END |= {"fail": "fail", "info": "info"}
 END |= dict.fromkeys(
-    ("unknown", "timeout", "timed_out", "timedout", "error", "failed", "failure", "exception", "crash", "crashed", "cancelled"),
+    (
+        "unknown",
+        "timeout",
+        "timed_out",
+        "timedout",
+        "error",
+        "failed",
+        "failure",
+        "exception",
+        "crash",
+        "crashed",
+        "cancelled",
+    ),
     "info",
 )  # with these outcomes, the operation may have taken effect
 OUTCOMES = ("type", "status", "outcome")
@@ -101,7 +165,9 @@ def possible_actions(f: str) -> tuple[str, ...]:
 
 def is_operation(f: Any) -> bool:
     """Is this the name of an operation of a shipped object?"""
-    return isinstance(f, str) and (len(possible_actions(f)) > 1 or action_key(f) in ("append", "txn"))
+    return isinstance(f, str) and (
+        len(possible_actions(f)) > 1 or action_key(f) in ("append", "txn")
+    )
 
 
 def normalize_fields(d: dict[str, Any]) -> dict[str, Any]:
@@ -135,7 +201,9 @@ def field_name(key: str) -> str:
 
 
 def unit_of(key: str) -> dict[str, int]:
-    """{known name of the key: decimal places of its unit}, as {"start": 3} for `start_ms`; empty if the key has no unit."""
+    """{known name of the key: decimal places of its unit}, as {"start": 3} for `start_ms`; empty if
+    the key has no unit.
+    """
     found = UNIT.search(_snake_case(key))
     return {field_name(key): UNITS[found[0]]} if found else {}
 
@@ -185,12 +253,17 @@ def old_and_new(given: Any) -> Any:
 
 
 def parse_outcome(said: Any) -> str | None:
-    """Returns "ok", "fail" or "info" (outcome unknown); None for an unrecognized value.  A number is an HTTP status."""
+    """Returns "ok", "fail" or "info" (outcome unknown); None for an unrecognized value.
+
+    A number is an HTTP status.
+    """
     if isinstance(said, bool):
         return "ok" if said else "info"
     if isinstance(said, int):
         return ("ok" if said < 300 else "info") if 200 <= said < 600 else None
-    return END.get(said.lower().replace("-", "_").replace(" ", "_")) if isinstance(said, str) else None
+    return (
+        END.get(said.lower().replace("-", "_").replace(" ", "_")) if isinstance(said, str) else None
+    )
 
 
 def arguments(d: dict[str, Any], is_cas: bool) -> Any:
@@ -204,8 +277,12 @@ def arguments(d: dict[str, Any], is_cas: bool) -> Any:
 
 
 def find_unread_keys(rows: list[dict[str, Any]]) -> list[str]:
-    """Unrecognized fields that could be keys: a few distinct strings or numbers recur in many lines."""
-    known = KNOWN.union(KEYS, CALL_IDS, ARGUMENTS, ANSWERS, CHANGED, OLD, NEW, OUTCOMES, ERRORS, KINDS, ("index",))
+    """Unrecognized fields that could be keys: a few distinct strings or numbers recur in many
+    lines.
+    """
+    known = KNOWN.union(
+        KEYS, CALL_IDS, ARGUMENTS, ANSWERS, CHANGED, OLD, NEW, OUTCOMES, ERRORS, KINDS, ("index",)
+    )
     out = []
     for name in dict.fromkeys(k for d in rows for k in d if k not in known):
         values = [d[name] for d in rows if isinstance(d.get(name), str | int)]
@@ -215,7 +292,10 @@ def find_unread_keys(rows: list[dict[str, Any]]) -> list[str]:
 
 
 def outcome_of(d: dict[str, Any], line: LogLine) -> str:
-    """ok, fail, or info if it is unknown whether an answered operation took effect.  Raises UsageError."""
+    """ok, fail, or info if it is unknown whether an answered operation took effect.
+
+    Raises UsageError.
+    """
     for name in OUTCOMES:
         if name not in d or is_blank(said := d[name]):
             continue
@@ -224,7 +304,10 @@ def outcome_of(d: dict[str, Any], line: LogLine) -> str:
             return found or "ok"
         if found is None and name != "type":
             known = ", ".join(dict.fromkeys(END))
-            raise UsageError(f"{line.place}: `{name}` is {said!r:.60}, which is no outcome of an operation", f"there are {known}")
+            raise UsageError(
+                f"{line.place}: `{name}` is {said!r:.60}, which is no outcome of an operation",
+                f"there are {known}",
+            )
     if not is_blank(said := d.get("ok")):
         if parse_bool(said) is None and parse_outcome(said) is None:
             raise UsageError(f"{line.place}: `ok` is {said!r:.60}, which is neither true nor false")

@@ -1,5 +1,6 @@
-"""Reads histories: which operations the clients of an object called, with answers and times.  A file is NDJSON, a JSON array, a
-table, EDN, or has the columns of Jepsen's history.txt.  `fields` has the names that its fields can have.
+"""Reads histories: which operations the clients of an object called, with answers and times.  A
+file is NDJSON, a JSON array, a table, EDN, or has the columns of Jepsen's history.txt.  `fields`
+has the names that its fields can have.
 
 Three layouts are known:
   events    {"process": 0, "type": "invoke" | "ok" | "fail" | "info", "f": "write", "key": "x", "value": 1}, as Jepsen writes;
@@ -8,7 +9,8 @@ Three layouts are known:
   complete  {"client": 0, "input": {"op": "put", ...}, "output": ..., "call": 10, "return": 20}, as Porcupine has them
 
 Several files are one history if their lines have times.
-Invariant: `call` and `ret` of an Operation are positions in one total order of real time; equal times are concurrent.
+Invariant: `call` and `ret` of an Operation are positions in one total order of real time; equal
+times are concurrent.
 """
 
 from __future__ import annotations
@@ -29,8 +31,18 @@ from spectrace.conformance.logs.layouts import FRAME
 from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.logs.times import parse_float
 from spectrace.conformance.objects.cells import table_lines
-from spectrace.conformance.objects.clock import HistoryClock, check_not_rounded, find_interval_fields, is_time
-from spectrace.conformance.objects.envelopes import SoleField, WrittenObjects, content, resolve_sole_fields
+from spectrace.conformance.objects.clock import (
+    HistoryClock,
+    check_not_rounded,
+    find_interval_fields,
+    is_time,
+)
+from spectrace.conformance.objects.envelopes import (
+    SoleField,
+    WrittenObjects,
+    content,
+    resolve_sole_fields,
+)
 from spectrace.conformance.objects.fields import (
     ANSWERS,
     ARGUMENTS,
@@ -70,8 +82,10 @@ HINT = "`spectrace docs linearizable` explains histories"
 
 @dataclass
 class ClientOperation:
-    """One operation.  `f`: its name.  `given`, `answer`: its argument and result as JSON, or MISSING.  `call`, `ret`: the
-    positions of call and answer in real time; `ret` is NEVER if the outcome is unknown.  `at`, `done`: the lines of both."""
+    """One operation.  `f`: its name.  `given`, `answer`: its argument and result as JSON, or
+    MISSING.  `call`, `ret`: the positions of call and answer in real time; `ret` is NEVER if the
+    outcome is unknown.  `at`, `done`: the lines of both.
+    """
 
     f: str
     key: Any
@@ -80,7 +94,8 @@ class ClientOperation:
     call: int
     at: LogLine
     answer: Any = MISSING
-    explicit: bool = False  # the line has a real answer field, not just Jepsen's echo of the argument
+    # the line has a real answer field, not just Jepsen's echo of the argument
+    explicit: bool = False
     ret: int = NEVER
     done: LogLine | None = None
     failed: bool = False
@@ -94,8 +109,10 @@ class ClientOperation:
 
 @dataclass
 class History:
-    """All operations that may have taken effect, in the order of their calls.  `failed`: the number of those that certainly did
-    not, and are left out.  `ignored`: the number of lines that belong to no operation."""
+    """All operations that may have taken effect, in the order of their calls.  `failed`: the number
+    of those that certainly did not, and are left out.  `ignored`: the number of lines that belong
+    to no operation.
+    """
 
     name: str
     operations: list[ClientOperation]
@@ -112,10 +129,15 @@ class History:
 
 
 def read_history(
-    logs: Log | Sequence[Log], whole: bool = False, uncertainty: float = 0.0, initial: Sequence[Any] = ()
+    logs: Log | Sequence[Log],
+    whole: bool = False,
+    uncertainty: float = 0.0,
+    initial: Sequence[Any] = (),
 ) -> History:
-    """Reads a history from one or more files.  `whole`: do not split pairs into key and value.  `uncertainty`: the maximum clock
-    skew between clients, in seconds.  `initial`: the values that the object holds at first.  Raises UsageError."""
+    """Reads a history from one or more files.  `whole`: do not split pairs into key and value.
+    `uncertainty`: the maximum clock skew between clients, in seconds.  `initial`: the values that
+    the object holds at first.  Raises UsageError.
+    """
     logs = [logs] if isinstance(logs, Log) else logs
     try:
         return _read(logs, whole, uncertainty, initial)
@@ -141,13 +163,20 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
         line.data = normalize_fields(line.data)
     clock = HistoryClock(units, uncertainty)
     names = find_interval_fields(lines)
-    spans = _read_complete(history, lines, names, clock) if names else _read_events(history, lines, clock)
+    spans = (
+        _read_complete(history, lines, names, clock)
+        if names
+        else _read_events(history, lines, clock)
+    )
     _read_values(spans, initial)
     _rank(history, spans, clock.margin)
     if not history.operations and not history.failed:
         fields = ", ".join(f"`{k}`" for k in lines[0].data)
         shapes = "a line has `op`, `start` and `end`; or `op` and `type`, which is `invoke` or `ok`"
-        raise UsageError(f"{name}: there is no operation in it", f"{shapes}.  The first one has {fields or 'no fields'}")
+        raise UsageError(
+            f"{name}: there is no operation in it",
+            f"{shapes}.  The first one has {fields or 'no fields'}",
+        )
     if not whole:
         _split(history.operations)
     if all(o.key is None for o in history.operations):
@@ -229,7 +258,11 @@ def _edn(log: Log, data: bytes) -> Iterator[LogLine]:
         raise UsageError(f"{log.name}:{why.line}: not EDN: {why}", HINT) from None
     if not found:
         hint = "`spectrace extract` makes a history of a text log: see `spectrace docs extract`"
-        raise UsageError(f"{log.name}: this is neither JSON nor CSV nor EDN nor lines of `process :type :f value`", hint)
+        raise UsageError(
+            f"{log.name}: this is neither JSON nor CSV nor EDN nor lines of `process :type :f "
+            "value`",
+            hint,
+        )
     for n, x in found:
         if not isinstance(x, dict):
             raise UsageError(f"{log.name}:{n}: this is no map", HINT)
@@ -246,19 +279,27 @@ def _event_kind(d: dict[str, Any]) -> str | None:
 
 
 def _positions(out: History, lines: list[LogLine], clock: HistoryClock) -> list[int]:
-    """The position of each line in real time.  That is its timestamp with several files, with clock skew, or if the timestamps
-    are out of order and no `index` orders the lines.  Otherwise it is the position in the file."""
+    """The position of each line in real time.  That is its timestamp with several files, with clock
+    skew, or if the timestamps are out of order and no `index` orders the lines.  Otherwise it is
+    the position in the file.
+    """
     kinds = {*BEGIN, *END}
     events = [x for x in lines if _event_kind(x.data) in kinds]
     stamp = next((s for s in STAMPS if all(is_time(x.data.get(s)) for x in events)), "")
     if events and not stamp and (out.several or clock.uncertainty):
-        raise UsageError(f"{events[0].place}: calls and answers of several clocks or files need a time each (`time`)", HINT)
+        raise UsageError(
+            f"{events[0].place}: calls and answers of several clocks or files need a time each "
+            "(`time`)",
+            HINT,
+        )
     if not any("index" in x.data or "number" in x.data for x in events):
         for line in events:
             check_not_rounded(line, stamp)
         if not stamp and (partial := next((s for s in STAMPS for x in events if s in x.data), "")):
             line = next(x for x in events if not is_time(x.data.get(partial)))
-            out.warnings.append(f"{line.place}: `{partial}` is no time, so the order of the lines was used")
+            out.warnings.append(
+                f"{line.place}: `{partial}` is no time, so the order of the lines was used"
+            )
     times = {id(x): clock.read(x, stamp) or 0 for x in events} if stamp else {}
     if clock.uncertainty and events:
         clock.check_unit(events[0], stamp)
@@ -285,10 +326,13 @@ def _read_events(out: History, lines: list[LogLine], clock: HistoryClock) -> lis
     open_: dict[Any, TimedOperation] = {}
     spans: list[TimedOperation] = []
     id_field = _call_id_field(lines)
-    called = {key_of(first(x.data, NAMES)) for x in lines if _event_kind(x.data) in BEGIN} - {MISSING}
+    called = {key_of(first(x.data, NAMES)) for x in lines if _event_kind(x.data) in BEGIN} - {
+        MISSING
+    }
     for n, line in zip(_positions(out, lines, clock), lines, strict=True):
         d = line.data
-        kind, who = _event_kind(d), first(d, (*CLIENTS, "node"))
+        kind = _event_kind(d)
+        who = first(d, (*CLIENTS, "node"))
         if (
             who == "nemesis"
             or {"action", "clock"} <= d.keys()
@@ -298,7 +342,8 @@ def _read_events(out: History, lines: list[LogLine], clock: HistoryClock) -> lis
             if type(who) is int and first(d, NAMES) is not None and isinstance(kind, str):
                 known = sorted({*BEGIN, *END})
                 raise UsageError(
-                    f"{line.place}: `{kind}` is no kind of event", suggest_name(kind, known) or f"there are {', '.join(known)}"
+                    f"{line.place}: `{kind}` is no kind of event",
+                    suggest_name(kind, known) or f"there are {', '.join(known)}",
                 )
             is_client = first(d, CLIENTS) not in (None, "nemesis")
             if is_client and key_of(first(d, NAMES)) in called:
@@ -307,7 +352,13 @@ def _read_events(out: History, lines: list[LogLine], clock: HistoryClock) -> lis
                 raise UsageError(f"{line.place}: {said} is no kind of event", hint)
             out.ignored += 1
             continue
-        pair = d["id"] if "id" in d and "type" not in d else (str(who), str(d["number"])) if "number" in d else who
+        pair = (
+            d["id"]
+            if "id" in d and "type" not in d
+            else (str(who), str(d["number"]))
+            if "number" in d
+            else who
+        )
         pair = key_of(d[id_field] if id_field else pair)
         pair = (line.file, pair) if out.several else pair
         if kind in BEGIN:
@@ -316,7 +367,9 @@ def _read_events(out: History, lines: list[LogLine], clock: HistoryClock) -> lis
         elif pair in open_:
             span = open_.pop(pair)
             if n < span.begin:
-                raise UsageError(f"{line.place}: this answer comes before its call, at {span.operation.at.place}")
+                raise UsageError(
+                    f"{line.place}: this answer comes before its call, at {span.operation.at.place}"
+                )
             _check_same_operation(span.operation, line)
             status = outcome_of(d, line) if END[kind] == "ok" else END[kind]
             span.answered(d, line, status, n)
@@ -335,23 +388,32 @@ def _check_same_operation(o: ClientOperation, answer: LogLine) -> None:
         said = answer.data.get(name)
         if is_blank(asked) or is_blank(said) or asked == said:
             continue
-        if names is NAMES and (not is_operation(said) or possible_actions(said)[0] in possible_actions(o.f)):
+        if names is NAMES and (
+            not is_operation(said) or possible_actions(said)[0] in possible_actions(o.f)
+        ):
             continue
-        what = f"this answer has `{name}` {said!r:.60}, but its call at {o.at.place} has {asked!r:.60}"
-        raise UsageError(f"{answer.place}: {what}", "calls of one client that overlap need an `id` each")
+        what = (
+            f"this answer has `{name}` {said!r:.60}, but its call at {o.at.place} has {asked!r:.60}"
+        )
+        raise UsageError(
+            f"{answer.place}: {what}", "calls of one client that overlap need an `id` each"
+        )
 
 
 def _operation(d: dict[str, Any], line: LogLine, who: Any) -> ClientOperation:
     f, key, given = _name_key_and_argument(d)
     if type(f) is int and 0 <= f < len(CODES):
         f = CODES[f]
-    if f is None and from_micro_operations(given):  # some histories leave it out if all operations are transactions
+    # some histories leave it out if all operations are transactions
+    if f is None and from_micro_operations(given):
         f = "txn"
     if not isinstance(f, str):
         fields = ", ".join(f"`{k}`" for k in d)
         if name := first_name(d, NAMES):
             hint = "each line is a call; a table has no rows of units, totals or notes"
-            raise UsageError(f"{line.place}: `{name}` is {value_text(f):.60}, which names no operation", hint)
+            raise UsageError(
+                f"{line.place}: `{name}` is {value_text(f):.60}, which names no operation", hint
+            )
         raise UsageError(
             f"{line.place}: this call does not name its operation (`f`)",
             f"`op`, `operation` or `method` would; there are {fields}",
@@ -361,9 +423,15 @@ def _operation(d: dict[str, Any], line: LogLine, who: Any) -> ClientOperation:
 
 def _name_key_and_argument(d: dict[str, Any]) -> tuple[Any, Any, Any]:
     """The operation that is called, its key and its argument."""
-    f, key = first(d, NAMES), first(d, KEYS)
+    f = first(d, NAMES)
+    key = first(d, KEYS)
     is_named = f is not None
-    if f is None and isinstance(said := d.get("type"), str) and parse_outcome(said) is None and said.lower() not in BEGIN:
+    if (
+        f is None
+        and isinstance(said := d.get("type"), str)
+        and parse_outcome(said) is None
+        and said.lower() not in BEGIN
+    ):
         f = said
         is_named = is_operation(f)
     given = d.get("input", MISSING)
@@ -373,7 +441,8 @@ def _name_key_and_argument(d: dict[str, Any]) -> tuple[Any, Any, Any]:
             given = value
     if isinstance(given, dict):
         return _open_input(given, f, key, is_named)
-    if "number" in d and isinstance(d.get("args"), list) and d["args"] and kind(f) != "txn":  # `spectrace run`
+    # `spectrace run`
+    if "number" in d and isinstance(d.get("args"), list) and d["args"] and kind(f) != "txn":
         key, *more = d["args"]
         return f, key, more[0] if len(more) == 1 else more or None
     return f, key, arguments(d, kind(f) == "cas")
@@ -386,7 +455,9 @@ def _open_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tupl
     parts = normalize_fields(given)
     taken = set[str]()
     name = first_name(parts, (*NAMES, "type", "kind"))
-    if name and (not is_named or parts[name] == f or (is_operation(parts[name]) and not is_operation(f))):
+    if name and (
+        not is_named or parts[name] == f or (is_operation(parts[name]) and not is_operation(f))
+    ):
         f = parts[name]
         taken.add(name)
     name = first_name(parts, KEYS)
@@ -403,7 +474,9 @@ def _open_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tupl
 # ── operations with two times ──
 
 
-def _read_complete(out: History, lines: list[LogLine], names: tuple[str, str, str], clock: HistoryClock) -> list[TimedOperation]:
+def _read_complete(
+    out: History, lines: list[LogLine], names: tuple[str, str, str], clock: HistoryClock
+) -> list[TimedOperation]:
     call, back, length = names
     spans: list[TimedOperation] = []
     for line in lines:
@@ -416,12 +489,16 @@ def _read_complete(out: History, lines: list[LogLine], names: tuple[str, str, st
         clock.check_unit(line, call or back)
         took = clock.length(line, length) if length else None
         if took is not None and (begin is None) != (end is None):
-            begin, end = (end - took, end) if end is not None else ((begin or 0), (begin or 0) + took)
+            begin, end = (
+                (end - took, end) if end is not None else ((begin or 0), (begin or 0) + took)
+            )
         d = {k: v for k, v in line.data.items() if k not in names}
         span = TimedOperation(_operation(d, line, first(d, CLIENTS)), begin or 0)
         span.answered(d, line, outcome_of(d, line), end)
         if begin is None and not span.operation.failed:
-            raise UsageError(f"{line.place}: the time of the call (`{call or length}`) is missing", HINT)
+            raise UsageError(
+                f"{line.place}: the time of the call (`{call or length}`) is missing", HINT
+            )
         if end is not None and end < span.begin:
             raise UsageError(f"{line.place}: it returns before it is called")
         spans.append(span)
@@ -448,7 +525,9 @@ class TimedOperation:
         o.done = line
         o.answer = first(d, (*ANSWERS, "value"), None if "number" in d else MISSING)
         o.explicit = any(x in d for x in ANSWERS)
-        o.changed = next((d[name] for name in CHANGED if name in d and not is_blank(d[name])), MISSING)
+        o.changed = next(
+            (d[name] for name in CHANGED if name in d and not is_blank(d[name])), MISSING
+        )
         self.end = end
         self.set_status(status)
 
@@ -460,8 +539,9 @@ class TimedOperation:
 
 
 def _rank(out: History, spans: list[TimedOperation], margin: int) -> None:
-    """Fills the history with the operations that did not fail, their times replaced by ranks.  `margin`: the ticks by which the
-    interval of each operation is widened at both ends."""
+    """Fills the history with the operations that did not fail, their times replaced by ranks.
+    `margin`: the ticks by which the interval of each operation is widened at both ends.
+    """
     out.failed = sum(s.operation.failed for s in spans)
     spans = [s for s in spans if not s.operation.failed]
     ends = [s.end for s in spans if s.end is not None]
@@ -509,10 +589,14 @@ def _read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
                 o.answer = None if o.envelope is None else content(o.envelope)
     for span in answered:
         o = span.operation
-        has_result = o.answer and (o.explicit or o.given in (None, MISSING) or "read" in possible_actions(o.f))
+        has_result = o.answer and (
+            o.explicit or o.given in (None, MISSING) or "read" in possible_actions(o.f)
+        )
         if span.status == "ok" and span.end is None and has_result:
             hint = "give the time, or say with `status` that the outcome is unknown"
-            raise UsageError(f"{o.at.place}: `{o.f}` has a result, but no time at which it returned", hint)
+            raise UsageError(
+                f"{o.at.place}: `{o.f}` has a result, but no time at which it returned", hint
+            )
 
 
 def _read_outcome_words(spans: list[TimedOperation], written: list[Any]) -> None:
@@ -553,13 +637,20 @@ def _read_success_flags(spans: list[TimedOperation]) -> None:
 
 def _split(operations: list[ClientOperation]) -> None:
     """Splits [key, value] if all arguments are such pairs (Jepsen's independent keys)."""
-    if any(kind(o.f) == "txn" and (from_micro_operations(o.given) or transaction("txn", o.given)) for o in operations):
+    if any(
+        kind(o.f) == "txn" and (from_micro_operations(o.given) or transaction("txn", o.given))
+        for o in operations
+    ):
         return
     if are_transactions(operations):
         return
-    if any(o.key is not None or not isinstance(o.given, list) or len(o.given) != 2 for o in operations):
+    if any(
+        o.key is not None or not isinstance(o.given, list) or len(o.given) != 2 for o in operations
+    ):
         return
-    if all(kind(o.f) == "cas" for o in operations) and not all(_is_key(o.given[0]) and _is_pair(o.given[1]) for o in operations):
+    if all(kind(o.f) == "cas" for o in operations) and not all(
+        _is_key(o.given[0]) and _is_pair(o.given[1]) for o in operations
+    ):
         return  # [old, new], and not [key, [old, new]]
     for o in operations:
         o.key, o.given = o.given

@@ -1,14 +1,18 @@
-"""Checks linearizability: is there an order of the operations that respects real time and that a sequential object explains?
+"""Checks linearizability: is there an order of the operations that respects real time and that a
+sequential object explains?
 
-The algorithm is the search of Wing and Gong (Testing and verifying concurrent objects, 1993) with just-in-time linearization
-(Lowe, Testing for linearizability, 2017): an operation takes effect only when the next answer needs it.
+The algorithm is the search of Wing and Gong (Testing and verifying concurrent objects, 1993) with
+just-in-time linearization (Lowe, Testing for linearizability, 2017): an operation takes effect only
+when the next answer needs it.
 
-A configuration is (answers so far, pending operations that took effect, unanswered operations that took effect, state).  It is
-skipped if a known one has the same answers and state, used no other unanswered operations, and leaves at least as many choices.
+A configuration is (answers so far, pending operations that took effect, unanswered operations that
+took effect, state).  It is skipped if a known one has the same answers and state, used no other
+unanswered operations, and leaves at least as many choices.
 
-An operation is *unobservable* at a place where it fits and changes nothing, or right before an operation that overwrites
-everything.  Such operations are marked as free: they count as done when they are answered, and can still take effect before that.
-Unanswered operations take effect only right before an operation that needs them.
+An operation is *unobservable* at a place where it fits and changes nothing, or right before an
+operation that overwrites everything.  Such operations are marked as free: they count as done when
+they are answered, and can still take effect before that.  Unanswered operations take effect only
+right before an operation that needs them.
 """
 
 from __future__ import annotations
@@ -22,22 +26,28 @@ from spectrace.conformance.objects.histories import ClientOperation
 
 @dataclass(slots=True)
 class Level:
-    """The moment of one answer.  `number`, `bit`: the index of the answered operation, and its bit in the bit sets.  `pending`:
-    (bit, class, index, is read-only) of each open operation that gets an answer, now or later.  `unanswered`: how many
-    operations that never get an answer have been called so far, without the read-only ones."""
+    """The moment of one answer.  `number`, `bit`: the index of the answered operation, and its bit
+    in the bit sets.  `pending`: (bit, class, index, is read-only) of each open operation that gets
+    an answer, now or later.  `unanswered`: how many operations that never get an answer have been
+    called so far, without the read-only ones.
+    """
 
     number: int
     bit: int
     pending: list[tuple[int, int, int, bool]]
     unanswered: int
-    unchanging: dict[int, int] = field(default_factory=dict)  # state → bits of the operations that fit there and change nothing
-    unobservable: dict[int, int] = field(default_factory=dict)  # class → bits of the operations that it hides
+    # state → bits of the operations that fit there and change nothing
+    unchanging: dict[int, int] = field(default_factory=dict)
+    # class → bits of the operations that it hides
+    unobservable: dict[int, int] = field(default_factory=dict)
 
 
 @dataclass(slots=True)
 class OrderLink:
-    """A node of a linked list: the operation with the index `number` took effect at the level `open` and led to `state`.
-    `early`: its linearization point is earlier, at a place where it was unobservable."""
+    """A node of a linked list: the operation with the index `number` took effect at the level
+    `open` and led to `state`.  `early`: its linearization point is earlier, at a place where it was
+    unobservable.
+    """
 
     before: OrderLink | None
     number: int
@@ -49,8 +59,10 @@ class OrderLink:
 
 @dataclass(slots=True)
 class LinearizationResult:
-    """The result of a search.  `verdict`: accept, reject or inconclusive.  `level`: the furthest that was reached.  `ends`:
-    (state, operations that took effect) of the configurations there.  `seen[level]`: the visited configurations."""
+    """The result of a search.  `verdict`: accept, reject or inconclusive.  `level`: the furthest
+    that was reached.  `ends`: (state, operations that took effect) of the configurations there.
+    `seen[level]`: the visited configurations.
+    """
 
     verdict: str
     configurations: int
@@ -59,11 +71,11 @@ class LinearizationResult:
     seen: list[dict[tuple[int, int], list[Taken]]] = field(default_factory=list)
 
 
-# Bit sets: pending operations that took effect; pending operations that are free (they may have taken effect unobserved);
-# unanswered operations that took effect.
+# Bit sets: pending operations that took effect; pending operations that are free (they may have
+# taken effect unobserved); unanswered operations that took effect.
 Taken = tuple[int, int, int]
-# (level, bit sets, state, operations so far, the state before the last unanswered operation as long as no other operation has
-# needed that one, whether an unanswered operation comes next)
+# (level, bit sets, state, operations so far, the state before the last unanswered operation as long
+# as no other operation has needed that one, whether an unanswered operation comes next)
 Row = tuple[int, Taken, int, OrderLink | None, int, bool]
 NO_UNANSWERED = -1
 MAX_RETRY = 20_000  # limit on configurations in the extra searches that explain a rejection
@@ -81,7 +93,9 @@ class SequentialObject(Protocol):
     def after(self, s: int, c: int) -> Sequence[int]: ...
 
     def hides(self, c: int, before: int) -> bool:
-        """Is `before` unobservable right before `c`: does it always fit, and does `c` lead to the same states without it?"""
+        """Is `before` unobservable right before `c`: does it always fit, and does `c` lead to the
+        same states without it?
+        """
 
 
 @runtime_checkable
@@ -89,11 +103,17 @@ class LookAhead(Protocol):
     """An object that knows which states cannot be reached again once they are left."""
 
     def successor_levels(
-        self, classes: Sequence[int], since: Sequence[int], answered: Sequence[int | None], first: Sequence[int]
+        self,
+        classes: Sequence[int],
+        since: Sequence[int],
+        answered: Sequence[int | None],
+        first: Sequence[int],
     ) -> Callable[[int, int], int] | None:
-        """A function that gives the first level at which one state may follow another: a state must last until all operations
-        that read it have been called.  None if there is no such restriction.  `since`, `answered`: the levels at which the
-        operations in `classes` were called and answered.  `first`: the initial states."""
+        """A function that gives the first level at which one state may follow another: a state must
+        last until all operations that read it have been called.  None if there is no such
+        restriction.  `since`, `answered`: the levels at which the operations in `classes` were
+        called and answered.  `first`: the initial states.
+        """
 
 
 class SuccessorRule:
@@ -113,8 +133,14 @@ class SuccessorRule:
 class Subhistory:
     """The operations on one key, or on keys that transactions connect."""
 
-    def __init__(self, obj: SequentialObject, operations: list[ClientOperation], initial: list[int] | None = None) -> None:
-        self.object, self.operations = obj, operations
+    def __init__(
+        self,
+        obj: SequentialObject,
+        operations: list[ClientOperation],
+        initial: list[int] | None = None,
+    ) -> None:
+        self.object = obj
+        self.operations = operations
         self.initial = obj.initial if initial is None else initial
         self.classes = [obj.operation(o) for o in operations]
         self.unanswered: list[int] = []
@@ -122,8 +148,11 @@ class Subhistory:
         self.levels = self._levels()
         self.unanswered_of_class: dict[int, int] = {}  # class → bits of its unanswered operations
         for n, i in enumerate(self.unanswered):
-            self.unanswered_of_class[self.classes[i]] = self.unanswered_of_class.get(self.classes[i], 0) | 1 << n
-        self.state_is_read = any(not obj.hides(c, c) for c in self.unanswered_of_class)  # by some unanswered operation
+            self.unanswered_of_class[self.classes[i]] = (
+                self.unanswered_of_class.get(self.classes[i], 0) | 1 << n
+            )
+        # by some unanswered operation
+        self.state_is_read = any(not obj.hides(c, c) for c in self.unanswered_of_class)
         self.answered = {at.number: level for level, at in enumerate(self.levels)}
         self.effects: dict[tuple[int, int], list[tuple[int, list[int]]]] = {}
 
@@ -132,7 +161,8 @@ class Subhistory:
         events = [(o.call, i, True) for i, o in enumerate(self.operations)]
         events += [(o.ret, i, False) for i, o in enumerate(self.operations) if o.known]
         open_: dict[int, tuple[int, int, int, bool]] = {}
-        bits, out = list[int](), list[Level]()
+        bits = list[int]()
+        out = list[Level]()
         for _, i, begins in sorted(events):
             read_only = self.object.reads_only(self.classes[i])
             self.since.setdefault(i, len(out))
@@ -149,19 +179,27 @@ class Subhistory:
         return out
 
     def search(self, limit: int) -> LinearizationResult:
-        """Searches at most `limit` configurations.  For a rejection, `level` is that of the first answer that cannot be
-        explained."""
+        """Searches at most `limit` configurations.  For a rejection, `level` is that of the first
+        answer that cannot be explained.
+        """
         end = len(self.levels)
         rule = self._rule(end)
         found = self._from_start(limit, end, rule)
         if found.verdict != "reject" or rule is None:
             return found
-        plain = self._from_start(min(limit, MAX_RETRY), end, None)  # a rule uses answers of later levels
-        return plain if plain.verdict == "reject" else self._first_rejected(limit, found.configurations)
+        # a rule uses answers of later levels
+        plain = self._from_start(min(limit, MAX_RETRY), end, None)
+        return (
+            plain
+            if plain.verdict == "reject"
+            else self._first_rejected(limit, found.configurations)
+        )
 
     def _first_rejected(self, limit: int, configurations: int) -> LinearizationResult:
         """Finds the first answer that cannot be explained, by bisection."""
-        low, high = 0, len(self.levels)  # everything up to `low` can be explained, not everything up to `high`
+        # everything up to `low` can be explained, not everything up to `high`
+        low = 0
+        high = len(self.levels)
         while high - low > 1:
             middle = (low + high) // 2
             verdict = self._from_start(limit, middle, self._rule(middle)).verdict
@@ -169,33 +207,61 @@ class Subhistory:
         found = self._from_start(limit, high, self._rule(low))
         if found.level < low or not found.ends:
             found = self._from_start(limit, low, self._rule(low))
-        found.verdict, found.level, found.configurations = "reject", low, configurations
+        found.verdict = "reject"
+        found.level = low
+        found.configurations = configurations
         return found
 
-    def _from_start(self, limit: int, until: int, rule: SuccessorRule | None) -> LinearizationResult:
-        rows: list[Row] = [(0, (0, 0, 0), s, None, NO_UNANSWERED, False) for s in reversed(self.initial)]
+    def _from_start(
+        self, limit: int, until: int, rule: SuccessorRule | None
+    ) -> LinearizationResult:
+        rows: list[Row] = [
+            (0, (0, 0, 0), s, None, NO_UNANSWERED, False) for s in reversed(self.initial)
+        ]
         return self._search(rows, limit, until, rule=rule)
 
     def _rule(self, until: int, without: int = -1) -> SuccessorRule | None:
-        """The rule that follows from the answers before the level `until`.  `without`: the index of an operation to leave out."""
+        """The rule that follows from the answers before the level `until`.
+
+        `without`: the index of an operation to leave out.
+        """
         if not isinstance(self.object, LookAhead):
             return None
         every = [i for i in range(len(self.operations)) if i != without]
-        answered = [level if (level := self.answered.get(i, until)) < until else None for i in every]
-        since = [0 if level is None else self.since[i] for i, level in zip(every, answered, strict=True)]
-        earliest = self.object.successor_levels([self.classes[i] for i in every], since, answered, self.initial)
+        answered = [
+            level if (level := self.answered.get(i, until)) < until else None for i in every
+        ]
+        since = [
+            0 if level is None else self.since[i] for i, level in zip(every, answered, strict=True)
+        ]
+        earliest = self.object.successor_levels(
+            [self.classes[i] for i in every], since, answered, self.initial
+        )
         return SuccessorRule(earliest) if earliest else None
 
     def without(self, found: LinearizationResult, number: int, start: int, until: int) -> bool:
-        """Can the search get from the configurations that `found` has at level `start` to level `until`, if the operation
-        `number` is left out?"""
+        """Can the search get from the configurations that `found` has at level `start` to level
+        `until`, if the operation `number` is left out?
+        """
         out = _bit(self.levels[start], number)
         seen = ((s, p, *t) for (s, p), every in found.seen[start].items() for t in every)
-        rows: list[Row] = [(start, (live, free & ~out, u), s, None, p, False) for s, p, live, free, u in seen if not live & out]
-        return self._search(rows, MAX_RETRY, until, number, self._rule(until, number)).verdict == "accept"
+        rows: list[Row] = [
+            (start, (live, free & ~out, u), s, None, p, False)
+            for s, p, live, free, u in seen
+            if not live & out
+        ]
+        return (
+            self._search(rows, MAX_RETRY, until, number, self._rule(until, number)).verdict
+            == "accept"
+        )
 
     def _search(
-        self, stack: list[Row], limit: int, until: int, without: int = -1, rule: SuccessorRule | None = None
+        self,
+        stack: list[Row],
+        limit: int,
+        until: int,
+        without: int = -1,
+        rule: SuccessorRule | None = None,
     ) -> LinearizationResult:
         """Searches depth first for a configuration at the level `until`."""
         found = LinearizationResult("reject", 0, seen=[{} for _ in range(until)])
@@ -209,10 +275,13 @@ class Subhistory:
                 continue
             at = self.levels[level]
             if at.number == without:
-                stack.append((level + 1, (live & ~at.bit, free & ~at.bit, used), state, link, before, False))
+                stack.append(
+                    (level + 1, (live & ~at.bit, free & ~at.bit, used), state, link, before, False)
+                )
                 continue
             if unchanging := self._unchanging(at, state) & ~(live | free | _bit(at, without)):
-                free, before = free | unchanging, NO_UNANSWERED
+                free = free | unchanging
+                before = NO_UNANSWERED
             taken = live, free, used
             if not _add_new(found.seen[level], taken, state, before):
                 continue
@@ -221,7 +290,8 @@ class Subhistory:
                 found.verdict = "inconclusive"
                 return found
             if level > found.level:
-                found.level, found.ends = level, []
+                found.level = level
+                found.ends = []
             if level == found.level:
                 found.ends.append((state, link))
             stack += self._next((level, taken, state, link, before, False), without, rule)
@@ -231,14 +301,18 @@ class Subhistory:
         """The pending operations that fit in a state and change nothing."""
         bits = at.unchanging.get(state)
         if bits is None:
-            bits = at.unchanging[state] = sum(bit for bit, c, _, _ in at.pending if state in self.object.after(state, c))
+            bits = at.unchanging[state] = sum(
+                bit for bit, c, _, _ in at.pending if state in self.object.after(state, c)
+            )
         return bits
 
     def _unobservable(self, at: Level, c: int) -> int:
         """The pending operations that are unobservable right before one of this class."""
         bits = at.unobservable.get(c)
         if bits is None:
-            bits = at.unobservable[c] = sum(bit for bit, b, _, _ in at.pending if self.object.hides(c, b))
+            bits = at.unobservable[c] = sum(
+                bit for bit, b, _, _ in at.pending if self.object.hides(c, b)
+            )
         return bits
 
     def _next(self, row: Row, without: int, rule: SuccessorRule | None) -> list[Row]:
@@ -249,43 +323,78 @@ class Subhistory:
         answered: list[Row] = []
         if (live | free) & at.bit and before == NO_UNANSWERED:
             how = link if live & at.bit else OrderLink(link, at.number, state, length, level, True)
-            answered = [(level + 1, (live & ~at.bit, free & ~at.bit, used), state, how, NO_UNANSWERED, False)]
+            answered = [
+                (
+                    level + 1,
+                    (live & ~at.bit, free & ~at.bit, used),
+                    state,
+                    how,
+                    NO_UNANSWERED,
+                    False,
+                )
+            ]
         if live & at.bit or (free & at.bit and self.object.reads_only(self.classes[at.number])):
             return answered
         free &= ~at.bit  # from here on it needs an explicit linearization point
-        out: list[Row] = [(level, (live, free, used), state, link, before, True)] if at.unanswered else []
+        out: list[Row] = (
+            [(level, (live, free, used), state, link, before, True)] if at.unanswered else []
+        )
         for bit, c, i, read_only in reversed(at.pending):
             if not read_only and not live & bit and i != without:
                 taken = live | bit, (free | self._unobservable(at, c)) & ~(live | bit), used
                 for s in self._after(state, c, before):
                     if s != state and (rule is None or rule.allows(level, state, s)):
-                        out.append((level, taken, s, OrderLink(link, i, s, length, level), NO_UNANSWERED, False))
+                        out.append(
+                            (
+                                level,
+                                taken,
+                                s,
+                                OrderLink(link, i, s, length, level),
+                                NO_UNANSWERED,
+                                False,
+                            )
+                        )
         return out + answered
 
     def _after_unanswered(self, row: Row, rule: SuccessorRule | None) -> list[Row]:
-        """The configurations after one more unanswered operation, if an operation can need it because it reads the state."""
+        """The configurations after one more unanswered operation, if an operation can need it
+        because it reads the state.
+        """
         level, (live, free, used), state, link, before, _ = row
         at = self.levels[level]
         length = link.length + 1 if link else 1
         out: list[Row] = []
         unused = (1 << at.unanswered) - 1 & ~used
         state_is_read = self.state_is_read or any(
-            not read_only and not live & bit and not self.object.hides(c, c) for bit, c, _, read_only in at.pending
+            not read_only and not live & bit and not self.object.hides(c, c)
+            for bit, c, _, read_only in at.pending
         )
         for equal, leads in self._unanswered_effects(state, before):
             if mine := equal & unused:
                 first = mine & -mine  # the first of equal operations
                 i = self.unanswered[first.bit_length() - 1]
                 done = free | self._unobservable(at, self.classes[i]) & ~live
-                needed = [s for s in leads if state_is_read or self._unchanging(at, s) & ~(live | done)]
+                needed = [
+                    s for s in leads if state_is_read or self._unchanging(at, s) & ~(live | done)
+                ]
                 needed = [s for s in needed if rule is None or rule.allows(level, state, s)]
                 out += [
-                    (level, (live, done, used | first), s, OrderLink(link, i, s, length, level), state, False) for s in needed
+                    (
+                        level,
+                        (live, done, used | first),
+                        s,
+                        OrderLink(link, i, s, length, level),
+                        state,
+                        False,
+                    )
+                    for s in needed
                 ]
         return out
 
     def order(self, links: list[OrderLink]) -> list[OrderLink]:
-        """The operations from `steps`, with those that took effect unobserved moved to a place where they fit."""
+        """The operations from `steps`, with those that took effect unobserved moved to a place
+        where they fit.
+        """
         out: list[OrderLink] = []
         for x in links:
             if x.early:
@@ -295,7 +404,9 @@ class Subhistory:
         return out
 
     def _earlier(self, out: list[OrderLink], x: OrderLink) -> tuple[int, OrderLink]:
-        """The last index in `out` at which the unobserved operation x fits, and x with the state after it there."""
+        """The last index in `out` at which the unobserved operation x fits, and x with the state
+        after it there.
+        """
         c = self.classes[x.number]
         for j in range(len(out), -1, -1):
             if self.since[x.number] > (out[j].open if j < len(out) else x.open):
@@ -309,17 +420,24 @@ class Subhistory:
         raise AssertionError("it took effect nowhere")
 
     def _unanswered_effects(self, state: int, before: int) -> list[tuple[int, list[int]]]:
-        """The effects of unanswered operations in a state: the bits of each class, and the states it leads to."""
+        """The effects of unanswered operations in a state: the bits of each class, and the states
+        it leads to.
+        """
         found = self.effects.get((state, before))
         if found is None:
             every = (
-                (equal, [s for s in self._after(state, c, before) if s != state]) for c, equal in self.unanswered_of_class.items()
+                (equal, [s for s in self._after(state, c, before) if s != state])
+                for c, equal in self.unanswered_of_class.items()
             )
-            found = self.effects[state, before] = [(equal, states) for equal, states in every if states]
+            found = self.effects[state, before] = [
+                (equal, states) for equal, states in every if states
+            ]
         return found
 
     def _after(self, state: int, c: int, before: int) -> Sequence[int]:
-        """The states after an operation; none if the last unanswered operation was not needed for them."""
+        """The states after an operation; none if the last unanswered operation was not needed for
+        them.
+        """
         found = self.object.after(state, c)
         if before == NO_UNANSWERED or not found:
             return found
@@ -332,7 +450,9 @@ def _bit(at: Level, number: int) -> int:
     return next((bit for bit, _, i, _ in at.pending if i == number), 0) if number >= 0 else 0
 
 
-def _add_new(seen: dict[tuple[int, int], list[Taken]], taken: Taken, state: int, before: int) -> bool:
+def _add_new(
+    seen: dict[tuple[int, int], list[Taken]], taken: Taken, state: int, before: int
+) -> bool:
     """Adds a configuration, unless a known one leaves at least the same choices."""
     live, free, used = taken
     done = live | free
@@ -342,7 +462,11 @@ def _add_new(seen: dict[tuple[int, int], list[Taken]], taken: Taken, state: int,
         for a, f, u in every:
             if a & live == a and (a | f) & done == done and u & used == u:
                 return False
-    known[:] = [t for t in known if not (live & t[0] == live and done & (t[0] | t[1]) == t[0] | t[1] and used & t[2] == used)]
+    known[:] = [
+        t
+        for t in known
+        if not (live & t[0] == live and done & (t[0] | t[1]) == t[0] | t[1] and used & t[2] == used)
+    ]
     known.append(taken)
     return True
 

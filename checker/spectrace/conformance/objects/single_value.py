@@ -1,9 +1,11 @@
-"""Objects that hold one value, like a register, a lock or a growing text.  They allow a smaller search.
+"""Objects that hold one value, like a register, a lock or a growing text.  They allow a smaller
+search.
 
-Such an object only compares its whole value with the values in operations.  So all values that no operation mentions behave
-alike, and one state stands for them (`NamedValues`).  A value that only one operation writes cannot come back once it is
-overwritten, so it must last until all operations that read it have been called (`Overwriting`).  The actions of the spec
-determine whether an object is of this kind.
+Such an object only compares its whole value with the values in operations.  So all values that no
+operation mentions behave alike, and one state stands for them (`NamedValues`).  A value that only
+one operation writes cannot come back once it is overwritten, so it must last until all operations
+that read it have been called (`Overwriting`).  The actions of the spec determine whether an object
+is of this kind.
 """
 
 from __future__ import annotations
@@ -26,9 +28,10 @@ Call = tuple[Transition, dict[str, Value]]  # the action of an operation, and th
 
 @dataclass
 class SingleValue:
-    """The variable that holds the value.  `text`: it is a sequence that can grow.  `constants`: the values that the spec itself
-    assigns to it or compares it with.  `sets`: action → its parameters that become the value or a part of it.  `reads`: the
-    actions that only return the value."""
+    """The variable that holds the value.  `text`: it is a sequence that can grow.  `constants`: the
+    values that the spec itself assigns to it or compares it with.  `sets`: action → its parameters
+    that become the value or a part of it.  `reads`: the actions that only return the value.
+    """
 
     name: str
     text: bool
@@ -38,7 +41,10 @@ class SingleValue:
 
     @staticmethod
     def of(instance: Instance, shown: list[str], longest: int) -> SingleValue | None:
-        """None if the object is not of this kind.  `shown`: its variables.  `longest`: a bound on the length of the value."""
+        """None if the object is not of this kind.
+
+        `shown`: its variables.  `longest`: a bound on the length of the value.
+        """
         if len(shown) != 1:
             return None
         t = instance.vars[shown[0]].type
@@ -51,22 +57,32 @@ class SingleValue:
             if not all(held._only_compares(s, a.name, longest) for s in a.body):
                 return None
             match a.body:
-                case (ir.Require(cond=ir.Apply(op="eq", args=(ir.Local(), ir.Read()) | (ir.Read(), ir.Local()))),) if (
-                    len(a.params) == 1
-                ):
+                case (
+                    ir.Require(
+                        cond=ir.Apply(
+                            op="eq", args=(ir.Local(), ir.Read()) | (ir.Read(), ir.Local())
+                        )
+                    ),
+                ) if len(a.params) == 1:
                     held.reads.add(a.name)
         return held
 
     def _only_compares(self, s: ir.Node, action: str, longest: int) -> bool:
         match s:
-            case ir.Require(cond=ir.Apply(op="le", args=(left, ir.Const(value=int(most))))) if self.text and _is_length(left):
+            case ir.Require(cond=ir.Apply(op="le", args=(left, ir.Const(value=int(most))))) if (
+                self.text and _is_length(left)
+            ):
                 return most >= longest
             case ir.Require(cond=cond):
                 return self._compares(cond)
             case ir.IfStmt(cond=cond, then=then, orelse=orelse):
-                return self._compares(cond) and all(self._only_compares(x, action, longest) for x in (*then, *orelse))
+                return self._compares(cond) and all(
+                    self._only_compares(x, action, longest) for x in (*then, *orelse)
+                )
             case ir.Assign(var=var, path=(), value=value) if var == self.name:
-                return self._adds_setter(value.value if isinstance(value, ir.Fit) else value, action)
+                return self._adds_setter(
+                    value.value if isinstance(value, ir.Fit) else value, action
+                )
             case ir.Assign(path=(), value=value):
                 return self._compares(value)
         return False
@@ -76,13 +92,19 @@ class SingleValue:
             case ir.Const(value=v):
                 self.constants.add(v)
                 return True
-            case ir.Local(name=n) | ir.Apply(op="concat", args=(ir.Read(var=self.name), ir.Local(name=n))):
+            case (
+                ir.Local(name=n)
+                | ir.Apply(op="concat", args=(ir.Read(var=self.name), ir.Local(name=n)))
+            ):
                 self.sets[action].add(ir.base_name(n))
                 return True
         return False
 
     def _compares(self, e: ir.Expr) -> bool:
-        """Does it only compare the value with parameters and constants?  Then it cannot fault either."""
+        """Does it only compare the value with parameters and constants?
+
+        Then it cannot fault either.
+        """
         match e:
             case ir.Apply(
                 op="eq" | "ne",
@@ -111,11 +133,14 @@ def _is_length(e: ir.Expr) -> bool:
 
 
 class NamedValues:
-    """The values that the spec or the operations name, and all prefixes of named texts.  The values of the actions in
-    `overwriting` do not count, since these compare nothing."""
+    """The values that the spec or the operations name, and all prefixes of named texts.  The values
+    of the actions in `overwriting` do not count, since these compare nothing.
+    """
 
     def __init__(self, held: SingleValue, calls: Iterable[Call], overwriting: set[str]) -> None:
-        found = {v for a, known in calls if a.name not in overwriting for v in known.values()} | held.constants
+        found = {
+            v for a, known in calls if a.name not in overwriting for v in known.values()
+        } | held.constants
         self.text = held.text
         self.values: set[Value] = set() if held.text else found
         self.texts = sorted({_bytes(v) for v in found if isinstance(v, tuple)}) if held.text else []
@@ -129,11 +154,18 @@ class NamedValues:
 
 
 class Overwriting:
-    """When a value may be overwritten.  The first item of a text identifies the operation that wrote it."""
+    """When a value may be overwritten.
 
-    def __init__(self, held: SingleValue, calls: Sequence[Call], since: Sequence[int], first: Iterable[Value]) -> None:
+    The first item of a text identifies the operation that wrote it.
+    """
+
+    def __init__(
+        self, held: SingleValue, calls: Sequence[Call], since: Sequence[int], first: Iterable[Value]
+    ) -> None:
         self.single_value = held
-        writers = Counter(_origin(held, known[n]) for a, known in calls for n in held.sets[a.name] if n in known)
+        writers = Counter(
+            _origin(held, known[n]) for a, known in calls for n in held.sets[a.name] if n in known
+        )
         writers.update(_origin(held, v) for v in first)
         writers.update({_origin(held, v): 2 for v in held.constants})
         self.reads: dict[Any, list[tuple[Value, int]]] = {}
@@ -148,7 +180,9 @@ class Overwriting:
     def earliest(self, value: Value, after: Any) -> int:
         """The first level at which `value` may be replaced by `after`, which may be OTHER."""
         found = self.reads.get(_origin(self.single_value, value), ())
-        return max((level for answer, level in found if not self._can_lead_to(after, answer)), default=0)
+        return max(
+            (level for answer, level in found if not self._can_lead_to(after, answer)), default=0
+        )
 
     def _can_lead_to(self, value: Any, answer: Value) -> bool:
         """Can the answer still be read after this value, without a new write?"""

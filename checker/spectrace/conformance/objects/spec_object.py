@@ -1,7 +1,9 @@
-"""A sequential object defined by a spec: its global actions are the operations, tabulated as (state, operation) → states.
+"""A sequential object defined by a spec: its global actions are the operations, tabulated as
+(state, operation) → states.
 
-The parameters of an action are the arguments; a parameter or choice called `result` is the answer.  Sorts contain the values of
-the history.  States and classes of operations are small numbers, so the search only compares numbers.
+The parameters of an action are the arguments; a parameter or choice called `result` is the answer.
+Sorts contain the values of the history.  States and classes of operations are small numbers, so the
+search only compares numbers.
 """
 
 from __future__ import annotations
@@ -35,12 +37,25 @@ from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.core.typed.instance import Instance, Transition
 from spectrace.core.typed.ir import Assign, Choose, Node, Require, base_name
 from spectrace.core.typed.model import InstanceDecl, Model
-from spectrace.core.typed.types import Bool, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, card
+from spectrace.core.typed.types import (
+    Bool,
+    Int,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Sort,
+    Tuple,
+    Type,
+    card,
+)
 from spectrace.core.typed.values import REST, Id, Rec, Value
 from spectrace.engines.python.compiled import CompiledInstance
 from spectrace.report.trace import JsonEncoder
 
-OBJECTS = ("register", "mutex", "append_register", "counter", "element_set", "fifo_queue")  # in the order in which they are tried
+# in the order in which they are tried
+OBJECTS = ("register", "mutex", "append_register", "counter", "element_set", "fifo_queue")
 ARGUMENT_HINT = "`value`, `arg`, `args` or `input` would"
 NUMBER = re.compile(r"-?(0|[1-9]\d{0,17})", re.ASCII)
 MAX_SHOWN = 60  # characters of a text that are shown
@@ -51,24 +66,40 @@ class SpecObject:
     """The object of a model, for the values in some operations.  Raises UsageError, BindError."""
 
     def __init__(
-        self, model: Model, operations: list[ClientOperation], instance: str | None = None, initial: tuple[Any, ...] = ()
+        self,
+        model: Model,
+        operations: list[ClientOperation],
+        instance: str | None = None,
+        initial: tuple[Any, ...] = (),
     ) -> None:
-        self.model, self.name = model, model.name
+        self.model = model
+        self.name = model.name
         if not model.actions or any(a.process for a in model.actions):
-            hint = "its operations are global actions; `register` is one, see `spectrace docs linearizable`"
+            hint = (
+                "its operations are global actions; `register` is one, "
+                "see `spectrace docs linearizable`"
+            )
             raise UsageError(f"{model.name} is no sequential object", hint)
-        self.ids: dict[str, int] = {}  # a value of the history, as `identity_name` writes it → the index of its identity
+        # a value of the history, as `identity_name` writes it → the index of its identity
+        self.ids: dict[str, int] = {}
         written = [*(o.given for o in operations), *initial]
         self.written = {value_text(x) for x in written}
         self.written_texts = {str(x) for x in written if _is_text(x) and x != ""}
-        self.argument_objects = {value_text(x) for o in operations for x in objects_in([o.given, o.answer])}
-        self.result_fields = {k for o in operations if not results.is_echo(o) for x in objects_in(o.answer) for k in x}
+        self.argument_objects = {
+            value_text(x) for o in operations for x in objects_in([o.given, o.answer])
+        }
+        self.result_fields = {
+            k for o in operations if not results.is_echo(o) for x in objects_in(o.answer) for k in x
+        }
         # The operations whose lines have real results in the field of the argument.
         self.answering = {o.f for o in operations if o.known and _has_implicit_result(o)}
         self.has_sequences = any(isinstance(t, Seq) for a in model.actions for _, t in a.params)
         self._pattern = self._splitter()
         uses = any(base_name(n) == "process" for a in model.actions for n, _ in a.params)
-        parameters = {base_name(n) for a in model.actions for n, _ in a.params} - {"process", "result"}
+        parameters = {base_name(n) for a in model.actions for n, _ in a.params} - {
+            "process",
+            "result",
+        }
         has_structures = model.name not in OBJECTS
         for o in operations:
             for x in (o.given, o.answer, o.process if uses else MISSING):
@@ -83,7 +114,8 @@ class SpecObject:
         self.instance = self._bind_instance(instance)
         self.compiled = CompiledInstance(replace(self.instance, properties=(), bound=None))
         self.actions = {action_key(a.name): a for a in self.instance.actions}
-        self.plain, self.decoder = JsonEncoder(self.instance), Decoder(self.instance, {})
+        self.plain = JsonEncoder(self.instance)
+        self.decoder = Decoder(self.instance, {})
         self.shown = [n for n, v in self.instance.vars.items() if not v.ghost and not v.hidden]
         self.texts = False  # the history writes sequences as texts
         self.overwriting: dict[str, bool] = {}
@@ -91,7 +123,8 @@ class SpecObject:
         self.states: list[State] = []
         self.classes: dict[Any, int] = {}
         self.calls: list[tuple[Transition, dict[str, Value]]] = []
-        self.known: list[dict[int, tuple[int, ...]]] = []  # known[class][state]: the states after the operation
+        # known[class][state]: the states after the operation
+        self.known: list[dict[int, tuple[int, ...]]] = []
         self.named: NamedValues | None = None
         self.other = -1  # the state for all values that no operation names
         self.is_queue = False  # first in, first out: see `Queue`
@@ -101,11 +134,16 @@ class SpecObject:
         self.single_value = SingleValue.of(self.instance, self.shown, longest)
         if self.single_value:
             calls = [self.calls[self.operation(o)] for o in operations]
-            self.named = NamedValues(self.single_value, calls, {a.name for a in self.instance.actions if self._overwrites(a)})
+            self.named = NamedValues(
+                self.single_value,
+                calls,
+                {a.name for a in self.instance.actions if self._overwrites(a)},
+            )
 
     def _splitter(self) -> re.Pattern[str]:
-        """The pattern that splits texts: into the pieces that operations wrote or appended, if no piece is a prefix of another
-        (so the split is unique); otherwise into characters."""
+        """The pattern that splits texts: into the pieces that operations wrote or appended, if no
+        piece is a prefix of another (so the split is unique); otherwise into characters.
+        """
         every = sorted(self.written_texts)
         if not self.has_sequences:
             every = []
@@ -118,9 +156,15 @@ class SpecObject:
         m = self.model
         if name is not None and name not in m.instances:
             raise UsageError(f"{m.name} has no instance `{name}`", suggest_name(name, m.instances))
-        base = m.instances[name] if name else next(iter(m.instances.values()), InstanceDecl("history"))
+        base = (
+            m.instances[name] if name else next(iter(m.instances.values()), InstanceDecl("history"))
+        )
         names = {s: tuple(self.ids) or ("null",) for s in m.sorts}
-        given = {k: v for k, v in base.sizes.items() if k not in m.sorts and (name or m.params[k].default is None)}
+        given = {
+            k: v
+            for k, v in base.sizes.items()
+            if k not in m.sorts and (name or m.params[k].default is None)
+        }
         decl = replace(base, sizes=given, names=names, bound=None, expect=None)
         return bind(
             replace(m, instances={decl.name: decl}, capacities=UNLIMITED_CAPACITIES),
@@ -143,7 +187,10 @@ class SpecObject:
     # ── operations ──
 
     def operation(self, o: ClientOperation) -> int:
-        """The class of an operation: a number for its action, arguments and answer.  Raises UsageError."""
+        """The class of an operation: a number for its action, arguments and answer.
+
+        Raises UsageError.
+        """
         action = self._action(o)
         wanted = [(base_name(n), t) for n, t in action.params if base_name(n) != "result"]
         own = [(n, t) for n, t in wanted if n == "process"]
@@ -163,7 +210,8 @@ class SpecObject:
             and self._is_parameter(action)
         ):
             raise UsageError(
-                f"{o.at.place}: {TooManyOpenValues(action, 'result', card(result))}", "let it be chosen: `choose result in {…}`"
+                f"{o.at.place}: {TooManyOpenValues(action, 'result', card(result))}",
+                "let it be chosen: `choose result in {…}`",
             )
         key = (action.name, tuple(known.items()))
         if key not in self.classes:
@@ -173,15 +221,26 @@ class SpecObject:
         return self.classes[key]
 
     def _action(self, o: ClientOperation) -> Transition:
-        """The action of an operation.  If several names match, prefers one that takes arguments exactly if the operation has
-        any."""
+        """The action of an operation.  If several names match, prefers one that takes arguments
+        exactly if the operation has any.
+        """
         found = [self.actions[n] for n in possible_actions(o.f) if n in self.actions]
         if not found:
             names = [a.name for a in self.instance.actions]
-            hint = suggest_name(o.f, names) or f"it has {', '.join(names)}; --object takes another spec"
+            hint = (
+                suggest_name(o.f, names)
+                or f"it has {', '.join(names)}; --object takes another spec"
+            )
             raise UsageError(f"{o.at.place}: {self.model.name} has no operation `{o.f}`", hint)
         asks = o.given not in (None, MISSING)
-        return next((a for a in found if asks == any(base_name(n) not in ("result", "process") for n, _ in a.params)), found[0])
+        return next(
+            (
+                a
+                for a in found
+                if asks == any(base_name(n) not in ("result", "process") for n, _ in a.params)
+            ),
+            found[0],
+        )
 
     def _arguments(self, o: ClientOperation, wanted: list[tuple[str, Type]]) -> dict[str, Value]:
         if not wanted:
@@ -193,7 +252,8 @@ class SpecObject:
                 fields = ", ".join(f"`{k}`" for k in o.at.data)
                 asks = ", ".join(n for n, _ in wanted)
                 raise UsageError(
-                    f"{o.at.place}: no field says what `{o.f}` asks for ({asks})", f"{ARGUMENT_HINT}; there are {fields}"
+                    f"{o.at.place}: no field says what `{o.f}` asks for ({asks})",
+                    f"{ARGUMENT_HINT}; there are {fields}",
                 )
             given = list(given.values())
         elif len(wanted) == 1:
@@ -202,7 +262,10 @@ class SpecObject:
             given = _by_position(o, [n for n, _ in wanted])
         if not isinstance(given, list) or len(given) != len(wanted):
             asks = ", ".join(n for n, _ in wanted)
-            raise UsageError(f"{o.at.place}: `{o.f}` asks for {len(wanted)} values ({asks}), not for {value_text(given)}")
+            raise UsageError(
+                f"{o.at.place}: `{o.f}` asks for {len(wanted)} values ({asks}), "
+                f"not for {value_text(given)}"
+            )
         return {n: self._read(o, t, x) for (n, t), x in zip(wanted, given, strict=True)}
 
     def _sole_argument(self, given: Any, name: str, t: Type) -> Any:
@@ -260,7 +323,9 @@ class SpecObject:
         try:
             return self._value(t, j)
         except UnreadableValue as why:
-            raise UsageError(f"{o.at.place}: `{o.f}`: {why}, which {self.model.name} wants", why.hint) from None
+            raise UsageError(
+                f"{o.at.place}: `{o.f}`: {why}, which {self.model.name} wants", why.hint
+            ) from None
 
     def _value(self, t: Type, j: Any) -> Value:
         match t:
@@ -274,7 +339,8 @@ class SpecObject:
                 return bool(j)
             case Int() if isinstance(j, bool):
                 return int(j)
-            case Seq(Sort(), _) if _is_text(j) or j is None:  # in a table, 12 and null are texts, too
+            # in a table, 12 and null are texts, too
+            case Seq(Sort(), _) if _is_text(j) or j is None:
                 self.texts = True
                 return self._pieces(t.elem, "" if j is None else str(j))
             case Seq(e, _) if isinstance(j, list):
@@ -283,12 +349,16 @@ class SpecObject:
                 return tuple(self._value(e, x) for e, x in zip(es, j, strict=True))
             case Record(name, parts) if isinstance(j, dict) and all(n in j for n, _ in parts):
                 return Rec(name, tuple(self._value(e, j[n]) for n, e in parts))
-            case MapOf(Int(), _) if isinstance(j, dict) and not all(map(NUMBER.fullmatch, j.keys() - {REST})):
+            case MapOf(Int(), _) if isinstance(j, dict) and not all(
+                map(NUMBER.fullmatch, j.keys() - {REST})
+            ):
                 raise UnreadableValue(f"{value_text(j):.60} has keys that are no numbers")
         return self.decoder.read(t, j)
 
     def _pieces(self, t: Type, text: str) -> Value:
-        """A text as a sequence of known pieces; a text that cannot be split this way is a single piece."""
+        """A text as a sequence of known pieces; a text that cannot be split this way is a single
+        piece.
+        """
         if not text:
             return ()
         if text in self.written_texts:
@@ -304,16 +374,25 @@ class SpecObject:
         return self.changes_nothing(self.calls[c][0])
 
     def hides(self, c: int, before: int) -> bool:
-        """Is `before` unobservable right before `c`?  Yes, if both overwrite everything and read nothing."""
+        """Is `before` unobservable right before `c`?
+
+        Yes, if both overwrite everything and read nothing.
+        """
         return self._overwrites(self.calls[c][0]) and self._overwrites(self.calls[before][0])
 
     def _overwrites(self, action: Transition) -> bool:
         """Does an action set every variable and read none?"""
         if (known := self.overwriting.get(action.name)) is None:
             sets = {s.var for s in action.body if isinstance(s, Assign) and not s.path}
-            reads_state = any(True for e in expressions(action.body) for _ in reads_at(self.instance, e, frozenset()))
+            reads_state = any(
+                True
+                for e in expressions(action.body)
+                for _ in reads_at(self.instance, e, frozenset())
+            )
             plain = not any(isinstance(s, Require | Choose) for s in action.body)
-            known = self.overwriting[action.name] = plain and not reads_state and sets >= set(self.shown)
+            known = self.overwriting[action.name] = (
+                plain and not reads_state and sets >= set(self.shown)
+            )
         return known
 
     # ── states ──
@@ -326,7 +405,8 @@ class SpecObject:
         if given is None and len(self.shown) != 1:
             names = ", ".join(self.shown)
             raise UsageError(
-                f"--initial: {self.name} has {len(self.shown)} variables", f"an object gives each its value: {names}"
+                f"--initial: {self.name} has {len(self.shown)} variables",
+                f"an object gives each its value: {names}",
             )
         given = given or {self.shown[0]: value}
         found = dict[str, Value]()
@@ -334,20 +414,32 @@ class SpecObject:
             try:
                 found[n] = self._value(self.instance.vars[n].type, given[n])
             except UnreadableValue as why:
-                raise UsageError(f"--initial: {why}, which `{n}` of {self.name} wants", why.hint) from None
+                raise UsageError(
+                    f"--initial: {why}, which `{n}` of {self.name} wants", why.hint
+                ) from None
         return list(dict.fromkeys(self._number({**self.states[s], **found}) for s in self.initial))
 
     def anything(self, operations: list[ClientOperation]) -> list[int]:
-        """The initial states, plus one for each value that occurs in these operations.  Raises UsageError."""
+        """The initial states, plus one for each value that occurs in these operations.
+
+        Raises UsageError.
+        """
         if self.single_value is None or self.single_value.text:
-            raise UsageError(f"--any-initial is for registers and locks, not for {self.name}", "--initial says what there was")
+            raise UsageError(
+                f"--any-initial is for registers and locks, not for {self.name}",
+                "--initial says what there was",
+            )
         held = self.instance.vars[self.single_value.name].type
         found = [self.initial, *(self._holding(held, x) for o in operations for x in _values_of(o))]
         return list(dict.fromkeys(s for states in found for s in states))
 
     def _holding(self, t: Type, x: Any) -> list[int]:
         with suppress(UnreadableValue, LookupError):
-            return [self._number_or_other({**self.states[self.initial[0]], self.shown[0]: self._value(t, x)})]
+            return [
+                self._number_or_other(
+                    {**self.states[self.initial[0]], self.shown[0]: self._value(t, x)}
+                )
+            ]
         return []
 
     def _number(self, s: State) -> int:
@@ -359,7 +451,11 @@ class SpecObject:
 
     def _number_or_other(self, s: State) -> int:
         """The number of a state; `other` for all states whose value no operation names."""
-        if self.single_value is None or self.named is None or s[self.single_value.name] in self.named:
+        if (
+            self.single_value is None
+            or self.named is None
+            or s[self.single_value.name] in self.named
+        ):
             return self._number(s)
         if self.other < 0:
             self.other = len(self.states)
@@ -367,15 +463,24 @@ class SpecObject:
         return self.other
 
     def successor_levels(
-        self, classes: Sequence[int], since: Sequence[int], answered: Sequence[int | None], first: Sequence[int]
+        self,
+        classes: Sequence[int],
+        since: Sequence[int],
+        answered: Sequence[int | None],
+        first: Sequence[int],
     ) -> Callable[[int, int], int] | None:
         """The first level at which one state may follow another; see `LookAhead`."""
-        calls, name = [self.calls[c] for c in classes], self.shown[0]
+        calls = [self.calls[c] for c in classes]
+        name = self.shown[0]
         held = [self.states[s][name] for s in first]
         if self.is_queue:
             puts = [known["x"] for _, known in calls if "x" in known]
             times = zip(calls, since, answered, strict=True)
-            taken = [(known["result"], a, b) for (_, known), a, b in times if known.get("result") is not None and b is not None]
+            taken = [
+                (known["result"], a, b)
+                for (_, known), a, b in times
+                if known.get("result") is not None and b is not None
+            ]
             queue = Queue(puts, taken, [x for items in held for x in items])
             return lambda s, after: queue.earliest(self.states[s][name], self.states[after][name])
         if self.single_value is None:
@@ -386,17 +491,24 @@ class SpecObject:
             return (
                 0
                 if s == self.other
-                else rule.earliest(self.states[s][name], OTHER if after == self.other else self.states[after][name])
+                else rule.earliest(
+                    self.states[s][name], OTHER if after == self.other else self.states[after][name]
+                )
             )
 
         return earliest
 
     def after(self, s: int, c: int) -> tuple[int, ...]:
-        """The states after an operation, none if it does not fit.  Raises UsageError for a fault of the spec."""
+        """The states after an operation, none if it does not fit.
+
+        Raises UsageError for a fault of the spec.
+        """
         known = self.known[c]
         if s not in known:
             same = known and self._overwrites(self.calls[c][0])
-            known[s] = next(iter(known.values())) if same else tuple(dict.fromkeys(self._outcomes(s, c)))
+            known[s] = (
+                next(iter(known.values())) if same else tuple(dict.fromkeys(self._outcomes(s, c)))
+            )
         return known[s]
 
     def _outcomes(self, s: int, c: int) -> Iterator[int]:
@@ -404,8 +516,13 @@ class SpecObject:
         for out in self.compiled.successors(action, self.states[s], given):
             if out.state is None:
                 assert isinstance(out.fault, EvaluationError)
-                what = f"{self.model.name}: `{action.name}` in {self.state(s)}: {fault_text(self.instance, out.fault)}"
-                raise UsageError(what, None if is_overflow(out.fault) else "an object answers every call")
+                what = (
+                    f"{self.model.name}: `{action.name}` in {self.state(s)}: "
+                    f"{fault_text(self.instance, out.fault)}"
+                )
+                raise UsageError(
+                    what, None if is_overflow(out.fault) else "an object answers every call"
+                )
             yield self._number_or_other(out.state)
 
     def look_at(self, c: int) -> None:
@@ -429,7 +546,11 @@ class SpecObject:
         found = self.plain.value(v)
         if self.texts and isinstance(found, list):  # pieces of a text
             found = value_text("".join(str(msgspec.json.decode(piece)) for piece in found))
-            return found if len(found) <= MAX_SHOWN else f"{found[: MAX_SHOWN // 2]} … {found[-MAX_SHOWN // 2 :]}"
+            return (
+                found
+                if len(found) <= MAX_SHOWN
+                else f"{found[: MAX_SHOWN // 2]} … {found[-MAX_SHOWN // 2 :]}"
+            )
         return found if isinstance(found, str) else value_text(found)
 
 
@@ -487,7 +608,10 @@ def _chooses(body: tuple[Node, ...]) -> Iterator[Choose]:
 
 
 def identity_name(x: Any) -> str:
-    """A value as the name of an identity.  A numeric string equals its number, since many stores answer with strings."""
+    """A value as the name of an identity.
+
+    A numeric string equals its number, since many stores answer with strings.
+    """
     return x if isinstance(x, str) and NUMBER.fullmatch(x) else value_text(x)
 
 

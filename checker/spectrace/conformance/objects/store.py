@@ -1,9 +1,10 @@
-"""A key-value store as a sequential object.  Its operations are transactions that take effect atomically between call and answer,
-so this checks strict serializability.
+"""A key-value store as a sequential object.  Its operations are transactions that take effect
+atomically between call and answer, so this checks strict serializability.
 
-As for other objects, states and classes of operations are numbers.  A value is interned by its JSON; a list that grows by
-appending is interned as (previous list, new item), so long lists are cheap.  A state is a hash-consed tree over the keys, so the
-cost of a transaction depends only on the keys that it touches.
+As for other objects, states and classes of operations are numbers.  A value is interned by its
+JSON; a list that grows by appending is interned as (previous list, new item), so long lists are
+cheap.  A state is a hash-consed tree over the keys, so the cost of a transaction depends only on
+the keys that it touches.
 
 Invariant: two states have the same number if and only if all keys have the same values.
 """
@@ -21,10 +22,17 @@ from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects.fields import old_and_new
 from spectrace.conformance.objects.histories import ClientOperation
 from spectrace.conformance.objects.json_values import value_text
-from spectrace.conformance.objects.results import check_acknowledged, missing_result, place_of, succeeded
+from spectrace.conformance.objects.results import (
+    check_acknowledged,
+    missing_result,
+    place_of,
+    succeeded,
+)
 from spectrace.conformance.objects.transactions import Txn, from_micro_operations, kind, transaction
 
-CHILDREN, BITS = 16, 4  # children of a tree node; bits of a key that select one
+# children of a tree node; bits of a key that select one
+CHILDREN = 16
+BITS = 4
 NIL = 0  # a key without a value, or an empty list
 UNOBSERVED = object()  # stands for all values that nobody observed
 FORMS_HINT = 'a transaction is [["r", key, null], ["w", key, value], ["append", key, item], …]; see `spectrace docs linearizable`'
@@ -33,8 +41,9 @@ NAME = "transactions"
 
 @dataclass(frozen=True)
 class StoreCall:
-    """An operation with interned keys and values.  `done`: did its conditions hold (None: unknown)?  `found`: the value that each
-    step read (None: it does not read, or the value is unknown)."""
+    """An operation with interned keys and values.  `done`: did its conditions hold (None: unknown)?
+    `found`: the value that each step read (None: it does not read, or the value is unknown).
+    """
 
     txn: Txn
     done: bool | None
@@ -42,15 +51,22 @@ class StoreCall:
 
 
 class StoreObject:
-    """The store for the keys and values of some operations.  `initial`: the initial value of all keys.  `keys`: (key, value) for
-    those that begin with another one.  Raises UsageError."""
+    """The store for the keys and values of some operations.  `initial`: the initial value of all
+    keys.  `keys`: (key, value) for those that begin with another one.  Raises UsageError.
+    """
 
     name = NAME
 
-    def __init__(self, operations: list[ClientOperation], initial: Any = MISSING, keys: tuple[tuple[Any, Any], ...] = ()) -> None:
+    def __init__(
+        self,
+        operations: list[ClientOperation],
+        initial: Any = MISSING,
+        keys: tuple[tuple[Any, Any], ...] = (),
+    ) -> None:
         self.lists = any(k == "append" for o in operations for k in _kinds(o))
         self.values: dict[Any, int] = {None: NIL}
-        self.shown: list[Any] = [None]  # by number: a value, or for a list (the list before, the new item)
+        # by number: a value, or for a list (the list before, the new item)
+        self.shown: list[Any] = [None]
         self.keys: dict[str, int] = {}
         self.classes: dict[StoreCall, int] = {}
         self.calls: list[StoreCall] = []
@@ -58,22 +74,32 @@ class StoreObject:
         self.shown_keys: list[int] = []
         self.arguments = {value_text(o.given) for o in operations if kind(o.f) != "txn"}
         self.call_of = {id(o): self._call(o) for o in operations}
-        self.read, self.items = set[tuple[int, int]](), set[tuple[int, int]]()
+        self.read = set[tuple[int, int]]()
+        self.items = set[tuple[int, int]]()
         self.keys_of_failed_conditions: set[int] = set()
         steps = [step for c in self.call_of.values() for step in c.txn.steps]
         self.appended_keys = {k for kind_, k, _ in steps if kind_ == "append"}
         self.written = {(k, v) for kind_, k, v in steps if kind_ == "w"}
-        first = {k: self._value(None if initial is MISSING else initial) for k in self.keys.values()}
-        first |= {self.keys[text]: self._value(v) for k, v in keys for text in (_text(k), _text(str(k))) if text in self.keys}
+        first = {
+            k: self._value(None if initial is MISSING else initial) for k in self.keys.values()
+        }
+        first |= {
+            self.keys[text]: self._value(v)
+            for k, v in keys
+            for text in (_text(k), _text(str(k)))
+            if text in self.keys
+        }
         self.written |= set(first.items())
         self.needed = self._needed(operations)
         self.required_prefixes = self._longest_lists()
         self.class_of = {id(o): self._class(self._simplified(o)) for o in operations}
         self.node_numbers: dict[tuple[int, ...], int] = {}
         self.nodes: list[tuple[int, ...]] = []
-        empty, self.depth = self._node((NIL,) * CHILDREN), 0
+        empty = self._node((NIL,) * CHILDREN)
+        self.depth = 0
         while CHILDREN << BITS * self.depth < len(self.keys):
-            empty, self.depth = self._node((empty,) * CHILDREN), self.depth + 1
+            empty = self._node((empty,) * CHILDREN)
+            self.depth = self.depth + 1
         for k, v in first.items():
             empty = self._put(empty, k, v, self.depth)
         self.initial = [empty]
@@ -81,13 +107,18 @@ class StoreObject:
     # ── observed values ──
 
     def matters(self, o: ClientOperation) -> bool:
-        """Can this operation affect others?  An unanswered one can be left out if nobody read or expected what it writes."""
+        """Can this operation affect others?
+
+        An unanswered one can be left out if nobody read or expected what it writes.
+        """
         return id(o) in self.needed
 
     def _needed(self, operations: list[ClientOperation]) -> set[int]:
-        """The answered operations and, transitively, those whose writes a needed operation read or expected, or that may have
-        made its condition fail."""
-        needed, left = set[int](), operations
+        """The answered operations and, transitively, those whose writes a needed operation read or
+        expected, or that may have made its condition fail.
+        """
+        needed = set[int]()
+        left = operations
         while more := [o for o in left if o.known or self._may_be_observed(self.call_of[id(o)])]:
             needed |= set(map(id, more))
             left = [o for o in left if id(o) not in needed]
@@ -98,16 +129,23 @@ class StoreObject:
     def _may_be_observed(self, c: StoreCall) -> bool:
         seen = {"w": self.read, "append": self.items, "r": set[tuple[int, int]]()}
         return self._possible(c) and any(
-            (k, v) in seen[kind_] or (kind_ != "r" and k in self.keys_of_failed_conditions) for kind_, k, v in c.txn.steps
+            (k, v) in seen[kind_] or (kind_ != "r" and k in self.keys_of_failed_conditions)
+            for kind_, k, v in c.txn.steps
         )
 
     def _possible(self, c: StoreCall) -> bool:
         """Can the conditions of an operation hold at all?"""
-        return all(v == NIL or k in self.appended_keys or (k, v) in self.written for k, v in c.txn.expects)
+        return all(
+            v == NIL or k in self.appended_keys or (k, v) in self.written for k, v in c.txn.expects
+        )
 
     def _observe(self, c: StoreCall) -> None:
-        """Notes the values that an operation read or expected; for lists also their prefixes and items."""
-        self.keys_of_failed_conditions |= {k for k, _ in c.txn.expects} if c.done is False and self._possible(c) else set()
+        """Notes the values that an operation read or expected; for lists also their prefixes and
+        items.
+        """
+        self.keys_of_failed_conditions |= (
+            {k for k, _ in c.txn.expects} if c.done is False and self._possible(c) else set()
+        )
         found = zip((k for _, k, _ in c.txn.steps), c.found, strict=True)
         for key, v in (*c.txn.expects, *((k, v) for k, v in found if v is not None)):
             while (key, v) not in self.read:
@@ -117,10 +155,12 @@ class StoreObject:
                     self.items.add((key, x[1]))
 
     def _longest_lists(self) -> dict[int, tuple[set[int], int]]:
-        """For each key that is only appended to: all prefixes of the longest list that was read, and that list.  The value of the
-        key must pass through these prefixes."""
+        """For each key that is only appended to: all prefixes of the longest list that was read,
+        and that list.  The value of the key must pass through these prefixes.
+        """
         mixed = {k for c in self.call_of.values() for kind_, k, _ in c.txn.steps if kind_ == "w"}
-        met, longest = set[tuple[int, int]](), dict[int, list[int]]()
+        met = set[tuple[int, int]]()
+        longest = dict[int, list[int]]()
         for c in self.call_of.values():
             for (_, key, _), v in zip(c.txn.steps, c.found, strict=True):
                 if v is not None and key not in mixed and (key, v) not in met:
@@ -132,14 +172,19 @@ class StoreObject:
         return {k: (set(prefixes), prefixes[0]) for k, prefixes in longest.items()}
 
     def _simplified(self, o: ClientOperation) -> StoreCall:
-        """The Call for an operation.  If it is unanswered, all written values that nobody observed are replaced by one value, so
-        that there are fewer distinct operations and states."""
+        """The Call for an operation.  If it is unanswered, all written values that nobody observed
+        are replaced by one value, so that there are fewer distinct operations and states.
+        """
         call = self.call_of[id(o)]
         if o.known:
             return call
         unobserved = self._number(UNOBSERVED, msgspec.Raw(b"?"))
-        seen = self.read | {(k, v) for kind_, k, v in call.txn.steps if kind_ != "w" or k in self.appended_keys}
-        steps = tuple((kind_, k, v if (k, v) in seen else unobserved) for kind_, k, v in call.txn.steps)
+        seen = self.read | {
+            (k, v) for kind_, k, v in call.txn.steps if kind_ != "w" or k in self.appended_keys
+        }
+        steps = tuple(
+            (kind_, k, v if (k, v) in seen else unobserved) for kind_, k, v in call.txn.steps
+        )
         return replace(call, txn=replace(call.txn, steps=steps))
 
     # ── operations ──
@@ -175,9 +220,12 @@ class StoreObject:
     def _call(self, o: ClientOperation) -> StoreCall:
         t = _transaction_of(o)
         if t is None:
-            raise UsageError(f"{o.at.place}: `{o.f}` of {_text(o.given)} is no transaction", FORMS_HINT)
+            raise UsageError(
+                f"{o.at.place}: `{o.f}` of {_text(o.given)} is no transaction", FORMS_HINT
+            )
         done, found = self._answered(o, t)
-        key, value = self._key, self._value
+        key = self._key
+        value = self._value
         steps = tuple((k, key(x), value(v) if k != "r" else NIL) for k, x, v in t.steps)
         return StoreCall(Txn(tuple((key(x), value(v)) for x, v in t.expects), steps), done, found)
 
@@ -205,9 +253,13 @@ class StoreObject:
         filled = from_micro_operations(a) if from_micro_operations(o.given) else None
         is_other = filled is not None and _without_reads(filled) != _without_reads(t)
         if not isinstance(a, list) or len(a) != len(t.steps) or is_other:
-            raise UsageError(f"{place_of(o)}: {_text(a)} is no answer to {_text(o.given)}", FORMS_HINT)
+            raise UsageError(
+                f"{place_of(o)}: {_text(a)} is no answer to {_text(o.given)}", FORMS_HINT
+            )
         read = [v for _, _, v in filled.steps] if filled else a
-        return True, tuple(self._value(v) if k == "r" else None for (k, _, _), v in zip(t.steps, read, strict=True))
+        return True, tuple(
+            self._value(v) if k == "r" else None for (k, _, _), v in zip(t.steps, read, strict=True)
+        )
 
     def _key(self, x: Any) -> int:
         return self.keys.setdefault(_text(x), len(self.keys))
@@ -230,9 +282,17 @@ class StoreObject:
         return self.values[key]
 
     def hides(self, c: int, before: int) -> bool:
-        """Is `before` unobservable right before `c`?  Yes, if both only write, and `c` overwrites all keys of `before`."""
-        a, b = self.calls[c].txn, self.calls[before].txn
-        writes = not a.expects and not b.expects and all(kind == "w" for kind, _, _ in (*a.steps, *b.steps))
+        """Is `before` unobservable right before `c`?
+
+        Yes, if both only write, and `c` overwrites all keys of `before`.
+        """
+        a = self.calls[c].txn
+        b = self.calls[before].txn
+        writes = (
+            not a.expects
+            and not b.expects
+            and all(kind == "w" for kind, _, _ in (*a.steps, *b.steps))
+        )
         return writes and set(b.keys) <= set(a.keys)
 
     # ── states ──
@@ -261,7 +321,11 @@ class StoreObject:
         found = c.txn.run(read, new.__setitem__, append)
         if found is None:
             return () if c.done else (s,)
-        if c.done is False or contradicts or any(w is not None and w != x for w, x in zip(c.found, found, strict=True)):
+        if (
+            c.done is False
+            or contradicts
+            or any(w is not None and w != x for w, x in zip(c.found, found, strict=True))
+        ):
             return ()
         for key, v in new.items():
             s = self._put(s, key, v, self.depth)
@@ -274,7 +338,8 @@ class StoreObject:
         return s
 
     def _put(self, s: int, key: int, v: int, level: int) -> int:
-        row, i = self.nodes[s], key >> BITS * level & CHILDREN - 1
+        row = self.nodes[s]
+        i = key >> BITS * level & CHILDREN - 1
         child = self._put(row[i], key, v, level - 1) if level else v
         return s if child == row[i] else self._node((*row[:i], child, *row[i + 1 :]))
 
@@ -292,11 +357,14 @@ class StoreObject:
 
     def state(self, s: int) -> str:
         names = list(self.keys)
-        return ", ".join(f"{names[k]} = {self._value_text(self.value_of(s, k))}" for k in self.shown_keys)
+        return ", ".join(
+            f"{names[k]} = {self._value_text(self.value_of(s, k))}" for k in self.shown_keys
+        )
 
     def call(self, o: ClientOperation, c: int) -> str:
         """An operation with its arguments and answer, for messages."""
-        call, names = self.call_of[id(o)], list(self.keys)
+        call = self.call_of[id(o)]
+        names = list(self.keys)
         parts = [f"if {names[k]} = {self._value_text(v)}" for k, v in call.txn.expects]
         for (k, key, v), x in zip(call.txn.steps, call.found, strict=True):
             value = self._value_text(v) if k != "r" else "?" if x is None else self._value_text(x)
@@ -314,8 +382,12 @@ class StoreObject:
         return [*([] if x is None else [x]), *items[::-1]] if items else x
 
 
-def components(store: StoreObject, operations: list[ClientOperation]) -> list[list[ClientOperation]]:
-    """Groups operations whose keys are connected by transactions, in the order in which they occur."""
+def components(
+    store: StoreObject, operations: list[ClientOperation]
+) -> list[list[ClientOperation]]:
+    """Groups operations whose keys are connected by transactions, in the order in which they
+    occur.
+    """
     parent = list(range(len(store.keys)))
 
     def top(k: int) -> int:

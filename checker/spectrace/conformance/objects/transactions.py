@@ -1,7 +1,7 @@
 """The sequential semantics of transactions over the keys of a store.
 
-A transaction reads, writes and appends in order, if its conditions on some keys hold.  A single `get`, `put` or `cas` is a
-transaction on one key.  A key without a value has None.
+A transaction reads, writes and appends in order, if its conditions on some keys hold.  A single
+`get`, `put` or `cas` is a transaction on one key.  A key without a value has None.
 
     get [key] · put [key, value] · cas [key, old, new] · txn [[[key, expected], …], [["get", key] | ["put", key, value], …]]
     and Jepsen's txn, of micro-operations: [["r", key, null], ["w", key, value], ["append", key, item], …]
@@ -18,12 +18,15 @@ KINDS = {
     "r": "r", "read": "r", "get": "r", "w": "w", "write": "w", "put": "w", "set": "w", "append": "append",
     "cas": "cas", "compareandset": "cas", "compare-and-set": "cas", "txn": "txn", "transact": "txn",
 }  # fmt: skip
-MICRO_OPERATION_LENGTHS = {"r": (2, 3), "w": (3,), "append": (3,)}  # number of items in a micro-operation
+# number of items in a micro-operation
+MICRO_OPERATION_LENGTHS = {"r": (2, 3), "w": (3,), "append": (3,)}
 
 
 @dataclass(frozen=True)
 class Txn:
-    """`expects`: conditions (key, value); `steps`: (kind, key, value), kind "r" | "w" | "append"."""
+    """`expects`: conditions (key, value); `steps`: (kind, key, value), kind "r" | "w" |
+    "append".
+    """
 
     expects: tuple[tuple[Any, Any], ...]
     steps: tuple[tuple[str, Any, Any], ...]
@@ -36,15 +39,24 @@ class Txn:
     def reads_only(self) -> bool:
         return all(kind == "r" for kind, _, _ in self.steps)
 
-    def run(self, read: Callable[[Any], Any], write: Callable[[Any, Any], None], append: Callable[[Any, Any], None]) -> Any:
-        """The result of each step (None if it does not read); None instead of a list if a condition does not hold."""
+    def run(
+        self,
+        read: Callable[[Any], Any],
+        write: Callable[[Any, Any], None],
+        append: Callable[[Any, Any], None],
+    ) -> Any:
+        """The result of each step (None if it does not read); None instead of a list if a condition
+        does not hold.
+        """
         if not all(read(k) == v for k, v in self.expects):
             return None
         return [self._step(step, read, write, append) for step in self.steps]
 
     def _step(self, step: tuple[str, Any, Any], read: Any, write: Any, append: Any) -> Any:
         kind, key, value = step
-        return read(key) if kind == "r" else write(key, value) if kind == "w" else append(key, value)
+        return (
+            read(key) if kind == "r" else write(key, value) if kind == "w" else append(key, value)
+        )
 
 
 def kind(op: Any) -> str | None:
@@ -61,7 +73,9 @@ def transaction(op: Any, args: Any) -> Txn | None:
             return Txn((), ((k, key, value),))
         case "cas", [key, old, new]:
             return Txn(((key, old),), (("w", key, new),))
-        case "txn", [list(conditions), list(body)] if all(isinstance(x, list) and len(x) == 2 for x in conditions):
+        case "txn", [list(conditions), list(body)] if all(
+            isinstance(x, list) and len(x) == 2 for x in conditions
+        ):
             return _body(tuple(map(tuple, conditions)), body)
     return None
 
@@ -72,14 +86,19 @@ def from_micro_operations(body: Any) -> Txn | None:
 
 
 def _body(expects: tuple[tuple[Any, Any], ...], body: list[Any]) -> Txn | None:
-    if not all(isinstance(x, list) and x and len(x) in MICRO_OPERATION_LENGTHS.get(kind(x[0]) or "", ()) for x in body):
+    if not all(
+        isinstance(x, list) and x and len(x) in MICRO_OPERATION_LENGTHS.get(kind(x[0]) or "", ())
+        for x in body
+    ):
         return None
     return Txn(expects, tuple((kind(x[0]) or "", x[1], x[2] if len(x) > 2 else None) for x in body))
 
 
 def execute(op: Any, args: Any, pairs: dict[str, Any]) -> Any:
-    """Executes an operation of the store that `spectrace run` serves, and returns its answer: True for a write, for `cas` whether
-    it was done, for `txn` the answer of each part, or False.  None if there is no such operation."""
+    """Executes an operation of the store that `spectrace run` serves, and returns its answer: True
+    for a write, for `cas` whether it was done, for `txn` the answer of each part, or False.  None
+    if there is no such operation.
+    """
     t = from_store_operation(op, args)
     if t is None:
         return None
@@ -99,7 +118,11 @@ def execute(op: Any, args: Any, pairs: dict[str, Any]) -> Any:
 def from_store_operation(op: Any, args: Any) -> Txn | None:
     """The transaction for an operation of that store; None if there is none."""
     t = transaction(op, args) if op in ("get", "put", "cas", "txn") else None
-    if t is None or not all(isinstance(k, str) for k in t.keys) or (op == "txn" and not all(map(_served, args[1]))):
+    if (
+        t is None
+        or not all(isinstance(k, str) for k in t.keys)
+        or (op == "txn" and not all(map(_served, args[1])))
+    ):
         return None
     return t
 

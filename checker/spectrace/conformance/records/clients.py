@@ -1,14 +1,17 @@
-"""Checks the answers that the clients of a recorded run got against the commands that the nodes executed.
+"""Checks the answers that the clients of a recorded run got against the commands that the nodes
+executed.
 
-The first line of a record says how the spec serves clients (`service`): the action and parameter that take a command, and where a
-node keeps the executed commands (`Entries`).  A command is a number; its bytes are 1, then [client, number, operation,
-…arguments] in msgpack.  The commands that any node executed are replayed here, in the same order, on a single store.  Each must
-have been requested before, and each answer must match this store's.  So the order of execution is a linearization of the clients'
-history.
+The first line of a record says how the spec serves clients (`service`): the action and parameter
+that take a command, and where a node keeps the executed commands (`Entries`).  A command is a
+number; its bytes are 1, then [client, number, operation, …arguments] in msgpack.  The commands that
+any node executed are replayed here, in the same order, on a single store.  Each must have been
+requested before, and each answer must match this store's.  So the order of execution is a
+linearization of the clients' history.
 
-A store may remember only a limited number of `sessions` (given in the first line), and must not execute a command of a session
-that it may have evicted.  The session NAME@N began when N commands had been executed; an unknown session counts as evicted if N
-is less than `floor`, the position of the last command of the most recently evicted session.
+A store may remember only a limited number of `sessions` (given in the first line), and must not
+execute a command of a session that it may have evicted.  The session NAME@N began when N commands
+had been executed; an unknown session counts as evicted if N is less than `floor`, the position of
+the last command of the most recently evicted session.
 """
 
 from __future__ import annotations
@@ -32,8 +35,10 @@ class Unexplained(Exception):
 
 @dataclass(frozen=True)
 class Entries:
-    """Where a node keeps the executed commands: in the sequence `log`, up to the variable `until` (None: all of it).  `part`: the
-    index of the command's field in an entry (None: the entries are commands).  An entry may have no command."""
+    """Where a node keeps the executed commands: in the sequence `log`, up to the variable `until`
+    (None: all of it).  `part`: the index of the command's field in an entry (None: the entries are
+    commands).  An entry may have no command.
+    """
 
     log: str
     until: str | None
@@ -58,14 +63,21 @@ def command(v: Value) -> list[Any] | None:
         client, number, op, *args = DECODER.decode(data[1:])
     except (msgspec.DecodeError, ValueError, TypeError):
         return None
-    known = data[:1] == b"\x01" and isinstance(client, str) and type(number) is int and isinstance(op, str)
+    known = (
+        data[:1] == b"\x01"
+        and isinstance(client, str)
+        and type(number) is int
+        and isinstance(op, str)
+    )
     return [client, number, op, args] if known else None
 
 
 @dataclass
 class Requests:
-    """The requests of one client (at one node, if the record names it).  `requests`: number → (operation, arguments).  `last`:
-    the number of the latest one.  `open`: that one is not answered yet."""
+    """The requests of one client (at one node, if the record names it).  `requests`: number →
+    (operation, arguments).  `last`: the number of the latest one.  `open`: that one is not answered
+    yet.
+    """
 
     requests: dict[int, tuple[Any, Any]] = field(default_factory=dict)
     last: int = 0
@@ -78,8 +90,9 @@ class Requests:
 
 
 class Clients:
-    """The clients of a run, and the store as they should see it.  `service`: from the first line of the record, or None.
-    `partial`: the record begins in the middle of the run."""
+    """The clients of a run, and the store as they should see it.  `service`: from the first line of
+    the record, or None.  `partial`: the record begins in the middle of the run.
+    """
 
     max_sessions: int | None = None  # sessions that a store remembers
 
@@ -95,10 +108,13 @@ class Clients:
                 "until": str() | None as until,
                 "part": int() | None as part,
             }:
-                self.process, self.param, self.entries = p, a, Entries(log, until, part)
+                self.process = p
+                self.param = a
+                self.entries = Entries(log, until, part)
                 max_sessions = service.get("sessions")
                 self.max_sessions = max_sessions if type(max_sessions) is int else None
-        self.asked: dict[tuple[Any, Any], Requests] = {}  # by (node, client), or (client, None) if no node is named
+        # by (node, client), or (client, None) if no node is named
+        self.asked: dict[tuple[Any, Any], Requests] = {}
         self.executed = 0  # entries that were replayed, including those without a command
         self.pairs: dict[Any, Any] = {}  # the store: key → value
         # Client → number of its last command, and the position of that among all commands
@@ -111,7 +127,8 @@ class Clients:
         other = object.__new__(Clients)
         other.__dict__.update(self.__dict__)
         other.asked = {k: Requests(dict(a.requests), a.last, a.open) for k, a in self.asked.items()}
-        other.pairs, other.sessions = dict(self.pairs), dict(self.sessions)
+        other.pairs = dict(self.pairs)
+        other.sessions = dict(self.sessions)
         other.answers = {k: dict(v) for k, v in self.answers.items()}
         return other
 
@@ -123,22 +140,33 @@ class Clients:
 
     def request(self, d: dict[str, Any]) -> None:
         """A client sends a request.  Raises Unexplained."""
-        who, number = self._who(d), d["number"]
+        who = self._who(d)
+        number = d["number"]
         asked = self.asked.setdefault(who, Requests())
         if who[1] is None and (number != asked.last + 1 or asked.open):
-            waits = f" is not answered number {asked.last} yet" if asked.open else f"'s number {asked.last + 1} comes first"
-            raise Unexplained(f"{who[0]} asks number {number}, and{waits}" if asked.open else f"{who[0]}{waits}")
+            waits = (
+                f" is not answered number {asked.last} yet"
+                if asked.open
+                else f"'s number {asked.last + 1} comes first"
+            )
+            raise Unexplained(
+                f"{who[0]} asks number {number}, and{waits}" if asked.open else f"{who[0]}{waits}"
+            )
         if number < asked.last:
             raise Unexplained(f"{who[1]} asks number {number} after number {asked.last}")
         asked.add(number, (d["op"], d["args"]))
 
     def answer(self, d: dict[str, Any]) -> None:
         """A client gets an answer.  Raises Unexplained."""
-        who, number = self._who(d), d["number"]
-        name, asked = str(who[1] or who[0]), self.asked.get(who, Requests())
+        who = self._who(d)
+        number = d["number"]
+        name = str(who[1] or who[0])
+        asked = self.asked.get(who, Requests())
         if self.partial and number < min(asked.requests, default=number + 1):
             return  # asked before the record begins
-        if number not in asked.requests or (who[1] is None and not (asked.open and number == asked.last)):
+        if number not in asked.requests or (
+            who[1] is None and not (asked.open and number == asked.last)
+        ):
             raise Unexplained(f"{name} has not asked number {number} here, or was answered before")
         if number == asked.last:
             asked.open = False
@@ -152,8 +180,15 @@ class Clients:
                               f"and not {_json(d.get('result'))}")  # fmt: skip
 
     def _who(self, d: dict[str, Any]) -> tuple[Any, Any]:
-        """(node, client) of a line, or (client, None) if its field `node` names the client.  Raises Unexplained."""
-        if type(d["number"]) is not int or not isinstance(d.get("node"), str) or not isinstance(d.get("client"), str | None):
+        """(node, client) of a line, or (client, None) if its field `node` names the client.
+
+        Raises Unexplained.
+        """
+        if (
+            type(d["number"]) is not int
+            or not isinstance(d.get("node"), str)
+            or not isinstance(d.get("client"), str | None)
+        ):
             raise Unexplained("the client or the number of its request is missing")
         return d["node"], d.get("client")
 
@@ -164,23 +199,54 @@ class Clients:
     # ── nodes ──
 
     def check_command(self, node: str, client: Any, number: Any, value: Value) -> None:
-        """Checks that `value`, the command that a node takes, is the client's request of this number.  Raises Unexplained."""
-        every = [self.asked.get(who) for who in ((node, client), (client, None))] if isinstance(client, str) else []
-        what = next((a.requests[number] for a in every if a and type(number) is int and number in a.requests), None)
+        """Checks that `value`, the command that a node takes, is the client's request of this
+        number.  Raises Unexplained.
+        """
+        every = (
+            [self.asked.get(who) for who in ((node, client), (client, None))]
+            if isinstance(client, str)
+            else []
+        )
+        what = next(
+            (
+                a.requests[number]
+                for a in every
+                if a and type(number) is int and number in a.requests
+            ),
+            None,
+        )
         known = [n for a in every if a for n in a.requests]
-        if what is None and self.partial and type(number) is int and number < min(known, default=number + 1):
+        if (
+            what is None
+            and self.partial
+            and type(number) is int
+            and number < min(known, default=number + 1)
+        ):
             return  # asked before the record begins
         if what is None:
-            raise Unexplained(f"the cause is what a client has asked, and {client} has not asked number {number}")
+            raise Unexplained(
+                f"the cause is what a client has asked, and {client} has not asked number {number}"
+            )
         if self.process is None:
             return
         found = command(value)
         if found is None or repr(found) != repr([client, number, *what]):
-            taken = _json(found[2:]) if found and found[:2] == [client, number] else _json(found) if found else "no command"
-            raise Unexplained(f"{client}'s number {number} is {_json(what)} where it was asked, and {taken} where it was taken")
+            taken = (
+                _json(found[2:])
+                if found and found[:2] == [client, number]
+                else _json(found)
+                if found
+                else "no command"
+            )
+            raise Unexplained(
+                f"{client}'s number {number} is {_json(what)} where it was asked, "
+                f"and {taken} where it was taken"
+            )
 
     def advance(self, process: str, state: dict[str, Value]) -> None:
-        """Replays the commands that a node is the first to execute, given its variables after a step."""
+        """Replays the commands that a node is the first to execute, given its variables after a
+        step.
+        """
         if process != self.process or self.entries.count(state) <= self.executed:
             return
         for v in self.entries(state, self.executed):
@@ -205,9 +271,13 @@ class Clients:
 
 
 def began(session: str) -> int:
-    """The number of commands that had been executed when the session NAME@N began; 0 without an N."""
+    """The number of commands that had been executed when the session NAME@N began; 0 without an
+    N.
+    """
     executed = session.rpartition("@")[2]
-    return int(executed) if executed.isascii() and executed.isdecimal() and len(executed) < 20 else 0
+    return (
+        int(executed) if executed.isascii() and executed.isdecimal() and len(executed) < 20 else 0
+    )
 
 
 def _json(x: Any) -> str:

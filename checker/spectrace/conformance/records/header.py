@@ -1,4 +1,7 @@
-"""The first line of a record, which describes the run.  An error in it is a Mistake with its place, as no line can be checked."""
+"""The first line of a record, which describes the run.
+
+An error in it is a Mistake with its place, as no line can be checked.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +25,10 @@ from spectrace.core.typed.types import Int, Record, Seq
 
 
 class HeaderFields(msgspec.Struct):
-    """The fields that need a certain type, in every format.  `nodes`: name → process and identity."""
+    """The fields that need a certain type, in every format.
+
+    `nodes`: name → process and identity.
+    """
 
     spec: str
     sizes: dict[str, Any]
@@ -31,7 +37,10 @@ class HeaderFields(msgspec.Struct):
 
 
 def instance_of(model: Model, about: LogLine) -> Instance:
-    """The instance that was run.  Call this first: it checks the types of the fields.  Raises UsageError, BindError."""
+    """The instance that was run.
+
+    Call this first: it checks the types of the fields.  Raises UsageError, BindError.
+    """
     check_format(about.data, about.place)
     try:
         fields = msgspec.convert(about.data, HeaderFields)
@@ -45,7 +54,9 @@ def instance_of(model: Model, about: LogLine) -> Instance:
     except ValueError:
         raise _damaged(about, "`sizes` has a text where the spec needs a number") from None
     try:
-        return _bound(Same(model), fields.instance if fields.instance in model.instances else None, sizes)
+        return _bound(
+            Same(model), fields.instance if fields.instance in model.instances else None, sizes
+        )
     except BindError as why:
         raise type(why)(f"{about.place}: {why.text}", why.span, why.hint) from None
 
@@ -62,22 +73,45 @@ def nodes_of(about: LogLine, reader: PlainReader) -> dict[str, RecordedNode]:
     nodes = {}
     for name, (process, identity) in about.data["nodes"].items():
         try:
-            nodes[name] = RecordedNode(name, process, reader.read(t, identity) if (t := identity_types.get(process)) else None)
+            nodes[name] = RecordedNode(
+                name,
+                process,
+                reader.read(t, identity) if (t := identity_types.get(process)) else None,
+            )
         except NotAValue as why:
             raise _damaged(about, f"the identity of {name} in `nodes`: {why}") from None
     return nodes
 
 
 def clients_of(about: LogLine, reader: PlainReader) -> Clients:
-    """The clients of the run.  Raises UsageError if `service` does not name a sequence of commands."""
+    """The clients of the run.
+
+    Raises UsageError if `service` does not name a sequence of commands.
+    """
     clients = Clients(about.data.get("service"), bool(about.data.get("part")))
     if clients.process is not None:
-        own = {n: reader.type(n) for n, v in reader.instance.vars.items() if v.process == clients.process and not v.ghost}
-        log, until, part = own.get(clients.entries.log), clients.entries.until, clients.entries.part
+        own = {
+            n: reader.type(n)
+            for n, v in reader.instance.vars.items()
+            if v.process == clients.process and not v.ghost
+        }
+        log = own.get(clients.entries.log)
+        until = clients.entries.until
+        part = clients.entries.part
         if not isinstance(log, Seq) or (until is not None and not isinstance(own.get(until), Int)):
-            raise _damaged(about, f"`service` should name a sequence (`log`) and a number (`until`) of {clients.process}")
-        if part is not None and not (isinstance(log.elem, Record) and 0 <= part < len(log.elem.fields)):
-            raise _damaged(about, f"the entries of `{clients.entries.log}` have no field number {part} (`part` of `service`)")
+            raise _damaged(
+                about,
+                "`service` should name a sequence (`log`) and a number (`until`) of "
+                f"{clients.process}",
+            )
+        if part is not None and not (
+            isinstance(log.elem, Record) and 0 <= part < len(log.elem.fields)
+        ):
+            raise _damaged(
+                about,
+                f"the entries of `{clients.entries.log}` have no field number {part} (`part` of "
+                "`service`)",
+            )
     return clients
 
 

@@ -1,5 +1,7 @@
-"""Reads the lines of a record and tolerates truncated ones: a node that is killed while writing leaves half a line, and after its
-restart it may continue on the same line.  All other lines must be JSON objects."""
+"""Reads the lines of a record and tolerates truncated ones: a node that is killed while writing
+leaves half a line, and after its restart it may continue on the same line.  All other lines must be
+JSON objects.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +17,10 @@ RECORDER_START = b'{"n":1,"at":'  # the beginning of a recorder's first line
 
 
 def last_object(raw: bytes) -> dict[str, Any] | None:
-    """The JSON object in a line; if the line begins with a truncated object, the one after that.  None if there is none."""
+    """The JSON object in a line; if the line begins with a truncated object, the one after that.
+
+    None if there is none.
+    """
     for text in (raw, raw[at:] if (at := raw.rfind(RECORDER_START)) > 0 else b""):
         try:
             found = msgspec.json.decode(text)
@@ -48,7 +53,9 @@ class RecordLines:
                     elif not raw.isspace() and not raw.startswith(b'{"'):
                         raise UsageError(f"{self.log.name}:{number}: this is no line of a record")
         except (OSError, EOFError) as why:
-            raise UsageError(f"{self.log.name}: {getattr(why, 'strerror', None) or why}".lower()) from None
+            raise UsageError(
+                f"{self.log.name}: {getattr(why, 'strerror', None) or why}".lower()
+            ) from None
 
 
 def record_lines(logs: Iterable[Log]) -> list[RecordLines]:

@@ -1,8 +1,9 @@
 """Merges the records of several nodes by time, with each message sent before it is received.
 
-All nodes run on one machine, so their times are comparable.  Unlike vector clocks, this also works for records that begin in the
-middle of a run.  A node numbers its messages consecutively after each start, so the number of its last message tells whether a
-given message has been sent yet.  Files are streamed.
+All nodes run on one machine, so their times are comparable.  Unlike vector clocks, this also works
+for records that begin in the middle of a run.  A node numbers its messages consecutively after each
+start, so the number of its last message tells whether a given message has been sent yet.  Files are
+streamed.
 """
 
 from __future__ import annotations
@@ -14,7 +15,10 @@ from spectrace.conformance.logs.lines import LogLine
 
 
 class Stream:
-    """The lines of one node.  `head`: the next line, None at the end; `last`: start and number of the last message it sent."""
+    """The lines of one node.
+
+    `head`: the next line, None at the end; `last`: start and number of the last message it sent.
+    """
 
     def __init__(self, lines: Iterable[LogLine]) -> None:
         self.lines = iter(lines)
@@ -47,7 +51,10 @@ def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
     streams = [Stream(log) for log in logs]
 
     def ready(s: Stream) -> bool:
-        """Has the message that this stream receives next been sent?  Also true if its sender has no lines left."""
+        """Has the message that this stream receives next been sent?
+
+        Also true if its sender has no lines left.
+        """
         received = s.head.data.get("received") if s.head else None
         if not isinstance(received, dict):
             return True
@@ -65,7 +72,11 @@ def _time(s: Stream) -> float:
 
 
 def _pair(x: Any) -> tuple[int, ...]:
-    return tuple(x) if isinstance(x, list) and len(x) == 2 and all(type(n) is int for n in x) else (0, 0)
+    return (
+        tuple(x)
+        if isinstance(x, list) and len(x) == 2 and all(type(n) is int for n in x)
+        else (0, 0)
+    )
 
 
 def number_of(mid: Any) -> tuple[str, tuple[int, int]]:
@@ -74,7 +85,11 @@ def number_of(mid: Any) -> tuple[str, tuple[int, int]]:
     before, _, start = node.rpartition(".")
     if not number.isdecimal() or len(number) > 20 or len(start) > 20:
         return "", (0, 0)
-    return (before, (int(start), int(number))) if before and start.isdecimal() else (node, (0, int(number)))
+    return (
+        (before, (int(start), int(number)))
+        if before and start.isdecimal()
+        else (node, (0, int(number)))
+    )
 
 
 __all__ = ["merge_lines", "number_of"]

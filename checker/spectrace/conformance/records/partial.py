@@ -1,8 +1,10 @@
-"""Records that begin in the middle of a run, because earlier files were rotated away or recording began late.
+"""Records that begin in the middle of a run, because earlier files were rotated away or recording
+began late.
 
-Each node then begins with a `resume` line with its state, and its later steps are checked as usual.  What depends on the missing
-part is not checked: ghost variables, and the properties that use ghosts or ask which messages were sent.  A message from the
-missing part is taken as its receiver reports it, and over a reliable network only once.
+Each node then begins with a `resume` line with its state, and its later steps are checked as usual.
+What depends on the missing part is not checked: ghost variables, and the properties that use ghosts
+or ask which messages were sent.  A message from the missing part is taken as its receiver reports
+it, and over a reliable network only once.
 """
 
 from __future__ import annotations
@@ -17,10 +19,16 @@ from spectrace.core.typed.traversal import parts, reads
 
 
 def without_history(instance: Instance) -> tuple[Instance, list[str]]:
-    """The instance without assignments to ghosts and without the properties that cannot be checked; and the names of these."""
+    """The instance without assignments to ghosts and without the properties that cannot be checked;
+    and the names of these.
+    """
     unknown = {v.name for v in instance.vars.values() if v.ghost} | {IN_FLIGHT}
     actions = tuple(replace(a, body=tuple(_without(a.body, unknown))) for a in instance.actions)
-    known = tuple(p for p in instance.properties if unknown.isdisjoint(reads(p.expr)) and not _reads_messages(p.expr))
+    known = tuple(
+        p
+        for p in instance.properties
+        if unknown.isdisjoint(reads(p.expr)) and not _reads_messages(p.expr)
+    )
     left = {v.name: v for v in instance.vars.values() if v.name != IN_FLIGHT}
     return (
         replace(instance, actions=actions, properties=known, vars=left),
@@ -29,7 +37,9 @@ def without_history(instance: Instance) -> tuple[Instance, list[str]]:
 
 
 def _without(body: Iterable[Stmt], unknown: set[str]) -> Iterator[Stmt]:
-    """The statements without assignments to `unknown` variables, `let`s that read them, and blocks that become empty."""
+    """The statements without assignments to `unknown` variables, `let`s that read them, and blocks
+    that become empty.
+    """
     for s in body:
         match s:
             case Assign(var=name) if name in unknown:
@@ -37,7 +47,8 @@ def _without(body: Iterable[Stmt], unknown: set[str]) -> Iterator[Stmt]:
             case LetStmt(value=e) if not unknown.isdisjoint(reads(e)):
                 continue
             case IfStmt():
-                then, orelse = tuple(_without(s.then, unknown)), tuple(_without(s.orelse, unknown))
+                then = tuple(_without(s.then, unknown))
+                orelse = tuple(_without(s.orelse, unknown))
                 if then or orelse:
                     yield replace(s, then=then, orelse=orelse)
             case ForAll():
@@ -54,24 +65,36 @@ def _reads_messages(e: Expr) -> bool:
 
 @dataclass
 class EarlierMessages:
-    """Messages that were sent before their sender's record begins, as their receivers report them."""
+    """Messages that were sent before their sender's record begins, as their receivers report
+    them.
+    """
 
     # Node → start and number of its last message before its record
     begins: dict[str, tuple[int, int]] = field(default_factory=dict)
-    # Node whose record has not begun yet → start and number of the latest message that was received from it
+    # Node whose record has not begun yet → start and number of the latest message that was received
+    # from it
     latest: dict[str, tuple[int, int]] = field(default_factory=dict)
     received: set[str] = field(default_factory=set)
-    handled: set[str] = field(default_factory=set)  # ids that may have been received before their receiver's record begins
+    # ids that may have been received before their receiver's record begins
+    handled: set[str] = field(default_factory=set)
 
     def copy(self) -> EarlierMessages:
-        return EarlierMessages(dict(self.begins), dict(self.latest), set(self.received), set(self.handled))
+        return EarlierMessages(
+            dict(self.begins), dict(self.latest), set(self.received), set(self.handled)
+        )
 
     def take(self, mid: str, source: str, once: bool) -> bool:
-        """Notes that a message was received.  False if it cannot have been sent before its sender's record begins, or if it was
-        received before and may be received only `once`."""
+        """Notes that a message was received.  False if it cannot have been sent before its sender's
+        record begins, or if it was received before and may be received only `once`.
+        """
         node, _, rest = mid.rpartition(".")
         node, _, start = node.rpartition(".")
-        if node != source or not (start.isdecimal() and rest.isdecimal()) or len(mid) > 200 or (once and mid in self.received):
+        if (
+            node != source
+            or not (start.isdecimal() and rest.isdecimal())
+            or len(mid) > 200
+            or (once and mid in self.received)
+        ):
             return False
         number = int(start), int(rest)
         if source in self.begins:
@@ -84,7 +107,10 @@ class EarlierMessages:
         return True
 
     def begin(self, node: str, last: tuple[int, int]) -> bool:
-        """Notes that a node's record begins after its message `last`.  False if a later message of it was received already."""
+        """Notes that a node's record begins after its message `last`.
+
+        False if a later message of it was received already.
+        """
         self.begins[node] = last
         return self.latest.pop(node, last) <= last
 

@@ -28,7 +28,11 @@ def is_record(log: Log) -> bool:
         first = first_line(log)
     except UsageError:
         return False
-    return first is not None and first.data.get("event") == "run" and {"spec", "sizes", "nodes"} <= first.data.keys()
+    return (
+        first is not None
+        and first.data.get("event") == "run"
+        and {"spec", "sizes", "nodes"} <= first.data.keys()
+    )
 
 
 def first_line(lines: Iterable[LogLine]) -> LogLine | None:
@@ -38,8 +42,9 @@ def first_line(lines: Iterable[LogLine]) -> LogLine | None:
 
 @dataclass
 class RecordResult:
-    """The result for a record.  `place`, `line`: of the rejected line.  `counts`, `actions`: the number of lines for each kind of
-    event, and for each action."""
+    """The result for a record.  `place`, `line`: of the rejected line.  `counts`, `actions`: the
+    number of lines for each kind of event, and for each action.
+    """
 
     instance: Instance
     verdict: str = "accept"
@@ -51,7 +56,8 @@ class RecordResult:
     counts: Counter[str] = field(default_factory=Counter)
     actions: Counter[str] = field(default_factory=Counter)
     unchecked: list[str] = field(default_factory=list)
-    unknown: list[str] = field(default_factory=list)  # properties that depend on what happened before the record
+    # properties that depend on what happened before the record
+    unknown: list[str] = field(default_factory=list)
     served: bool = False  # the record says how clients are served, so their answers were checked
 
 
@@ -64,17 +70,23 @@ def order_lines(logs: Sequence[Iterable[LogLine]]) -> Ordering:
 
 
 def read_in_order(logs: Sequence[Log]) -> tuple[LogLine, Iterator[LogEvent]]:
-    """The first line of a record (or of the records of all nodes of a run), and the events in order."""
+    """The first line of a record (or of the records of all nodes of a run), and the events in
+    order.
+    """
     about = first_line(logs[0])
     assert about is not None
     lines: Sequence[Iterable[LogLine]] = record_lines(logs)
     if any(line and line.data.get("part") for line in map(first_line, logs)):
-        about, lines = replace(about, data={**about.data, "part": True}), [merge_lines(lines)]
+        about = replace(about, data={**about.data, "part": True})
+        lines = [merge_lines(lines)]
     return about, order_lines(lines).events(lines)
 
 
 def validate_record(model: Model, logs: list[Log]) -> RecordResult:
-    """Validates a record, or those of all nodes of a run, against its spec.  Raises UsageError, BindError."""
+    """Validates a record, or those of all nodes of a run, against its spec.
+
+    Raises UsageError, BindError.
+    """
     about, events = read_in_order(logs)
     replay = Replay(model, about)
     out = RecordResult(replay.instance)
@@ -88,10 +100,19 @@ def validate_record(model: Model, logs: list[Log]) -> RecordResult:
                 out.actions[last.data["action"]] += 1
         replay.finish()
     except LineRejected as why:
-        if about.data.get("text", model.source.packed) != model.source.packed and not is_shipped(model):
-            why.reasons.append(f"the record was made with another text of {model.name} than that of {model.source.name}")
-        out.verdict, out.rejected, out.place, out.line = "reject", why, last.place, last.data
-    out.steps, out.counts = replay.follower.taken, replay.counts
+        if about.data.get("text", model.source.packed) != model.source.packed and not is_shipped(
+            model
+        ):
+            why.reasons.append(
+                f"the record was made with another text of {model.name} than that of "
+                f"{model.source.name}"
+            )
+        out.verdict = "reject"
+        out.rejected = why
+        out.place = last.place
+        out.line = last.data
+    out.steps = replay.follower.taken
+    out.counts = replay.counts
     out.served = replay.clients.process is not None
     out.unknown = replay.unknown
     out.unchecked = replay.follower.unchecked()

@@ -1,9 +1,12 @@
-"""Checks a record of `spectrace run` line by line against the spec.  Records are complete, so each line is one step to check.
+"""Checks a record of `spectrace run` line by line against the spec.  Records are complete, so each
+line is one step to check.
 
-The first line (`"event": "run"`) has the text of the spec and the sizes.  For each other line, the spec takes the same step
-(`follow`), and everything in the line must agree: the step is enabled; the received message was sent to this node with these
-fields (and over a reliable network not received before); the spec sends exactly these messages, changes these variables to these
-values, and persists the durable ones; and the vector clock advances by one.  A restarted node has its durable variables.
+The first line (`"event": "run"`) has the text of the spec and the sizes.  For each other line, the
+spec takes the same step (`follow`), and everything in the line must agree: the step is enabled; the
+received message was sent to this node with these fields (and over a reliable network not received
+before); the spec sends exactly these messages, changes these variables to these values, and
+persists the durable ones; and the vector clock advances by one.  A restarted node has its durable
+variables.
 """
 
 from __future__ import annotations
@@ -63,13 +66,15 @@ class Replay(LineChecks):
         self.instance = instance_of(model, about)
         try:
             self.earlier = EarlierMessages() if d.get("part") else None
-            self.unknown: list[str] = []  # properties that depend on what happened before the record
+            # properties that depend on what happened before the record
+            self.unknown: list[str] = []
             if self.earlier:
                 self.instance, self.unknown = without_history(self.instance)
             self.follower = Follower(self.instance, len(d["nodes"]))
         except DomainTooLarge as why:
             raise UsageError(f"{self.instance.model.place(why.node)}: {why}") from None
-        self.plain_reader, self.display = PlainReader(self.instance), Display(self.instance)
+        self.plain_reader = PlainReader(self.instance)
+        self.display = Display(self.instance)
         self.nodes = nodes_of(about, self.plain_reader)
         self.steps: dict[tuple[str | None, str], list[CompiledAction]] = {}
         self._index_steps()
@@ -78,10 +83,12 @@ class Replay(LineChecks):
             if a.receive:
                 self.handlers.setdefault(a.receive.message, set()).add(a.process)
         self.contents = {
-            m.name: [(n, self.plain_reader.reader(t)) for n, t in m.payload.fields] for m in self.instance.messages.values()
+            m.name: [(n, self.plain_reader.reader(t)) for n, t in m.payload.fields]
+            for m in self.instance.messages.values()
         }
         self.handlers_of = {
-            m: [(n.name, n.party) for n in self.nodes.values() if n.process in ps] for m, ps in self.handlers.items()
+            m: [(n.name, n.party) for n in self.nodes.values() if n.process in ps]
+            for m, ps in self.handlers.items()
         }
         self.sent = SentMessages(self.nodes)
         self.channels: dict[tuple[str, str], list[str]] = {}  # fifo: ids in flight, in order
@@ -89,7 +96,8 @@ class Replay(LineChecks):
         self.numbers: dict[str, int] = {}  # file → the number `n` of its last line
         self.clients = clients_of(about, self.plain_reader)
         self.requests: str | None = d.get("clients")  # the action that takes requests of clients
-        self.last_sent: dict[str, tuple[int, int]] = {}  # node → (start, number) of its last message
+        # node → (start, number) of its last message
+        self.last_sent: dict[str, tuple[int, int]] = {}
         self.simulated = d.get("at") == 0
         self.may_lack_steps = not self.simulated and not d.get("format")
         self.times: dict[tuple[str, Any], float] = {}
@@ -100,9 +108,12 @@ class Replay(LineChecks):
         other = copy(self)
         other.follower = self.follower.copy()
         other.nodes = {n: replace(x) for n, x in self.nodes.items()}
-        other.sent, other.numbers, other.times = self.sent.copy(), dict(self.numbers), dict(self.times)
+        other.sent = self.sent.copy()
+        other.numbers = dict(self.numbers)
+        other.times = dict(self.times)
         other.counts = self.counts.copy()
-        other.clients, other.last_sent = self.clients.copy(), dict(self.last_sent)
+        other.clients = self.clients.copy()
+        other.last_sent = dict(self.last_sent)
         other.earlier = self.earlier.copy() if self.earlier else None
         other.channels = {k: list(v) for k, v in self.channels.items()}
         return other
@@ -149,9 +160,13 @@ class Replay(LineChecks):
             case "lost" | "duplicated":
                 m = self._message(d.get("id"))
                 if m.target != d.get("node"):
-                    raise LineRejected("message", f"{d['id']} is not for {d.get('node')}, but for {m.target}")
+                    raise LineRejected(
+                        "message", f"{d['id']} is not for {d.get('node')}, but for {m.target}"
+                    )
                 if what == "lost" and not self.redelivers:
-                    raise LineRejected("message", f"a {self.instance.network} network loses nothing")
+                    raise LineRejected(
+                        "message", f"a {self.instance.network} network loses nothing"
+                    )
             case "resume":
                 self._resume(d, self._node_called(d.get("node")))
             case "partition":
@@ -166,22 +181,38 @@ class Replay(LineChecks):
         """The record of a node begins: its variables are taken as the line gives them."""
         f = self.follower
         if self.earlier is None or node.name in f.started:
-            raise LineRejected("behaviour", f"{node.name} cannot resume here, as its earlier steps belong to this record")
+            raise LineRejected(
+                "behaviour",
+                f"{node.name} cannot resume here, as its earlier steps belong to this record",
+            )
         own = f.own(node.process, node.identity)
         match d:
-            case {"state": dict(state), "sent": [int(start), int(number)], "clock": dict(clock)} if state.keys() <= own.keys():
+            case {
+                "state": dict(state),
+                "sent": [int(start), int(number)],
+                "clock": dict(clock),
+            } if state.keys() <= own.keys():
                 logged = {n: self._variable(n, x, {}) for n, x in state.items()}
             case _:
-                raise LineRejected("state", f"`resume` should give {node.name}'s variables, its clock and its last message")
+                raise LineRejected(
+                    "state",
+                    f"`resume` should give {node.name}'s variables, its clock and its last message",
+                )
         if any(type(k) is not int for k in clock.values()):
             raise LineRejected("order", "the vector clock should have a number for each node")
         if missing := [v for v in own if self.instance.vars[v].durable and v not in logged]:
             raise LineRejected("state", f"`{missing[0]}` is missing")
         if not self.earlier.begin(node.name, (start, number)):
-            raise LineRejected("message", f"a message that {node.name} sends later was received before")
-        self.last_sent[node.name], node.clock, node.running = (start, number), clock, True
+            raise LineRejected(
+                "message", f"a message that {node.name} sends later was received before"
+            )
+        self.last_sent[node.name] = (start, number)
+        node.clock = clock
+        node.running = True
         self.sent.skip(node.name, start, number)
-        self.earlier.handled.update(mid for (_, to), channel in self.channels.items() if to == node.name for mid in channel)
+        self.earlier.handled.update(
+            mid for (_, to), channel in self.channels.items() if to == node.name for mid in channel
+        )
         finding = f.start(node.name, node.identity, {**own, **logged})
         self.clients.advance(node.process, f.own(node.process, node.identity))
         self._check_finding(finding)
@@ -198,15 +229,28 @@ class Replay(LineChecks):
         """Checks that each node is on one side."""
         are_lists = isinstance(sides, list) and all(isinstance(side, list) for side in sides)
         if not are_lists or sorted(str(x) for side in sides for x in side) != sorted(self.nodes):
-            raise LineRejected("behaviour", f"the sides of a partition are all of {', '.join(self.nodes)}")
+            raise LineRejected(
+                "behaviour", f"the sides of a partition are all of {', '.join(self.nodes)}"
+            )
 
     def _client(self, d: dict[str, Any], what: str) -> None:
         """A client sends a request or gets an answer."""
         if str(d.get("client") or d.get("node")) in self.nodes:
-            raise LineRejected("behaviour", f"{d.get('client') or d.get('node')} is a node, and no client")
-        if self.simulated and self.clients.process and what == "invoke" and not from_store_operation(d["op"], d["args"]):
+            raise LineRejected(
+                "behaviour", f"{d.get('client') or d.get('node')} is a node, and no client"
+            )
+        if (
+            self.simulated
+            and self.clients.process
+            and what == "invoke"
+            and not from_store_operation(d["op"], d["args"])
+        ):
             # a real node accepts any request, and answers unknown ones with None
-            raise LineRejected("client", f"no client asks {d['op']} {json.dumps(d['args'])}: the store has no such operation")
+            raise LineRejected(
+                "client",
+                f"no client asks {d['op']} {json.dumps(d['args'])}: "
+                "the store has no such operation",
+            )
         try:
             (self.clients.request if what == "invoke" else self.clients.answer)(d)
         except Unexplained as why:
@@ -214,14 +258,20 @@ class Replay(LineChecks):
 
     def _check_number(self, line: LogLine) -> None:
         """Checks that lines are numbered without gaps after each start of a recorder."""
-        n, before = line.data.get("n"), self.numbers.get(line.file, 0)
+        n = line.data.get("n")
+        before = self.numbers.get(line.file, 0)
         if n != before + 1 and not (n == 1 and line.data.get("event") == "run"):
-            raise LineRejected("order", f"a line is missing: `n` is {n}, and was {before} in the line before")
+            raise LineRejected(
+                "order", f"a line is missing: `n` is {n}, and was {before} in the line before"
+            )
         self.numbers[line.file] = before + 1 if n != 1 else 1
 
     def _check_time(self, line: LogLine) -> None:
-        """Checks that time does not run backwards: in a simulation overall, on a real cluster for each node."""
-        at, key = line.data.get("at"), (line.file, None if self.simulated else line.data.get("node"))
+        """Checks that time does not run backwards: in a simulation overall, on a real cluster for
+        each node.
+        """
+        at = line.data.get("at")
+        key = (line.file, None if self.simulated else line.data.get("node"))
         if isinstance(at, bool) or not isinstance(at, int | float):
             raise LineRejected("order", "the time (`at`) is missing")
         if line.data.get("event") == "run":
@@ -229,12 +279,16 @@ class Replay(LineChecks):
         before = self.times.get(key, at)
         if at < before:
             of = "" if self.simulated else f" of {key[1]}"
-            raise LineRejected("order", f"time runs backwards: it is {at}, and was {before} in the line before{of}")
+            raise LineRejected(
+                "order", f"time runs backwards: it is {at}, and was {before} in the line before{of}"
+            )
         self.times[key] = at
 
     def _node_called(self, name: Any) -> RecordedNode:
         if name not in self.nodes:
-            raise LineRejected("behaviour", f"there is no node `{name}`: there are {', '.join(self.nodes)}")
+            raise LineRejected(
+                "behaviour", f"there is no node `{name}`: there are {', '.join(self.nodes)}"
+            )
         return self.nodes[name]
 
     def _step(self, d: dict[str, Any], node: RecordedNode) -> None:
@@ -242,24 +296,36 @@ class Replay(LineChecks):
         steps = self.steps.get((node.process, str(d.get("action"))), [])
         kind = steps[0].action.kind if steps else None
         if kind is None or (kind if kind in ("start", "restart") else "step") != d["event"]:
-            raise LineRejected("behaviour", f"{node.process} has no {d['event']} `{d.get('action')}`")
+            raise LineRejected(
+                "behaviour", f"{node.process} has no {d['event']} `{d.get('action')}`"
+            )
         starts = kind in ("start", "restart")
         if (kind == "start") != (node.name not in f.started):
             raise LineRejected(
-                "behaviour", f"{node.name} has started before" if kind == "start" else f"{node.name} has not started"
+                "behaviour",
+                f"{node.name} has started before"
+                if kind == "start"
+                else f"{node.name} has not started",
             )
         if not starts and not node.running:
             raise LineRejected("behaviour", f"{node.name} does not run")
-        if kind == "restart" and node.running and self.simulated:  # on a real cluster a kill need not be recorded
+        # on a real cluster a kill need not be recorded
+        if kind == "restart" and node.running and self.simulated:
             raise LineRejected("behaviour", f"{node.name} starts again, and has not crashed")
-        before, own = f.state, {} if starts else f.own(node.process, node.identity)
+        before = f.state
+        own = {} if starts else f.own(node.process, node.identity)
         self._check_cause(d, node, kind)
         received = self._received(d.get("received"), node, d.get("clock"))
         whole = self._full_message(received) if received else None
         step, messages = self._take(steps, d, node, received, whole)
-        if kind == "restart" and self.may_lack_steps and (logged := self._unrecorded_state(d, node)):
+        if (
+            kind == "restart"
+            and self.may_lack_steps
+            and (logged := self._unrecorded_state(d, node))
+        ):
             before = self._continue_from(node, logged)
-            f, step = self.follower, next(s for s in self.steps[node.process, step.action.name])
+            f = self.follower
+            step = next(s for s in self.steps[node.process, step.action.name])
         if d["action"] == self.requests:
             self._check_request(d, node, step)
         self._check_sent(d.get("sent"), node, messages, d)
@@ -274,9 +340,12 @@ class Replay(LineChecks):
             self._check_finding(f.check(before, step, messages, whole))
 
     def _unrecorded_state(self, d: dict[str, Any], node: RecordedNode) -> dict[str, Value] | None:
-        """The variables in the line of a restart, if they differ from the spec's in durable variables only; otherwise None.  In
-        format 0, a node could persist a step and be killed before it recorded it."""
-        now, state = self.follower.own(node.process, node.identity), d.get("state")
+        """The variables in the line of a restart, if they differ from the spec's in durable
+        variables only; otherwise None.  In format 0, a node could persist a step and be killed
+        before it recorded it.
+        """
+        now = self.follower.own(node.process, node.identity)
+        state = d.get("state")
         if not isinstance(state, dict) or state.keys() != now.keys():
             return None
         logged = {v: self._variable(v, x, {}) for v, x in state.items()}
@@ -284,19 +353,25 @@ class Replay(LineChecks):
         return logged if other and all(self.instance.vars[v].durable for v in other) else None
 
     def _continue_from(self, node: RecordedNode, logged: dict[str, Value]) -> State:
-        """Steps of a node are missing: from here on the record is checked like one that begins in the middle of the run."""
+        """Steps of a node are missing: from here on the record is checked like one that begins in
+        the middle of the run.
+        """
         old = self.follower
         if self.earlier is None:
-            self.earlier, self.clients.partial = EarlierMessages(), True
+            self.earlier = EarlierMessages()
+            self.clients.partial = True
             self.instance, self.unknown = without_history(self.instance)
             self.follower = Follower(self.instance, len(self.nodes))
-            self.follower.started, self.follower.taken = set(old.started), old.taken
+            self.follower.started = set(old.started)
+            self.follower.taken = old.taken
             self._index_steps()
         self.follower.state = {v: old.state[v] for v in self.follower.state}
         for name, last in self.last_sent.items():
             self.earlier.begins.setdefault(name, last)
         self.earlier.begins[node.name] = self.last_sent.get(node.name, (0, 0))[0], 1 << 62
-        self.earlier.handled.update(mid for (_, to), channel in self.channels.items() if to == node.name for mid in channel)
+        self.earlier.handled.update(
+            mid for (_, to), channel in self.channels.items() if to == node.name for mid in channel
+        )
         self.follower.start(node.name, node.identity, logged)
         return self.follower.state
 
@@ -306,20 +381,35 @@ class Replay(LineChecks):
             self.steps.setdefault((s.action.process, s.action.name), []).append(s)
 
     def _check_cause(self, d: dict[str, Any], node: RecordedNode, kind: str) -> None:
-        """Checks `cause`: a step without a message comes from a timer or a client's request; other steps have no cause."""
-        cause, takes = d.get("cause"), d["action"] == self.requests
+        """Checks `cause`: a step without a message comes from a timer or a client's request; other
+        steps have no cause.
+        """
+        cause = d.get("cause")
+        takes = d["action"] == self.requests
         if kind != "action" and cause is not None:
             raise LineRejected("behaviour", f"`{d['action']}` has no `cause`")
-        if kind == "action" and not takes and cause != "timer" and (self.requests is not None or cause is not None):
-            raise LineRejected("behaviour", f"the cause of `{d['action']}` is a timer, and not {cause}")
+        if (
+            kind == "action"
+            and not takes
+            and cause != "timer"
+            and (self.requests is not None or cause is not None)
+        ):
+            raise LineRejected(
+                "behaviour", f"the cause of `{d['action']}` is a timer, and not {cause}"
+            )
         if takes and not (isinstance(cause, list) and len(cause) == 2):
-            raise LineRejected("behaviour", f"the cause of `{d['action']}` is what a client has asked, and not {cause}")
+            raise LineRejected(
+                "behaviour",
+                f"the cause of `{d['action']}` is what a client has asked, and not {cause}",
+            )
 
     def _check_request(self, d: dict[str, Any], node: RecordedNode, step: CompiledAction) -> None:
         """Checks that the step takes the command that the client requested."""
         t = next((t for n, t in step.action.params if base_name(n) == self.clients.param), None)
         try:
-            value = self.value(t, d["params"][self.clients.param], self.clients.param) if t else None
+            value = (
+                self.value(t, d["params"][self.clients.param], self.clients.param) if t else None
+            )
             client, number = d["cause"]
             self.clients.check_command(node.name, client, number, value)
         except Unexplained as why:
@@ -327,7 +417,11 @@ class Replay(LineChecks):
 
     def _check_finding(self, finding: PropertyFinding | None) -> None:
         if finding:
-            text = f": {fault_text(self.instance, finding.fault)}" if finding.fault else " is violated after this step"
+            text = (
+                f": {fault_text(self.instance, finding.fault)}"
+                if finding.fault
+                else " is violated after this step"
+            )
             raise LineRejected("property", f"{finding.name}{text}", property=finding.name)
 
     def finish(self) -> None:
@@ -337,19 +431,30 @@ class Replay(LineChecks):
     # ── the step ──
 
     def _take(
-        self, steps: list[CompiledAction], d: dict[str, Any], node: RecordedNode, received: SentMessage | None, whole: Rec | None
+        self,
+        steps: list[CompiledAction],
+        d: dict[str, Any],
+        node: RecordedNode,
+        received: SentMessage | None,
+        whole: Rec | None,
     ) -> tuple[CompiledAction, list[Rec]]:
-        """Takes the first of `steps` that is enabled; returns it and the messages that it sends.  `whole`: the received message
-        with its receiver and sender.  Raises LineRejected if none is enabled."""
+        """Takes the first of `steps` that is enabled; returns it and the messages that it sends.
+        `whole`: the received message with its receiver and sender.  Raises LineRejected if none is
+        enabled.
+        """
         reasons: list[str] = []
         for step in steps:
             a = step.action
-            if (a.receive.message if a.receive else None) != (received.message if received else None):
+            if (a.receive.message if a.receive else None) != (
+                received.message if received else None
+            ):
                 reasons.append(f"{a.name} receives {a.receive.message if a.receive else 'nothing'}")
                 continue
             params = self._params(d.get("params"), step)
             try:
-                return step, self.follower.take(step, node.identity, params, whole, self._choices(d.get("choices")))
+                return step, self.follower.take(
+                    step, node.identity, params, whole, self._choices(d.get("choices"))
+                )
             except NotEnabled as why:
                 reasons += self._explain(step, node, params, received, why)
             except EvaluationError as fault:
@@ -360,7 +465,9 @@ class Replay(LineChecks):
         wanted = [(base_name(n), t) for n, t in step.action.params if n != "self"]
         if not isinstance(given, dict) or given.keys() != {n for n, _ in wanted}:
             raise LineRejected(
-                "behaviour", f"{step.action.name} has the parameters {', '.join(n for n, _ in wanted) or '(none)'}"
+                "behaviour",
+                f"{step.action.name} has the parameters "
+                f"{', '.join(n for n, _ in wanted) or '(none)'}",
             )
         return tuple(self.value(t, given[n], n) for n, t in wanted)
 
@@ -379,21 +486,36 @@ class Replay(LineChecks):
         return choose
 
     def _explain(
-        self, step: CompiledAction, node: RecordedNode, params: tuple[Value, ...], received: SentMessage | None, why: NotEnabled
+        self,
+        step: CompiledAction,
+        node: RecordedNode,
+        params: tuple[Value, ...],
+        received: SentMessage | None,
+        why: NotEnabled,
     ) -> Iterator[str]:
         """Explains why a step is not enabled, with values."""
         a = step.action
         names = [n for n, _ in a.params]
-        env = dict(zip(names, (node.identity, *params) if names[:1] == ["self"] else params, strict=False))
+        env = dict(
+            zip(names, (node.identity, *params) if names[:1] == ["self"] else params, strict=False)
+        )
         if a.receive and received:
             env |= dict(zip(a.receive.fields, received.payload, strict=False))
             if a.receive.sender:
                 env[a.receive.sender] = self.nodes[received.source].party
         try:
-            ends = [s for s in run(a.body, env, EvaluationScope(self.instance, self.follower.state)) if s.statement is why.site]
+            ends = [
+                s
+                for s in run(a.body, env, EvaluationScope(self.instance, self.follower.state))
+                if s.statement is why.site
+            ]
         except EvaluationError:
             ends = []
-        reason = obstacle(Explainer(self.instance), ends[0]) if ends else f"not enabled ({self.instance.model.place(why.site)})"
+        reason = (
+            obstacle(Explainer(self.instance), ends[0])
+            if ends
+            else f"not enabled ({self.instance.model.place(why.site)})"
+        )
         yield f"{node.name}: {a.name}: {reason}"
 
 

@@ -1,7 +1,8 @@
 """The messages of a record that can still be received, by id.  There may be millions.
 
-An id is NODE.START.NUMBER: START identifies the node's incarnation, in which messages are numbered consecutively.  So the
-messages of one start are stored in columnar arrays, without an object for each id or message, and equal payloads are shared.
+An id is NODE.START.NUMBER: START identifies the node's incarnation, in which messages are numbered
+consecutively.  So the messages of one start are stored in columnar arrays, without an object for
+each id or message, and equal payloads are shared.
 """
 
 from __future__ import annotations
@@ -30,8 +31,10 @@ class SentMessage(NamedTuple):
 
 @dataclass(slots=True, eq=False)
 class Columns:
-    """The messages of one start of a node, in the order of their numbers.  `payloads`: None for one that is no longer in flight.
-    `kinds`: for each, a number that stands for its type and its receiver.  `clocks`: their vector clocks, one after another."""
+    """The messages of one start of a node, in the order of their numbers.  `payloads`: None for one
+    that is no longer in flight.  `kinds`: for each, a number that stands for its type and its
+    receiver.  `clocks`: their vector clocks, one after another.
+    """
 
     payloads: list[Payload | None] = field(default_factory=list)
     kinds: array[int] = field(default_factory=lambda: array("L"))
@@ -42,8 +45,15 @@ class Columns:
         return Columns(self.payloads[:], self.kinds[:], self.clocks[:], self.before)
 
     def __eq__(self, other: object) -> bool:
-        """Are the same messages in flight?  Clocks are not compared, as they follow from those of the nodes."""
-        return isinstance(other, Columns) and self.kinds == other.kinds and self.payloads == other.payloads
+        """Are the same messages in flight?
+
+        Clocks are not compared, as they follow from those of the nodes.
+        """
+        return (
+            isinstance(other, Columns)
+            and self.kinds == other.kinds
+            and self.payloads == other.payloads
+        )
 
 
 class SentMessages:
@@ -61,7 +71,8 @@ class SentMessages:
         """A copy with the same messages."""
         other = SentMessages(self.nodes)
         other.by_start = {k: r.copy() for k, r in self.by_start.items()}
-        other.kinds, other.kind_names = self.kinds, self.kind_names
+        other.kinds = self.kinds
+        other.kind_names = self.kind_names
         return other
 
     def __eq__(self, other: object) -> bool:
@@ -70,7 +81,9 @@ class SentMessages:
     __hash__ = None  # type: ignore[assignment]
 
     def _at(self, mid: str) -> tuple[str, int]:
-        """The NODE.START of an id, and the index of its message in the columns of that start; -1 if there is no such message."""
+        """The NODE.START of an id, and the index of its message in the columns of that start; -1 if
+        there is no such message.
+        """
         start, _, number = mid.rpartition(".")
         columns = self.by_start.get(start)
         n = int(number) if columns and number.isdecimal() and len(number) < 20 else 0
@@ -88,7 +101,11 @@ class SentMessages:
             return None
         message, target = self.kind_names[columns.kinds[i]]
         n = len(self.nodes)
-        clock = {name: k for name, k in zip(self.nodes, columns.clocks[i * n : i * n + n], strict=True) if k}
+        clock = {
+            name: k
+            for name, k in zip(self.nodes, columns.clocks[i * n : i * n + n], strict=True)
+            if k
+        }
         return SentMessage(start.rpartition(".")[0], target, message, payload, clock)
 
     def add(self, mid: str, target: str, message: str, payload: Payload, clock: bytes) -> None:

@@ -1,4 +1,7 @@
-"""Reads the plain JSON that `report.trace.Plain` writes, as values of an instance.  Sorts may be of any size."""
+"""Reads the plain JSON that `report.trace.Plain` writes, as values of an instance.
+
+Sorts may be of any size.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,8 @@ from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
 from spectrace.report.display import Display
 
-READ_ERRORS = TypeError, ValueError, KeyError, AttributeError  # raised where JSON is not a value of the type
+# raised where JSON is not a value of the type
+READ_ERRORS = TypeError, ValueError, KeyError, AttributeError
 MAX_TABLE = 1000  # types with up to this many values are read through a table
 
 Read = Callable[[Any], Value]
@@ -49,8 +53,12 @@ class PlainReader:
     """Reads values of one instance."""
 
     def __init__(self, instance: Instance) -> None:
-        self.instance, self.display = instance, Display(instance)
-        self.numbers = {s: {n: i for i, n in enumerate(names)} for s, names in instance.names.items()}  # sort → name → index
+        self.instance = instance
+        self.display = Display(instance)
+        # sort → name → index
+        self.numbers = {
+            s: {n: i for i, n in enumerate(names)} for s, names in instance.names.items()
+        }
         self.tables: dict[types.Type, dict[str, Value]] = {}
         self.readers: dict[int, tuple[types.Type, Read]] = {}
 
@@ -65,7 +73,9 @@ class PlainReader:
             return self.reader(t)(j)
         except READ_ERRORS:
             text = repr(j)
-            raise NotAValue(f"{text if len(text) < 60 else text[:58] + ' …'} is no {types.show(t)}") from None
+            raise NotAValue(
+                f"{text if len(text) < 60 else text[:58] + ' …'} is no {types.show(t)}"
+            ) from None
 
     def reader(self, t: types.Type) -> Read:
         """A function that reads values of one type.  It raises one of READ_ERRORS."""
@@ -94,24 +104,43 @@ class PlainReader:
                 return lru_cache(MAX_TABLE)(partial(self._identity, t))
             case types.Record(name, fields):
                 parts = [(n, self.reader(f)) for n, f in fields]
-                return lambda j: Rec(name, tuple([f(j[n]) for n, f in parts])) if len(j) == len(parts) else _fail()
+                return lambda j: (
+                    Rec(name, tuple([f(j[n]) for n, f in parts]))
+                    if len(j) == len(parts)
+                    else _fail()
+                )
             case types.Union(variants):
                 named = {r.name: self.reader(r) for r in variants}
                 return lambda j: named[j["record"]]({n: x for n, x in j.items() if n != "record"})
             case types.Tuple(es):
                 items = [self.reader(e) for e in es]
-                return lambda j: tuple([f(x) for f, x in zip(items, j, strict=True)]) if type(j) is list else _fail()
+                return lambda j: (
+                    tuple([f(x) for f, x in zip(items, j, strict=True)])
+                    if type(j) is list
+                    else _fail()
+                )
             case types.Seq(e, cap):
                 item, most = self.reader(e), cap if isinstance(cap, int) else sys.maxsize
-                return lambda j: tuple([item(x) for x in j]) if type(j) is list and len(j) <= most else _fail()
+                return lambda j: (
+                    tuple([item(x) for x in j]) if type(j) is list and len(j) <= most else _fail()
+                )
             case types.Set(e, cap):
                 item, most = self.reader(e), cap if isinstance(cap, int) else sys.maxsize
-                return lambda j: frozenset([item(x) for x in j]) if type(j) is list and len(j) <= most else _fail()
+                return lambda j: (
+                    frozenset([item(x) for x in j])
+                    if type(j) is list and len(j) <= most
+                    else _fail()
+                )
             case types.BagOf():
                 return partial(self._bag, t)
             case types.MapOf(k, e) if types.card(k) <= MAX_TABLE:
-                keys, value = self.keys(k), self.reader(e)
-                return lambda j: Map((keys[x], value(y)) for x, y in j.items()) if len(j) == len(keys) else _fail()
+                keys = self.keys(k)
+                value = self.reader(e)
+                return lambda j: (
+                    Map((keys[x], value(y)) for x, y in j.items())
+                    if len(j) == len(keys)
+                    else _fail()
+                )
             case types.MapOf():
                 return partial(self._large_map, t)
         return lambda j: _fail()
@@ -129,7 +158,9 @@ class PlainReader:
         return found if types.is_member(found, t) else _fail()
 
     def _large_map(self, t: types.MapOf, j: dict[str, Any]) -> Map:
-        keys, value, vast = self.keys(t.key), self.reader(t.val), types.is_sparse(t)
+        keys = self.keys(t.key)
+        value = self.reader(t.val)
+        vast = types.is_sparse(t)
         pairs = {keys[x]: value(y) for x, y in j.items() if not vast or x != REST}
         if not vast:
             return Map(pairs) if len(pairs) == types.card(t.key) else _fail()

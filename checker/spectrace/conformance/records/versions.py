@@ -1,7 +1,9 @@
-"""Format versions of stored data (records and cluster folders), and the text of the spec that the data was made with.
+"""Format versions of stored data (records and cluster folders), and the text of the spec that the
+data was made with.
 
-Stored data contains its `format`, `text` and `sizes`, so it keeps its meaning when a shipped spec changes.  Data of format 0 only
-names its spec; `format0.tar.xz` has the specs of that time, and never changes.
+Stored data contains its `format`, `text` and `sizes`, so it keeps its meaning when a shipped spec
+changes.  Data of format 0 only names its spec; `format0.tar.xz` has the specs of that time, and
+never changes.
 """
 
 from __future__ import annotations
@@ -30,7 +32,11 @@ def check_format(data: Any, what: str) -> int:
         raise UsageError(f"{what} has no format that is known: {found}")
     if found > FORMAT:
         hint = "use that version, or a later one"
-        raise UsageError(f"{what} was written by a later version of spectrace (format {found}; this one knows {FORMAT})", hint)
+        raise UsageError(
+            f"{what} was written by a later version of spectrace (format {found}; "
+            f"this one knows {FORMAT})",
+            hint,
+        )
     return found
 
 
@@ -53,15 +59,31 @@ def _resolved(known: Path) -> Path:
 
 
 def text_of(name: str, data: dict[str, Any]) -> str | None:
-    """The text of the spec that data was made with, if known.  For format 0, `name` is a shipped spec."""
+    """The text of the spec that data was made with, if known.
+
+    For format 0, `name` is a shipped spec.
+    """
     text = data.get("text")
-    return text if isinstance(text, str) else texts_of_format_0().get(name) if not data.get("format") else None
+    return (
+        text
+        if isinstance(text, str)
+        else texts_of_format_0().get(name)
+        if not data.get("format")
+        else None
+    )
 
 
 def model_as_recorded(model: Model, data: dict[str, Any], of: str) -> Model:
-    """The spec as it was when `data` was made, if it is a shipped one.  A user's file is taken as it is."""
+    """The spec as it was when `data` was made, if it is a shipped one.
+
+    A user's file is taken as it is.
+    """
     text = text_of(model.name, data) if is_shipped(model) else None
-    return model if text in (None, model.source.packed) else load_stored_model(model.name, str(text), of)
+    return (
+        model
+        if text in (None, model.source.packed)
+        else load_stored_model(model.name, str(text), of)
+    )
 
 
 def load_stored_model(name: str, text: str, of: str) -> Model:
@@ -73,7 +95,10 @@ def load_stored_model(name: str, text: str, of: str) -> Model:
 
 def sizes_to_json(instance: Instance) -> dict[str, Any]:
     """The sizes of an instance as JSON; a number of more than 63 bits becomes a string."""
-    return {n: str(v) if type(v) is int and v.bit_length() > 63 else v for n, v in instance.sizes.items()}
+    return {
+        n: str(v) if type(v) is int and v.bit_length() > 63 else v
+        for n, v in instance.sizes.items()
+    }
 
 
 def sizes_from_json(model: Model, given: dict[str, Any]) -> dict[str, Value]:

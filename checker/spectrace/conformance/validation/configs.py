@@ -32,8 +32,10 @@ Waiting = tuple[PendingEvent, ...]  # in the order in which they were read
 
 @dataclass(frozen=True, eq=False)
 class KilledProcess:
-    """A process that was killed.  `state`, `in_flight`, `used`: the configuration before its restart.  `restart`: the event with
-    which it restarts.  `after`: the state after that event; None if it has not restarted."""
+    """A process that was killed.  `state`, `in_flight`, `used`: the configuration before its
+    restart.  `restart`: the event with which it restarts.  `after`: the state after that event;
+    None if it has not restarted.
+    """
 
     node: Any
     state: State
@@ -41,15 +43,23 @@ class KilledProcess:
     used: tuple[int, ...]
     restart: DecodedEvent
     after: State | None
-    sent_ids: frozenset[Any] = frozenset()  # ids of messages that its last step is known to have sent
-    stepped: State | None = None  # the state after its last step, unless the restart came directly after that
-    sent: tuple[Rec, ...] | None = None  # in place of the states: the messages of its last step that have no id yet
+    # ids of messages that its last step is known to have sent
+    sent_ids: frozenset[Any] = frozenset()
+    # the state after its last step, unless the restart came directly after that
+    stepped: State | None = None
+    # in place of the states: the messages of its last step that have no id yet
+    sent: tuple[Rec, ...] | None = None
 
     @cached_property
     def key(self) -> Any:
         """Equal for two records that explain the same later messages."""
         states = (self.state, self.after, self.stepped)
-        return self.restart.event.seq, self.sent_ids, self.sent, *(None if s is None else tuple(s.values()) for s in states)
+        return (
+            self.restart.event.seq,
+            self.sent_ids,
+            self.sent,
+            *(None if s is None else tuple(s.values()) for s in states),
+        )
 
 
 @dataclass(slots=True)
@@ -80,7 +90,8 @@ class EventProgress:
 class RejectionNote:
     """Why a step does not explain an event.  Only kept for a diagnosis."""
 
-    kind: str  # before, blocked, fault, after, sent, twice, property, received, astray, early, late, foreign
+    # before, blocked, fault, after, sent, twice, property, received, astray, early, late, foreign
+    kind: str
     config: Config
     call: ActionCall | None = None
     state: State | None = None  # after the step, or where it was tried
@@ -93,4 +104,5 @@ class SearchStatistics:
 
     actions: dict[str, int] = field(default_factory=dict)
     most: int = 1  # the largest number of configurations at one time
-    cut: str = ""  # the limit that left out configurations, if any; a rejection is then inconclusive
+    # the limit that left out configurations, if any; a rejection is then inconclusive
+    cut: str = ""

@@ -1,4 +1,6 @@
-"""Coverage of a validation: how often actions, rules, guards and comparisons were used, and which never were."""
+"""Coverage of a validation: how often actions, rules, guards and comparisons were used, and which
+never were.
+"""
 
 from __future__ import annotations
 
@@ -24,44 +26,67 @@ class Coverage:
 
     def actions(self) -> dict[str, int]:
         """How often each action was taken.  The handlers of one message count together."""
-        taken, out = self.result.search.statistics.actions, dict[str, int]()
+        taken = self.result.search.statistics.actions
+        out = dict[str, int]()
         for name in dict.fromkeys(a.name for a in self.result.instance.actions):
             out[base_name(name)] = out.get(base_name(name), 0) + taken.get(name, 0)
         return out
 
     def guards(self) -> dict[str, tuple[int | None, int]]:
-        """For each `require`, by location: the number of steps in which it held (None: unknown, as it is inside a branch), and
-        the number of attempts that it blocked."""
+        """For each `require`, by location: the number of steps in which it held (None: unknown, as
+        it is inside a branch), and the number of attempts that it blocked.
+        """
         machine = getattr(self.result.search, "machine", None)
         if machine is None:
             return {}
-        taken, out = self.result.search.statistics.actions, dict[str, tuple[int | None, int]]()
+        taken = self.result.search.statistics.actions
+        out = dict[str, tuple[int | None, int]]()
         steps = {id(s): taken.get(a.name, 0) for a in self.result.instance.actions for s in a.body}
         for i, node in enumerate(machine.compiled.module.sites):
             if isinstance(node, Require) and node.span:
                 held = steps.get(id(node))
-                out[machine.text(node)] = held, machine.refusals[i] + out.get(machine.text(node), (0, 0))[1]
+                out[machine.text(node)] = (
+                    held,
+                    machine.refusals[i] + out.get(machine.text(node), (0, 0))[1],
+                )
         return out
 
     def unread(self) -> list[str]:
         """Fields of the log that the binding never mentions."""
         b = self.result.binding
-        words = set(re.findall(r"[A-Za-z_]\w*", f"{b.receive.message} {b.send.message} " + re.sub(r"(?m)#.*$", "", b.text)))
+        words = set(
+            re.findall(
+                r"[A-Za-z_]\w*",
+                f"{b.receive.message} {b.send.message} " + re.sub(r"(?m)#.*$", "", b.text),
+            )
+        )
         words |= {f for m in self.result.instance.messages.values() for f, _ in m.payload.fields}
         words |= {b.order.node} | (
-            {b.order.clock} if b.order.by == "clock" else {b.order.time} if b.order.by == "time" else set()
+            {b.order.clock}
+            if b.order.by == "clock"
+            else {b.order.time}
+            if b.order.by == "time"
+            else set()
         )
-        return sorted(p for p in self.result.fields if p.split(".")[-1] not in words and p.split(".")[0] != b.order.clock)
+        return sorted(
+            p
+            for p in self.result.fields
+            if p.split(".")[-1] not in words and p.split(".")[0] != b.order.clock
+        )
 
     def data(self) -> dict[str, Any]:
         return {
             "actions": self.actions(),
             "rules": self._events_by_rule(),
             "compared": {text: x.seen for text, x in self.comparisons.items()},
-            "guards": {text: {"held": held, "refused": n} for text, (held, n) in self.guards().items()},
+            "guards": {
+                text: {"held": held, "refused": n} for text, (held, n) in self.guards().items()
+            },
             "unread": self.unread(),
             "properties": {
-                p.name: p.name not in self.result.binding.skip for p in self.result.instance.properties if p.kind != "reachable"
+                p.name: p.name not in self.result.binding.skip
+                for p in self.result.instance.properties
+                if p.kind != "reachable"
             },
         }
 
@@ -73,30 +98,53 @@ class Coverage:
         return out
 
     def warnings(self) -> list[str]:
-        """Warnings about checks that never ran, such as comparisons whose field never occurred.  Only for an accepted log."""
+        """Warnings about checks that never ran, such as comparisons whose field never occurred.
+
+        Only for an accepted log.
+        """
         if self.result.verdict != "accept":
             return []
         used = [k for k in self.rules.kinds if k.seen]
         if not any(k.before or k.after or k.sets or any(k.plans) for k in used):
-            return ["nothing was held against the spec: no event of the binding has steps to `do`, and nothing is compared"]
+            return [
+                "nothing was held against the spec: no event of the binding has steps to `do`, "
+                "and nothing is compared"
+            ]
         calls = {c for k in used for plan in k.plans for item in plan for c in item.calls}
         named = bool(self.result.binding.text)  # logs of states need not name the process of a step
-        without_process = sorted({base_name(c.action.name) for c in calls if named and _lacks_self(c)})
-        place, without_room = self.result.instance.model.place, self.result.search.properties.without_room
+        without_process = sorted(
+            {base_name(c.action.name) for c in calls if named and _lacks_self(c)}
+        )
+        place = self.result.instance.model.place
+        without_room = self.result.search.properties.without_room
         return [
-            *(f"{name} was not checked in every state: {f.text} ({place(f.node)})" for name, f in without_room.items()),
             *(
-                [f"which process takes {', '.join(without_process)} is not read from the log: give `self` in [names]"]
+                f"{name} was not checked in every state: {f.text} ({place(f.node)})"
+                for name, f in without_room.items()
+            ),
+            *(
+                [
+                    f"which process takes {', '.join(without_process)} is not read from the log: "
+                    "give `self` in [names]"
+                ]
                 if without_process
                 else []
             ),
-            *(f"`{text}` was never compared: the field was never there" for text, x in self.comparisons.items() if not x.seen),
+            *(
+                f"`{text}` was never compared: the field was never there"
+                for text, x in self.comparisons.items()
+                if not x.seen
+            ),
         ]
 
     def lines(self) -> list[str]:
         d = self.data()
         out = [""]
-        for title, rows in (("actions taken", d["actions"]), ("rules used", d["rules"]), ("compared", d["compared"])):
+        for title, rows in (
+            ("actions taken", d["actions"]),
+            ("rules used", d["rules"]),
+            ("compared", d["compared"]),
+        ):
             out += [f"{title}:", *(f"  {n:>9,}  {text}" for text, n in rows.items())]
         out += _guards(self.guards())
         out += [f"fields that nothing reads: {', '.join(d['unread'])}"] if d["unread"] else []
@@ -105,9 +153,16 @@ class Coverage:
 
 
 def _lacks_self(c: ActionCall) -> bool:
-    return any(name == "self" for name, _ in c.action.params) and "self" not in c.args and "self" not in c.named
+    return (
+        any(name == "self" for name, _ in c.action.params)
+        and "self" not in c.args
+        and "self" not in c.named
+    )
 
 
 def _guards(guards: dict[str, tuple[int | None, int]]) -> list[str]:
-    rows = [f"  {'in a branch' if held is None else f'{held:,}':>11}  {n:>9,}  {text}" for text, (held, n) in guards.items()]
+    rows = [
+        f"  {'in a branch' if held is None else f'{held:,}':>11}  {n:>9,}  {text}"
+        for text, (held, n) in guards.items()
+    ]
     return ["guards (steps in which it held, tries that it refused):", *rows] if rows else []

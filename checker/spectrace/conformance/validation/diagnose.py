@@ -1,7 +1,9 @@
-"""Explains why no step explains an event: what blocks each candidate, what was expected, what is possible, and what would help.
+"""Explains why no step explains an event: what blocks each candidate, what was expected, what is
+possible, and what would help.
 
-The search runs again from the last configurations and takes notes, so the reasons are those of the actual search.  Then small
-changes of the log are tried: a line removed, two lines swapped, a step that left no line.  Those that help are reported.
+The search runs again from the last configurations and takes notes, so the reasons are those of the
+actual search.  Then small changes of the log are tried: a line removed, two lines swapped, a step
+that left no line.  Those that help are reported.
 """
 
 from __future__ import annotations
@@ -34,9 +36,11 @@ Events = list[RuledEvent]
 class Diagnosis:
     """The explanation of a rejection.
 
-    `reads_as`: the rule of the binding that matches the line.  `about`: "behaviour", "order" or "property".  `different`: the
-    values in which spec and log differ.  `enabled`: steps that were possible instead.  `before`: the last events of the node.
-    `related`: where the received message was sent.  `remedies`: changes of the log that would explain the event."""
+    `reads_as`: the rule of the binding that matches the line.  `about`: "behaviour", "order" or
+    "property".  `different`: the values in which spec and log differ.  `enabled`: steps that were
+    possible instead.  `before`: the last events of the node.  `related`: where the received message
+    was sent.  `remedies`: changes of the log that would explain the event.
+    """
 
     place: str
     line: dict[str, Any]
@@ -57,7 +61,9 @@ class Diagnoser:
 
     def __init__(self, result: LogResult, logs: list[Log]) -> None:
         assert result.stopped
-        self.result, self.stopped, self.logs = result, result.stopped, logs
+        self.result = result
+        self.stopped = result.stopped
+        self.logs = logs
         self.search: LogSearch = result.stopped.search
         self.reasons = Reasons(self.search)
         self.decoded: dict[int, DecodedEvent] = {}  # by position, for the sake of their caches
@@ -76,7 +82,9 @@ class Diagnoser:
         is_early = history.is_sent_later and any(n.kind == "received" for n in notes)
         if broken:
             about = "property"
-        elif is_early or s.event.clock_error or any(concerns_order for _, concerns_order in remedies):
+        elif (
+            is_early or s.event.clock_error or any(concerns_order for _, concerns_order in remedies)
+        ):
             about = "order"
         else:
             about = "behaviour"
@@ -110,7 +118,10 @@ class Diagnoser:
         return notes, [n for n in broken if any(n.state == c.state for c in found)] or broken
 
     def _notes(self) -> tuple[list[RejectionNote], list[Config]]:
-        """Reruns the search on the rejected event.  Returns the notes on failing steps, and the configurations reached."""
+        """Reruns the search on the rejected event.
+
+        Returns the notes on failing steps, and the configurations reached.
+        """
         notes: list[RejectionNote] = []
         self.search.notes = notes
         self.search.replay_left = {e.seq for e, _ in self.stopped.ahead}
@@ -166,7 +177,10 @@ class Diagnoser:
         """Tries to move one of the later events before the rejected one."""
         for i, (f, kind) in enumerate(after[:8]):
             if self._explains(self.configs, [(f, kind), event], [*after[:i], *after[i + 1 :]]):
-                yield f"{f.place} happening before it", _on_other_nodes(f, [event[0], *(e for e, _ in after[:i])])
+                yield (
+                    f"{f.place} happening before it",
+                    _on_other_nodes(f, [event[0], *(e for e, _ in after[:i])]),
+                )
                 return
 
     def _earlier(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
@@ -176,7 +190,10 @@ class Diagnoser:
             between = [(p.event, p.kind) for p in past[-i:]]
             start = [c for c in past[-i].before if not c.waiting][:MAX_STATES]
             if self._explains(start, [event, *between], self.stopped.later):
-                yield f"this happening before {between[0][0].place}", _on_other_nodes(event[0], [e for e, _ in between])
+                yield (
+                    f"this happening before {between[0][0].place}",
+                    _on_other_nodes(event[0], [e for e, _ in between]),
+                )
                 return
 
     def _freed(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
@@ -193,13 +210,18 @@ class Diagnoser:
                 rule.plan = declared
             if helps:
                 arguments = ", ".join(f'{name} = "missing"' for name in names)
-                text = f"a silent step {rule.silent.do} with other arguments than [names] reads from this line"
+                text = (
+                    f"a silent step {rule.silent.do} with other arguments than [names] reads from "
+                    "this line"
+                )
                 yield f"{text}: `args = {{ {arguments} }}` allows any", False
 
     def _missing(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries a step that left no line."""
         start = self.configs[0]
-        for label, config in chain(self.reasons.steps(start, event[0]), self.reasons.faults(start, event[0])):
+        for label, config in chain(
+            self.reasons.steps(start, event[0]), self.reasons.faults(start, event[0])
+        ):
             broken = self.stopped.search.properties.breach(start.state, config.state)
             if broken is None and self._explains([config], [event], after):
                 yield f"a step before it that left no line: {label}", False
@@ -207,7 +229,11 @@ class Diagnoser:
     def _dropped(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries to leave out the rejected event."""
         if len(after) >= 2 and self._explains(self.configs, [], after):
-            yield f"this line not being there: the next {min(LATER_EVENTS, len(after))} are explained without it", False
+            yield (
+                f"this line not being there: the next {min(LATER_EVENTS, len(after))} are "
+                "explained without it",
+                False,
+            )
 
 
 def _waits_for(c: Config, positions: set[int]) -> bool:
@@ -215,7 +241,10 @@ def _waits_for(c: Config, positions: set[int]) -> bool:
 
 
 def _on_other_nodes(e: LogEvent, others: list[LogEvent]) -> bool:
-    """Could a log have misordered e relative to `others`?  Not if one is from e's node, as a node logs in its own order."""
+    """Could a log have misordered e relative to `others`?
+
+    Not if one is from e's node, as a node logs in its own order.
+    """
     return e.node is None or all(o.node != e.node for o in others)
 
 

@@ -1,4 +1,6 @@
-"""A rejected log as a behaviour: the events before the rejection, with the steps of the spec that explain them."""
+"""A rejected log as a behaviour: the events before the rejection, with the steps of the spec that
+explain them.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +30,9 @@ class RejectionDiagram:
 
     def __init__(self, result: LogResult) -> None:
         assert result.stopped
-        self.result, self.stopped, self.rules = result, result.stopped, result.rules
+        self.result = result
+        self.stopped = result.stopped
+        self.rules = result.rules
         self.display = Display(result.instance)
         self.processes = self.display.processes()
         self.sent: dict[Any, int] = {}  # id of a message, or the message → the event that sent it
@@ -39,53 +43,82 @@ class RejectionDiagram:
         configs = [*(p.before[0] for p in s.past), s.before[0]]
         steps = [
             self._drawn_step(n, p.event, p.kind, before, after)
-            for n, (p, before, after) in enumerate(zip(s.past, configs, configs[1:], strict=False), 1)
+            for n, (p, before, after) in enumerate(
+                zip(s.past, configs, configs[1:], strict=False), 1
+            )
         ]
         steps.append(self._drawn_step(len(steps) + 1, s.event, s.kind, configs[-1], None))
         omitted = self.result.explained - len(s.past)
         begin = f"after the first {omitted:,} events" if omitted > 0 else "initially"
         first = self.display.cells(configs[0].state)
         return Diagram(
-            processes=self.processes, owners=self.display.owners(), first=first, steps=steps, begin=begin, wrong=True, **fields
+            processes=self.processes,
+            owners=self.display.owners(),
+            first=first,
+            steps=steps,
+            begin=begin,
+            wrong=True,
+            **fields,
         )
 
-    def _drawn_step(self, n: int, e: Logged, kind: EventRule, before: Config, after: Config | None) -> DrawnStep:
+    def _drawn_step(
+        self, n: int, e: Logged, kind: EventRule, before: Config, after: Config | None
+    ) -> DrawnStep:
         """The event number n as a step of the picture.  after: None if nothing explains it."""
         changes = self.display.changes(before.state, after.state) if after else []
         sent = list(self._new_messages(n, e, before, after)) if after else []
         who = self._process(e, changes)
         passed = self._received(e, before, who)
         name = passed.text.partition("(")[0] if passed else kind.title
-        label = f"{who + ': ' if who else ''}{kind.title}{f' {passed.text}' if passed else ''}  ({self._place(e)})"
+        label = (
+            f"{who + ': ' if who else ''}{kind.title}{f' {passed.text}' if passed else ''}  "
+            f"({self._place(e)})"
+        )
         event = TraceEvent(who, "handler" if passed else "action", name, passed, tuple(sent))
-        return DrawnStep(label, event, tuple(changes), tuple(text for text, _ in sent), after is None)
+        return DrawnStep(
+            label, event, tuple(changes), tuple(text for text, _ in sent), after is None
+        )
 
     def _place(self, e: Logged) -> str:
         """`line 12`, with the file if there are several."""
         first = e.lines[0]
         place = f"line {first.number}"
-        return place if len({x.file for x in self._first_lines()}) < 2 else f"{PurePath(first.file).name}, {place}"
+        return (
+            place
+            if len({x.file for x in self._first_lines()}) < 2
+            else f"{PurePath(first.file).name}, {place}"
+        )
 
     def _first_lines(self) -> Iterator[Any]:
         yield self.stopped.event.lines[0]
         yield from (p.event.lines[0] for p in self.stopped.past)
 
     def _process(self, e: Logged, changes: list[StateChange]) -> str | None:
-        """The process that the binding names, or whose variables change; otherwise the node of the log."""
+        """The process that the binding names, or whose variables change; otherwise the node of the
+        log.
+        """
         with suppress(UsageError):
             itself = self.rules.phrase_reader.env(e).get("self")
             name = None if itself is None else self.display.value(itself)
-            found = [p for p in self.processes if name is not None and (p == name or p.endswith(f" {name}"))]
+            found = [
+                p
+                for p in self.processes
+                if name is not None and (p == name or p.endswith(f" {name}"))
+            ]
             if len(found) == 1:
                 return found[0]
         owners = self.display.owners()
         changed = {owners.get(c.path.partition("[")[0]) for c in changes}
         (owner,) = changed if len(changed) == 1 else (None,)
-        return owner if owner in self.processes else None if e.node in (None, MISSING) else str(e.node)
+        return (
+            owner if owner in self.processes else None if e.node in (None, MISSING) else str(e.node)
+        )
 
     # ── messages ──
 
-    def _new_messages(self, n: int, e: Logged, before: Config, after: Config) -> Iterator[tuple[str, str | None]]:
+    def _new_messages(
+        self, n: int, e: Logged, before: Config, after: Config
+    ) -> Iterator[tuple[str, str | None]]:
         """What an event sends: as its lines say, or what is new in the spec's network."""
         with suppress(UsageError):
             for line in self.rules.messages.sent(e) or ():
@@ -98,7 +131,9 @@ class RejectionDiagram:
 
     def _network(self, c: Config) -> Counter[Rec]:
         world = EvaluationScope(self.result.instance, c.state)
-        return Counter(m for name in self.result.instance.messages for m in messages_in_network(world, name))
+        return Counter(
+            m for name in self.result.instance.messages for m in messages_in_network(world, name)
+        )
 
     def _received(self, e: Logged, before: Config, who: str | None) -> TakenMessage | None:
         with suppress(UsageError):
@@ -112,7 +147,10 @@ class RejectionDiagram:
             if (m := next(there, None)) is not None:
                 at = self.sent.get(m, 0)
                 return TakenMessage(
-                    self.display.message(m, ends=False), self.display.sender(m) or self._sender(at), who, at or None
+                    self.display.message(m, ends=False),
+                    self.display.sender(m) or self._sender(at),
+                    who,
+                    at or None,
                 )
             return TakenMessage(self._text(got.patterns[0]), None, who)
         return None

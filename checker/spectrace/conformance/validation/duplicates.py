@@ -1,6 +1,7 @@
 """Infers duplications of messages that the instance allows and no rule of the binding makes.
 
-A copy is made only when a message arrives again, not when it arrives first: guessing would double the configurations at
+A copy is made only when a message arrives again, not when it arrives first: guessing would double
+the configurations at
 each receipt.  This is exact as long as nothing but handlers reads the network.
 """
 
@@ -27,7 +28,8 @@ class Duplicates:
     def __init__(self, machine: StepRunner, actions: list[Transition]) -> None:
         self.machine = machine
         self.instance = machine.instance
-        self.counters: dict[str, str] = {}  # the variable that counts a fault → its message, "" for all
+        # the variable that counts a fault → its message, "" for all
+        self.counters: dict[str, str] = {}
         for action in actions:
             for name in assigned_variables(action.body):
                 if self.instance.vars[name].hidden == "fault":
@@ -43,7 +45,12 @@ class Duplicates:
         return Delivered("content", m)
 
     def candidates(
-        self, c: Config, p: EventProgress, decl: MessageType, message_id: Any, patterns: list[MessagePattern]
+        self,
+        c: Config,
+        p: EventProgress,
+        decl: MessageType,
+        message_id: Any,
+        patterns: list[MessagePattern],
     ) -> list[Rec]:
         """The messages that were received and can arrive again now."""
         delivered = c.in_flight.changed(self.entries(p.received)) if p.received else c.in_flight

@@ -32,9 +32,13 @@ class EventFailures:
         if first_open > self.first_open:
             self.first_open = first_open
             if self.by_position:
-                self.by_position = {n: failure for n, failure in self.by_position.items() if n >= first_open}
+                self.by_position = {
+                    n: failure for n, failure in self.by_position.items() if n >= first_open
+                }
 
-    def note_failure(self, o: DecodedEvent, configs: list[Config], position: int, due: bool) -> None:
+    def note_failure(
+        self, o: DecodedEvent, configs: list[Config], position: int, due: bool
+    ) -> None:
         if o.event.seq < self.first_open:
             return
         waiting = configs[0].waiting
@@ -56,4 +60,8 @@ class EventFailures:
         event that was still waiting for help when the search ended is no such cause."""
         due = [failure for failure in self.by_position.values() if failure.due]
         candidates = due or list(self.by_position.values())
-        return max(candidates, key=lambda failure: (failure.is_first, failure.decoded.event.seq), default=None)
+        return max(
+            candidates,
+            key=lambda failure: (failure.is_first, failure.decoded.event.seq),
+            default=None,
+        )

@@ -1,7 +1,9 @@
 """What an event can read and write, so that orders of independent events need not all be tried.
 
-A footprint is a set of accesses.  Each names a variable (or a part of the network), the key of the cell if the event gives
-it, and a mode.  Footprints cover every step that the binding allows for the event, the silent ones before it included.
+A footprint is a set of accesses.  Each names a variable (or a part of the network), the key of the
+cell if the event gives
+it, and a mode.  Footprints cover every step that the binding allows for the event, the silent ones
+before it included.
 """
 
 from __future__ import annotations
@@ -53,13 +55,17 @@ CONFLICTS: Conflicts = {
     Mode.RECEIVE_BY_ID: (),
 }
 # The same for an event that is not possible now: a read cannot make it possible.
-ENABLING: Conflicts = {mode: tuple(m for m in others if m is not Mode.READ) for mode, others in CONFLICTS.items()}
+ENABLING: Conflicts = {
+    mode: tuple(m for m in others if m is not Mode.READ) for mode, others in CONFLICTS.items()
+}
 
 
 def depends_on(later: Footprint, earlier: Footprint, conflicts: Conflicts = CONFLICTS) -> bool:
     """Could it matter that the event with the footprint `later` comes after the other?"""
     return any(
-        a.target == b.target and b.mode in conflicts[a.mode] and (a.key is ANY or b.key is ANY or a.key == b.key)
+        a.target == b.target
+        and b.mode in conflicts[a.mode]
+        and (a.key is ANY or b.key is ANY or a.key == b.key)
         for a in later
         for b in earlier
     )
@@ -107,7 +113,9 @@ class Footprints:
         if o.received and o.received.id is not MISSING:
             mode = Mode.READ if self.instance.network == "set" else Mode.WRITE
             accesses.add(Access(("id",), o.received.id, mode))
-        accesses.update(Access(("id",), line.id, Mode.WRITE) for line in o.sent or () if line.id is not MISSING)
+        accesses.update(
+            Access(("id",), line.id, Mode.WRITE) for line in o.sent or () if line.id is not MISSING
+        )
         return frozenset(accesses)
 
     def of_last_step(self, restart: DecodedEvent) -> Footprint:
@@ -120,13 +128,21 @@ class Footprints:
         accesses: set[Access] = set()
         for call in self.rules.calls():
             is_own = "self" in call.named or "self" in call.args
-            accesses.update(_instantiate(self._action_template(call.action), {"self": OTHER_PROCESS} if is_own else {}))
+            accesses.update(
+                _instantiate(
+                    self._action_template(call.action), {"self": OTHER_PROCESS} if is_own else {}
+                )
+            )
         return frozenset(accesses)
 
-    def _of_plans(self, plans: list[list[PlanItem]], o: DecodedEvent, received: ReceivedLine | None) -> Iterator[Access]:
+    def _of_plans(
+        self, plans: list[list[PlanItem]], o: DecodedEvent, received: ReceivedLine | None
+    ) -> Iterator[Access]:
         for call in calls_in(plans):
             handled = call.action.receive.message if call.action.receive else None
-            patterns = [x for x in received.patterns if x.message.name == handled] if received else []
+            patterns = (
+                [x for x in received.patterns if x.message.name == handled] if received else []
+            )
             if handled and received and not patterns:
                 continue
             yield from _instantiate(self._action_template(call.action), self._arguments(o, call))
@@ -138,7 +154,9 @@ class Footprints:
                 sender = patterns[0].known.get(len(message.full.fields) - 1, ANY)
             has_id = received is not None and received.id is not MISSING and not received.open
             by_id = has_id and self.rules.messages.paired
-            yield Access(("message", handled), sender, Mode.RECEIVE_BY_ID if by_id else Mode.RECEIVE)
+            yield Access(
+                ("message", handled), sender, Mode.RECEIVE_BY_ID if by_id else Mode.RECEIVE
+            )
             if received and received.open:
                 yield Access(("message", handled), sender, Mode.SEND)
 
@@ -171,14 +189,20 @@ class Footprints:
             self.templates[id(action)] = frozenset(accesses)
         return self.templates[id(action)]
 
-    def _of_statements(self, action: Transition, body: tuple[ir.Stmt, ...], outer_keys: Keys) -> Iterator[Access]:
+    def _of_statements(
+        self, action: Transition, body: tuple[ir.Stmt, ...], outer_keys: Keys
+    ) -> Iterator[Access]:
         keys = dict(outer_keys)
         for s in body:
             if isinstance(s, ir.Assign):
-                if s.var in self.left_out or (_removes_discarded(self.instance, action, s) and not self.with_discards):
+                if s.var in self.left_out or (
+                    _removes_discarded(self.instance, action, s) and not self.with_discards
+                ):
                     continue
                 index = s.path[0] if s.path else ""
-                yield Access(s.var, ANY if isinstance(index, str) else _key(index, keys), Mode.WRITE)
+                yield Access(
+                    s.var, ANY if isinstance(index, str) else _key(index, keys), Mode.WRITE
+                )
             elif isinstance(s, ir.Send):
                 yield from self._of_send(s, keys)
             elif isinstance(s, ir.Choose | ir.ForAll):
@@ -205,12 +229,16 @@ def variables_in(instance: Instance, expressions: Iterable[ir.Expr]) -> set[Hash
 
 
 def reads_network(rules: BindingRules) -> bool:
-    """Does a comparison of the binding, or an action of the protocol, ask which messages were sent?"""
+    """Does a comparison of the binding, or an action of the protocol, ask which messages were
+    sent?
+    """
     instance = rules.instance
     expressions = [x.expr for kind in rules.kinds for x in (*kind.before, *kind.after)]
     for action in instance.actions:
         if action.kind not in ("loss", "duplication"):
-            own = (s for s in statements(action.body) if not _removes_discarded(instance, action, s))
+            own = (
+                s for s in statements(action.body) if not _removes_discarded(instance, action, s)
+            )
             expressions += [e for s in own for e in _expressions_of(s)]
     networks = {message.var for message in instance.messages.values()}
     return not networks.isdisjoint(variables_in(instance, expressions))

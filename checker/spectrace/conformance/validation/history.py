@@ -54,12 +54,23 @@ def message_history(search: LogSearch, logs: list[Log], stopped: StopPoint) -> M
             if not is_earlier and history.sent_at:
                 return history
             is_ignored = order.is_ignored(e)
-            if is_earlier and not is_ignored and e.seq not in waiting and received_id(e.data) == history.id:
+            if (
+                is_earlier
+                and not is_ignored
+                and e.seq not in waiting
+                and received_id(e.data) == history.id
+            ):
                 history.received_at = e.place
-            if e.seq != stopped.event.seq and history.id in sent_ids(e.data) and not (is_ignored and history.sent_at):
+            if (
+                e.seq != stopped.event.seq
+                and history.id in sent_ids(e.data)
+                and not (is_ignored and history.sent_at)
+            ):
                 history.sent_at = e.place
                 history.is_send_ignored = is_ignored
-                history.is_sent_later = not is_earlier and not is_ignored and not order.may_wait(stopped.event, e)
+                history.is_sent_later = (
+                    not is_earlier and not is_ignored and not order.may_wait(stopped.event, e)
+                )
                 history.received_at = ""
         history.is_complete = history.id not in sent_ids(stopped.event.data)
     return history

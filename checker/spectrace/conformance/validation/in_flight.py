@@ -1,7 +1,9 @@
-"""The messages in flight, by id: a persistent map that is cheap to update, however many messages there are.
+"""The messages in flight, by id: a persistent map that is cheap to update, however many messages
+there are.
 
-Versions share a large base, and each has a small overlay of changes.  When the overlay grows to about the square root of the
-base's size, the two are merged.  Further copies of a message in flight are stored under `ExtraCopy` keys.
+Versions share a large base, and each has a small overlay of changes.  When the overlay grows to
+about the square root of the base's size, the two are merged.  Further copies of a message in flight
+are stored under `ExtraCopy` keys.
 """
 
 from __future__ import annotations
@@ -27,7 +29,9 @@ class ExtraCopy:
 
 @dataclass(frozen=True, slots=True)
 class DiscardedId:
-    """Stands for the id of a message that the spec has discarded, as its receiver had no use for it."""
+    """Stands for the id of a message that the spec has discarded, as its receiver had no use for
+    it.
+    """
 
     message: Rec
 
@@ -46,8 +50,15 @@ class MessagesInFlight:
 
     __slots__ = ("_base", "_over", "_sum")
 
-    def __init__(self, base: dict[Any, Rec] | None = None, over: dict[Any, Rec | None] | None = None, total: int = 0) -> None:
-        self._base, self._over, self._sum = base or {}, over or {}, total
+    def __init__(
+        self,
+        base: dict[Any, Rec] | None = None,
+        over: dict[Any, Rec | None] | None = None,
+        total: int = 0,
+    ) -> None:
+        self._base = base or {}
+        self._over = over or {}
+        self._sum = total
 
     def __hash__(self) -> int:
         return hash(self._sum)

@@ -1,7 +1,8 @@
 """Chooses the instance for a log: sizes are given in the binding or derived from the log.
 
-A size is a number, a list of names (of identities), `{ from = FIELD }` (the names that occur in a field, single or in lists) or
-`{ max = FIELD, plus = N }` (the largest number in a field).  Capacities are set so high that they reject nothing.
+A size is a number, a list of names (of identities), `{ from = FIELD }` (the names that occur in a
+field, single or in lists) or `{ max = FIELD, plus = N }` (the largest number in a field).
+Capacities are set so high that they reject nothing.
 """
 
 from __future__ import annotations
@@ -30,11 +31,15 @@ UNLIMITED = 1 << 30  # larger than any capacity that is needed
 INSTANCE_CACHE = RecentCache[Instance]()
 
 
-def instance_for(model: Model, binding: Binding, logs: list[Log], reader: FieldCompiler, name: str | None = None) -> Instance:
+def instance_for(
+    model: Model, binding: Binding, logs: list[Log], reader: FieldCompiler, name: str | None = None
+) -> Instance:
     """The instance that the binding describes.  Raises Mistake, BindError."""
     name = name or binding.instance
     if name is not None and name not in model.instances:
-        raise binding.mistake(f"{model.name} has no instance `{name}`", name, suggest_name(name, model.instances))
+        raise binding.mistake(
+            f"{model.name} has no instance `{name}`", name, suggest_name(name, model.instances)
+        )
     base = model.instances[name] if name else InstanceDecl("trace")
     sizes, names = _sizes(model, binding, logs, reader)
     decl = replace(
@@ -52,7 +57,9 @@ def instance_for(model: Model, binding: Binding, logs: list[Log], reader: FieldC
         return bind(replace(without_capacity(model), instances={decl.name: decl}), decl.name, sizes)
 
     try:
-        return INSTANCE_CACHE.get(model, (name, sizes, names, binding.faults, binding.volatile, binding.durable), bound)
+        return INSTANCE_CACHE.get(
+            model, (name, sizes, names, binding.faults, binding.volatile, binding.durable), bound
+        )
     except BindError as why:
         if why.span or not sizes:
             raise
@@ -64,16 +71,27 @@ def without_capacity(model: Model) -> Model:
     """The model with unlimited network capacity."""
     plenty = ir.Const(INT, UNLIMITED)
     messages = {n: replace(m, cap=None) for n, m in model.messages.items()}
-    return replace(model, network=replace(model.network, capacity=plenty), messages=messages, capacities=UNLIMITED_CAPACITIES)
+    return replace(
+        model,
+        network=replace(model.network, capacity=plenty),
+        messages=messages,
+        capacities=UNLIMITED_CAPACITIES,
+    )
 
 
 def _fault(model: Model, binding: Binding, text: str) -> FaultDecl:
-    found = re.fullmatch(r"\s*(crash|stop|loss|duplication)\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d+))?\s*", text)
+    found = re.fullmatch(
+        r"\s*(crash|stop|loss|duplication)\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d+))?\s*", text
+    )
     if not found or (found[1] in ("crash", "stop") and not found[2]):
-        raise binding.mistake(f"`{text}` is no fault", text, "for example `crash(Server) <= 10`, or `loss`")
+        raise binding.mistake(
+            f"`{text}` is no fault", text, "for example `crash(Server) <= 10`, or `loss`"
+        )
     known: Any = model.processes if found[1] in ("crash", "stop") else model.messages
     if found[2] and found[2] not in known:
-        raise binding.mistake(f"{model.name} has no `{found[2]}`", text, suggest_name(found[2], known))
+        raise binding.mistake(
+            f"{model.name} has no `{found[2]}`", text, suggest_name(found[2], known)
+        )
     return FaultDecl(found[1], found[2], ir.Const(INT, int(found[3] or UNLIMITED)))
 
 
@@ -88,17 +106,23 @@ def _sizes(
             continue
         if key not in model.sorts and key not in model.params:
             known = [*model.sorts, *model.params]
-            raise binding.mistake(f"`{key}` is no sort or parameter of {model.name}", key, suggest_name(key, known))
+            raise binding.mistake(
+                f"`{key}` is no sort or parameter of {model.name}", key, suggest_name(key, known)
+            )
         if isinstance(v, dict):
             v = found[key]
         if key in model.sorts and isinstance(v, list):
             every = [text_of(x) for x in v]
-            if v is binding.sizes[key] and (twice := [x for i, x in enumerate(every) if x in every[:i]]):
+            if v is binding.sizes[key] and (
+                twice := [x for i, x in enumerate(every) if x in every[:i]]
+            ):
                 raise binding.mistake(f"`{key}` has the name `{twice[0]}` twice", key)
             names[key] = tuple(dict.fromkeys(every)) or (f"{key}1",)
             v = len(names[key])
         elif not isinstance(v, int | bool | str):
-            raise binding.mistake(f"`{key}` of [sizes] is a number, a list of names, or found in the trace", key)
+            raise binding.mistake(
+                f"`{key}` of [sizes] is a number, a list of names, or found in the trace", key
+            )
         sizes[key] = v
     return sizes, names
 
@@ -110,7 +134,9 @@ def _sizes_from_logs(binding: Binding, logs: list[Log], reader: FieldCompiler) -
         if isinstance(v, dict):
             how = next((k for k in ("from", "max") if k in v), None)
             if how is None or set(v) - {how, "plus", "also"}:
-                raise binding.mistake(f"the size of `{key}` is found by `from` or `max` (and `plus` or `also`)", key)
+                raise binding.mistake(
+                    f"the size of `{key}` is found by `from` or `max` (and `plus` or `also`)", key
+                )
             texts = v[how] if isinstance(v[how], list) else [v[how]]
             wanted[key] = how, [reader.read(t) for t in texts]
     out: dict[str, Any] = {}
@@ -123,7 +149,10 @@ def _sizes_from_logs(binding: Binding, logs: list[Log], reader: FieldCompiler) -
                     out[key][x] = None
                 elif (n := _number(x)) is not None and n > out[key]:
                     out[key] = n
-    return {k: list(out[k]) if how == "from" else out[k] + int(binding.sizes[k].get("plus", 0)) for k, (how, _) in wanted.items()}
+    return {
+        k: list(out[k]) if how == "from" else out[k] + int(binding.sizes[k].get("plus", 0))
+        for k, (how, _) in wanted.items()
+    }
 
 
 def _number(x: Any) -> int | None:

@@ -1,7 +1,9 @@
-"""Validates a behaviour given as a sequence of states (ITF, or a trace of TLC): each state must follow from the one before by the
-action it names, or by any action.  If the behaviour loops, the step back must be possible, too, or change nothing.
+"""Validates a behaviour given as a sequence of states (ITF, or a trace of TLC): each state must
+follow from the one before by the action it names, or by any action.  If the behaviour loops, the
+step back must be possible, too, or change nothing.
 
-Variables that a file leaves out are not compared; then several states of the spec may match one of the file.
+Variables that a file leaves out are not compared; then several states of the spec may match one of
+the file.
 """
 
 from __future__ import annotations
@@ -21,7 +23,12 @@ from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.monitor.properties import PropertyChecker
 from spectrace.conformance.monitor.steps import StepRunner
 from spectrace.conformance.validation.plans import ActionCall, PlanItem
-from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, EventRule, StateComparison
+from spectrace.conformance.validation.rules import (
+    BindingRules,
+    DecodedEvent,
+    EventRule,
+    StateComparison,
+)
 from spectrace.conformance.validation.search import LogSearch
 from spectrace.conformance.validation.validate import LogResult, Validation
 from spectrace.core.typed.instance import Instance, Var
@@ -29,7 +36,14 @@ from spectrace.core.typed.ir import Read, base_name
 from spectrace.core.typed.model import Model
 from spectrace.engines.results import State
 from spectrace.language.load import Phrases
-from spectrace.report.trace import begins_log, is_trace, loop_of, names_in, read_itf, states_from_itf
+from spectrace.report.trace import (
+    begins_log,
+    is_trace,
+    loop_of,
+    names_in,
+    read_itf,
+    states_from_itf,
+)
 
 MAX_FIRST_LINE = 1 << 20  # bytes of the first line to look at
 
@@ -56,20 +70,30 @@ class ItfRules(BindingRules):
         loop: int | None,
     ) -> None:
         super().__init__(binding, instance, FieldCompiler(), phrases)
-        self.states, self.loop = states, loop
+        self.states = states
+        self.loop = loop
         name_in_file = {v: n for n, v in names.items()}
         vars = [v for v in instance.vars.values() if any(v.name in s for s in states)]
-        self.comparisons = {v.name: self._comparison(v, name_in_file.get(v.name, v.name)) for v in vars}
+        self.comparisons = {
+            v.name: self._comparison(v, name_in_file.get(v.name, v.name)) for v in vars
+        }
         after = list(self.comparisons.values())
-        self.first = EventRule(EventSection("the initial state"), lambda _: True, [[]], [], after, [])
+        self.first = EventRule(
+            EventSection("the initial state"), lambda _: True, [[]], [], after, []
+        )
         self.any = self._step("a step", list(instance.actions), after)
         self.step_or_stutter = replace(self.any, plans=[*self.any.plans, []])
         actions = dict.fromkeys(a.name for a in instance.actions)
-        self.named = {n: self._step(base_name(n), [a for a in instance.actions if a.name == n], after) for n in actions}
+        self.named = {
+            n: self._step(base_name(n), [a for a in instance.actions if a.name == n], after)
+            for n in actions
+        }
         self.kinds = [self.first, self.any]
 
     def _comparison(self, v: Var, name: str) -> StateComparison:
-        return StateComparison(v.name, Read(v.type, v.name), v.type, frozenset(), name, itemgetter(name))
+        return StateComparison(
+            v.name, Read(v.type, v.name), v.type, frozenset(), name, itemgetter(name)
+        )
 
     def _step(self, name: str, actions: list[Any], after: list[StateComparison]) -> EventRule:
         item = PlanItem(tuple(ActionCall(a, {}, ()) for a in actions))
@@ -78,7 +102,11 @@ class ItfRules(BindingRules):
     def kind(self, e: LogEvent) -> EventRule:
         if e.seq == 0:
             return self.first
-        if self.loop is not None and e.seq > self.loop and self.states[e.seq] == self.states[e.seq - 1]:
+        if (
+            self.loop is not None
+            and e.seq > self.loop
+            and self.states[e.seq] == self.states[e.seq - 1]
+        ):
             return self.step_or_stutter  # a behaviour that never ends may stutter
         meta = e.data.get("#meta")
         named = meta.get("action") if isinstance(meta, dict) else None
@@ -87,14 +115,26 @@ class ItfRules(BindingRules):
 
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
         seen = self.states[e.seq]
-        return DecodedEvent(e, kind, {}, [], [(x, seen[n]) for n, x in self.comparisons.items() if n in seen], None, None, [])
+        return DecodedEvent(
+            e,
+            kind,
+            {},
+            [],
+            [(x, seen[n]) for n, x in self.comparisons.items() if n in seen],
+            None,
+            None,
+            [],
+        )
 
 
 class ItfStates(Log):
-    """The states of an ITF file as lines numbered from 0, followed by the state to which a loop returns."""
+    """The states of an ITF file as lines numbered from 0, followed by the state to which a loop
+    returns.
+    """
 
     def __init__(self, log: Log) -> None:
-        self.name, self.path = log.name, log.path
+        self.name = log.name
+        self.path = log.path
         self.data = read_itf(log.bytes(), log.name)
         self.back: int | None = None  # the number of the state to which the loop returns
 
@@ -102,7 +142,11 @@ class ItfStates(Log):
         for n, s in enumerate(self.data["states"]):
             yield LogLine(f"{self.name}, state", n, s)
         if self.back is not None:  # omit the action that first reached this state
-            again = {k: v for k, v in self.data["states"][self.back].items() if k[:1] != "#" and not k.startswith("mbt::")}
+            again = {
+                k: v
+                for k, v in self.data["states"][self.back].items()
+                if k[:1] != "#" and not k.startswith("mbt::")
+            }
             yield LogLine(f"{self.name}, from the last state back to state", self.back, again)
 
 
@@ -113,8 +157,12 @@ class ItfValidation(Validation):
         states = ItfStates(log)
         meta = states.data.get("#meta")
         named = meta.get("instance") if isinstance(meta, dict) else None
-        name = instance or (named if named in model.instances else next(iter(model.instances), None))
-        super().__init__(model, Binding(log.name, "", event=[EventSection("state")]), [states], name)
+        name = instance or (
+            named if named in model.instances else next(iter(model.instances), None)
+        )
+        super().__init__(
+            model, Binding(log.name, "", event=[EventSection("state")]), [states], name
+        )
         if not states.data["states"]:
             raise UsageError(f"{log.name} has no states")
         try:
@@ -124,9 +172,21 @@ class ItfValidation(Validation):
         except UsageError as why:
             raise UsageError(f"{log.name}: {why.text}", why.hint) from None
         if (empty := next((n for n, s in enumerate(self.states) if not s), None)) is not None:
-            there = ", ".join(dict.fromkeys(k for s in states.data["states"] for k in s if k[:1] != "#")) or "none"
-            what = f"state {empty} has no variable of the spec" if any(self.states) else "there is nothing to compare"
-            raise UsageError(f"{log.name}: {what}: its variables are {there}; {model.name} has {', '.join(self.instance.vars)}")
+            there = (
+                ", ".join(
+                    dict.fromkeys(k for s in states.data["states"] for k in s if k[:1] != "#")
+                )
+                or "none"
+            )
+            what = (
+                f"state {empty} has no variable of the spec"
+                if any(self.states)
+                else "there is nothing to compare"
+            )
+            raise UsageError(
+                f"{log.name}: {what}: its variables are {there}; "
+                f"{model.name} has {', '.join(self.instance.vars)}"
+            )
         self.loop = states.back = loop
         if loop is not None:
             self.states.append(self.states[loop])
@@ -137,6 +197,14 @@ class ItfValidation(Validation):
         return result
 
     def search(self, thorough: bool) -> LogSearch:
-        rules = ItfRules(self.binding, self.instance, self.phrases, self.states, self.names, self.loop)
+        rules = ItfRules(
+            self.binding, self.instance, self.phrases, self.states, self.names, self.loop
+        )
         machine = StepRunner(self.instance, False)
-        return LogSearch(rules, machine, PropertyChecker(machine, []), Ordering(self.binding, self.reader), thorough)
+        return LogSearch(
+            rules,
+            machine,
+            PropertyChecker(machine, []),
+            Ordering(self.binding, self.reader),
+            thorough,
+        )

@@ -1,7 +1,10 @@
-"""What the complete search knows of events that it has not reached, from one more pass through the log.
+"""What the complete search knows of events that it has not reached, from one more pass through the
+log.
 
-An event has to wait only for a later event that may overtake it and on which it may depend.  Otherwise it can happen first
-in every order that explains the log, and the other orders need not be tried: a partial-order reduction.
+An event has to wait only for a later event that may overtake it and on which it may depend.
+Otherwise it can happen first
+in every order that explains the log, and the other orders need not be tried: a partial-order
+reduction.
 """
 
 from __future__ import annotations
@@ -40,7 +43,10 @@ VISIBLE = Access(("properties",), ANY, Mode.WRITE)  # the event changes what a p
 
 @dataclass(frozen=True)
 class RestartEvent:
-    """An event with which a killed process restarts.  `previous`: the position of its last event."""
+    """An event with which a killed process restarts.
+
+    `previous`: the position of its last event.
+    """
 
     decoded: DecodedEvent
     previous: int
@@ -64,7 +70,9 @@ class Lookahead:
         self.sends: Counter[Any] = Counter()  # by id, only with [unlogged]
         self.receipts: Counter[Any] = Counter()
         skipped = rules.binding.skip
-        properties = [p for p in rules.instance.properties if p.kind != "reachable" and p.name not in skipped]
+        properties = [
+            p for p in rules.instance.properties if p.kind != "reachable" and p.name not in skipped
+        ]
         self.observed = variables_in(rules.instance, (p.expr for p in properties))
         self.observes_steps = any(p.kind == "step" for p in properties)
 
@@ -81,14 +89,21 @@ class Lookahead:
                 with suppress(ForeignValue):  # the search ends at such an event
                     if self.rules.is_restart(e):
                         o = self.rules.decode(e, kind)
-                        self.restarts[e.node].append(RestartEvent(o, previous.get(e.node, -1), self.footprints.of_last_step(o)))
+                        self.restarts[e.node].append(
+                            RestartEvent(
+                                o, previous.get(e.node, -1), self.footprints.of_last_step(o)
+                            )
+                        )
                     if self.rules.unlogged and self.rules.messages.paired:
                         self._count_ids(e)
                     if self.order.reorders:
                         self._add(e, self.footprint(self.rules.decode(e, kind)))
                 previous[e.node] = e.seq
         networks = {message.var for message in self.rules.instance.messages.values()}
-        if any(mode is Mode.RECEIVE or (mode is Mode.WRITE and target in networks) for target, mode in self.index):
+        if any(
+            mode is Mode.RECEIVE or (mode is Mode.WRITE and target in networks)
+            for target, mode in self.index
+        ):
             # The copy that was sent under an id may be gone, and an equal message take its place.
             self.conflicts = {**CONFLICTS, Mode.RECEIVE_BY_ID: (Mode.SEND,)}
 
@@ -121,16 +136,22 @@ class Lookahead:
         footprint = self.footprints.of_event(o)
         if self.checked_from is None:
             return footprint
-        changes = (access.target for access in footprint if access.mode in (Mode.WRITE, Mode.TRAFFIC))
+        changes = (
+            access.target for access in footprint if access.mode in (Mode.WRITE, Mode.TRAFFIC)
+        )
         if self.observes_steps or not self.observed.isdisjoint(changes):
             return footprint | {VISIBLE}
         return footprint
 
     def horizon(self, e: LogEvent, footprint: Footprint) -> int:
-        """The position of the last event that may overtake e and on which e may depend; -1 if none."""
+        """The position of the last event that may overtake e and on which e may depend; -1 if
+        none.
+        """
         if self.restarts:  # a last step can happen at any time, so no two events are independent
             return self._last_overtaker(e, EVERYTHING)
-        horizon = max((self._last_overtaker(e, access) for access in footprint - {VISIBLE}), default=-1)
+        horizon = max(
+            (self._last_overtaker(e, access) for access in footprint - {VISIBLE}), default=-1
+        )
         if VISIBLE in footprint and self.is_checked(last := self._last_overtaker(e, VISIBLE)):
             return max(horizon, last)
         return horizon
@@ -150,7 +171,9 @@ class Lookahead:
                 for chain in by_key.get(key, {}).values():
                     # If one event of a chain cannot overtake e, the later ones cannot either.
                     start = bisect_right(chain, e.seq, key=lambda f: f.seq)
-                    end = bisect_left(chain, True, start, key=lambda f: not self.order.may_wait(e, f))
+                    end = bisect_left(
+                        chain, True, start, key=lambda f: not self.order.may_wait(e, f)
+                    )
                     if end > start:
                         last = max(last, chain[end - 1].seq)
         return last

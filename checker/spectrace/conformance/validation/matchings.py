@@ -11,9 +11,13 @@ from spectrace.conformance.validation.messages import SentLine
 from spectrace.core.typed.values import Rec
 
 
-def find_matchings(lines: list[SentLine], sent: dict[Rec, int], complete: bool, shared: bool) -> Iterator[MessagesById]:
-    """All assignments of messages to lines, each as id → message.  `sent`: message → how often it was sent.  `complete`: each
-    message must have a line.  `shared`: one message to several receivers may have several lines."""
+def find_matchings(
+    lines: list[SentLine], sent: dict[Rec, int], complete: bool, shared: bool
+) -> Iterator[MessagesById]:
+    """All assignments of messages to lines, each as id → message.  `sent`: message → how often it
+    was sent.  `complete`: each message must have a line.  `shared`: one message to several
+    receivers may have several lines.
+    """
     seen: set[Any] = set()
     for found, left in _assign(lines, sent, shared):
         key = tuple(found.items())
@@ -22,16 +26,21 @@ def find_matchings(lines: list[SentLine], sent: dict[Rec, int], complete: bool, 
             yield found
 
 
-def _assign(lines: list[SentLine], sent: dict[Rec, int], shared: bool) -> Iterator[tuple[MessagesById, bool]]:
-    """All assignments, and whether a message is left over.  Depth first without recursion, as an event may send thousands of
-    messages."""
+def _assign(
+    lines: list[SentLine], sent: dict[Rec, int], shared: bool
+) -> Iterator[tuple[MessagesById, bool]]:
+    """All assignments, and whether a message is left over.  Depth first without recursion, as an
+    event may send thousands of messages.
+    """
     if not lines:
         yield {}, bool(sent)
         return
     fits = [[m for m in sent if any(p.fits(m) for p in line.patterns)] for line in lines]
     named: MessagesById = {}
-    used, free = dict.fromkeys(sent, 0), len(sent) if shared else sum(sent.values())
-    chosen: list[tuple[Rec, bool]] = []  # the message of each line, and whether this line is the first with its id
+    used = dict.fromkeys(sent, 0)
+    free = len(sent) if shared else sum(sent.values())
+    # the message of each line, and whether this line is the first with its id
+    chosen: list[tuple[Rec, bool]] = []
     ways = [iter(fits[0])]
     while ways:
         line = lines[len(ways) - 1]

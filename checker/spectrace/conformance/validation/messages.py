@@ -1,7 +1,9 @@
-"""Reads the messages in a log: their kinds, their fields, and which messages an event sent and received.
+"""Reads the messages in a log: their kinds, their fields, and which messages an event sent and
+received.
 
-`[message.M]` says when an object is an M (`when`, over the fields of the object) and where its fields are.  By default a field
-has the same name, and an object is an M if its `type` (or `message`, `name`, `kind`) is "M".
+`[message.M]` says when an object is an M (`when`, over the fields of the object) and where its
+fields are.  By default a field has the same name, and an object is an M if its `type` (or
+`message`, `name`, `kind`) is "M".
 """
 
 from __future__ import annotations
@@ -34,15 +36,21 @@ class MessagePattern:
     def whole(self) -> Rec | None:
         """The message itself, if all its values are known."""
         n = len(self.message.full.fields)
-        return Rec(self.message.name, tuple(self.known[i] for i in range(n))) if len(self.known) == n else None
+        return (
+            Rec(self.message.name, tuple(self.known[i] for i in range(n)))
+            if len(self.known) == n
+            else None
+        )
 
 
-Identities = frozenset[Value] | None  # the identities that a name may stand for; None: no constraint
+# the identities that a name may stand for; None: no constraint
+Identities = frozenset[Value] | None
 
 
 class AddressedMessage(Rec):
-    """A message with its receivers and sender from the log, where the spec's message does not have them (a broadcast has no
-    receiver)."""
+    """A message with its receivers and sender from the log, where the spec's message does not have
+    them (a broadcast has no receiver).
+    """
 
     to: Identities = None
     sender: Value = None
@@ -50,14 +58,17 @@ class AddressedMessage(Rec):
     @staticmethod
     def of(m: Rec, to: Identities, sender: Value) -> AddressedMessage:
         found = AddressedMessage(m.name, m.values)
-        found.to, found.sender = to, sender
+        found.to = to
+        found.sender = sender
         return found
 
 
 @dataclass
 class ReceivedLine:
-    """What an event says about the message it received.  `patterns`: one for each kind that it may be.  `open`: it may come from
-    outside the log.  `sender`: set only where the spec's message has no sender."""
+    """What an event says about the message it received.  `patterns`: one for each kind that it may
+    be.  `open`: it may come from outside the log.  `sender`: set only where the spec's message has
+    no sender.
+    """
 
     patterns: list[MessagePattern]
     id: Any
@@ -67,8 +78,9 @@ class ReceivedLine:
 
 @dataclass
 class SentLine:
-    """What an event says about a message it sent.  `lost`: the sender knows that it did not arrive.  `to`: only where the spec's
-    message has no receiver."""
+    """What an event says about a message it sent.  `lost`: the sender knows that it did not arrive.
+    `to`: only where the spec's message has no receiver.
+    """
 
     patterns: list[MessagePattern]
     id: Any
@@ -79,8 +91,13 @@ class SentLine:
 class MessageReader:
     """Reads messages as the binding describes them."""
 
-    def __init__(self, binding: Binding, instance: Instance, reader: FieldCompiler, decoder: Decoder) -> None:
-        self.binding, self.instance, self.reader, self.decoder = binding, instance, reader, decoder
+    def __init__(
+        self, binding: Binding, instance: Instance, reader: FieldCompiler, decoder: Decoder
+    ) -> None:
+        self.binding = binding
+        self.instance = instance
+        self.reader = reader
+        self.decoder = decoder
         self.unknown: Counter[str] = Counter()  # kinds of messages that the binding does not cover
         for name in binding.message:
             if name not in instance.messages:
@@ -90,27 +107,33 @@ class MessageReader:
         self.kinds = {n: self._kind(n, m) for n, m in instance.messages.items()}
         self.receiver_types = {n: self._receiver_types(n) for n in instance.messages}
         self.process_types = self._receiver_types(None)
-        s, r = binding.send, binding.receive
-        self.each, self.sent_message, self.lost = self.reader.read(s.each), self.reader.read(s.message), self.reader.read(s.lost)
-        self.sent_id, self.sent_to = self._optional(s.id), self._optional(s.to)
-        self.when, self.message, self.id, self.sender = (
-            self.reader.read(r.when),
-            self.reader.read(r.message),
-            self._optional(r.id),
-            self._optional(r.sender),
-        )
+        s = binding.send
+        r = binding.receive
+        self.each = self.reader.read(s.each)
+        self.sent_message = self.reader.read(s.message)
+        self.lost = self.reader.read(s.lost)
+        self.sent_id = self._optional(s.id)
+        self.sent_to = self._optional(s.to)
+        self.when = self.reader.read(r.when)
+        self.message = self.reader.read(r.message)
+        self.id = self._optional(r.id)
+        self.sender = self._optional(r.sender)
         self.sends = s.each != "[]"  # lines report what they send
-        self.paired = self.sends and s.id is not None and r.id is not None  # ids link each receipt to its send
+        # ids link each receipt to its send
+        self.paired = self.sends and s.id is not None and r.id is not None
         kinds = instance.messages.values()
         # The log gives receivers or senders that some messages of the spec do not have.
         self.with_addresses = self.paired and (
-            (s.to is not None and not all(m.to for m in kinds)) or (r.sender is not None and not all(m.sender for m in kinds))
+            (s.to is not None and not all(m.to for m in kinds))
+            or (r.sender is not None and not all(m.sender for m in kinds))
         )
 
     def _optional(self, text: str | None) -> Getter | None:
         return None if text is None else self.reader.read(text)
 
-    def _kind(self, name: str, m: MessageType) -> tuple[Getter, list[tuple[int, Type, Getter, str]]]:
+    def _kind(
+        self, name: str, m: MessageType
+    ) -> tuple[Getter, list[tuple[int, Type, Getter, str]]]:
         given = dict(self.binding.message.get(name, {}))
         when = given.pop("when", f'"{name}" in [type, message, name, kind]')
         names = [n for n, _ in m.payload.fields]
@@ -118,10 +141,17 @@ class MessageReader:
         if unknown:
             have = f"it has {', '.join(names)}" if names else "it has none"
             raise self.binding.mistake(
-                f"the message {name} has no field `{unknown[0]}`", unknown[0], suggest_name(unknown[0], names) or have
+                f"the message {name} has no field `{unknown[0]}`",
+                unknown[0],
+                suggest_name(unknown[0], names) or have,
             )
         fields = [
-            (i, t, self.reader.read(given[n]) if n in given else self.reader.field(n), str(given.get(n, n)))
+            (
+                i,
+                t,
+                self.reader.read(given[n]) if n in given else self.reader.field(n),
+                str(given.get(n, n)),
+            )
             for i, (n, t) in enumerate(m.payload.fields)
         ]
         return self.reader.read(when), fields
@@ -129,13 +159,22 @@ class MessageReader:
     # ── reading ──
 
     def received(self, e: LogEvent) -> ReceivedLine | None:
-        """What an event says about the message it received; None if it received none of the spec."""
+        """What an event says about the message it received; None if it received none of the
+        spec.
+        """
         if not self.when(e.data):
             return None
         patterns = self._patterns(e, self.message(e.data), self.binding.receive.message)
         if self.sender is not None:
             for p in patterns:
-                self._add_address(e, p, p.message.sender, -1, self.sender(e.data), str(self.binding.receive.sender))
+                self._add_address(
+                    e,
+                    p,
+                    p.message.sender,
+                    -1,
+                    self.sender(e.data),
+                    str(self.binding.receive.sender),
+                )
         mid = key_of(self.id(e.data)) if self.id else MISSING
         sender = (
             self._identities(self.process_types, self.sender(e.data))
@@ -161,10 +200,13 @@ class MessageReader:
             if self.sent_to is not None:
                 for p in patterns:
                     at = len(p.message.payload.fields)
-                    self._add_address(e, p, p.message.to, at, self.sent_to(data), str(self.binding.send.to))
+                    self._add_address(
+                        e, p, p.message.to, at, self.sent_to(data), str(self.binding.send.to)
+                    )
                 if self.paired and not any(p.message.to for p in patterns):
                     to = self._identities(
-                        set().union(*(self.receiver_types[p.message.name] for p in patterns)), self.sent_to(data)
+                        set().union(*(self.receiver_types[p.message.name] for p in patterns)),
+                        self.sent_to(data),
                     )
             mid = key_of(self.sent_id(data)) if self.sent_id else MISSING
             out.append(SentLine(patterns, mid, bool(self.lost(data)), to))
@@ -173,7 +215,11 @@ class MessageReader:
     def _receiver_types(self, message: str | None) -> set[Type]:
         """The types of the processes that receive a message (None: of all processes)."""
         actions = [a for a in self.instance.actions if a.params and a.params[0][0] == "self"]
-        return {a.params[0][1] for a in actions if message is None or (a.receive and a.receive.message == message)}
+        return {
+            a.params[0][1]
+            for a in actions
+            if message is None or (a.receive and a.receive.message == message)
+        }
 
     def _identities(self, types: set[Type], raw: Any) -> Identities:
         """The identities that a field may name, if any."""
@@ -201,7 +247,9 @@ class MessageReader:
                 known[i] = self._read(e, t, raw, f"{text} of {name}")
         return known
 
-    def _add_address(self, e: LogEvent, p: MessagePattern, t: Type | None, at: int, raw: Any, text: str) -> None:
+    def _add_address(
+        self, e: LogEvent, p: MessagePattern, t: Type | None, at: int, raw: Any, text: str
+    ) -> None:
         if t is not None and raw is not MISSING:
             p.known[at % len(p.message.full.fields)] = self._read(e, t, raw, text)
 

@@ -1,7 +1,9 @@
 """Tries the orders of events that a log leaves open.
 
-Events are read in one order.  Each happens at once or waits, and waiting events happen after later ones.
-`GreedyOrder` follows a single order, in which an event waits only if nothing explains it.  `AllOrders` is complete: it
+Events are read in one order.  Each happens at once or waits, and waiting events happen after later
+ones.
+`GreedyOrder` follows a single order, in which an event waits only if nothing explains it.
+`AllOrders` is complete: it
 keeps a configuration for every set of waiting events that a later event could make necessary.
 """
 
@@ -59,7 +61,9 @@ class Orders:
         earlier = {w.number for w in waiting if not self.order.may_wait(w.decoded.event, o.event)}
         return PendingEvent(o, next(NUMBERS), predecessors=earlier)
 
-    def _happen(self, configs: list[Config], event: PendingEvent, rest: Waiting, due: bool) -> list[Config]:
+    def _happen(
+        self, configs: list[Config], event: PendingEvent, rest: Waiting, due: bool
+    ) -> list[Config]:
         """The configurations after an event, in which the `rest` waits."""
         before = [c if c.waiting is rest else replace(c, waiting=rest) for c in configs]
         after = self.steps.happen(before, event.decoded)
@@ -83,7 +87,11 @@ class GreedyOrder(Orders):
             frontier = [c for c in frontier if c.waiting == waiting]
         if waiting:
             first = waiting[0].decoded.event
-            if o.event.time > first.deadline or len(waiting) >= MAX_WAITING or o.event.seq - first.seq > MAX_GREEDY_WAIT:
+            if (
+                o.event.time > first.deadline
+                or len(waiting) >= MAX_WAITING
+                or o.event.seq - first.seq > MAX_GREEDY_WAIT
+            ):
                 self.steps.failures.note_due(waiting[0].decoded)
                 return []
         event = self._pending(o, waiting)
@@ -102,7 +110,9 @@ class GreedyOrder(Orders):
             return o.event.deadline != -inf
         if self.footprints is None:
             self.footprints = Footprints(self.steps.rules, exact=False)
-        return depends_on(self.footprints.of_event(o), self.footprints.of_other_processes(), ENABLING)
+        return depends_on(
+            self.footprints.of_event(o), self.footprints.of_other_processes(), ENABLING
+        )
 
     def _resume(self, configs: list[Config]) -> list[Config]:
         """Lets waiting events happen for as long as one can."""
@@ -123,7 +133,12 @@ class AllOrders(Orders):
     Without a `lookahead`, every event depends on all others, and times are taken to increase.
     `stays_open(o)`: the event may have to wait for lines that are not written yet."""
 
-    def __init__(self, steps: EventStepper, lookahead: Lookahead | None, stays_open: Callable[[DecodedEvent], bool]) -> None:
+    def __init__(
+        self,
+        steps: EventStepper,
+        lookahead: Lookahead | None,
+        stays_open: Callable[[DecodedEvent], bool],
+    ) -> None:
         super().__init__(steps)
         self.lookahead = lookahead
         self.stays_open = stays_open
@@ -156,7 +171,9 @@ class AllOrders(Orders):
         event = self._pending(o, waiting)
         if self.lookahead:
             event.footprint = self.lookahead.footprint(o)
-            event.horizon = inf if self.stays_open(o) else self.lookahead.horizon(o.event, event.footprint)
+            event.horizon = (
+                inf if self.stays_open(o) else self.lookahead.horizon(o.event, event.footprint)
+            )
         for w in waiting:
             if w.number in event.predecessors:
                 w.dependents.add(event.number)
@@ -183,13 +200,17 @@ class AllOrders(Orders):
         due = {w.number: w for w in waiting}
         for w in held:
             del due[w.number]
-        orders_properties = self.lookahead is not None and self.lookahead.is_checked(self.current.seq)
+        orders_properties = self.lookahead is not None and self.lookahead.is_checked(
+            self.current.seq
+        )
         for w in held:  # `held` grows during the loop
             if not due:
                 break
             numbers = due.keys() & w.dependents
             if orders_properties and _is_visible(w):
-                numbers |= {n for n, other in due.items() if _is_visible(other) and n not in w.predecessors}
+                numbers |= {
+                    n for n, other in due.items() if _is_visible(other) and n not in w.predecessors
+                }
             held += [due.pop(number) for number in numbers]
         return set(due)
 
@@ -198,7 +219,11 @@ class AllOrders(Orders):
         kept: Groups = {}
         while reached:
             longest = max(map(len, reached))
-            level = {waiting: reached.pop(waiting) for waiting in list(reached) if len(waiting) == longest}
+            level = {
+                waiting: reached.pop(waiting)
+                for waiting in list(reached)
+                if len(waiting) == longest
+            }
             for waiting, configs in self._fewest(level).items():
                 configs = self.steps.distinct(configs)
                 due = self._due(waiting)
@@ -211,32 +236,47 @@ class AllOrders(Orders):
                             reached.setdefault(rest, []).extend(after)
         return kept
 
-    def _happen(self, configs: list[Config], event: PendingEvent, rest: Waiting, due: bool) -> list[Config]:
+    def _happen(
+        self, configs: list[Config], event: PendingEvent, rest: Waiting, due: bool
+    ) -> list[Config]:
         if self.lookahead and self.lookahead.checked_from:
             self.steps.checks_properties = self.checked_events > sum(map(self._starts_checks, rest))
         return super()._happen(configs, event, rest, due)
 
     def _starts_checks(self, event: PendingEvent) -> bool:
-        return self.lookahead is not None and self.lookahead.is_checked(event.decoded.event.seq) and _is_visible(event)
+        return (
+            self.lookahead is not None
+            and self.lookahead.is_checked(event.decoded.event.seq)
+            and _is_visible(event)
+        )
 
     def _limit(self, groups: Groups) -> list[Config]:
         """The configurations, those with the fewest waiting events first."""
         if any(len(waiting) > MAX_WAITING for waiting in groups):
             self.steps.statistics.cut = f"more than {MAX_WAITING} events would have to wait"
-            groups = {waiting: configs for waiting, configs in groups.items() if len(waiting) <= MAX_WAITING}
+            groups = {
+                waiting: configs
+                for waiting, configs in groups.items()
+                if len(waiting) <= MAX_WAITING
+            }
         groups = self._fewest(groups)
-        return self.steps.within_limit([c for waiting in sorted(groups, key=len) for c in groups[waiting]])
+        return self.steps.within_limit(
+            [c for waiting in sorted(groups, key=len) for c in groups[waiting]]
+        )
 
     def _fewest(self, groups: Groups) -> Groups:
         statistics = self.steps.statistics
         limit = max(ORDERS_AFTER_LIMIT, self.steps.rules.binding.states // STATES_PER_ORDER)
         if len(groups) > limit and not statistics.cut:
             statistics.cut = (
-                f"more than {limit:,} orders of the events would have to be kept (a tenth of `states` in the binding)"
+                f"more than {limit:,} orders of the events would have to be kept (a tenth of "
+                "`states` in the binding)"
             )
         if not statistics.cut or len(groups) <= ORDERS_AFTER_LIMIT:
             return groups
-        return {waiting: groups[waiting] for waiting in sorted(groups, key=len)[:ORDERS_AFTER_LIMIT]}
+        return {
+            waiting: groups[waiting] for waiting in sorted(groups, key=len)[:ORDERS_AFTER_LIMIT]
+        }
 
 
 def _by_waiting(frontier: list[Config]) -> Groups:

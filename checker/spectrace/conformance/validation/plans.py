@@ -1,8 +1,10 @@
-"""Parses the steps that a line may stand for: `Propose(v = value)`, `receive; Advance?`, `A | B`, `Apply*`.
+"""Parses the steps that a line may stand for: `Propose(v = value)`, `receive; Advance?`, `A | B`,
+`Apply*`.
 
-`;` is a sequence, `|` a choice, `?` optional, `*` any number of times, `{n}` as often as the field n says (`i` then counts from 0
-in the arguments).  A step is `Action`, `Process.Action`, `on Message`, `crash Process`, `stop Process`, `loss`, `duplication`, or
-`receive`: any handler of the received message.
+`;` is a sequence, `|` a choice, `?` optional, `*` any number of times, `{n}` as often as the field
+n says (`i` then counts from 0 in the arguments).  A step is `Action`, `Process.Action`,
+`on Message`, `crash Process`, `stop Process`, `loss`, `duplication`, or `receive`: any handler of
+the received message.
 """
 
 from __future__ import annotations
@@ -27,9 +29,10 @@ from spectrace.core.typed.types import Type
 
 @dataclass(frozen=True, eq=False)
 class ActionCall:
-    """One action with its arguments: name → (type, field, the field's text).  `named`: parameters that take their value from
-    [names].  `indexed`: an argument uses the number of the round, `i`.  `only_received`: only for the message that the event
-    received."""
+    """One action with its arguments: name → (type, field, the field's text).  `named`: parameters
+    that take their value from [names].  `indexed`: an argument uses the number of the round, `i`.
+    `only_received`: only for the message that the event received.
+    """
 
     action: Transition
     args: dict[str, tuple[Type, Getter, str]]
@@ -40,7 +43,10 @@ class ActionCall:
 
 @dataclass(frozen=True, eq=False)
 class PlanItem:
-    """One place in a plan.  kind: "" once, "?" optional, "*" any number of times, "n" as often as `count` says."""
+    """One place in a plan.
+
+    kind: "" once, "?" optional, "*" any number of times, "n" as often as `count` says.
+    """
 
     calls: tuple[ActionCall, ...]
     kind: str = ""
@@ -58,35 +64,45 @@ class PlanParser:
         phrase_reader: StateExpressionReader,
         messages: MessageReader,
     ) -> None:
-        self.binding, self.instance, self.reader, self.phrase_reader, self.messages = (
-            binding,
-            instance,
-            reader,
-            phrase_reader,
-            messages,
-        )
+        self.binding = binding
+        self.instance = instance
+        self.reader = reader
+        self.phrase_reader = phrase_reader
+        self.messages = messages
 
     def plan(self, text: str, args: Texts, near: Any) -> list[PlanItem]:
         """The items of a plan.  Raises UsageError."""
         used: set[str] = set()
-        items = [self._item(part.strip(), args, used, near) for part in _split(text, ";") if part.strip()]
+        items = [
+            self._item(part.strip(), args, used, near) for part in _split(text, ";") if part.strip()
+        ]
         unknown = [a for a in args if a not in used]
         if unknown:
             have = sorted({n for i in items for c in i.calls for n in _parameters(c.action)})
-            hint = suggest_name(unknown[0], have) or (f"there are {', '.join(have)}" if have else None)
-            raise self.binding.mistake(f"no step of `{text}` has a parameter or choice `{unknown[0]}`", near, hint)
+            hint = suggest_name(unknown[0], have) or (
+                f"there are {', '.join(have)}" if have else None
+            )
+            raise self.binding.mistake(
+                f"no step of `{text}` has a parameter or choice `{unknown[0]}`", near, hint
+            )
         return items
 
     def _item(self, text: str, args: Texts, used: set[str], near: Any) -> PlanItem:
-        kind, count = "", None
+        kind = ""
+        count = None
         times = re.fullmatch(r"(\([^{]*\)|[^({]+)\{([^{}]*)\}(.*)", text)
         if times:
-            kind, count, text = "n", self.reader.read(times[2], near), times[1].strip() + times[3]
+            kind = "n"
+            count = self.reader.read(times[2], near)
+            text = times[1].strip() + times[3]
         elif text[-1] in "?*":
-            kind, text = text[-1], text[:-1].strip()
+            kind = text[-1]
+            text = text[:-1].strip()
         if text.startswith("(") and text.endswith(")"):
             text = text[1:-1]
-        calls = [c for part in _split(text, "|") for c in self._calls(part.strip(), args, used, near)]
+        calls = [
+            c for part in _split(text, "|") for c in self._calls(part.strip(), args, used, near)
+        ]
         return PlanItem(tuple(calls), kind, count)
 
     def _calls(self, text: str, args: Texts, used: set[str], near: Any) -> list[ActionCall]:
@@ -95,7 +111,10 @@ class PlanParser:
         if bracket:
             own = self._arguments(inside, text, near)
         only_received = name.strip() == "receive"
-        return [self._call(a, {**args, **own}, set(own), used, near, only_received) for a in self._actions(name.strip(), near)]
+        return [
+            self._call(a, {**args, **own}, set(own), used, near, only_received)
+            for a in self._actions(name.strip(), near)
+        ]
 
     def _arguments(self, inside: str, text: str, near: Any) -> Texts:
         try:
@@ -110,7 +129,9 @@ class PlanParser:
         actions = self.instance.actions
         if name == "receive":
             if self.binding.receive.when == "false":
-                raise self.binding.mistake("`receive` needs a [receive] that says when a message is received", near)
+                raise self.binding.mistake(
+                    "`receive` needs a [receive] that says when a message is received", near
+                )
             return [a for a in actions if a.receive]
         process, dot, rest = name.partition(".")
         found = [
@@ -124,21 +145,37 @@ class PlanParser:
             hint = suggest_name(name, known) or f"there are {', '.join(known)}"
             if name.split(" ")[0] in ("crash", "stop", "loss", "duplication"):
                 hint = f'declare it: `faults = ["{name.split(" ")[0]}{f"({name.split()[1]})" if " " in name else ""}"]`'
-            raise self.binding.mistake(f"{self.instance.model.name} has no step `{name}`", near, hint)
+            raise self.binding.mistake(
+                f"{self.instance.model.name} has no step `{name}`", near, hint
+            )
         return found
 
-    def _call(self, action: Transition, args: Texts, own: set[str], used: set[str], near: Any, only_received: bool) -> ActionCall:
+    def _call(
+        self,
+        action: Transition,
+        args: Texts,
+        own: set[str],
+        used: set[str],
+        near: Any,
+        only_received: bool,
+    ) -> ActionCall:
         parameters = _parameters(action)
         given = {n: x for n, x in args.items() if n in parameters}
         unknown = own - set(given)
         if unknown:
             hint = f"it has {', '.join(parameters)}" if parameters else "it has none"
-            raise self.binding.mistake(f"`{action.name}` has no parameter or choice `{min(unknown)}`", near, hint)
+            raise self.binding.mistake(
+                f"`{action.name}` has no parameter or choice `{min(unknown)}`", near, hint
+            )
         used.update(given)
         read = {n: (parameters[n], self.reader.read(x, near), str(x)) for n, x in given.items()}
         indexed = any(isinstance(x, str) and re.search(r"\bi\b", x) for x in given.values())
         names = self.phrase_reader.names
-        named = tuple(n for n, t in parameters.items() if n not in given and n in names and overlap(t, names[n].type))
+        named = tuple(
+            n
+            for n, t in parameters.items()
+            if n not in given and n in names and overlap(t, names[n].type)
+        )
         return ActionCall(action, read, named, indexed, only_received)
 
 
@@ -153,7 +190,9 @@ def _parameters(action: Transition) -> dict[str, Type]:
 
 def _split(text: str, at: str) -> list[str]:
     """Splits at separators outside of brackets and quotes."""
-    parts, depth, quote = [""], 0, ""
+    parts = [""]
+    depth = 0
+    quote = ""
     for c in text:
         if quote:
             quote = "" if c == quote else quote

@@ -1,4 +1,6 @@
-"""Describes rejections: guards with their values, differences, and the steps that were possible instead."""
+"""Describes rejections: guards with their values, differences, and the steps that were possible
+instead.
+"""
 
 from __future__ import annotations
 
@@ -42,31 +44,56 @@ from spectrace.report.explain import Explainer
 from spectrace.report.stuck import obstacle, run
 
 # The kinds of notes, in the order in which their reasons are shown.
-RANK = ("foreign", "property", "after", "sent", "twice", "fault", "blocked", "astray", "received", "before", "late")
+RANK = (
+    "foreign",
+    "property",
+    "after",
+    "sent",
+    "twice",
+    "fault",
+    "blocked",
+    "astray",
+    "received",
+    "before",
+    "late",
+)
 
 
 @lru_cache(maxsize=8)
 def _with_other_faults(of: Same[Instance]) -> Instance:
-    """The instance with other faults instead of its own: a crash of each kind of process and the loss of a message, unless it
-    declares them already.  Each may happen once.  Raises BindError."""
+    """The instance with other faults instead of its own: a crash of each kind of process and the
+    loss of a message, unless it declares them already.  Each may happen once.  Raises BindError.
+    """
     instance = of.it
-    model, name = instance.model, instance.name
+    model = instance.model
+    name = instance.name
     known = {(f.kind, f.target) for f in model.instances[name].faults}
-    new = [("crash", p) for p in model.processes] + ([("loss", None)] if instance.network != "set" else [])
+    new = [("crash", p) for p in model.processes] + (
+        [("loss", None)] if instance.network != "set" else []
+    )
     faults = tuple(m.FaultDecl(k, p, Const(INT, 1)) for k, p in new if (k, p) not in known)
-    return bind(replace(model, instances={name: replace(model.instances[name], faults=faults)}), name, dict(instance.sizes))
+    return bind(
+        replace(model, instances={name: replace(model.instances[name], faults=faults)}),
+        name,
+        dict(instance.sizes),
+    )
 
 
 class Reasons:
     """Describes the notes of one search."""
 
     def __init__(self, search: LogSearch, instance: Instance | None = None) -> None:
-        self.search, self.instance, self.machine = search, instance or search.instance, search.machine
-        self.display, self.explainer = Display(self.instance), Explainer(self.instance)
+        self.search = search
+        self.instance = instance or search.instance
+        self.machine = search.machine
+        self.display = Display(self.instance)
+        self.explainer = Explainer(self.instance)
         self.source = self.instance.model.source
         self.history = MessageHistory()
 
-    def describe(self, notes: list[RejectionNote], s: StopPoint, limit: int) -> tuple[list[str], list[dict[str, Any]]]:
+    def describe(
+        self, notes: list[RejectionNote], s: StopPoint, limit: int
+    ) -> tuple[list[str], list[dict[str, Any]]]:
         """At most `limit` distinct reasons, best first; and the values that differ, as data."""
         rows: dict[str, int] = {}
         different: list[dict[str, Any]] = []
@@ -81,7 +108,9 @@ class Reasons:
         unique = {(d["expression"], d["when"], str(d["spec"])): d for d in different}
         return best[:limit], list(unique.values())[:limit]
 
-    def _note(self, n: RejectionNote, s: StopPoint, different: list[dict[str, Any]]) -> Iterator[str]:
+    def _note(
+        self, n: RejectionNote, s: StopPoint, different: list[dict[str, Any]]
+    ) -> Iterator[str]:
         match n.kind:
             case "after" | "before":
                 yield self._differs(n, different)
@@ -97,14 +126,19 @@ class Reasons:
                 yield self._sent(n)
             case "twice":
                 mid, one, other = n.what[0], *map(self.display.sent, n.what[1:])
-                yield f"the id {mid} is that of {one}, which is on its way, and cannot be that of {other} as well"
+                yield (
+                    f"the id {mid} is that of {one}, which is on its way, "
+                    f"and cannot be that of {other} as well"
+                )
             case "property":
                 yield self._property(n)
             case "early":
                 yield s.event.clock_error or s.event.conflict
             case "foreign":
                 what = n.what.text.removeprefix(f"{s.event.place}: ")
-                yield f"{what}, though other lines have one" + (f" ({n.what.hint})" if n.what.hint else "")
+                yield f"{what}, though other lines have one" + (
+                    f" ({n.what.hint})" if n.what.hint else ""
+                )
             case "late":
                 yield "it gives the initial state, but steps have been taken already"
 
@@ -123,18 +157,34 @@ class Reasons:
         log = self.value(want, comparison.type)
         if isinstance(comparison.expr, Const):
             return f"`{comparison.field}` is {log}, and has to be {spec}"
-        different.append({"expression": comparison.text, "when": n.kind, "spec": spec, "log": log, "field": comparison.field})
-        return f"{when} `{comparison.text}` is {spec} in the spec, but {log} in the log (`{comparison.field}`)"
+        different.append(
+            {
+                "expression": comparison.text,
+                "when": n.kind,
+                "spec": spec,
+                "log": log,
+                "field": comparison.field,
+            }
+        )
+        return (
+            f"{when} `{comparison.text}` is {spec} in the spec, "
+            f"but {log} in the log (`{comparison.field}`)"
+        )
 
     def _operands(self, comparison: StateComparison, n: RejectionNote) -> str:
         env = self.search.rules.phrase_reader.env(self._event) if self._event else {}
-        pairs = self.explainer.values(comparison.expr, env, EvaluationScope(self.instance, n.state or {}))
+        pairs = self.explainer.values(
+            comparison.expr, env, EvaluationScope(self.instance, n.state or {})
+        )
         return ": " + ", ".join(f"{a} = {b}" for a, b in pairs) if pairs else ""
 
     _event: LogEvent | None = None
 
-    def _blocked(self, call: ActionCall, args: dict[str, Value], message: Rec | None, state: State) -> Iterator[str]:
-        label, seen = self._label(call, args), False
+    def _blocked(
+        self, call: ActionCall, args: dict[str, Value], message: Rec | None, state: State
+    ) -> Iterator[str]:
+        label = self._label(call, args)
+        seen = False
         for env in self._params(call.action.params, args):
             world = EvaluationScope(self.instance, state)
             bound = dict(env)
@@ -143,7 +193,10 @@ class Reasons:
                 if call.action.receive.sender:
                     bound[call.action.receive.sender] = message.values[-1]
                 if not self.search.machine.network_outside:
-                    world = EvaluationScope(self.instance, consume_message(world, self.instance.messages[message.name], message))
+                    world = EvaluationScope(
+                        self.instance,
+                        consume_message(world, self.instance.messages[message.name], message),
+                    )
             for stop in run(call.action.body, bound, world):
                 if stop.kind == "blocked":
                     seen = True
@@ -152,12 +205,15 @@ class Reasons:
             outside = [f"{k} = {self.value(v)}" for k, v in args.items()]
             yield f"{label}: not possible with {', '.join(outside) or 'anything'}"
 
-    def _params(self, params: tuple[tuple[str, Type], ...], given: dict[str, Value]) -> Iterator[dict[str, Value]]:
+    def _params(
+        self, params: tuple[tuple[str, Type], ...], given: dict[str, Value]
+    ) -> Iterator[dict[str, Value]]:
         """All values of the parameters, where some are given."""
         if not params:
             yield {}
             return
-        (name, t), rest = params[0], params[1:]
+        (name, t) = params[0]
+        rest = params[1:]
         key = base_name(name)
         for v in ([given[key]] if is_member(given[key], t) else []) if key in given else values(t):
             for env in self._params(rest, given):
@@ -167,26 +223,53 @@ class Reasons:
         """Why a handler, or the event as a whole, has no message to receive."""
         r, known, me = n.what
         who = f"{self._label(n.call, {})}: " if n.call else ""
-        decl = self.instance.messages[n.call.action.receive.message] if n.call and n.call.action.receive else None
+        decl = (
+            self.instance.messages[n.call.action.receive.message]
+            if n.call and n.call.action.receive
+            else None
+        )
         patterns = [x for x in r.patterns if decl is None or x.message is decl] if r else []
         if r is not None and n.call and n.state:
             useless = self.search.delivery.discarded_message(n.config, n.state, n.call, {}, r)
             if useless is not None and decl and matches(useless, decl, me, patterns):
                 guard = self.machine.discard_guards[id(n.call.action)].span
-                why = f"`{self.source.line(guard.line).strip()}` (line {line_name(guard.line)})" if guard else "`discard`"
-                yield f"{who}{self.display.message(useless)} was thrown away, as its receiver has no use for it: {why}"
+                why = (
+                    f"`{self.source.line(guard.line).strip()}` (line {line_name(guard.line)})"
+                    if guard
+                    else "`discard`"
+                )
+                yield (
+                    f"{who}{self.display.message(useless)} was thrown away, "
+                    f"as its receiver has no use for it: {why}"
+                )
                 return
         has_id = r is not None and r.id is not MISSING and self.search.rules.messages.paired
         if has_id and known is not None and not any(x.fits(known) for x in r.patterns):
             said = " or ".join(map(self._pattern, r.patterns))
-            yield f"{who}the id {r.id} is that of {self.display.message(known)}, but the log says {said}"
+            yield (
+                f"{who}the id {r.id} is that of {self.display.message(known)}, "
+                f"but the log says {said}"
+            )
         elif has_id and known is not None and decl and not matches(known, decl, me, patterns):
             if known.name == decl.name:  # otherwise the handler of that message gives the reason
-                yield f"{who}the message {r.id}, {self.display.message(known)}, is not for {self.value(me)}"
-        elif (known is not None or not has_id) and decl and (queued := self._queued(n, decl, me, patterns, known)):
-            yield f"{who}{self.display.message(queued)} is on its way, but not the first in its channel"
+                yield (
+                    f"{who}the message {r.id}, {self.display.message(known)}, "
+                    f"is not for {self.value(me)}"
+                )
+        elif (
+            (known is not None or not has_id)
+            and decl
+            and (queued := self._queued(n, decl, me, patterns, known))
+        ):
+            yield (
+                f"{who}{self.display.message(queued)} is on its way, "
+                "but not the first in its channel"
+            )
         elif has_id and self.history.received_at and self.instance.network != "set":
-            yield f"the message {r.id} was already received at {self.history.received_at}, and {self._no_duplicate()}"
+            yield (
+                f"the message {r.id} was already received at {self.history.received_at}, "
+                f"and {self._no_duplicate()}"
+            )
         elif has_id and known is not None:
             yield f"the message {r.id}, {self.display.message(known)}, is no longer on its way"
         elif has_id:
@@ -194,16 +277,26 @@ class Reasons:
             yield f"{who if kind else ''}no message{kind} with the id {r.id} is on its way here"
         else:
             assert decl
-            yield f"{who}no message {self._pattern(patterns[0]) if patterns else decl.name} is on its way here"
+            yield (
+                f"{who}no message {self._pattern(patterns[0]) if patterns else decl.name} is on "
+                "its way here"
+            )
 
     def _queued(
-        self, n: RejectionNote, decl: MessageType, me: Value, patterns: list[MessagePattern], known: Rec | None
+        self,
+        n: RejectionNote,
+        decl: MessageType,
+        me: Value,
+        patterns: list[MessagePattern],
+        known: Rec | None,
     ) -> Rec | None:
         """A message in a fifo channel that a handler could receive if it were the first."""
         if self.instance.network != "fifo" or n.state is None:
             return None
         messages = messages_in_network(EvaluationScope(self.instance, n.state), decl.name)
-        return next((x for x in messages if known in (None, x) and matches(x, decl, me, patterns)), None)
+        return next(
+            (x for x in messages if known in (None, x) and matches(x, decl, me, patterns)), None
+        )
 
     def _no_duplicate(self) -> str:
         if any(a.kind == "duplication" for a in self.instance.actions):
@@ -214,9 +307,18 @@ class Reasons:
 
     def _astray(self, n: RejectionNote) -> str:
         r, m, to, sender = n.what
-        ends = [f"was sent to {' or '.join(sorted(map(self.value, to)))}, and another receives it"] if to else []
+        ends = (
+            [f"was sent to {' or '.join(sorted(map(self.value, to)))}, and another receives it"]
+            if to
+            else []
+        )
         ends += (
-            [f"was sent by {self.value(m.sender)}, but the log says by {' or '.join(map(self.value, sender))}"] if sender else []
+            [
+                f"was sent by {self.value(m.sender)}, but the log says by "
+                f"{' or '.join(map(self.value, sender))}"
+            ]
+            if sender
+            else []
         )
         return f"the message {r.id}, {self.display.message(m)}, {', and '.join(ends)}"
 
@@ -225,12 +327,16 @@ class Reasons:
         spec = ", ".join(self.display.sent(m) for m in sent) or "nothing"
         log = ", ".join(" or ".join(map(self._pattern, x.patterns)) for x in lines) or "nothing"
         ids = [x.id for x in lines if x.id is not MISSING]
-        twice = next((f", where the id {i} is that of several" for i in ids if ids.count(i) > 1), "")
+        twice = next(
+            (f", where the id {i} is that of several" for i in ids if ids.count(i) > 1), ""
+        )
         return f"the step sends {spec} in the spec, but {log} in the log{twice}"
 
     def _pattern(self, p: Any) -> str:
         fields = p.message.full.fields
-        inside = [f"{n} = {self.value(p.known[i], t)}" for i, (n, t) in enumerate(fields) if i in p.known]
+        inside = [
+            f"{n} = {self.value(p.known[i], t)}" for i, (n, t) in enumerate(fields) if i in p.known
+        ]
         return f"{p.message.name}({', '.join(inside)})"
 
     def _property(self, n: RejectionNote) -> str:
@@ -254,7 +360,11 @@ class Reasons:
         if call is None:
             return ""
         inside = ", ".join(f"{n} = {self.value(v)}" for n, v in args.items())
-        process = f"{call.action.process}." if call.action.process and not call.action.name.startswith(("crash", "stop")) else ""
+        process = (
+            f"{call.action.process}."
+            if call.action.process and not call.action.name.startswith(("crash", "stop"))
+            else ""
+        )
         return process + base_name(call.action.name) + (f"({inside})" if inside else "")
 
     def _place(self, node: Any) -> str:
@@ -277,19 +387,25 @@ class Reasons:
     # ── alternatives ──
 
     def enabled(self, c: Config, e: LogEvent) -> list[str]:
-        """The steps that this process (or any, if unknown) could take: at most two for each action, and one for steps that differ
-        only in a choice."""
+        """The steps that this process (or any, if unknown) could take: at most two for each action,
+        and one for steps that differ only in a choice.
+        """
         found: dict[str, dict[str, str]] = {}
-        logged_actions = [a for a in self.instance.actions if a.name not in self.search.rules.unlogged_only]
+        logged_actions = [
+            a for a in self.instance.actions if a.name not in self.search.rules.unlogged_only
+        ]
         for label, _ in self.steps(c, e, logged_actions):
             name = label.split(", choosing")[0]
             found.setdefault(name.split("(")[0], {}).setdefault(name, label)
         shown = [label for labels in found.values() for label in list(labels.values())[:2]]
         return sorted(shown, key=lambda x: " receives " not in x)[:8]
 
-    def steps(self, c: Config, e: LogEvent, actions: Iterable[Transition] | None = None) -> Iterator[tuple[str, Config]]:
-        """The steps that are possible in a configuration for the process of the event, each as its label and the configuration
-        after it."""
+    def steps(
+        self, c: Config, e: LogEvent, actions: Iterable[Transition] | None = None
+    ) -> Iterator[tuple[str, Config]]:
+        """The steps that are possible in a configuration for the process of the event, each as its
+        label and the configuration after it.
+        """
         try:
             env = self.search.rules.phrase_reader.env(e)
         except UsageError:
@@ -297,21 +413,33 @@ class Reasons:
         names = self.search.rules.phrase_reader.names
         for action in self.instance.actions if actions is None else actions:
             mine = dict(action.params).get("self")
-            own = {"self": env["self"]} if "self" in env and mine and overlap(mine, names["self"].type) else {}
+            own = (
+                {"self": env["self"]}
+                if "self" in env and mine and overlap(mine, names["self"].type)
+                else {}
+            )
             for message in self._messages(action, c, own.get("self")):
                 yield from self._steps(action, c, own, message)
 
     def faults(self, c: Config, e: LogEvent) -> Iterator[tuple[str, Config]]:
-        """The crashes and losses that are possible in a configuration, of the kinds that the binding does not declare."""
+        """The crashes and losses that are possible in a configuration, of the kinds that the
+        binding does not declare.
+        """
         try:
             other = _with_other_faults(Same(self.instance))
             with_faults = Reasons(self.search, other)
             with_faults.machine = StepRunner(other, self.search.machine.network_outside)
         except (BindError, UsageError):
             return
-        extra = {v.name: v.init.value for v in other.vars.values() if v.name not in c.state and isinstance(v.init, Const)}
+        extra = {
+            v.name: v.init.value
+            for v in other.vars.values()
+            if v.name not in c.state and isinstance(v.init, Const)
+        }
         inside = replace(c, state={**c.state, **extra})
-        for label, d in with_faults.steps(inside, e, [a for a in other.actions if a.kind in ("crash", "loss")]):
+        for label, d in with_faults.steps(
+            inside, e, [a for a in other.actions if a.kind in ("crash", "loss")]
+        ):
             yield label, replace(d, state={k: v for k, v in d.state.items() if k in c.state})
 
     def _messages(self, action: Transition, c: Config, me: Value) -> list[Rec | None]:
@@ -320,10 +448,16 @@ class Reasons:
         decl = self.instance.messages[action.receive.message]
         there = self.search.delivery.in_flight(c, EventProgress(c.state), decl, MISSING, me, [])
         n = len(decl.payload.fields)
-        fit = [m for m in there if m.name == decl.name and (not decl.to or me is None or m.values[n] == me)]
+        fit = [
+            m
+            for m in there
+            if m.name == decl.name and (not decl.to or me is None or m.values[n] == me)
+        ]
         return list(sort_elements(list(dict.fromkeys(fit))))[:4]
 
-    def _steps(self, action: Transition, c: Config, own: dict[str, Value], message: Rec | None) -> Iterator[tuple[str, Config]]:
+    def _steps(
+        self, action: Transition, c: Config, own: dict[str, Value], message: Rec | None
+    ) -> Iterator[tuple[str, Config]]:
         machine = self.machine
         try:
             for count, o in enumerate(machine.outcomes(action, own, message, c.state)):
@@ -332,14 +466,21 @@ class Reasons:
                 state = o.state
                 if state == c.state and not o.sent:
                     continue
-                step = Step(action.name, action.kind, action.process, o.choices, message, o.sent, state)
+                step = Step(
+                    action.name, action.kind, action.process, o.choices, message, o.sent, state
+                )
                 gone = (
                     None
-                    if message is None or self.search.delivery.set_network or not machine.network_outside
+                    if message is None
+                    or self.search.delivery.set_network
+                    or not machine.network_outside
                     else next((k for k, m in c.in_flight.items() if m == message), None)
                 )
                 in_flight = c.in_flight if gone is None else c.in_flight.changed({}, gone)
-                yield self.display.label(step, c.state), replace(c, state=state, in_flight=in_flight)
+                yield (
+                    self.display.label(step, c.state),
+                    replace(c, state=state, in_flight=in_flight),
+                )
                 if count >= 8:
                     return
         except TooManyOpenValues:

@@ -1,7 +1,7 @@
 """Compiles a binding for an instance: the steps that an event may stand for, and what to compare.
 
-`Rules.decode` decodes an event once, for all states that the search tries.  All expressions of the binding are checked here,
-before the first line is read.
+`Rules.decode` decodes an event once, for all states that the search tries.  All expressions of the
+binding are checked here, before the first line is read.
 """
 
 from __future__ import annotations
@@ -14,7 +14,13 @@ from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.conformance.events.binding import Binding, EventSection, SilentSteps, Texts, UnloggedSteps
+from spectrace.conformance.events.binding import (
+    Binding,
+    EventSection,
+    SilentSteps,
+    Texts,
+    UnloggedSteps,
+)
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, Round
 from spectrace.conformance.validation.messages import MessageReader, ReceivedLine, SentLine
@@ -30,8 +36,9 @@ from spectrace.language.load import Phrases
 
 @dataclass
 class StateComparison:
-    """Compares an expression over the state with a field of the event; without a field, the expression is a condition that must
-    hold."""
+    """Compares an expression over the state with a field of the event; without a field, the
+    expression is a condition that must hold.
+    """
 
     text: str
     expr: Expr
@@ -66,7 +73,11 @@ class EventRule:
 
     @property
     def title(self) -> str:
-        return self.rule.name or (self.rule.do if isinstance(self.rule.do, str) else " or ".join(self.rule.do)) or self.rule.when
+        return (
+            self.rule.name
+            or (self.rule.do if isinstance(self.rule.do, str) else " or ".join(self.rule.do))
+            or self.rule.when
+        )
 
 
 @dataclass
@@ -96,8 +107,9 @@ class UnloggedRule:
 
 @dataclass
 class DecodedEvent:
-    """A decoded event: the values of its [names] (`env`), the values to compare before and after it, its messages, and the parts
-    of the initial state that it sets."""
+    """A decoded event: the values of its [names] (`env`), the values to compare before and after
+    it, its messages, and the parts of the initial state that it sets.
+    """
 
     event: LogEvent
     kind: EventRule
@@ -107,9 +119,12 @@ class DecodedEvent:
     received: ReceivedLine | None
     sent: list[SentLine] | None
     sets: list[tuple[InitialSetting, Value]]
-    args: dict[Any, list[dict[str, Value]]] = field(default_factory=dict)  # a cache: call → its arguments in each round
-    line_counts: dict[Rec, int] = field(default_factory=dict)  # message → how many lines may report it
-    last_messages: dict[Any, dict[Rec, State]] = field(default_factory=dict)  # a cache: what killed processes can have sent
+    # a cache: call → its arguments in each round
+    args: dict[Any, list[dict[str, Value]]] = field(default_factory=dict)
+    # message → how many lines may report it
+    line_counts: dict[Rec, int] = field(default_factory=dict)
+    # a cache: what killed processes can have sent
+    last_messages: dict[Any, dict[Rec, State]] = field(default_factory=dict)
     late: bool = False  # it sets the initial state of a node that has already taken a step
 
 
@@ -136,8 +151,12 @@ def without_names(plan: list[PlanItem], names: Iterable[str]) -> list[PlanItem]:
 class BindingRules:
     """All rules of a binding, for one instance."""
 
-    def __init__(self, binding: Binding, instance: Instance, reader: FieldCompiler, phrases: Phrases) -> None:
-        self.binding, self.instance, self.reader = binding, instance, reader
+    def __init__(
+        self, binding: Binding, instance: Instance, reader: FieldCompiler, phrases: Phrases
+    ) -> None:
+        self.binding = binding
+        self.instance = instance
+        self.reader = reader
         self.phrase_reader = StateExpressionReader(instance, binding, reader, phrases)
         self.decoder = self.phrase_reader.decoder
         self.messages = MessageReader(binding, instance, reader, self.decoder)
@@ -151,19 +170,32 @@ class BindingRules:
         self.silent_rules = [self._silent_rule(s) for s in binding.silent]
         self.unlogged = self._unlogged(binding.unlogged) if binding.unlogged.do else None
         logged = [p for k in self.kinds for p in k.plans] + [q.plan for q in self.silent_rules]
-        self.unlogged_only = _actions(self.unlogged.plans if self.unlogged else []) - _actions(logged)
+        self.unlogged_only = _actions(self.unlogged.plans if self.unlogged else []) - _actions(
+            logged
+        )
         if not self.kinds:
-            raise UsageError(f"{binding.file}: it has no [[event]], so it describes no line", "see `spectrace docs validate`")
+            raise UsageError(
+                f"{binding.file}: it has no [[event]], so it describes no line",
+                "see `spectrace docs validate`",
+            )
 
     # ── compile the binding ──
 
     def _kind(self, r: EventSection) -> EventRule:
-        own_before, own_after = self._comparisons(r.before), self._comparisons(r.after)
-        before = [*(self.general[0] if r.observe else []), *own_before, *self._conditions(r.require_before)]
+        own_before = self._comparisons(r.before)
+        own_after = self._comparisons(r.after)
+        before = [
+            *(self.general[0] if r.observe else []),
+            *own_before,
+            *self._conditions(r.require_before),
+        ]
         after = [*(self.general[1] if r.observe else []), *own_after, *self._conditions(r.require)]
         texts = [r.do] if isinstance(r.do, str) else r.do
         plans = [self.planner.plan(t, r.args, r.at) for t in texts]
-        sets = [InitialSetting(self.phrase_reader.path(lhs), str(rhs), self.reader.read(rhs)) for lhs, rhs in r.set.items()]
+        sets = [
+            InitialSetting(self.phrase_reader.path(lhs), str(rhs), self.reader.read(rhs))
+            for lhs, rhs in r.set.items()
+        ]
         return EventRule(r, self.reader.read(r.when), plans, before, after, sets)
 
     def _silent_rule(self, s: SilentSteps) -> SilentRule:
@@ -190,7 +222,9 @@ class BindingRules:
 
     def _unlogged(self, s: UnloggedSteps) -> UnloggedRule:
         texts = [s.do] if isinstance(s.do, str) else s.do
-        return UnloggedRule(self.reader.read(s.when), [self.planner.plan(t, s.args, t) for t in texts])
+        return UnloggedRule(
+            self.reader.read(s.when), [self.planner.plan(t, s.args, t) for t in texts]
+        )
 
     def _comparisons(self, table: Texts) -> list[StateComparison]:
         out = []
@@ -200,7 +234,9 @@ class BindingRules:
                 raise self.binding.mistake(f"`{lhs}` is a field, or {{ update = FIELD }}", lhs)
             text = rhs["update"] if as_before else rhs
             e, names = self.phrase_reader.expr(lhs)
-            out.append(StateComparison(lhs, e, e.type, names, str(text), self.reader.read(text), as_before))
+            out.append(
+                StateComparison(lhs, e, e.type, names, str(text), self.reader.read(text), as_before)
+            )
         return out
 
     def _conditions(self, texts: Iterable[str]) -> list[StateComparison]:
@@ -222,7 +258,8 @@ class BindingRules:
             if k.when(e.data):
                 return k
         raise UsageError(
-            f"{e.place}: no [[event]] of {self.binding.file} matches this line, and it is not ignored: {_shown(e.data)}",
+            f"{e.place}: no [[event]] of {self.binding.file} matches this line, "
+            f"and it is not ignored: {_shown(e.data)}",
             "add a rule for it, or a condition to `ignore`",
         )
 
@@ -233,7 +270,14 @@ class BindingRules:
         sent = self.messages.sent(e) if kind.rule.sends else None
         sets = [(s, self.read(e, s.path.type, s.want(e.data), s.field)) for s in kind.sets]
         return DecodedEvent(
-            e, kind, env, self._wanted(e, kind.before, env), self._wanted(e, kind.after, env), received, sent, sets
+            e,
+            kind,
+            env,
+            self._wanted(e, kind.before, env),
+            self._wanted(e, kind.after, env),
+            received,
+            sent,
+            sets,
         )
 
     def _wanted(
@@ -275,7 +319,9 @@ class BindingRules:
 def _shown(data: Fields) -> str:
     import msgspec
 
-    text = msgspec.json.encode({k: v for k, v in data.items() if k not in ("lines", "first", "last")}).decode()
+    text = msgspec.json.encode(
+        {k: v for k, v in data.items() if k not in ("lines", "first", "last")}
+    ).decode()
     return text if len(text) <= 100 else text[:98] + " …"
 
 

@@ -1,9 +1,10 @@
 """Searches for the configurations of a spec that explain a log, event by event.
 
-A configuration is a state of the spec, the messages in flight by their ids, the silent steps used, and the events that wait
-because they may happen later.  `happen` lets one event happen, after any steps that left no line; `orders.py` decides which
-event is next.  A first, cheap search tries such steps and other orders only where nothing else explains an event.  If it
-accepts, the log is accepted.  Only a thorough search with a `Lookahead` is complete.
+A configuration is a state of the spec, the messages in flight by their ids, the silent steps used,
+and the events that wait because they may happen later.  `happen` lets one event happen, after any
+steps that left no line; `orders.py` decides which event is next.  A first, cheap search tries such
+steps and other orders only where nothing else explains an event.  If it accepts, the log is
+accepted.  Only a thorough search with a `Lookahead` is complete.
 """
 
 from __future__ import annotations
@@ -19,15 +20,30 @@ from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.events.values import ForeignValue
 from spectrace.conformance.monitor.properties import PropertyChecker
-from spectrace.conformance.monitor.steps import StepRunner, TooManyOpenValues, fault_text, is_overflow
-from spectrace.conformance.validation.configs import Config, EventProgress, RejectionNote, SearchStatistics
+from spectrace.conformance.monitor.steps import (
+    StepRunner,
+    TooManyOpenValues,
+    fault_text,
+    is_overflow,
+)
+from spectrace.conformance.validation.configs import (
+    Config,
+    EventProgress,
+    RejectionNote,
+    SearchStatistics,
+)
 from spectrace.conformance.validation.delivery import Delivery
 from spectrace.conformance.validation.failures import EventFailures
 from spectrace.conformance.validation.footprints import depends_on
 from spectrace.conformance.validation.lookahead import Lookahead
 from spectrace.conformance.validation.orders import MAX_WAITING, AllOrders, GreedyOrder
 from spectrace.conformance.validation.plans import ActionCall, PlanItem
-from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, EventRule, StateComparison
+from spectrace.conformance.validation.rules import (
+    BindingRules,
+    DecodedEvent,
+    EventRule,
+    StateComparison,
+)
 from spectrace.conformance.validation.state_expressions import put
 from spectrace.conformance.validation.unlogged import (
     after_unlogged_send,
@@ -55,14 +71,26 @@ class LogSearch:
     """Explains events by the steps of one instance."""
 
     def __init__(
-        self, rules: BindingRules, machine: StepRunner, properties: PropertyChecker, order: Ordering, thorough: bool
+        self,
+        rules: BindingRules,
+        machine: StepRunner,
+        properties: PropertyChecker,
+        order: Ordering,
+        thorough: bool,
     ) -> None:
-        self.rules, self.machine, self.properties, self.order, self.thorough = rules, machine, properties, order, thorough
-        self.instance, self.binding = machine.instance, rules.binding
+        self.rules = rules
+        self.machine = machine
+        self.properties = properties
+        self.order = order
+        self.thorough = thorough
+        self.instance = machine.instance
+        self.binding = rules.binding
         self.statistics = SearchStatistics()
         self.notes: list[RejectionNote] | None = None
-        self.acted: dict[Any, int] = {}  # node → position of its first step; its initial state must be set before
-        self.start_violates = False  # all initial states violate a property, and no line has set another one yet
+        # node → position of its first step; its initial state must be set before
+        self.acted: dict[Any, int] = {}
+        # all initial states violate a property, and no line has set another one yet
+        self.start_violates = False
         self.frontier: list[Config] = []  # the configurations where the search ended
         self.delivery = Delivery(rules, machine, self._note)
         self.reorders = order.reorders
@@ -74,8 +102,10 @@ class LogSearch:
         self.lookahead: Lookahead | None = None
         self.checks_properties = True
         self.can_start_again = False  # if this search fails, a complete one follows
-        self.expects_unsent_ids = rules.messages.paired  # a receipt may need the last step of a killed process
-        self.first_doubt: int | None = None  # where something that footprints leave out first refused a step
+        # a receipt may need the last step of a killed process
+        self.expects_unsent_ids = rules.messages.paired
+        # where something that footprints leave out first refused a step
+        self.first_doubt: int | None = None
         self.greedy_order = GreedyOrder(self)
         self.all_orders: AllOrders | None = None
         if thorough and order.kind == "time" and not rules.binding.order.lazy:
@@ -89,7 +119,12 @@ class LogSearch:
         last = lookahead.last
 
         def stays_open(o: DecodedEvent) -> bool:
-            if not growing or last is None or last.seq - o.event.seq >= MAX_WAITING or last.time > o.event.deadline:
+            if (
+                not growing
+                or last is None
+                or last.seq - o.event.seq >= MAX_WAITING
+                or last.time > o.event.deadline
+            ):
                 return False
             return o.event.seq in unexplained and self.greedy_order.may_be_helped(o)
 
@@ -98,7 +133,9 @@ class LogSearch:
 
     def is_past_lookahead(self) -> bool:
         """Was the last event written after the search had looked ahead?"""
-        return self.lookahead is not None and (self.lookahead.last is None or self.position > self.lookahead.last.seq)
+        return self.lookahead is not None and (
+            self.lookahead.last is None or self.position > self.lookahead.last.seq
+        )
 
     # ── one event ──
 
@@ -139,7 +176,11 @@ class LogSearch:
 
     def happen(self, configs: list[Config], o: DecodedEvent) -> list[Config]:
         """The configurations after an event, which happens before those that wait."""
-        if self.start_violates and not o.sets and all(self._violates(c, None, c.state, None) for c in configs):
+        if (
+            self.start_violates
+            and not o.sets
+            and all(self._violates(c, None, c.state, None) for c in configs)
+        ):
             return []
         if not self.thorough and (found := [d for c in configs for d in self.explain(c, o)]):
             return self.distinct(found)
@@ -149,7 +190,10 @@ class LogSearch:
         return []
 
     def distinct(self, configs: list[Config]) -> list[Config]:
-        """Removes duplicates.  Of configurations that differ only in what they have used up, keeps those with the least."""
+        """Removes duplicates.
+
+        Of configurations that differ only in what they have used up, keeps those with the least.
+        """
         if len(configs) < 2:
             return configs
         best = MinimalConfigs()
@@ -160,7 +204,10 @@ class LogSearch:
     def within_limit(self, configs: list[Config]) -> list[Config]:
         self.statistics.most = max(self.statistics.most, len(configs))
         if len(configs) > self.binding.states:
-            self.statistics.cut = f"more than {self.binding.states:,} states explain a prefix (`states` in the binding)"
+            self.statistics.cut = (
+                f"more than {self.binding.states:,} states explain a prefix (`states` in the "
+                "binding)"
+            )
             return configs[: self.binding.states]
         return configs
 
@@ -169,7 +216,9 @@ class LogSearch:
     def _starts(self, configs: list[Config], o: DecodedEvent) -> Iterator[list[Config]]:
         """Lists of configurations in which the event may happen, the likeliest first.  A thorough
         search has one list with all of them."""
-        rules = [(i, rule) for i, rule in enumerate(self.rules.silent_rules) if rule.when(o.event.data)]
+        rules = [
+            (i, rule) for i, rule in enumerate(self.rules.silent_rules) if rule.when(o.event.data)
+        ]
         if not self.thorough and any(rule.own_plan is not rule.plan for _, rule in rules):
             yield self.after_hidden_steps(configs, o, [(i, rule.own_plan) for i, rule in rules], [])
         plans = [(i, rule.plan) for i, rule in rules]
@@ -180,7 +229,11 @@ class LogSearch:
             yield [*start, *self._after_unlogged_sends(start, o)]
 
     def after_hidden_steps(
-        self, configs: list[Config], o: DecodedEvent, plans: SilentPlans, restarts: list[DecodedEvent]
+        self,
+        configs: list[Config],
+        o: DecodedEvent,
+        plans: SilentPlans,
+        restarts: list[DecodedEvent],
     ) -> list[Config]:
         """The configurations after any number of silent steps, and of the last steps before these
         restarts.  Each rule has its own `run`."""
@@ -191,7 +244,11 @@ class LogSearch:
         seen = MinimalConfigs()
         level = [(c, (0,) * len(c.used)) for c in configs]
         while level and seen.size <= self.binding.states:
-            steps = [step for c, runs in level for step in self._hidden_steps(c, runs, o, plans, restarts)]
+            steps = [
+                step
+                for c, runs in level
+                for step in self._hidden_steps(c, runs, o, plans, restarts)
+            ]
             if steps and not seen.size:
                 for c, runs in level:
                     seen.add(c, c.used + runs)
@@ -200,11 +257,19 @@ class LogSearch:
             notes += [note for note in self.notes or () if note.kind == "property"]
         self.notes = notes
         if level:
-            self.statistics.cut = f"silent steps lead to more than {self.binding.states:,} states (`states` in the binding)"
+            self.statistics.cut = (
+                f"silent steps lead to more than {self.binding.states:,} states (`states` in the "
+                "binding)"
+            )
         return self.distinct(seen.configs()) if seen.size else configs
 
     def _hidden_steps(
-        self, c: Config, runs: Counts, o: DecodedEvent, plans: SilentPlans, restarts: list[DecodedEvent]
+        self,
+        c: Config,
+        runs: Counts,
+        o: DecodedEvent,
+        plans: SilentPlans,
+        restarts: list[DecodedEvent],
     ) -> Iterator[tuple[Config, Counts]]:
         for i, plan in plans:
             limits = self.rules.silent_rules[i].silent
@@ -213,7 +278,10 @@ class LogSearch:
             for p in self._run_quietly(c, plan, o):
                 if p.state is not c.state:
                     in_flight = self.delivery.with_traffic(c.in_flight, p)
-                    yield replace(c, state=p.state, in_flight=in_flight, used=_plus_one(c.used, i)), _plus_one(runs, i)
+                    yield (
+                        replace(c, state=p.state, in_flight=in_flight, used=_plus_one(c.used, i)),
+                        _plus_one(runs, i),
+                    )
         for restart in restarts:
             if last_step_before(c, restart) is None:
                 yield from ((d, runs) for d in self._last_steps(c, restart))
@@ -238,7 +306,10 @@ class LogSearch:
         return self.rules.unlogged.reads_fields or not self.can_start_again
 
     def _with_all_ids(self, sent: dict[Rec, int]) -> tuple[Rec, ...]:
-        """Each message as often as it can have an id.  In a set network, a broadcast may have one for each receiver."""
+        """Each message as often as it can have an id.
+
+        In a set network, a broadcast may have one for each receiver.
+        """
         copies = Counter(sent)
         for m in sent if self.delivery.set_network else ():
             if not self.instance.messages[m.name].to:
@@ -252,7 +323,9 @@ class LogSearch:
         if self.lookahead is None or not self.lookahead.restarts:
             return own
         waiting = {w.decoded.event.seq for w in configs[0].waiting}
-        coming = self.lookahead.coming_restarts(max(self.position, self.replay_end), waiting | self.replay_left | {o.event.seq})
+        coming = self.lookahead.coming_restarts(
+            max(self.position, self.replay_end), waiting | self.replay_left | {o.event.seq}
+        )
         others = [restart for restart in coming if restart.decoded.event.node != o.event.node]
         if not others:
             return own
@@ -260,7 +333,9 @@ class LogSearch:
         may_be_unsent = self.expects_unsent_ids and message_id is not MISSING
         lacks_message = may_be_unsent and any(c.in_flight.get(message_id) is None for c in configs)
         footprint = self.lookahead.footprints.of_event(o)
-        matters = lacks_message or any(depends_on(footprint, restart.footprint) for restart in others)
+        matters = lacks_message or any(
+            depends_on(footprint, restart.footprint) for restart in others
+        )
         if matters or self.lookahead.checked_from is not None:
             return own + [restart.decoded for restart in others]
         return own
@@ -273,11 +348,17 @@ class LogSearch:
         notes = self.notes
         self.notes = None
         outside = self.machine.network_outside
-        found = [d for c in configs for d in after_unlogged_send(c, o, unlogged, self._run_quietly, self._explain, outside)]
+        found = [
+            d
+            for c in configs
+            for d in after_unlogged_send(c, o, unlogged, self._run_quietly, self._explain, outside)
+        ]
         self.notes = notes
         return found
 
-    def _run_quietly(self, c: Config, plan: list[PlanItem], o: DecodedEvent) -> Iterator[EventProgress]:
+    def _run_quietly(
+        self, c: Config, plan: list[PlanItem], o: DecodedEvent
+    ) -> Iterator[EventProgress]:
         try:
             yield from self._run_plan(c, EventProgress(c.state), plan, 0, o, True)
         except TooManyInstances as why:
@@ -309,7 +390,14 @@ class LogSearch:
                 if not self._compare(c, o.after, o, p.state, "after"):
                     continue
                 for in_flight in self.delivery.after(c, o, p):
-                    yield Config(p.state, self.delivery.with_traffic(in_flight, p), c.used, c.waiting, c.killed, c.consumed)
+                    yield Config(
+                        p.state,
+                        self.delivery.with_traffic(in_flight, p),
+                        c.used,
+                        c.waiting,
+                        c.killed,
+                        c.consumed,
+                    )
 
     def _set_initial(self, c: Config, o: DecodedEvent) -> Iterator[Config]:
         if o.late:
@@ -318,15 +406,26 @@ class LogSearch:
         state = c.state
         for s, v in o.sets:
             state = put(self.machine, state, s.path, o.env, v)
-        if self._compare(c, o.after, o, state, "after") and not self._violates(c, None, state, None):
+        if self._compare(c, o.after, o, state, "after") and not self._violates(
+            c, None, state, None
+        ):
             self.start_violates = False
             yield replace(c, state=state)
 
-    def _compare(self, c: Config, wanted: list[tuple[StateComparison, Value]], o: DecodedEvent, state: State, kind: str) -> bool:
+    def _compare(
+        self,
+        c: Config,
+        wanted: list[tuple[StateComparison, Value]],
+        o: DecodedEvent,
+        state: State,
+        kind: str,
+    ) -> bool:
         for comparison, want in wanted:
             try:
                 got = self.machine.value(comparison.expr, o.env, state)
-                due = self.machine.value(comparison.expr, o.env, c.state) if want is MISSING else want
+                due = (
+                    self.machine.value(comparison.expr, o.env, c.state) if want is MISSING else want
+                )
             except EvaluationError as fault:
                 self._note(RejectionNote(kind, c, None, state, (comparison, want, fault)))
                 return False
@@ -337,10 +436,17 @@ class LogSearch:
         return True
 
     def _run_plan(
-        self, c: Config, p: EventProgress, plan: list[PlanItem], at: int, o: DecodedEvent, quiet: bool
+        self,
+        c: Config,
+        p: EventProgress,
+        plan: list[PlanItem],
+        at: int,
+        o: DecodedEvent,
+        quiet: bool,
     ) -> Iterator[EventProgress]:
-        """All ways through a plan from item `at` on.  `quiet`: the steps left no line, so they need not match the messages of the
-        event."""
+        """All ways through a plan from item `at` on.  `quiet`: the steps left no line, so they need
+        not match the messages of the event.
+        """
         if at == len(plan):
             if quiet or p.taken or not self._must_take(plan, o):
                 yield p
@@ -348,10 +454,16 @@ class LogSearch:
         item = plan[at]
         if item.kind in ("?", "*"):
             yield from self._run_plan(c, p, plan, at + 1, o, quiet)
-        for r in self._repeat(c, p, item, o, quiet) if item.kind == "*" else self._run_rounds(c, p, item, o, quiet):
+        for r in (
+            self._repeat(c, p, item, o, quiet)
+            if item.kind == "*"
+            else self._run_rounds(c, p, item, o, quiet)
+        ):
             yield from self._run_plan(c, r, plan, at + 1, o, quiet)
 
-    def _run_rounds(self, c: Config, p: EventProgress, item: PlanItem, o: DecodedEvent, quiet: bool) -> list[EventProgress]:
+    def _run_rounds(
+        self, c: Config, p: EventProgress, item: PlanItem, o: DecodedEvent, quiet: bool
+    ) -> list[EventProgress]:
         rows = [p]
         for i in range(self._rounds(item, o)):
             rows = [r for q in rows for r in self._calls(c, q, item, i, o, quiet)]
@@ -362,13 +474,19 @@ class LogSearch:
                 break
         return rows
 
-    def _repeat(self, c: Config, p: EventProgress, item: PlanItem, o: DecodedEvent, quiet: bool) -> Iterator[EventProgress]:
+    def _repeat(
+        self, c: Config, p: EventProgress, item: PlanItem, o: DecodedEvent, quiet: bool
+    ) -> Iterator[EventProgress]:
         """The results of one or more rounds of `A*`, until a round brings nothing new."""
         rounds_differ = any(call.indexed for call in item.calls)
         seen = {self._progress_key(p, o, quiet)}
         rows = [p]
         for i in range(self.binding.repeat + 1):
-            after = {self._progress_key(r, o, quiet): r for q in rows for r in self._calls(c, q, item, i, o, quiet)}
+            after = {
+                self._progress_key(r, o, quiet): r
+                for q in rows
+                for r in self._calls(c, q, item, i, o, quiet)
+            }
             new = [r for key, r in after.items() if rounds_differ or key not in seen]
             seen.update(after)
             rows = self._as_reported(new, o, quiet)
@@ -377,35 +495,53 @@ class LogSearch:
                 return
             if i < self.binding.repeat:
                 yield from rows
-        self.statistics.cut = f"more than {self.binding.repeat} rounds of `*` (`repeat` in the binding)"
+        self.statistics.cut = (
+            f"more than {self.binding.repeat} rounds of `*` (`repeat` in the binding)"
+        )
 
     def _progress_key(self, p: EventProgress, o: DecodedEvent, quiet: bool) -> Any:
         """Equal for two results of steps from which the event goes on in the same way."""
         counts_matter = not quiet and o.sent is not None and not self.delivery.set_network
         sent = frozenset(p.sent.items() if counts_matter else p.sent)
-        received = frozenset(Counter(p.received).items()) if p.received and not self.delivery.set_network else None
+        received = (
+            frozenset(Counter(p.received).items())
+            if p.received and not self.delivery.set_network
+            else None
+        )
         return tuple(p.state.values()), sent, p.taken, frozenset(p.discarded), received
 
-    def _as_reported(self, rows: list[EventProgress], o: DecodedEvent, quiet: bool) -> list[EventProgress]:
+    def _as_reported(
+        self, rows: list[EventProgress], o: DecodedEvent, quiet: bool
+    ) -> list[EventProgress]:
         """Drops the candidates that sent more messages than the log reports."""
         if quiet or o.sent is None or not self.binding.send.complete:
             return rows
         lines = o.line_counts
         for m in {m for r in rows for m in r.sent} - lines.keys():
             lines[m] = sum(any(p.fits(m) for p in line.patterns) for line in o.sent)
-        return [r for r in rows if all(lines[m] and (self.delivery.set_network or n <= lines[m]) for m, n in r.sent.items())]
+        return [
+            r
+            for r in rows
+            if all(
+                lines[m] and (self.delivery.set_network or n <= lines[m]) for m, n in r.sent.items()
+            )
+        ]
 
     def _rounds(self, item: PlanItem, o: DecodedEvent) -> int:
         if item.kind == "n":
             n = item.count(o.event.data) if item.count else MISSING
             if not isinstance(n, int):
-                raise UsageError(f"{o.event.place}: the number of steps is missing, or not a number")
+                raise UsageError(
+                    f"{o.event.place}: the number of steps is missing, or not a number"
+                )
             return n
         return 1
 
     def _must_take(self, plan: list[PlanItem], o: DecodedEvent) -> bool:
         """Must this plan receive the message of the event?"""
-        return o.received is not None and any(call.action.receive for item in plan for call in item.calls)
+        return o.received is not None and any(
+            call.action.receive for item in plan for call in item.calls
+        )
 
     def _calls(
         self, c: Config, p: EventProgress, item: PlanItem, i: int, o: DecodedEvent, quiet: bool
@@ -421,16 +557,23 @@ class LogSearch:
             ways = 0
             for message, state in self.delivery.receivable(c, p, call, args, o, quiet):
                 q = p if state is p.state else replace(p, state=state)
-                for found in self._step(c, q, call, self.delivery.with_receiver(args, message), message):
+                for found in self._step(
+                    c, q, call, self.delivery.with_receiver(args, message), message
+                ):
                     ways += 1
                     yield found
             received = None if quiet else o.received
-            if self.lookahead and self.machine.discarding and self.delivery.wants_discarded(c, p.state, call, args, received):
+            if (
+                self.lookahead
+                and self.machine.discarding
+                and self.delivery.wants_discarded(c, p.state, call, args, received)
+            ):
                 self._doubt()
             if received is None or p.taken or (ways and received.id is not MISSING):
                 continue
             if self.delivery.discarded_message(c, p.state, call, args, received) is not None:
-                yield replace(p, taken=True, actions=(*p.actions, call.action.name))  # the message was discarded
+                # the message was discarded
+                yield replace(p, taken=True, actions=(*p.actions, call.action.name))
 
     def _arguments(self, o: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
         known = o.args.setdefault(call, [])
@@ -441,7 +584,12 @@ class LogSearch:
         return known[i]
 
     def _step(
-        self, c: Config, p: EventProgress, call: ActionCall, args: dict[str, Value], message: Rec | None
+        self,
+        c: Config,
+        p: EventProgress,
+        call: ActionCall,
+        args: dict[str, Value],
+        message: Rec | None,
     ) -> Iterator[EventProgress]:
         taken = p.taken or message is not None
         received = p.received if message is None else (*p.received, message)
@@ -458,20 +606,34 @@ class LogSearch:
                 state = out.state
                 if not self._violates(c, p.state, state, call):
                     self._count(call, out)
-                    sent = {**p.sent, **{m: p.sent.get(m, 0) + out.sent.count(m) for m in out.sent}} if out.sent else p.sent
-                    discarded = (
-                        (*p.discarded, *self.machine.discarded(p.state, state, out.sent)) if self.machine.discarding else ()
+                    sent = (
+                        {**p.sent, **{m: p.sent.get(m, 0) + out.sent.count(m) for m in out.sent}}
+                        if out.sent
+                        else p.sent
                     )
-                    yield EventProgress(state, sent, taken, (*p.actions, call.action.name), discarded, received)
+                    discarded = (
+                        (*p.discarded, *self.machine.discarded(p.state, state, out.sent))
+                        if self.machine.discarding
+                        else ()
+                    )
+                    yield EventProgress(
+                        state, sent, taken, (*p.actions, call.action.name), discarded, received
+                    )
         except TooManyOpenValues as why:
-            raise TooManyInstances(f"{self.binding.file}: {why}", f"give it: `args = {{ {why.name} = … }}`") from None
+            raise TooManyInstances(
+                f"{self.binding.file}: {why}", f"give it: `args = {{ {why.name} = … }}`"
+            ) from None
         if not ways:
             self._note(RejectionNote("blocked", c, call, p.state, (args, message)))
 
     def _count(self, call: ActionCall, out: ActionOutcome) -> None:
-        self.statistics.actions[call.action.name] = self.statistics.actions.get(call.action.name, 0) + 1
+        self.statistics.actions[call.action.name] = (
+            self.statistics.actions.get(call.action.name, 0) + 1
+        )
 
-    def _violates(self, c: Config, before: State | None, after: State, call: ActionCall | None) -> bool:
+    def _violates(
+        self, c: Config, before: State | None, after: State, call: ActionCall | None
+    ) -> bool:
         breach = self.properties.breach(before, after) if self.checks_properties else None
         if breach:
             self._doubt()

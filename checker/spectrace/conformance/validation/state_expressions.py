@@ -1,4 +1,5 @@
-"""Reads the binding's expressions in the language of the spec: over the state, and over names that stand for fields of the log.
+"""Reads the binding's expressions in the language of the spec: over the state, and over names that
+stand for fields of the log.
 
 `[names]` gives a field a type: `self = "Server = node"`.
 """
@@ -19,14 +20,29 @@ from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.ir import Apply, Expr, Fit, Read
 from spectrace.core.typed.subtyping import TypeMismatch
 from spectrace.core.typed.traversal import free_names
-from spectrace.core.typed.types import BOOL, INT, Enum, Int, Option, Record, Seq, Set, Sort, Type, is_member, show
+from spectrace.core.typed.types import (
+    BOOL,
+    INT,
+    Enum,
+    Int,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Sort,
+    Type,
+    is_member,
+    show,
+)
 from spectrace.core.typed.values import Map, Rec, Value
 from spectrace.language.load import Phrases
 
 
 @dataclass(frozen=True)
 class StatePath:
-    """A place in the state: a variable and the steps inside it (an expression for an index, a text for a field)."""
+    """A place in the state: a variable and the steps inside it (an expression for an index, a text
+    for a field).
+    """
 
     var: str
     steps: tuple[Expr | str, ...]
@@ -36,22 +52,31 @@ class StatePath:
 
 @dataclass
 class BoundName:
-    """A name defined in the binding, with its type.  `want` reads the field that it stands for, and `text` is that field as the
-    binding writes it."""
+    """A name defined in the binding, with its type.  `want` reads the field that it stands for, and
+    `text` is that field as the binding writes it.
+    """
 
     type: Type
     want: Getter
     text: str
 
     def __post_init__(self) -> None:
-        self.needs_range_check = isinstance(self.type.elem if isinstance(self.type, Option) else self.type, Int | Record)
+        self.needs_range_check = isinstance(
+            self.type.elem if isinstance(self.type, Option) else self.type, Int | Record
+        )
 
 
 class StateExpressionReader:
-    """Reads the binding's expressions over the state.  `phrases`: the parser for the model, which is slow to create."""
+    """Reads the binding's expressions over the state.
 
-    def __init__(self, instance: Instance, binding: Binding, reader: FieldCompiler, phrases: Phrases) -> None:
-        self.instance, self.binding = instance, binding
+    `phrases`: the parser for the model, which is slow to create.
+    """
+
+    def __init__(
+        self, instance: Instance, binding: Binding, reader: FieldCompiler, phrases: Phrases
+    ) -> None:
+        self.instance = instance
+        self.binding = binding
         self.phrases = phrases
         self.binder = Binder(instance.model, instance.sizes)
         self.binder.vars = {v.name: v.type for v in instance.vars.values()}
@@ -77,11 +102,16 @@ class StateExpressionReader:
                 return make(self.type(text[4:-1].strip(), near))
         types = {**self.instance.model.types, "bool": BOOL, "int": INT}
         if text not in types:
-            raise self.binding.mistake(f"{self.instance.model.name} has no type `{text}`", near, suggest_name(text, types))
+            raise self.binding.mistake(
+                f"{self.instance.model.name} has no type `{text}`", near, suggest_name(text, types)
+            )
         return types[text]
 
     def expr(self, text: str) -> tuple[Expr, frozenset[str]]:
-        """An expression over the state, and the names of the binding that it uses.  Raises Mistake."""
+        """An expression over the state, and the names of the binding that it uses.
+
+        Raises Mistake.
+        """
         try:
             found = self.phrases.read(text, "property", self.binding.file, self.model_types)
             env = {n: x.type for n, x in self.names.items()}
@@ -97,7 +127,9 @@ class StateExpressionReader:
     def condition(self, text: str) -> tuple[Expr, frozenset[str]]:
         e, names = self.expr(text)
         if e.type != BOOL:
-            raise self.binding.mistake(f"`{text}` is a {show(e.type)}, and should be a condition", text)
+            raise self.binding.mistake(
+                f"`{text}` is a {show(e.type)}, and should be a condition", text
+            )
         return e, names
 
     def path(self, text: str) -> StatePath:
@@ -133,12 +165,17 @@ class StateExpressionReader:
 
 
 def overlap(a: Type, b: Type) -> bool:
-    """Can one value belong to both types?  If not, a name such as `self = "Node = node"` does not apply to a parameter."""
+    """Can one value belong to both types?
+
+    If not, a name such as `self = "Node = node"` does not apply to a parameter.
+    """
     a, b = (t.elem if isinstance(t, Option) else t for t in (a, b))
     return type(a) is type(b) and (not isinstance(a, Sort | Enum | Record) or a.name == b.name)  # type: ignore[attr-defined]
 
 
-def put(machine: Any, state: dict[str, Value], path: StatePath, env: dict[str, Value], value: Value) -> dict[str, Value]:
+def put(
+    machine: Any, state: dict[str, Value], path: StatePath, env: dict[str, Value], value: Value
+) -> dict[str, Value]:
     """A copy of the state with `value` at `path`."""
 
     def inside(old: Value, steps: tuple[Any, ...]) -> Value:
@@ -147,7 +184,10 @@ def put(machine: Any, state: dict[str, Value], path: StatePath, env: dict[str, V
         key: Any = steps[0] if isinstance(steps[0], str) else machine.value(steps[0], env, state)
         if isinstance(old, Rec):
             at = machine.instance.records[old.name].index(key)
-            return Rec(old.name, (*old.values[:at], inside(old.values[at], steps[1:]), *old.values[at + 1 :]))
+            return Rec(
+                old.name,
+                (*old.values[:at], inside(old.values[at], steps[1:]), *old.values[at + 1 :]),
+            )
         if isinstance(old, Map):
             return old.set(key, inside(old[key], steps[1:]))
         return (*old[:key], inside(old[key], steps[1:]), *old[key + 1 :])

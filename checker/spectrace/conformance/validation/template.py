@@ -1,4 +1,5 @@
-"""Writes a first binding for a log, as a commented TOML file; with a spec, it guesses the meaning of fields from their names.
+"""Writes a first binding for a log, as a commented TOML file; with a spec, it guesses the meaning
+of fields from their names.
 
 Guesses are comments, or marked with `?`.
 """
@@ -30,12 +31,17 @@ IDS = ("mid", "msg_id", "message_id", "msgId", "id")
 RECEIVE_EVENT = re.compile(r"recv|receive[sd]?|deliver(?:s|ed)?|handle[sd]?|receiv", re.I)
 RESTART_EVENT = re.compile(r"restart|recover|reboot", re.I)
 DEFAULT_NUMBER = 100  # a value for parameters that the log does not give
-MAX_LINES, MAX_LISTED, MAX_REMEMBERED = 200_000, 12, 48  # lines read; values listed per field; values kept per field
+# lines read; values listed per field; values kept per field
+MAX_LINES = 200_000
+MAX_LISTED = 12
+MAX_REMEMBERED = 48
 
 
 @dataclass
 class SentFields:
-    """How lines report sent messages: the field with the list, its items, and their fields for receiver, message and id."""
+    """How lines report sent messages: the field with the list, its items, and their fields for
+    receiver, message and id.
+    """
 
     path: str
     rows: list[dict[str, Any]]
@@ -48,15 +54,23 @@ HEADER = "meta"  # the kind of the first line that `spectrace extract` writes
 
 
 class FieldStatistics:
-    """Statistics of the fields in a log: how often each path occurs, its kinds of values, and its values if they are few."""
+    """Statistics of the fields in a log: how often each path occurs, its kinds of values, and its
+    values if they are few.
+    """
 
     def __init__(self, log: Log) -> None:
-        self.n, self.count, self.kinds = 0, Counter[str](), dict[str, Counter[str]]()
+        self.n = 0
+        self.count = Counter[str]()
+        self.kinds = dict[str, Counter[str]]()
         self.values: dict[str, Counter[str]] = {}
         self.rows: list[dict[str, Any]] = []
         self.header = False  # the log starts with the header of `spectrace extract`
         for line in islice(log, MAX_LINES):
-            if not self.n and line.data.get("ev") == HEADER and isinstance(line.data.get("nodes"), list):
+            if (
+                not self.n
+                and line.data.get("ev") == HEADER
+                and isinstance(line.data.get("nodes"), list)
+            ):
                 self.header = True
                 continue
             self.n += 1
@@ -64,12 +78,21 @@ class FieldStatistics:
             self._add("", line.data)
         if not self.n:
             raise UsageError(f"{log.name}: there are no lines in it")
-        often = [p for p in self.count if 2 * self.count[p] >= self.n and all(x.isidentifier() for x in p.split("."))]
+        often = [
+            p
+            for p in self.count
+            if 2 * self.count[p] >= self.n and all(x.isidentifier() for x in p.split("."))
+        ]
         self.node = _best_named([p for p in often if 0 < len(self.values[p]) <= MAX_LISTED], NODES)
         texts = [p for p in often if p != self.node and self.kinds[p]["text"]]
-        kinds = sorted((p for p in texts if 1 < len(self.values[p]) <= MAX_REMEMBERED), key=lambda p: -self.count[p])
+        kinds = sorted(
+            (p for p in texts if 1 < len(self.values[p]) <= MAX_REMEMBERED),
+            key=lambda p: -self.count[p],
+        )
         kinds = [p for p in kinds if 10 * self.count[p] >= 9 * self.n] or kinds
-        self.event = _best_named(kinds, KINDS) or next(iter(kinds), None) or _best_named(texts, KINDS)
+        self.event = (
+            _best_named(kinds, KINDS) or next(iter(kinds), None) or _best_named(texts, KINDS)
+        )
         self.clock = next((k for k in CLOCKS if k in self.kinds and self.kinds[k]["object"]), None)
         self.sent = self._sends()
         self.receiving = self._receiving()
@@ -80,7 +103,10 @@ class FieldStatistics:
             rows = [x for r in self.rows if isinstance(xs := _at(r, p), list) for x in xs]
             if rows and all(isinstance(x, dict) for x in rows):
                 have = set.intersection(*(set(x) for x in rows))
-                to, what, mid = (next((n for n in names if n in have), None) for names in (RECEIVERS, MESSAGES, IDS))
+                to, what, mid = (
+                    next((n for n in names if n in have), None)
+                    for names in (RECEIVERS, MESSAGES, IDS)
+                )
                 if to:
                     return SentFields(p, rows, to, what, mid if mid in self.count else None)
         return None
@@ -90,7 +116,8 @@ class FieldStatistics:
         got = {ev for ev in self.events() if RECEIVE_EVENT.fullmatch(ev.strip('"'))}
         if self.sent and self.sent.id and self.event:
             rows = [(_text(_at(r, self.event)), self.sent.id in r) for r in self.rows]
-            with_id, without = {ev for ev, has in rows if has}, {ev for ev, has in rows if not has}
+            with_id = {ev for ev, has in rows if has}
+            without = {ev for ev, has in rows if not has}
             return with_id - without
         return got
 
@@ -100,24 +127,38 @@ class FieldStatistics:
             self.count[p] += 1
             self.kinds.setdefault(p, Counter())[_json_kind(value)] += 1
             seen = self.values.setdefault(p, Counter())
-            if not isinstance(value, dict | list) and (len(seen) <= MAX_REMEMBERED or _text(value) in seen):
+            if not isinstance(value, dict | list) and (
+                len(seen) <= MAX_REMEMBERED or _text(value) in seen
+            ):
                 seen[_text(value)] += 1
             if isinstance(value, dict) and p.count(".") < 2 and key not in CLOCKS:
                 self._add(p, value)
 
     def events(self) -> Counter[str]:
         """The number of events of each kind."""
-        return Counter(_text(x) for r in self.rows if (x := _at(r, self.event)) is not None) if self.event else Counter()
+        return (
+            Counter(_text(x) for r in self.rows if (x := _at(r, self.event)) is not None)
+            if self.event
+            else Counter()
+        )
 
     def words(self, path: str) -> list[str]:
         """The distinct strings in a field."""
-        return [x for v in self.values[path] if isinstance(x := msgspec.json.decode(v), str)] if self.kinds[path]["text"] else []
+        return (
+            [x for v in self.values[path] if isinstance(x := msgspec.json.decode(v), str)]
+            if self.kinds[path]["text"]
+            else []
+        )
 
 
 def _best_named(paths: list[str], names: tuple[str, ...]) -> str | None:
     """The least nested of the fields with one of these names."""
     known = [p for p in paths if _subject(p) in names]
-    return min(known, key=lambda p: (_subject(p) in ("pid", "id"), p.count("."), names.index(_subject(p))), default=None)
+    return min(
+        known,
+        key=lambda p: (_subject(p) in ("pid", "id"), p.count("."), names.index(_subject(p))),
+        default=None,
+    )
 
 
 def _snake_case(name: str) -> str:
@@ -126,7 +167,9 @@ def _snake_case(name: str) -> str:
 
 
 def _subject(path: str) -> str:
-    """What a field is about, by its name: `x.nodeId`, `x.node_name` and `node.id` all give "node"."""
+    """What a field is about, by its name: `x.nodeId`, `x.node_name` and `node.id` all give
+    "node".
+    """
     parent, _, last = path.rpartition(".")
     word = _snake_case(last)
     if word in ("id", "name") and parent and _subject(parent) in NODES:
@@ -144,7 +187,14 @@ def _at(row: Any, path: str) -> Any:
 
 
 def _json_kind(x: Any) -> str:
-    names = {bool: "bool", int: "number", float: "number", str: "text", list: "list", dict: "object"}
+    names = {
+        bool: "bool",
+        int: "number",
+        float: "number",
+        str: "text",
+        list: "list",
+        dict: "object",
+    }
     return "null" if x is None else names[type(x)]
 
 
@@ -155,13 +205,23 @@ def _text(x: Any) -> str:
 def make_template(file: str, model: Model | None) -> str:
     """The text of a binding for a log.  Raises UsageError."""
     f = FieldStatistics(Log(file))
-    parts = [_head(f, file, model), _fields(f), _sizes(f, model), _order(f), _after_section(f, model), _messages(f, model)]
+    parts = [
+        _head(f, file, model),
+        _fields(f),
+        _sizes(f, model),
+        _order(f),
+        _after_section(f, model),
+        _messages(f, model),
+    ]
     parts.append(_events(f, model))
     return "\n".join(x for part in parts for x in part) + "\n"
 
 
 def _head(f: FieldStatistics, file: str, model: Model | None) -> list[str]:
-    top = [f"# Made from {f.n:,} lines of {file}. Lines with ? are guesses; `spectrace docs validate` explains the format."]
+    top = [
+        f"# Made from {f.n:,} lines of {file}. Lines with ? are guesses; "
+        "`spectrace docs validate` explains the format."
+    ]
     crashing = [f'"crash({p}) <= 10"' for p in _crashing(f, model)] if model else []
     faults = [f"faults = [{', '.join(crashing)}]  # ?"] if crashing else []
     ignored = [f"""ignore = ["ev == '{HEADER}'"]"""] if f.header else []
@@ -172,7 +232,11 @@ def _crashing(f: FieldStatistics, model: Model) -> list[str]:
     """The processes of nodes that restart in the log."""
     known = {_normalized(n): n for n, p in model.processes.items() if p.ident is None}
     other = [n for n, p in model.processes.items() if p.ident is not None]
-    rows = [r for r in f.rows if f.event and isinstance(ev := _at(r, f.event), str) and RESTART_EVENT.match(ev)]
+    rows = [
+        r
+        for r in f.rows
+        if f.event and isinstance(ev := _at(r, f.event), str) and RESTART_EVENT.match(ev)
+    ]
     nodes = {_normalized(str(_at(r, f.node))) for r in rows} if f.node else set()
     return sorted({p for n in nodes for p in ([known[n]] if n in known else other)})
 
@@ -181,13 +245,22 @@ def _fields(f: FieldStatistics) -> list[str]:
     out = [f"# {'field':30} {'lines':>8}  values"]
     for p, n in sorted(f.count.items()):
         seen = f.values[p]
-        shown = ", ".join(seen) if 0 < len(seen) <= MAX_LISTED else ", ".join([*list(seen)[:3], "…"]) if seen else ""
-        out.append(f"# {p:30} {n:>8,}  {' or '.join(f.kinds[p])}{': ' + shown[:90] if shown else ''}")
+        shown = (
+            ", ".join(seen)
+            if 0 < len(seen) <= MAX_LISTED
+            else ", ".join([*list(seen)[:3], "…"])
+            if seen
+            else ""
+        )
+        out.append(
+            f"# {p:30} {n:>8,}  {' or '.join(f.kinds[p])}{': ' + shown[:90] if shown else ''}"
+        )
     return [*out, ""]
 
 
 def _sizes(f: FieldStatistics, model: Model | None) -> list[str]:
-    out, singles = ["[sizes]"], _single_processes(f, model)
+    out = ["[sizes]"]
+    singles = _single_processes(f, model)
     for name in model.sorts if model else []:
         close = _similar_field(name, f)
         source = f.node if name in model.processes and f.node else close  # type: ignore[union-attr]
@@ -195,9 +268,15 @@ def _sizes(f: FieldStatistics, model: Model | None) -> list[str]:
             others = [n for n in f.words(source) if n not in singles]
             out.append(f"{name} = {_text(others)}  # ?")
         else:
-            out.append(f'{name} = {{ from = "{source}" }}  # ?' if source else f"{name} = 1  # ? how many; or their names")
+            out.append(
+                f'{name} = {{ from = "{source}" }}  # ?'
+                if source
+                else f"{name} = 1  # ? how many; or their names"
+            )
     for name, param in model.params.items() if model else ():
-        close = _similar_field(name.removeprefix("max_"), f, MESSAGES) or _similar_field(name.removeprefix("max_"), f)
+        close = _similar_field(name.removeprefix("max_"), f, MESSAGES) or _similar_field(
+            name.removeprefix("max_"), f
+        )
         most = f"len({close})" if close and f.kinds[close]["list"] else close
         if most and isinstance(param.type, types.Int):
             out.append(f'{name} = {{ max = "{most}", plus = 1 }}  # ?')
@@ -207,34 +286,63 @@ def _sizes(f: FieldStatistics, model: Model | None) -> list[str]:
     process = _self_process(model)
     node = f.node or (_similar_field(process, f) if process else None)
     which = f"{node} if {node} not in {_listed(singles)} else null" if singles else node
-    names = [f'self = "{process} = {which}"' + ("" if f.node and not singles else "  # ?")] if process and node else []
+    names = (
+        [f'self = "{process} = {which}"' + ("" if f.node and not singles else "  # ?")]
+        if process and node
+        else []
+    )
     names += _parameters(f, model) if model else []
     return [*out, *(["", "[names]", *names] if names else []), ""]
 
 
 def _parameters(f: FieldStatistics, model: Model) -> list[str]:
-    """The parameters of global actions, with fields of similar names.  An argument without a field is tried with all values."""
+    """The parameters of global actions, with fields of similar names.
+
+    An argument without a field is tried with all values.
+    """
     out: dict[str, str] = {}
     for a in model.actions:
         for name, t in [] if a.process or a.receive else [(base_name(n), t) for n, t in a.params]:
-            found, kind = _field_of(name, t, f), (t.name or "int") if isinstance(t, types.Int) else types.show(t)
-            out.setdefault(name, f'{name} = "{kind} = {found}"  # ?' if found else f'# {name} = "{kind} = …"')
+            found = _field_of(name, t, f)
+            kind = (t.name or "int") if isinstance(t, types.Int) else types.show(t)
+            out.setdefault(
+                name, f'{name} = "{kind} = {found}"  # ?' if found else f'# {name} = "{kind} = …"'
+            )
     return list(out.values())
 
 
 def _field_of(name: str, t: types.Type, f: FieldStatistics) -> str | None:
-    """The field for a parameter: one with its name, else with the name of its type, else with a similar name or, for a name of
-    one letter, with that first letter."""
-    like = [p for p in f.count if p not in ("i", "at", "ts") and p.isidentifier() and _fits(f.kinds[p], t)]
+    """The field for a parameter: one with its name, else with the name of its type, else with a
+    similar name or, for a name of one letter, with that first letter.
+    """
+    like = [
+        p
+        for p in f.count
+        if p not in ("i", "at", "ts") and p.isidentifier() and _fits(f.kinds[p], t)
+    ]
     kind = types.show(t)
-    same = [p for p in like if _normalized(p) == _normalized(kind)] if not isinstance(t, types.Sort) else []
+    same = (
+        [p for p in like if _normalized(p) == _normalized(kind)]
+        if not isinstance(t, types.Sort)
+        else []
+    )
     first = sorted(p for p in like if len(name) == 1 and p[0] == name)
-    return name if name in like else next(iter([*same, *first]), _similar_field(name, f) if len(name) > 1 else None)
+    return (
+        name
+        if name in like
+        else next(iter([*same, *first]), _similar_field(name, f) if len(name) > 1 else None)
+    )
 
 
 def _some_value(t: types.Type) -> str:
     """A value for a parameter without a default."""
-    return "false" if isinstance(t, types.Bool) else _text(t.members[0]) if isinstance(t, types.Enum) else str(DEFAULT_NUMBER)
+    return (
+        "false"
+        if isinstance(t, types.Bool)
+        else _text(t.members[0])
+        if isinstance(t, types.Enum)
+        else str(DEFAULT_NUMBER)
+    )
 
 
 def _self_process(model: Model | None) -> str | None:
@@ -243,8 +351,13 @@ def _self_process(model: Model | None) -> str | None:
 
 
 def _single_processes(f: FieldStatistics, model: Model | None) -> list[str]:
-    """Nodes that are named like singleton processes.  These have no identity, so `self` does not apply to them."""
-    single = {_normalized(n) for n, p in (model.processes if model else {}).items() if p.ident is None}
+    """Nodes that are named like singleton processes.
+
+    These have no identity, so `self` does not apply to them.
+    """
+    single = {
+        _normalized(n) for n, p in (model.processes if model else {}).items() if p.ident is None
+    }
     return [n for n in (f.words(f.node) if f.node else ()) if _normalized(n) in single]
 
 
@@ -253,19 +366,29 @@ def _listed(words: list[str]) -> str:
 
 
 def _order(f: FieldStatistics) -> list[str]:
-    by = ['by = "clock"', f'clock = "{f.clock}"'] if f.clock else ['by = "file"  # or "clock", "pairs", "time"']
+    by = (
+        ['by = "clock"', f'clock = "{f.clock}"']
+        if f.clock
+        else ['by = "file"  # or "clock", "pairs", "time"']
+    )
     return ["[order]", *by, *([f'node = "{f.node}"'] if f.node else []), ""]
 
 
 def _after_section(f: FieldStatistics, model: Model | None) -> list[str]:
     """The variables of the spec, with fields of similar names or the same values."""
-    out, written, singles = ["[after]"], dict[str, dict[str, str]](), _single_processes(f, model)
+    out = ["[after]"]
+    written = dict[str, dict[str, str]]()
+    singles = _single_processes(f, model)
     for name, v in (model.vars if model else {}).items():
         if v.ghost:
             continue
         left = f"{name}[self]" if v.process and v.process in model.sorts else name  # type: ignore[union-attr]
-        close, t = _similar_field(name, f, MESSAGES), v.type.val if isinstance(v.type, types.MapOf) else v.type
-        other = left != name and v.process != _self_process(model)  # `self` does not stand for its process
+        close, t = (
+            _similar_field(name, f, MESSAGES),
+            v.type.val if isinstance(v.type, types.MapOf) else v.type,
+        )
+        # `self` does not stand for its process
+        other = left != name and v.process != _self_process(model)
         if close and (other or not _fits(f.kinds[close], t if left != name else v.type)):
             close = None
         if isinstance(t, types.Enum):
@@ -277,17 +400,24 @@ def _after_section(f: FieldStatistics, model: Model | None) -> list[str]:
                 if _normalized(w) in same and w not in t.members
             }
             written.setdefault(t.name, {}).update(others)
-        whose = next((n for n in singles if v.process and _normalized(n) == _normalized(v.process)), None)
+        whose = next(
+            (n for n in singles if v.process and _normalized(n) == _normalized(v.process)), None
+        )
         if (
             close
             and whose
-            and f.kinds[close].total() > sum(_at(r, f.node or "") == whose for r in f.rows if _at(r, close) is not None)
+            and f.kinds[close].total()
+            > sum(_at(r, f.node or "") == whose for r in f.rows if _at(r, close) is not None)
         ):
             close = f"{close} if {f.node} == '{whose}' else missing"
         out.append(f'"{left}" = "{close}"  # ?' if close else f'# "{left}" = "…"')
-    single = {_normalized(n): n for n, p in (model.processes if model else {}).items() if p.ident is None}
+    single = {
+        _normalized(n): n for n, p in (model.processes if model else {}).items() if p.ident is None
+    }
     written |= {
-        single[_normalized(w)]: {w: single[_normalized(w)]} for w in _single_processes(f, model) if w != single[_normalized(w)]
+        single[_normalized(w)]: {w: single[_normalized(w)]}
+        for w in _single_processes(f, model)
+        if w != single[_normalized(w)]
     }
     for t_name, others in written.items():
         rows = [f'{_text(w)} = "{m}"' for w, m in others.items()]
@@ -316,7 +446,11 @@ def _fits(kinds: Counter[str], t: types.Type) -> bool:
 def _field_with_members(f: FieldStatistics, members: tuple[str, ...]) -> str | None:
     """The field whose values are mostly members of an enumeration."""
     known = {_normalized(m) for m in members}
-    hits = {p: [_normalized(w) in known for w in f.words(p)] for p in f.count if p not in (f.node, f.event)}
+    hits = {
+        p: [_normalized(w) in known for w in f.words(p)]
+        for p in f.count
+        if p not in (f.node, f.event)
+    }
     best = max(hits, key=lambda p: sum(hits[p]), default=None)
     return best if best and sum(hits[best]) > 1 and 2 * sum(hits[best]) >= len(hits[best]) else None
 
@@ -332,26 +466,40 @@ def _sent_and_received(f: FieldStatistics, model: Model) -> list[str]:
     """[send] and [receive] for lines that list what they sent, as `EventLog` writes them."""
     s = f.sent
     assert s
-    bodies = [x[s.message] for x in s.rows if isinstance(x.get(s.message), dict)] if s.message else []
-    with_message = [p for p in f.count if f.kinds[p]["object"] and "." not in p and p not in (f.clock, *CLOCKS)]
+    bodies = (
+        [x[s.message] for x in s.rows if isinstance(x.get(s.message), dict)] if s.message else []
+    )
+    with_message = [
+        p for p in f.count if f.kinds[p]["object"] and "." not in p and p not in (f.clock, *CLOCKS)
+    ]
     inside = max(
-        with_message, key=lambda p: len(_message_kinds([_at(r, p) for r in f.rows if _at(r, p)], model)[1]), default=None
+        with_message,
+        key=lambda p: len(_message_kinds([_at(r, p) for r in f.rows if _at(r, p)], model)[1]),
+        default=None,
     )
     received = [x for r in f.rows if inside and isinstance(x := r.get(inside), dict)]
     kind, hits = _message_kinds(bodies + received, model)
     payload = inside if inside and _message_kinds(received, model)[1] else None
     out = ["[send]", f'each = "get({s.path}, [])"', 'as = "s"']
     out += [
-        f'message = "s.{s.message}"' if kind else 'message = "missing"  # ? nothing but the id says which',
+        f'message = "s.{s.message}"'
+        if kind
+        else 'message = "missing"  # ? nothing but the id says which',
         f'to = "s.{s.to}"',
     ]
     out += [f'id = "s.{s.id}"'] if s.id else []
     out += [
         "",
         "[receive]",
-        f'when = "{f"has({s.id})" if s.id else " or ".join(f"{f.event} == {ev}" for ev in f.receiving)}"'.replace('""', '"'),
+        f'when = "{f"has({s.id})" if s.id else " or ".join(f"{f.event} == {ev}" for ev in f.receiving)}"'.replace(
+            '""', '"'
+        ),
     ]
-    out += [f'message = "{payload}"' if payload else 'message = "missing"  # nothing but the id says which']
+    out += [
+        f'message = "{payload}"'
+        if payload
+        else 'message = "missing"  # nothing but the id says which'
+    ]
     out += [f'id = "{s.id}"'] if s.id else []
     source = _best_named([p for p in f.count if "." not in p], SENDERS)
     out += [f'from = "{source}"'] if source else []
@@ -359,7 +507,9 @@ def _sent_and_received(f: FieldStatistics, model: Model) -> list[str]:
 
 
 def _message_kinds(messages: list[Any], model: Model) -> tuple[str | None, dict[str, str]]:
-    """The field that names the kind of a message, and which of its values is which message of the spec."""
+    """The field that names the kind of a message, and which of its values is which message of the
+    spec.
+    """
     called = {_normalized(n): n for n in model.messages}
     found: dict[str, dict[str, str]] = {}
     for m in messages:
@@ -370,7 +520,9 @@ def _message_kinds(messages: list[Any], model: Model) -> tuple[str | None, dict[
     return best, found[best] if best else {}
 
 
-def _message_sections(messages: list[dict[str, Any]], kind: str | None, hits: dict[str, str], model: Model) -> list[str]:
+def _message_sections(
+    messages: list[dict[str, Any]], kind: str | None, hits: dict[str, str], model: Model
+) -> list[str]:
     """A section for each kind of message, with fields of similar names."""
     out = []
     for word, name in hits.items():
@@ -389,7 +541,11 @@ def _quoted(text: str) -> str:
 def _receive_section(f: FieldStatistics, model: Model) -> list[str]:
     """[receive] for lines with an object whose field names a message of the spec."""
     called = {_normalized(n): n for n in model.messages}
-    found = [(p, hits) for p in f.count if "." in p and (hits := [w for w in f.words(p) if _normalized(w) in called])]
+    found = [
+        (p, hits)
+        for p in f.count
+        if "." in p and (hits := [w for w in f.words(p) if _normalized(w) in called])
+    ]
     if not found:
         return []
     path, hits = max(found, key=lambda x: len(x[1]))
@@ -398,11 +554,18 @@ def _receive_section(f: FieldStatistics, model: Model) -> list[str]:
     arrivals = [ev.replace('"', "'") for ev in f.events() if RECEIVE_EVENT.match(ev.strip('"'))]
     when = f"{f.event} in [{', '.join(arrivals)}]" if arrivals else f"has({where})"
     doubt = "" if arrivals else " if such lines receive it; what they send belongs into [send]"
-    out = ["[receive]", f'when = "{when}"  # ?{doubt}', f'message = "{where}"', *_sender(f, where, inside)]
+    out = [
+        "[receive]",
+        f'when = "{when}"  # ?{doubt}',
+        f'message = "{where}"',
+        *_sender(f, where, inside),
+    ]
     for w in hits:
         out += ["", f"[message.{called[_normalized(w)]}]", f"when = \"{kind} == '{w}'\""]
         for n, _ in model.messages[called[_normalized(w)]].payload.fields:
-            close = next((p for p in inside if _normalized(p.rsplit(".", 1)[-1]) == _normalized(n)), None)
+            close = next(
+                (p for p in inside if _normalized(p.rsplit(".", 1)[-1]) == _normalized(n)), None
+            )
             out += [] if n in inside else [f'{n} = "{close}"  # ?' if close else f'# {n} = "…"']
     return [*out, ""]
 
@@ -412,7 +575,9 @@ def _sender(f: FieldStatistics, where: str, inside: list[str]) -> list[str]:
     own = _best_named(inside, SENDERS)
     if own:
         return [f"# from = '{where}" + "".join(f'["{x}"]' for x in own.split(".")) + "'"]
-    other = _best_named([p for p in f.count if not p.startswith(where + ".") and not f.kinds[p]["object"]], SENDERS)
+    other = _best_named(
+        [p for p in f.count if not p.startswith(where + ".") and not f.kinds[p]["object"]], SENDERS
+    )
     return ["# from = '_" + "".join(f'["{x}"]' for x in other.split(".")) + "'"] if other else []
 
 
@@ -420,12 +585,16 @@ def _events(f: FieldStatistics, model: Model | None) -> list[str]:
     """A rule for each kind of event, with actions and handlers of similar names."""
     out: list[str] = []
     steps: dict[str, str] = {}
-    arrivals, received = bool(f.receiving), "receive" if not model or model.messages else ""
+    arrivals = bool(f.receiving)
+    received = "receive" if not model or model.messages else ""
     for a in model.actions if model else []:
-        steps[_normalized(a.receive.message if a.receive else a.name)] = "receive" if a.receive else a.name
+        steps[_normalized(a.receive.message if a.receive else a.name)] = (
+            "receive" if a.receive else a.name
+        )
     for ev, n in f.events().most_common():
         when = f"{f.event} == {ev}".replace('"', "'")
-        named = steps.get(_normalized(ev), "receive") != "receive"  # further guesses would multiply the states that explain a log
+        # further guesses would multiply the states that explain a log
+        named = steps.get(_normalized(ev), "receive") != "receive"
         close = [_normalized(ev)] if named else get_close_matches(_normalized(ev), steps, 3, 0.5)
         do = " | ".join(dict.fromkeys(steps[c] for c in close))
         if ev in f.receiving:
@@ -434,7 +603,13 @@ def _events(f: FieldStatistics, model: Model | None) -> list[str]:
             do = " | ".join(x for x in do.split(" | ") if x != "receive")
         if model and _normalized(ev) not in steps and RESTART_EVENT.match(ev.strip('"')):
             do = " | ".join(f"crash {p}" for p in _crashing(f, model))
-        out += ["[[event]]", f"# {n:,} lines", f'when = "{when}"', f'do = "{do}"  # ?' if do else '# do = "…"', ""]
+        out += [
+            "[[event]]",
+            f"# {n:,} lines",
+            f'when = "{when}"',
+            f'do = "{do}"  # ?' if do else '# do = "…"',
+            "",
+        ]
     if not f.event:
         out += ["[[event]]", 'when = "true"', '# do = "…"', ""]
     if steps and model:
@@ -447,12 +622,21 @@ def _similar_field(name: str, f: FieldStatistics, excluded: tuple[str, ...] = ()
     """The field with the most similar name, ignoring fields nested in one of `excluded`."""
     ends: dict[str, str] = {}
     for p in sorted(f.count, key=lambda p: p.count("."), reverse=True):
-        if all(part.isidentifier() for part in p.split(".")) and not set(p.split(".")[:-1]) & {*excluded}:
+        if all(part.isidentifier() for part in p.split(".")) and not set(p.split(".")[:-1]) & {
+            *excluded
+        }:
             ends[_normalized(p.rsplit(".", 1)[-1])] = p
     found = get_close_matches(_normalized(name), ends, 1, 0.75)
     if found:
         return ends[found[0]]
-    return next((p for p in ends.values() if _snake_case(p.rsplit(".", 1)[-1]).endswith("_" + _snake_case(name))), None)
+    return next(
+        (
+            p
+            for p in ends.values()
+            if _snake_case(p.rsplit(".", 1)[-1]).endswith("_" + _snake_case(name))
+        ),
+        None,
+    )
 
 
 def _normalized(name: str) -> str:

@@ -1,7 +1,8 @@
-"""Validates a log against a spec with a binding.  The verdict is accept, reject with a diagnosis, or inconclusive at a limit.
+"""Validates a log against a spec with a binding.  The verdict is accept, reject with a diagnosis,
+or inconclusive at a limit.
 
-The cheap search streams the log, and keeps only the frontier and the last events.  If it fails, the log is read again by a
-complete search.  The verdict is reject only if no limit has cut that search.
+The cheap search streams the log, and keeps only the frontier and the last events.  If it fails, the
+log is read again by a complete search.  The verdict is reject only if no limit has cut that search.
 """
 
 from __future__ import annotations
@@ -56,8 +57,10 @@ class PastEvent:
 
 @dataclass
 class StopPoint:
-    """Where the search stopped: the event that nothing explains, the configurations `before` it, and the events before (`past`)
-    and after it (`later`) as they were read.  `ahead`: the next events that have not happened in these configurations."""
+    """Where the search stopped: the event that nothing explains, the configurations `before` it,
+    and the events before (`past`) and after it (`later`) as they were read.  `ahead`: the next
+    events that have not happened in these configurations.
+    """
 
     event: LogEvent
     kind: EventRule
@@ -72,9 +75,10 @@ class StopPoint:
 class LogResult:
     """The result of a validation.  verdict: "accept", "reject", "inconclusive".
 
-    events: how many were read and not ignored.  explained: how many of these are explained.  explanations: the number of
-    configurations at the end.  thorough: the second, thorough search gave the verdict.  why: the limit that made it
-    inconclusive."""
+    events: how many were read and not ignored.  explained: how many of these are explained.
+    explanations: the number of configurations at the end.  thorough: the second, thorough search
+    gave the verdict.  why: the limit that made it inconclusive.
+    """
 
     verdict: str
     instance: Instance
@@ -102,12 +106,16 @@ class LogResult:
 class Validation:
     """One spec, one binding, some logs."""
 
-    def __init__(self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None) -> None:
+    def __init__(
+        self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None
+    ) -> None:
         self.reader = FieldCompiler(binding.fields, binding)
-        self.binding, self.logs = binding, logs
+        self.binding = binding
+        self.logs = logs
         self.following = False
         self.shared_ids: set[Any] = set()
-        self.unexplained: set[int] = set()  # positions of the events on which the last search failed
+        # positions of the events on which the last search failed
+        self.unexplained: set[int] = set()
         self.outside = True  # may messages be kept outside of the states?
         self.instance = instance_for(model, binding, logs, self.reader, instance)
         self.phrases = Phrases(self.instance.model)
@@ -121,12 +129,15 @@ class Validation:
             log.follow = on and not log.interrupted
 
     def run(self, follow: bool = False) -> LogResult:
-        """The verdict.  With `follow`, waits for more lines until the log is rejected or the user interrupts.  Raises UsageError for
-        an unreadable log or binding."""
+        """The verdict.  With `follow`, waits for more lines until the log is rejected or the user
+        interrupts.  Raises UsageError for an unreadable log or binding.
+        """
         self.following = follow
         started = time.perf_counter()
         result = self._search(False)
-        if result.search.order.misordered or (result.verdict != "accept" and not _is_final(result.search)):
+        if result.search.order.misordered or (
+            result.verdict != "accept" and not _is_final(result.search)
+        ):
             result = self._search_completely(result)
         result.seconds = time.perf_counter() - started
         return result
@@ -136,13 +147,20 @@ class Validation:
         while True:
             lookahead = self._lookahead(None)
             if not (
-                first.rules.silent_rules or first.search.reorders or lookahead.restarts or first.search.order.gave_up_waiting
+                first.rules.silent_rules
+                or first.search.reorders
+                or lookahead.restarts
+                or first.search.order.gave_up_waiting
             ):
                 return first
             growing = self._is_growing()
             result = self._search(True, lookahead)
             doubt = result.search.first_doubt
-            if result.verdict == "reject" and doubt is not None and (result.search.reorders or lookahead.restarts):
+            if (
+                result.verdict == "reject"
+                and doubt is not None
+                and (result.search.reorders or lookahead.restarts)
+            ):
                 result = self._search_with_properties(doubt)
             if not growing or result.stopped is None or result.search.refuted:
                 return result
@@ -151,7 +169,9 @@ class Validation:
 
     def _search_with_properties(self, doubt: int) -> LogResult:
         """Tries the orders that differ only for properties.  These are many, so the properties are
-        first checked only from the position of the first violation on.  That can only accept more."""
+        first checked only from the position of the first violation on.  That can only accept
+        more.
+        """
         result = self._search(True, self._lookahead(doubt))
         if result.verdict == "accept" and doubt > 0:
             return self._search(True, self._lookahead(0))
@@ -166,7 +186,8 @@ class Validation:
         search.order.max_read_ahead = inf
         lookahead = Lookahead(search.rules, search.order, checked_from)
         lookahead.read(self.logs)
-        if search.order.shared_ids != self.shared_ids:  # they were not known when their first sends were read
+        # they were not known when their first sends were read
+        if search.order.shared_ids != self.shared_ids:
             self.shared_ids = search.order.shared_ids
             return self._lookahead(checked_from)
         return lookahead
@@ -183,10 +204,14 @@ class Validation:
         infers_duplicates = bool(duplications) and "duplication" not in called
         if infers_duplicates and network_is_read:  # then it matters when the copy is made
             rules.add_silent_rule(duplications)
-        machine = StepRunner(self.instance, outside and not (network_is_read or duplications or "loss" in called))
+        machine = StepRunner(
+            self.instance, outside and not (network_is_read or duplications or "loss" in called)
+        )
         order = Ordering(self.binding, self.reader, len(self.logs))
         order.shared_ids = set(self.shared_ids)
-        search = LogSearch(rules, machine, PropertyChecker(machine, self.binding.skip), order, thorough)
+        search = LogSearch(
+            rules, machine, PropertyChecker(machine, self.binding.skip), order, thorough
+        )
         if infers_duplicates and not network_is_read:
             search.delivery.inferred = Duplicates(machine, duplications)
         return search
@@ -200,7 +225,10 @@ class Validation:
                 search.order.max_read_ahead = inf
         self.follow(self.following)
         result = self._explain_events(
-            search, LogResult("accept", self.instance, self.binding, search.rules, search, thorough=thorough)
+            search,
+            LogResult(
+                "accept", self.instance, self.binding, search.rules, search, thorough=thorough
+            ),
         )
         if search.delivery.needs_network:
             self.outside = False
@@ -220,7 +248,9 @@ class Validation:
             past.append(PastEvent(e, kind, frontier))
             if not found:
                 self.follow(False)
-                return self._rejected(result, list(past), list(islice(_readable(events), READ_AHEAD)))
+                return self._rejected(
+                    result, list(past), list(islice(_readable(events), READ_AHEAD))
+                )
             first_open = search.failures.first_open if search.reorders else e.seq
             while len(past) > DIAGNOSIS_EVENTS and past[DIAGNOSIS_EVENTS].event.seq <= first_open:
                 past.popleft()
@@ -236,23 +266,31 @@ class Validation:
         result.explanations = len(search.frontier)
         return result
 
-    def _rejected(self, result: LogResult, read: list[PastEvent], unread: list[tuple[LogEvent, EventRule]]) -> LogResult:
+    def _rejected(
+        self, result: LogResult, read: list[PastEvent], unread: list[tuple[LogEvent, EventRule]]
+    ) -> LogResult:
         """`read`: the last events; all but one of them are counted as explained so far."""
         search = result.search
         last = read[-1]
         cause = None if search.refuted else search.failures.cause()
         if cause is None:
             configs = [c for c in last.before if c.waiting == last.before[0].waiting]
-            event, kind, position = last.event, last.kind, last.event.seq
+            event = last.event
+            kind = last.kind
+            position = last.event.seq
         else:
             configs = cause.configs
-            event, kind, position = cause.decoded.event, cause.decoded.kind, cause.position
+            event = cause.decoded.event
+            kind = cause.decoded.kind
+            position = cause.position
         past = [p for p in read if p.event.seq < event.seq]
         ahead = [(w.decoded.event, w.decoded.kind) for w in configs[0].waiting]
         ahead += [(p.event, p.kind) for p in read if p.event.seq > position]
         search.frontier = [replace(c, waiting=()) for c in configs]
         later = [(p.event, p.kind) for p in read if p.event.seq > event.seq]
-        result.stopped = StopPoint(event, kind, search.frontier, past, ahead + unread, later + unread, search)
+        result.stopped = StopPoint(
+            event, kind, search.frontier, past, ahead + unread, later + unread, search
+        )
         result.explained -= len(read) - 1 - len(past)
         result.explanations = len(configs)
         if search.statistics.cut and not search.refuted:
@@ -272,7 +310,9 @@ class Validation:
             states = list(islice(start_states(self.instance), limit + 1))
             if len(states) > limit:
                 raise UsageError(text)
-            search.statistics.cut = f"{text}, so its parameters were taken to be the first identities"
+            search.statistics.cut = (
+                f"{text}, so its parameters were taken to be the first identities"
+            )
         found = [Config(layer_large_maps(s), MessagesInFlight(), used) for s in states]
         valid = [c for c in found if search.properties.breach(None, c.state) is None]
         search.start_violates = not valid
@@ -288,7 +328,9 @@ class Validation:
                 result.fields.update(p for line in e.lines for p in _paths(line.data))
                 yield e, kind
         if not result.lines:
-            raise UsageError(f"{', '.join(log.name for log in self.logs)}: there are no lines in it")
+            raise UsageError(
+                f"{', '.join(log.name for log in self.logs)}: there are no lines in it"
+            )
 
 
 def _is_final(search: LogSearch) -> bool:
@@ -309,7 +351,10 @@ def _paths(data: dict[str, Any]) -> Iterator[str]:
 
 
 def _readable(events: Iterator[tuple[LogEvent, EventRule]]) -> Iterator[tuple[LogEvent, EventRule]]:
-    """The events up to the first unreadable line.  The error is ignored, as these events only serve a diagnosis."""
+    """The events up to the first unreadable line.
+
+    The error is ignored, as these events only serve a diagnosis.
+    """
     try:
         yield from events
     except UsageError:
@@ -317,8 +362,10 @@ def _readable(events: Iterator[tuple[LogEvent, EventRule]]) -> Iterator[tuple[Lo
 
 
 def find_binding(spec: str, traces: list[str]) -> str:
-    """The binding for a trace: `binding.toml`, or one named after the spec, in the trace's folder or the two above; otherwise the
-    one shipped for the spec.  Another binding in the same folder wins if its `lines` match the trace.  Raises UsageError."""
+    """The binding for a trace: `binding.toml`, or one named after the spec, in the trace's folder
+    or the two above; otherwise the one shipped for the spec.  Another binding in the same folder
+    wins if its `lines` match the trace.  Raises UsageError.
+    """
     name = Path(spec).stem.split("/")[-1]
     for trace in traces:
         folder = Path(trace).resolve().parent if trace != "-" else Path.cwd()
@@ -341,7 +388,9 @@ def _matching_binding(file: Path, trace: str) -> Path | None:
             wanted = TomlFile(str(p), read_toml(p)).data().get("lines")
         except UsageError:
             continue
-        if isinstance(wanted, str) and any(map(FieldCompiler().read(wanted), (line.data for line in first))):
+        if isinstance(wanted, str) and any(
+            map(FieldCompiler().read(wanted), (line.data for line in first))
+        ):
             return p
     return None
 

@@ -13,10 +13,16 @@ from spectrace.core.typed.operators.table import apply
 
 
 class ActionBinder:
-    """Makes actions from their declarations.  `variables`: those of the instance.  `decl`: its declaration."""
+    """Makes actions from their declarations.
+
+    `variables`: those of the instance.  `decl`: its declaration.
+    """
 
     def __init__(self, binder: Binder, variables: dict[str, Var], decl: InstanceDecl) -> None:
-        self.binder, self.model, self.variables, self.decl = binder, binder.model, variables, decl
+        self.binder = binder
+        self.model = binder.model
+        self.variables = variables
+        self.decl = decl
 
     def action(self, a: Action) -> Transition:
         """The action, with the conditions under which its process can take steps."""
@@ -41,9 +47,21 @@ class ActionBinder:
             check_finite(t, ir.Node(span=a.span))
         kind = "handler" if a.receive else "action"
         body = (*head, *self._bind_block(a.body, env))
-        return Transition(a.name, tuple(params), body, a.process, a.receive, kind, self._fair(a), a.drawn, span=a.span)
+        return Transition(
+            a.name,
+            tuple(params),
+            body,
+            a.process,
+            a.receive,
+            kind,
+            self._fair(a),
+            a.drawn,
+            span=a.span,
+        )
 
-    def _bind_block(self, body: tuple[ir.Stmt, ...], env: dict[str, types.Type]) -> tuple[ir.Stmt, ...]:
+    def _bind_block(
+        self, body: tuple[ir.Stmt, ...], env: dict[str, types.Type]
+    ) -> tuple[ir.Stmt, ...]:
         return limit_messages(self.binder, self.binder.block(body, env))
 
     def _fair(self, a: Action) -> tuple[Fairness, ...]:
@@ -55,7 +73,9 @@ class ActionBinder:
         return tuple(f for f in declared[last + 1 :] if f) if declared else a.fair
 
     def process_identity(self, process: str) -> tuple[tuple[tuple[str, types.Type], ...], ir.Expr]:
-        """The parameter for the identity of a process (none if it has no identities), and the identity itself."""
+        """The parameter for the identity of a process (none if it has no identities), and the
+        identity itself.
+        """
         ident = self.model.processes[process].ident
         if ident is None:
             t: types.Type = types.Enum(process, (process,))
@@ -65,8 +85,14 @@ class ActionBinder:
 
     def running_guards(self, process: str, me: ir.Expr) -> list[ir.Stmt]:
         """The conditions that the process is neither stopped nor Byzantine."""
-        faulty = [v for fault in ("stopped", "byzantine") if (v := self.variables.get(f"{fault} {process}"))]
-        return [ir.Require(apply("not", apply("in_set", me, ir.Read(v.type, v.name)))) for v in faulty]
+        faulty = [
+            v
+            for fault in ("stopped", "byzantine")
+            if (v := self.variables.get(f"{fault} {process}"))
+        ]
+        return [
+            ir.Require(apply("not", apply("in_set", me, ir.Read(v.type, v.name)))) for v in faulty
+        ]
 
     def begin(self, process: str, me: ir.Expr) -> list[ir.Stmt]:
         """The statements that initialize the variables of the process `me`."""
@@ -82,13 +108,25 @@ class ActionBinder:
 
     def _initialize(self, names: set[str], me: ir.Expr) -> list[ir.Stmt]:
         own = [v for v in self.variables.values() if v.name in names]
-        return [s for v in sort_by_dependency(own) for s in v.begin(me if v.keyed else None, f"{v.name}#reset")]
+        return [
+            s
+            for v in sort_by_dependency(own)
+            for s in v.begin(me if v.keyed else None, f"{v.name}#reset")
+        ]
 
     def discards(self) -> list[DiscardRule]:
-        """The `discard` conditions of the handlers.  Only a message with a single handler can be discarded."""
+        """The `discard` conditions of the handlers.
+
+        Only a message with a single handler can be discarded.
+        """
         found = []
         for h in self.model.actions:
-            if h.receive and h.receive.discard is not None and h.process and len(self.model.handlers[h.receive.message]) == 1:
+            if (
+                h.receive
+                and h.receive.discard is not None
+                and h.process
+                and len(self.model.handlers[h.receive.message]) == 1
+            ):
                 m = self.binder.messages[h.receive.message]
                 params, me = self.process_identity(h.process)
                 fields = dict(zip(h.receive.fields, m.payload.fields, strict=True))
@@ -96,9 +134,19 @@ class ActionBinder:
                 names = {local: name for local, (name, _) in fields.items()}
                 if h.receive.sender:
                     assert m.sender
-                    env[h.receive.sender], names[h.receive.sender] = m.sender, "from"
+                    env[h.receive.sender] = m.sender
+                    names[h.receive.sender] = "from"
                 if m.to and params:
                     names["self"] = "to"
                 useless = self.binder.expr(h.receive.discard, env)
-                found.append(DiscardRule(m.name, m.full, ir.Read(self.variables[m.var].type, m.var), names, me, useless))
+                found.append(
+                    DiscardRule(
+                        m.name,
+                        m.full,
+                        ir.Read(self.variables[m.var].type, m.var),
+                        names,
+                        me,
+                        useless,
+                    )
+                )
         return found

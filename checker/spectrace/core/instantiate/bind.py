@@ -21,22 +21,43 @@ from spectrace.core.typed import ir, types
 from spectrace.core.typed.build import elem, fit
 from spectrace.core.typed.capacities import CapacityExceeded, enlarge_capacities
 from spectrace.core.typed.depth import BIND_DEPTH, limit_call_depth
-from spectrace.core.typed.instance import BoundRefinement, Instance, Transition, Var, as_filter, check_finite
-from spectrace.core.typed.model import Expect, InstanceDecl, Model, RefinementDecl, Temporal, VarDecl
+from spectrace.core.typed.instance import (
+    BoundRefinement,
+    Instance,
+    Transition,
+    Var,
+    as_filter,
+    check_finite,
+)
+from spectrace.core.typed.model import (
+    Expect,
+    InstanceDecl,
+    Model,
+    RefinementDecl,
+    Temporal,
+    VarDecl,
+)
 from spectrace.core.typed.operators.table import FALSE
 from spectrace.core.typed.subtyping import TypeMismatch, max_elements, trim_capacity
 from spectrace.core.typed.traversal import free_names, reads
 from spectrace.core.typed.values import Value
 
-MAX_BUILD_COST = 1 << 12  # above this evaluation cost, a set of initial values is not built; engines enumerate it
-MAX_INITIAL_DOMAIN = 1 << 32  # larger domains of initial values are refused: they would not fit in memory
+# above this evaluation cost, a set of initial values is not built; engines enumerate it
+MAX_BUILD_COST = 1 << 12
+# larger domains of initial values are refused: they would not fit in memory
+MAX_INITIAL_DOMAIN = 1 << 32
 
 
 def bind(
-    model: Model, name: str | None = None, overrides: dict[str, Value] | None = None, largest: int | None = None
+    model: Model,
+    name: str | None = None,
+    overrides: dict[str, Value] | None = None,
+    largest: int | None = None,
 ) -> Instance:
-    """The instance of this name (default: the first).  `overrides`: other sizes and parameters; the counts that the spec expects
-    then no longer apply.  `largest`: a sort with more identities is refused.  Raises BindError, AssumptionFails."""
+    """The instance of this name (default: the first).  `overrides`: other sizes and parameters; the
+    counts that the spec expects then no longer apply.  `largest`: a sort with more identities is
+    refused.  Raises BindError, AssumptionFails.
+    """
     decl = find_declaration(model, name)
     whole = model.carried(decl)
     model = hide_ghosts(whole, decl.hidden)
@@ -46,23 +67,37 @@ def bind(
             for sort in model.sorts:
                 if largest is not None and sizes[sort] > largest:
                     given = None if sort in (overrides or {}) else decl.sizes.get(sort)
-                    text = f"the sort {sort} has {sizes[sort]:,} identities, and {largest:,} are the most that can be looked at"
+                    text = (
+                        f"the sort {sort} has {sizes[sort]:,} identities, "
+                        f"and {largest:,} are the most that can be looked at"
+                    )
                     raise BindError(text, given.span if given else None)
             binder = Binder(model, sizes)
             check_assumptions(binder)
             instance = InstanceBuilder(binder, decl, bool(overrides)).instance()
             return instance if model is whole else replace(instance, unhidden=whole)
     except CapacityExceeded as why:
-        return bind(replace(whole, capacities=enlarge_capacities(model.capacities, why.needs)), name, overrides, largest)
+        return bind(
+            replace(whole, capacities=enlarge_capacities(model.capacities, why.needs)),
+            name,
+            overrides,
+            largest,
+        )
     except TypeMismatch as why:
         raise BindError(str(why), why.span) from None
     except RecursionError:
-        hint = "a definition is put in the place of its name: those that call one another in a long row become one expression"
+        hint = (
+            "a definition is put in the place of its name: those that call one another in a long "
+            "row become one expression"
+        )
         raise BindError("definitions and expressions are nested too deeply", None, hint) from None
 
 
 def bind_expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
-    """An expression of the model, typed for an instance of it.  `env`: the types of its free names."""
+    """An expression of the model, typed for an instance of it.
+
+    `env`: the types of its free names.
+    """
     binder = Binder(instance.model, instance.sizes)
     binder.vars = {v.name: v.type for v in instance.vars.values()}
     binder.messages = instance.messages
@@ -70,20 +105,25 @@ def bind_expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) 
 
 
 class InstanceBuilder:
-    """Puts an instance together.  `overridden`: its sizes are not the declared ones, so its expected counts and its scenarios are
-    dropped."""
+    """Puts an instance together.  `overridden`: its sizes are not the declared ones, so its
+    expected counts and its scenarios are dropped.
+    """
 
     abstract = False  # true for the abstract instance of a refinement
 
     def __init__(self, binder: Binder, decl: InstanceDecl, overridden: bool) -> None:
-        self.binder, self.decl, self.model, self.overridden = binder, decl, binder.model, overridden
+        self.binder = binder
+        self.decl = decl
+        self.model = binder.model
+        self.overridden = overridden
         self.variables: dict[str, Var] = {}
         self.actions = ActionBinder(binder, self.variables, decl)
         self.faults = FaultBuilder(self.actions, decl.faults)
 
     def instance(self) -> Instance:
         """The instance.  Raises BindError."""
-        m, b = self.model, self.binder
+        m = self.model
+        b = self.binder
         for v in m.vars.values():
             self._declare(v)
         b.messages = self.network().declare()
@@ -117,7 +157,9 @@ class InstanceBuilder:
             view=tuple(b.expr(e, {}) for e in self.decl.view),
         )
         instance = add_cuts(instance, b, self.decl)
-        return replace(instance, depths={room.name: int(room) for room in b.unfolding.depths.values()})
+        return replace(
+            instance, depths={room.name: int(room) for room in b.unfolding.depths.values()}
+        )
 
     # hooks that LocalAssembly overrides
 
@@ -133,22 +175,34 @@ class InstanceBuilder:
         return self.actions.discards()
 
     def refinements(self, fair: bool) -> Iterator[BoundRefinement]:
-        """The refinements to check.  `fair`: this instance has a fair action; if not, the abstract spec's fairness is dropped."""
+        """The refinements to check.
+
+        `fair`: this instance has a fair action; if not, the abstract spec's fairness is dropped.
+        """
         for r in self.model.refinements:
             if self._is_checked(r.name):
                 abstract = self._abstract(r)
                 if not fair:
-                    abstract = replace(abstract, actions=tuple(replace(a, fair=()) for a in abstract.actions))
+                    abstract = replace(
+                        abstract, actions=tuple(replace(a, fair=()) for a in abstract.actions)
+                    )
                 mapping = {}
                 for name, e in r.mapping.items():
-                    mapping[name] = fit(self.binder.expr(e, {}), abstract.vars[name].type, f"`{name}` of {r.name}", e.span)
+                    mapping[name] = fit(
+                        self.binder.expr(e, {}),
+                        abstract.vars[name].type,
+                        f"`{name}` of {r.name}",
+                        e.span,
+                    )
                 yield BoundRefinement(r.name, abstract, mapping, span=r.span)
 
     def _abstract(self, r: RefinementDecl) -> Instance:
         """The abstract spec, bound with the sorts and parameters that the refinement gives it."""
         spec = replace(without_properties(r.spec), capacities=self.model.capacities)
         sorts = {name: self.binder.type(t) for name, t in r.sorts.items()}
-        given = {name: types.card(t) for name, t in sorts.items()} | {n: self.binder.closed(e) for n, e in r.params.items()}
+        given = {name: types.card(t) for name, t in sorts.items()} | {
+            n: self.binder.closed(e) for n, e in r.params.items()
+        }
         decl = InstanceDecl(self.decl.name, names=self.decl.names)
         try:
             binder = Binder(spec, sizes_of(spec, decl, given), sorts)
@@ -175,7 +229,11 @@ class InstanceBuilder:
         return replace(t, binders=tuple(binders), first=self.binder.expr(t.first, env), then=then)
 
     def _records(self) -> dict[str, types.Record]:
-        found = {t.name: t for d in self.model.types.values() if isinstance(t := self.binder.type(d), types.Record)}
+        found = {
+            t.name: t
+            for d in self.model.types.values()
+            if isinstance(t := self.binder.type(d), types.Record)
+        }
         return found | {m.name: m.full for m in self.binder.messages.values()}
 
     def _expect(self) -> Expect | None:
@@ -189,7 +247,9 @@ class InstanceBuilder:
         durable = self.decl.keeps(v)
         t = self.binder.type(v.type)
         check_finite(t, v)
-        self.variables[v.name] = Var(v.name, t, v.init, v.choice, keyed, v.process, durable, v.ghost, span=v.span)
+        self.variables[v.name] = Var(
+            v.name, t, v.init, v.choice, keyed, v.process, durable, v.ghost, span=v.span
+        )
 
     def _initial(self, var: Var, decl: VarDecl) -> Var:
         env = {"self": var.type.key} if var.keyed and isinstance(var.type, types.MapOf) else {}
@@ -199,7 +259,9 @@ class InstanceBuilder:
         e = self.binder.expr(decl.init, env)
         if var.choice:
             e = self._as_constant(_without_capacity(e.value if isinstance(e, ir.Fit) else e), decl)
-            t = trim_capacity(cell, len(e.value) if isinstance(e, ir.Const) else max_elements(e.type))
+            t = trim_capacity(
+                cell, len(e.value) if isinstance(e, ir.Const) else max_elements(e.type)
+            )
             e = e if is_all(e) and e.type == t else fit(e, t, f"`{var.name}`", decl.span)
         else:
             e = fit(e, cell, f"`{var.name}`", decl.span)
@@ -207,17 +269,27 @@ class InstanceBuilder:
         return replace(var, init=e)
 
     def _as_constant(self, e: ir.Expr, decl: VarDecl) -> ir.Expr:
-        """The set of initial values as a constant if it is the same for all processes: then its exact size is known."""
+        """The set of initial values as a constant if it is the same for all processes: then its
+        exact size is known.
+        """
         if isinstance(e, ir.Const) or is_all(e) or free_names(e) or self._is_too_costly_to_build(e):
             return e
         return ir.Const(e.type, self._value(e, None, decl), span=e.span)
 
     def _is_too_costly_to_build(self, e: ir.Expr) -> bool:
-        """Is `e` a filtered set so large that engines should enumerate it instead of building it?"""
-        return as_filter(e) is not None and estimate_work(e) > MAX_BUILD_COST and largest_listed_set(e) <= MAX_INITIAL_DOMAIN
+        """Is `e` a filtered set so large that engines should enumerate it instead of building
+        it?
+        """
+        return (
+            as_filter(e) is not None
+            and estimate_work(e) > MAX_BUILD_COST
+            and largest_listed_set(e) <= MAX_INITIAL_DOMAIN
+        )
 
     def _check_initial(self, e: ir.Expr, env: dict[str, types.Type], decl: VarDecl) -> None:
-        """Raises BindError if an initial value faults: there is no state yet in which to report a spec fault."""
+        """Raises BindError if an initial value faults: there is no state yet in which to report a
+        spec fault.
+        """
         if is_all(e) or isinstance(e, ir.Const) or reads(e) or self._is_too_costly_to_build(e):
             return  # a value that reads other variables is checked when the initial states are made
         for me in types.values(env["self"]) if env else (None,):
@@ -225,20 +297,37 @@ class InstanceBuilder:
 
     def _value(self, e: ir.Expr, me: Value, decl: VarDecl) -> Value:
         if (n := largest_listed_set(e)) > MAX_INITIAL_DOMAIN:
-            raise BindError(f"the initial value of `{decl.name}` is found among {n:,} values, too many to look at", decl.span)
+            raise BindError(
+                f"the initial value of `{decl.name}` is found among {n:,} values, "
+                "too many to look at",
+                decl.span,
+            )
         try:
             return evaluate(e, {"self": me})
         except EvaluationError as f:
             if f.needs:
                 raise CapacityExceeded(f.needs) from None
-            raise NoInitialValue(f"`{decl.name}` has no initial value here: {f.text}", decl.span) from None
+            raise NoInitialValue(
+                f"`{decl.name}` has no initial value here: {f.text}", decl.span
+            ) from None
 
 
 def _without_capacity(e: ir.Expr) -> ir.Expr:
     """`{x for x in S if P}` without the capacity that S was given, as it is never stored."""
-    if isinstance(e, ir.SetOf) and isinstance(d := e.domain, ir.Fit) and isinstance(d.type, types.Set):
-        n = max_elements(d.value.type)  # a small set over a huge type is stored as a list, which needs a capacity
+    if (
+        isinstance(e, ir.SetOf)
+        and isinstance(d := e.domain, ir.Fit)
+        and isinstance(d.type, types.Set)
+    ):
+        # a small set over a huge type is stored as a list, which needs a capacity
+        n = max_elements(d.value.type)
         return replace(
-            e, domain=replace(d, type=trim_capacity(d.type.elem, n if n is not None and n <= MAX_BUILD_COST else None))
+            e,
+            domain=replace(
+                d,
+                type=trim_capacity(
+                    d.type.elem, n if n is not None and n <= MAX_BUILD_COST else None
+                ),
+            ),
         )
     return e

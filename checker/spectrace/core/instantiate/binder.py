@@ -1,7 +1,8 @@
 """Expressions and statements of a Model, typed for one choice of sizes.
 
-Parameters become constants and calls are inlined.  Every expression is typed again, bottom up, with the exact interval of each
-number; closed parts are evaluated once.  Where an operator needs its arguments to have a common type, Fit converts them.
+Parameters become constants and calls are inlined.  Every expression is typed again, bottom up, with
+the exact interval of each number; closed parts are evaluated once.  Where an operator needs its
+arguments to have a common type, Fit converts them.
 """
 
 from __future__ import annotations
@@ -31,20 +32,32 @@ from spectrace.core.typed.capacities import (
 from spectrace.core.typed.instance import MessageType
 from spectrace.core.typed.model import Def, Model, VarDecl
 from spectrace.core.typed.operators.table import FALSE, TRUE, apply, fresh_name, number
-from spectrace.core.typed.subtyping import TypeMismatch, card_of, join, max_elements, result_set_type, trim_capacity
+from spectrace.core.typed.subtyping import (
+    TypeMismatch,
+    card_of,
+    join,
+    max_elements,
+    result_set_type,
+    trim_capacity,
+)
 from spectrace.core.typed.traversal import BINDERS, LEAVES, binds, free_names, parts, rewrite, subst
 from spectrace.core.typed.values import Bag, Value
 
 FOLD_LIMIT = 1 << 16  # closed expressions are evaluated once if that takes at most this many steps
-MAX_SHARED_HEIGHT = 30  # a definition that is nested deeper is bound anew at each call, so that the limit on nesting holds
+# a definition that is nested deeper is bound anew at each call, so that the limit on nesting holds
+MAX_SHARED_HEIGHT = 30
 
 
 class Binder:
     """Rewrites model-level types and expressions for one choice of sizes."""
 
-    def __init__(self, model: Model, sizes: dict[str, Value], sorts: dict[str, types.Type] | None = None) -> None:
+    def __init__(
+        self, model: Model, sizes: dict[str, Value], sorts: dict[str, types.Type] | None = None
+    ) -> None:
         """`sorts`: types to substitute for sorts, in the abstract spec of a refinement."""
-        self.model, self.sizes, self.sorts = model, sizes, sorts or {}
+        self.model = model
+        self.sizes = sizes
+        self.sorts = sorts or {}
         self.vars: dict[str, types.Type] = {}
         self.messages: dict[str, MessageType] = {}
         self.message_limit: int | None = None  # see `network.limit_messages`
@@ -64,16 +77,24 @@ class Binder:
     def _type(self, t: types.Type) -> types.Type:
         match t:
             case types.Int(lo, hi, name):
-                low, high = self._number(lo), self._number(hi)
+                low = self._number(lo)
+                high = self._number(hi)
                 if low is not None and high is not None and low > high:
-                    raise BindError(f"the range {types.show(t) if name else ''} {low}..{high} is empty".replace("  ", " "))
+                    raise BindError(
+                        f"the range {types.show(t) if name else ''} {low}..{high} is empty".replace(
+                            "  ", " "
+                        )
+                    )
                 return types.Int(low, high)
             case types.Sort(name, _):
                 return self.sorts.get(name) or types.Sort(name, self.sizes[name])
             case types.Set(e, cap):
                 elem = self.type(e)
                 return trim_capacity(
-                    elem, capacity_for_set(elem, t, self.model.capacities) if cap is None else self.capacity(cap)
+                    elem,
+                    capacity_for_set(elem, t, self.model.capacities)
+                    if cap is None
+                    else self.capacity(cap),
                 )
             case types.BagOf(e, cap):
                 return types.BagOf(self.type(e), self.capacity(cap))
@@ -95,10 +116,16 @@ class Binder:
         return n
 
     def check_enumerable(self, t: types.Type, at: ir.Node) -> None:
-        """Raises BindError if the values of a type cannot be enumerated because the spec leaves out one of its sizes."""
+        """Raises BindError if the values of a type cannot be enumerated because the spec leaves out
+        one of its sizes.
+        """
         if has_capacities(t):
             hint = "say how large they can be: `seq[T, n]`, `set[T, n]`, `0..n`"
-            raise BindError(f"the values of {types.show(t)} have no largest size, so they cannot be listed", at.span, hint)
+            raise BindError(
+                f"the values of {types.show(t)} have no largest size, so they cannot be listed",
+                at.span,
+                hint,
+            )
 
     # expressions
 
@@ -115,7 +142,9 @@ class Binder:
         """The expression, typed for this instance; `env` types the locals."""
         out = self._expr(count_quorums(self, e) if self.model.quorums else e, env)
         if getattr(e, "primed", False):  # prime the reads of the inlined expression, too
-            out = rewrite(out, lambda x: replace(x, primed=True) if isinstance(x, ir.Read | ir.Sent) else x)
+            out = rewrite(
+                out, lambda x: replace(x, primed=True) if isinstance(x, ir.Read | ir.Sent) else x
+            )
         if out.span is None and e.span is not None:
             out = replace(out, span=e.span)
         return out if type(out) in LEAVES else self._fold_constant(out)
@@ -137,10 +166,12 @@ class Binder:
                 if isinstance(c, ir.Const):
                     taken, other = (e.then, e.orelse) if c.value else (e.orelse, e.then)
                     a = self.expr(taken, env)
-                    with self.unfolding.dead_branch(), suppress(TypeMismatch):  # the dead branch may index an empty sequence
+                    # the dead branch may index an empty sequence
+                    with self.unfolding.dead_branch(), suppress(TypeMismatch):
                         return fit(a, join(a.type, self.expr(other, env).type))
                     return a
-                a, b = self.expr(e.then, env), self.expr(e.orelse, env)
+                a = self.expr(e.then, env)
+                b = self.expr(e.orelse, env)
                 if type(a) is ir.Const and (a, b) == (TRUE, FALSE):
                     return c
                 t = join(a.type, b.type)
@@ -163,7 +194,10 @@ class Binder:
                     return TRUE if e.kind == "forall" else FALSE
                 body = self.expr(e.body, {**env, e.name: elem(d)})
                 return replace(
-                    e, type=types.BOOL, domain=sized_subsets(d, e.name, premise(body) if e.kind == "forall" else body), body=body
+                    e,
+                    type=types.BOOL,
+                    domain=sized_subsets(d, e.name, premise(body) if e.kind == "forall" else body),
+                    body=body,
                 )
             case ir.SetOf():
                 return self._set_of(e, env)
@@ -181,17 +215,26 @@ class Binder:
             case ir.Byzantine():
                 return self._byzantine(e)
             case ir.Enabled():
-                return enabling_condition(self, e, [None if a is None else self.expr(a, env) for a in e.args])
+                return enabling_condition(
+                    self, e, [None if a is None else self.expr(a, env) for a in e.args]
+                )
         raise AssertionError(e)
 
     def _apply(self, e: ir.Apply, env: dict[str, types.Type]) -> ir.Expr:
         if e.op == "member" and isinstance(every := e.args[1], ir.Apply) and every.op == "all":
-            x, t = e.args[0], every.attr
+            x = e.args[0]
+            t = every.attr
             if _is_variant_test(x.type, t):
-                return ir.Apply(types.BOOL, "fits", (self.expr(x, env),), self.type(t))  # `x in Req` lists no values
+                # `x in Req` lists no values
+                return ir.Apply(types.BOOL, "fits", (self.expr(x, env),), self.type(t))
             if has_capacities(self.type(t)):
-                x = self.expr(x, env)  # a size that the spec leaves out does not restrict membership
-                own = x.type.elem if isinstance(x.type, types.Option) and not isinstance(t, types.Option) else x.type
+                # a size that the spec leaves out does not restrict membership
+                x = self.expr(x, env)
+                own = (
+                    x.type.elem
+                    if isinstance(x.type, types.Option) and not isinstance(t, types.Option)
+                    else x.type
+                )
                 return ir.Apply(types.BOOL, "fits", (x,), with_capacities_of(self.type(t), own))
         args = []
         for a in e.args:  # a comprehension would be one more frame for each level of nesting
@@ -206,7 +249,9 @@ class Binder:
             raise
 
     def _literal(self, e: ir.Const) -> types.Type:
-        """The smallest type of a literal; the elements of an empty collection have the type Unknown."""
+        """The smallest type of a literal; the elements of an empty collection have the type
+        Unknown.
+        """
         if isinstance(e.type, types.Int):
             return types.Int(e.value, e.value)
         if e.value is None:
@@ -215,10 +260,17 @@ class Binder:
         return empty if empty is not None and not e.value else self.type(e.type)
 
     def identity(self, v: VarDecl) -> ir.Const:
-        """The value of `param v: S` for a sort S: the first identity that no earlier parameter has.  Raises BindError."""
+        """The value of `param v: S` for a sort S: the first identity that no earlier parameter has.
+
+        Raises BindError.
+        """
         t = self.type(v.cell)
         if len(v.after) >= types.card(t):
-            raise BindError(f"{types.show(t)} has no identity left for `{v.name}`", v.span, "each such parameter is another one")
+            raise BindError(
+                f"{types.show(t)} has no identity left for `{v.name}`",
+                v.span,
+                "each such parameter is another one",
+            )
         return ir.Const(t, next(islice(types.values(t), len(v.after), None)))
 
     def _constant(self, t: types.Type, v: Value) -> ir.Const:
@@ -232,18 +284,24 @@ class Binder:
         d = self.model.defs[e.name]
         if e.name in self.unfolding.names:
             return self.unfolding.call(e, d, [self.expr(a, env) for a in e.args])
-        args = [fit(self.expr(a, env), self.type(t), n) for a, (n, t) in zip(e.args, d.params, strict=True)]
+        args = [
+            fit(self.expr(a, env), self.type(t), n)
+            for a, (n, t) in zip(e.args, d.params, strict=True)
+        ]
         body = self._body(d, tuple(a.type for a in args))
         params = list(d.params)
         for i, (name, t) in enumerate(d.params):
-            if name != "self" and any(binds(later, name) for later in args[i + 1 :]):  # as in f(a, f(b, c))
+            # as in f(a, f(b, c))
+            if name != "self" and any(binds(later, name) for later in args[i + 1 :]):
                 params[i] = fresh_name(ir.base_name(name)), t
                 body = subst(body, {name: ir.Local(args[i].type, params[i][0])})
         return inline_call(params, args, body, e.span)
 
     def _body(self, d: Def, given: tuple[types.Type, ...]) -> ir.Expr:
-        """The body of a definition for arguments of these types.  Calls share it, unless it may depend on more: on the depth of a
-        recursion, or on the names of rooms, which equality ignores."""
+        """The body of a definition for arguments of these types.  Calls share it, unless it may
+        depend on more: on the depth of a recursion, or on the names of rooms, which equality
+        ignores.
+        """
         shared = not self.unfolding.names and not any(map(has_capacities, given))
         found = self._bodies.get((d.name, given)) if shared else None
         if found is None:
@@ -257,9 +315,14 @@ class Binder:
         if _is_untyped_empty(d):
             return ir.Const(EMPTY_SET_TYPE, frozenset())
         inner = {**env, e.name: elem(d)}
-        where, body = self.expr(e.where, inner), self.expr(e.body, inner)
+        where = self.expr(e.where, inner)
+        body = self.expr(e.body, inner)
         d = sized_subsets(d, e.name, where)
-        cap = d.type.cap if isinstance(d.type, types.Set) and d.type.cap is not None else card_of(elem(d))
+        cap = (
+            d.type.cap
+            if isinstance(d.type, types.Set) and d.type.cap is not None
+            else card_of(elem(d))
+        )
         return replace(e, type=result_set_type(body.type, cap), domain=d, where=where, body=body)
 
     def _fold_node(self, e: ir.Fold, env: dict[str, types.Type]) -> ir.Expr:
@@ -271,28 +334,55 @@ class Binder:
                 number(0)
                 if e.kind == "sum"
                 else replace(
-                    e, type=types.Int(0, 0), domain=ir.Const(types.Set(types.Int(0, 0)), frozenset()), where=TRUE, body=number(0)
+                    e,
+                    type=types.Int(0, 0),
+                    domain=ir.Const(types.Set(types.Int(0, 0)), frozenset()),
+                    where=TRUE,
+                    body=number(0),
                 )
             )
         inner = {**env, e.name: elem(d)}
-        where, body = self.expr(e.where, inner), self.expr(e.body, inner)
-        d, t = sized_subsets(d, e.name, where), body.type
-        if e.kind == "sum" and isinstance(t, types.Int) and isinstance(t.lo, int) and isinstance(t.hi, int):
-            n = d.type.cap if isinstance(d.type, types.Set) and isinstance(d.type.cap, int) else card_of(elem(d))
+        where = self.expr(e.where, inner)
+        body = self.expr(e.body, inner)
+        d = sized_subsets(d, e.name, where)
+        t = body.type
+        if (
+            e.kind == "sum"
+            and isinstance(t, types.Int)
+            and isinstance(t.lo, int)
+            and isinstance(t.hi, int)
+        ):
+            n = (
+                d.type.cap
+                if isinstance(d.type, types.Set) and isinstance(d.type.cap, int)
+                else card_of(elem(d))
+            )
             t = types.Int(min(0, n * t.lo), max(0, n * t.hi))
         return replace(e, type=t, domain=d, where=where, body=body)
 
     def _collecting_fold(self, e: ir.Fold, d: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         """A fold that makes a set or a sequence."""
-        empty = ir.Const(EMPTY_SET_TYPE, frozenset()) if e.kind == "union" else ir.Const(types.Seq(types.Unknown(), 0), ())
+        empty = (
+            ir.Const(EMPTY_SET_TYPE, frozenset())
+            if e.kind == "union"
+            else ir.Const(types.Seq(types.Unknown(), 0), ())
+        )
         if _is_untyped_empty(d):
             return empty
         inner = {**env, e.name: elem(d)}
-        where, body = self.expr(e.where, inner), self.expr(e.body, inner)
+        where = self.expr(e.where, inner)
+        body = self.expr(e.body, inner)
         if isinstance(elem(body), types.Unknown):
             return empty
-        times, each = max_elements(d.type), max_elements(body.type) if e.kind == "union" else body.type.cap  # type: ignore[attr-defined]
-        t = result_set_type(elem(body), times * each) if e.kind == "union" else types.Seq(elem(body), times * each)
+        times, each = (
+            max_elements(d.type),
+            max_elements(body.type) if e.kind == "union" else body.type.cap,
+        )  # type: ignore[attr-defined]
+        t = (
+            result_set_type(elem(body), times * each)
+            if e.kind == "union"
+            else types.Seq(elem(body), times * each)
+        )
         return replace(e, type=t, domain=d, where=where, body=body)
 
     def _sent(self, e: ir.Sent, env: dict[str, types.Type]) -> ir.Expr:
@@ -302,7 +392,9 @@ class Binder:
             return None if a is None or t is None else self.expr(a, env)
 
         args = tuple(one(a, t) for a, (_, t) in zip(e.args, m.payload.fields, strict=True))
-        return replace(e, type=types.BOOL, args=args, to=one(e.to, m.to), sender=one(e.sender, m.sender))
+        return replace(
+            e, type=types.BOOL, args=args, to=one(e.to, m.to), sender=one(e.sender, m.sender)
+        )
 
     def _fold_constant(self, e: ir.Expr) -> ir.Expr:
         """Evaluates an expression without free names, if that takes few steps."""
@@ -323,11 +415,21 @@ class Binder:
         return ir.Const(t, v, span=e.span)
 
     def _byzantine(self, e: ir.Byzantine) -> ir.Expr:
-        """The set of Byzantine processes, empty if the instance has no such fault.  For a single process: is it Byzantine?"""
-        process, name = self.model.processes[e.process], f"byzantine {e.process}"
+        """The set of Byzantine processes, empty if the instance has no such fault.
+
+        For a single process: is it Byzantine?
+        """
+        process = self.model.processes[e.process]
+        name = f"byzantine {e.process}"
         t = self.type(process.identities)
-        found: ir.Expr = ir.Read(self.vars[name], name) if name in self.vars else ir.Const(trim_capacity(t, None), frozenset())
-        return found if process.ident is not None else apply("in_set", ir.Const(t, e.process), found)
+        found: ir.Expr = (
+            ir.Read(self.vars[name], name)
+            if name in self.vars
+            else ir.Const(trim_capacity(t, None), frozenset())
+        )
+        return (
+            found if process.ident is not None else apply("in_set", ir.Const(t, e.process), found)
+        )
 
     def _in_flight(self) -> ir.Expr:
         """The number of messages in all network variables."""
@@ -366,19 +468,32 @@ class Binder:
                         return (*out, ir.Require(FALSE, span=s.span))
                     env[s.name] = elem(d)
                     where = self.expr(s.where, env)
-                    out.append(replace(s, type=elem(d), domain=sized_subsets(d, s.name, where), where=where))
+                    out.append(
+                        replace(
+                            s, type=elem(d), domain=sized_subsets(d, s.name, where), where=where
+                        )
+                    )
                 case ir.Assign():
                     out.append(self.assign(s, env))
                 case ir.Send():
                     out.append(self._send(s, env))
                 case ir.IfStmt():
                     c = self.expr(s.cond, env)
-                    out.append(replace(s, cond=c, then=self.block(s.then, env), orelse=self.block(s.orelse, env)))
+                    out.append(
+                        replace(
+                            s,
+                            cond=c,
+                            then=self.block(s.then, env),
+                            orelse=self.block(s.orelse, env),
+                        )
+                    )
                 case ir.ForAll():
                     d = self._domain(s.domain, env)
                     if _is_untyped_empty(d):
                         continue
-                    out.append(replace(s, domain=d, body=self.block(s.body, {**env, s.name: elem(d)})))
+                    out.append(
+                        replace(s, domain=d, body=self.block(s.body, {**env, s.name: elem(d)}))
+                    )
                 case _:
                     raise AssertionError(s)
         return tuple(out)
@@ -401,10 +516,13 @@ class Binder:
 
     def _send(self, s: ir.Send, env: dict[str, types.Type]) -> ir.Send:
         m = self.messages[s.message]
-        args = tuple(fit(self.expr(a, env), t, n) for a, (n, t) in zip(s.args, m.payload.fields, strict=True))
+        args = tuple(
+            fit(self.expr(a, env), t, n) for a, (n, t) in zip(s.args, m.payload.fields, strict=True)
+        )
         to = fit(self.expr(s.to, env), m.to, "to") if s.to and m.to else None
         sender = fit(self.expr(s.sender, env), m.sender, "from") if s.sender and m.sender else None
-        if m.sender and sender is None:  # a single process has no `self`, but its channels have a sender
+        # a single process has no `self`, but its channels have a sender
+        if m.sender and sender is None:
             sender = ir.Const(m.sender, next(types.values(m.sender)))
         return replace(s, args=args, to=to, sender=sender)
 
@@ -429,9 +547,11 @@ def _is_variant_test(t: types.Type, shape: types.Type) -> bool:
 
 
 def _height(e: ir.Expr) -> int:
-    level, height = [e], 0
+    level = [e]
+    height = 0
     while level and height <= MAX_SHARED_HEIGHT:
-        level, height = [p for x in level for p in parts(x)], height + 1
+        level = [p for x in level for p in parts(x)]
+        height = height + 1
     return height
 
 
@@ -460,7 +580,9 @@ def estimate_work(e: ir.Expr) -> int:
         case ir.Apply() if e.op == "all":
             return types.card(e.attr)
         case ir.Apply(op="subsets", args=(s,)):
-            return 1 << min(32, len(s.value) if isinstance(s, ir.Const) else types.card(elem_type(s.type)))
+            return 1 << min(
+                32, len(s.value) if isinstance(s, ir.Const) else types.card(elem_type(s.type))
+            )
         case ir.Apply(op="range" | "span", type=types.Set(types.Int(int(lo), int(hi)))):
             return 1 + max(0, hi - lo)
     return 1 + sum(estimate_work(p) for p in parts(e))

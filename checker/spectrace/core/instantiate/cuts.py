@@ -68,7 +68,9 @@ def add_cuts(instance: Instance, binder: Binder, decl: InstanceDecl) -> Instance
 
 
 class _StateBefore:
-    """Lets an action evaluate a condition with primes: it saves what the state was before the step."""
+    """Lets an action evaluate a condition with primes: it saves what the state was before the
+    step.
+    """
 
     def __init__(self, instance: Instance, action: Transition) -> None:
         self.instance = instance
@@ -109,7 +111,10 @@ class _StateBefore:
             return variable
         message = self._received_message()
         if isinstance(variable.type, types.BagOf):
-            return fit(apply("bag_add", variable, apply("inject", message, attr=elem(variable))), variable.type)
+            return fit(
+                apply("bag_add", variable, apply("inject", message, attr=elem(variable))),
+                variable.type,
+            )
         return _prepend_to_channel(variable, message)
 
     def _received_message(self) -> ir.Expr:
@@ -135,7 +140,9 @@ def _prepend_to_channel(network: ir.Read, message: ir.Expr) -> ir.Expr:
     receiver = apply("field", message, attr="to")
     channels = apply("index", network, sender)
     queue = apply("index", channels, receiver)
-    first = ir.Apply(types.Seq(elem(queue), 1), "seq", (apply("inject", message, attr=elem(queue)),))
+    first = ir.Apply(
+        types.Seq(elem(queue), 1), "seq", (apply("inject", message, attr=elem(queue)),)
+    )
     longer = fit(apply("concat", first, queue), queue.type)
     return _replace_at(network, (sender, receiver), longer)
 
@@ -181,7 +188,9 @@ class _Overflows:
     def _assuming(self, known: KnownFacts, condition: ir.Expr, truth: bool) -> KnownFacts:
         """The facts with one more, unless it is about the network, which a `send` changes."""
         networks = {m.var for m in self.instance.messages.values()}
-        asks_sent = any(isinstance(n, ir.Sent) for n in walk_with_definitions(self.instance.model, condition))
+        asks_sent = any(
+            isinstance(n, ir.Sent) for n in walk_with_definitions(self.instance.model, condition)
+        )
         more = known.copy()
         if not asks_sent and not reads(condition) & networks:
             more.learn(condition, truth)
@@ -200,12 +209,18 @@ class _Overflows:
         self.end_early = True
         return (ir.Assign(UNFINISHED, (), TRUE),)
 
-    def _statement(self, statement: ir.Stmt, before: _StateBefore, path: _Path, known: KnownFacts) -> ir.Stmt:
+    def _statement(
+        self, statement: ir.Stmt, before: _StateBefore, path: _Path, known: KnownFacts
+    ) -> ir.Stmt:
         match statement:
             case ir.IfStmt():
                 other = path.copy()
-                then = self._block(statement.then, before, path, self._assuming(known, statement.cond, True))
-                orelse = self._block(statement.orelse, before, other, self._assuming(known, statement.cond, False))
+                then = self._block(
+                    statement.then, before, path, self._assuming(known, statement.cond, True)
+                )
+                orelse = self._block(
+                    statement.orelse, before, other, self._assuming(known, statement.cond, False)
+                )
                 path.merge(other)
                 return replace(statement, then=then, orelse=orelse)
             case ir.ForAll():
@@ -261,7 +276,9 @@ class _Overflows:
             # The other conjuncts may be about variables that the step has yet to assign.
             for part in _conjuncts(self.decl.steps):
                 if variable in _primed_reads(self.binder.expr(part, {})):
-                    conditions.append(before.resolve(self._retype(part, {variable: local}, primed=True)))
+                    conditions.append(
+                        before.resolve(self._retype(part, {variable: local}, primed=True))
+                    )
         return ir.Let(types.BOOL, local.name, value, reduce(both, conditions))
 
     def _retype(self, e: ir.Expr, values: dict[str, ir.Local], primed: bool) -> ir.Expr:
@@ -277,7 +294,11 @@ class _Overflows:
         def replace_read(read: ir.Expr) -> ir.Expr:
             if not isinstance(read, ir.Read) or read.var not in values:
                 return read
-            value = values[read.var] if read.primed == primed else replace(read, type=declared[read.var])
+            value = (
+                values[read.var]
+                if read.primed == primed
+                else replace(read, type=declared[read.var])
+            )
             return fit(replace(value, span=read.span), read.type)
 
         return rewrite(binder.expr(e, {}), replace_read)
@@ -303,20 +324,28 @@ class _Overflows:
         # Induction starts from any state within the bound.
         assert instance.bound is not None
         unset = [build("eq", (ir.Read(v.type, v.name), v.init)) for v in added]
-        bound = ir.If(types.BOOL, reduce(both, unset), instance.bound, FALSE, span=instance.bound.span)
+        bound = ir.If(
+            types.BOOL, reduce(both, unset), instance.bound, FALSE, span=instance.bound.span
+        )
         return replace(
             instance,
             vars=variables,
             bound=bound,
-            actions=tuple(replace(a, body=_map_assignments(a.body, fit_oversized)) for a in instance.actions),
-            properties=tuple(self._adapt(p) if p.kind == "step" else p for p in instance.properties),
+            actions=tuple(
+                replace(a, body=_map_assignments(a.body, fit_oversized)) for a in instance.actions
+            ),
+            properties=tuple(
+                self._adapt(p) if p.kind == "step" else p for p in instance.properties
+            ),
         )
 
     def _adapt(self, prop: Property) -> Property:
         condition = prop.expr
         names = sorted(_primed_reads(prop.expr) & self.wide_types.keys())
         if names:
-            values = {name: ir.Local(self.wide_types[name], fresh_name(f"{name}'")) for name in names}
+            values = {
+                name: ir.Local(self.wide_types[name], fresh_name(f"{name}'")) for name in names
+            }
             declared = next(p for p in self.instance.model.properties if p.name == prop.name)
             wide = self._retype(declared.expr, values, primed=True)
             # An oversized value may not fit the parameter of a definition either.
@@ -368,7 +397,9 @@ def _is_variable_or_cell(t: types.Type, path: tuple[ir.Expr | str, ...]) -> bool
 
 
 def _replace_at(old: ir.Expr, path: tuple[ir.Expr | str, ...], new: ir.Expr) -> ir.Expr:
-    """`old` with a new value at the end of a path of keys, and a type that is wide enough for it."""
+    """`old` with a new value at the end of a path of keys, and a type that is wide enough for
+    it.
+    """
     if not path:
         return new
     key = path[0]

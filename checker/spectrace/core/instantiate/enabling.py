@@ -1,7 +1,8 @@
 """`enabled A(x)`: whether an action can be taken, as an expression over the state.
 
-The statements of the action are translated in order: a `require` becomes a conjunct, a `choose` an `exists`, and assigned values
-are substituted into later reads.  Statements after the last condition are ignored.
+The statements of the action are translated in order: a `require` becomes a conjunct, a `choose` an
+`exists`, and assigned values are substituted into later reads.  Statements after the last condition
+are ignored.
 """
 
 from __future__ import annotations
@@ -16,14 +17,31 @@ from spectrace.core.typed import ir, types
 from spectrace.core.typed.build import build, elem, fit
 from spectrace.core.typed.instance import MessageType
 from spectrace.core.typed.model import Action, Model
-from spectrace.core.typed.operators.table import FALSE, TRUE, apply, both, either, fresh_name, number
-from spectrace.core.typed.traversal import assigned_variables, parts, reads, rewrite, statements, subst
+from spectrace.core.typed.operators.table import (
+    FALSE,
+    TRUE,
+    apply,
+    both,
+    either,
+    fresh_name,
+    number,
+)
+from spectrace.core.typed.traversal import (
+    assigned_variables,
+    parts,
+    reads,
+    rewrite,
+    statements,
+    subst,
+)
 
 State = dict[str, ir.Expr]
 
 
 def enabling_condition(binder: Any, e: ir.Enabled, args: list[ir.Expr | None]) -> ir.Expr:
-    """The condition under which the action can be taken; an argument that is None may be anything."""
+    """The condition under which the action can be taken; an argument that is None may be
+    anything.
+    """
     found: ir.Expr = FALSE
     for a in reversed(actions_named(binder.model, e)):
         guard = GuardBuilder(binder, e, a).condition(args)
@@ -33,14 +51,25 @@ def enabling_condition(binder: Any, e: ir.Enabled, args: list[ir.Expr | None]) -
 
 def actions_named(model: Model, e: ir.Enabled) -> list[Action]:
     """The action of this name, or the handlers of this message."""
-    return [a for a in model.actions if a.process == e.process and e.action == (a.receive.message if a.receive else a.name)]
+    return [
+        a
+        for a in model.actions
+        if a.process == e.process and e.action == (a.receive.message if a.receive else a.name)
+    ]
 
 
 class EnablingTranslator(ABC):
-    """Translates statements into their enabling condition.  Subclasses build the expressions, for an instance or a model."""
+    """Translates statements into their enabling condition.
 
-    def drawn(self, body: tuple[ir.Stmt, ...], args: Sequence[ir.Expr | None]) -> tuple[ir.Stmt, ...]:
-        """The body with its leading choices, the quorum parameters, fixed to `args` where these are not None."""
+    Subclasses build the expressions, for an instance or a model.
+    """
+
+    def drawn(
+        self, body: tuple[ir.Stmt, ...], args: Sequence[ir.Expr | None]
+    ) -> tuple[ir.Stmt, ...]:
+        """The body with its leading choices, the quorum parameters, fixed to `args` where these are
+        not None.
+        """
         out = list(body)
         for i, (choice, arg) in enumerate(zip(body, args, strict=False)):
             if arg is not None and isinstance(choice, ir.Choose):
@@ -52,21 +81,33 @@ class EnablingTranslator(ABC):
         """Can the statements be run from this state, in which some variables have new values?"""
         if not any(isinstance(s, ir.Require | ir.Choose) for s in statements(body)):
             return TRUE
-        s, rest = body[0], body[1:]
+        s = body[0]
+        rest = body[1:]
         match s:
             case ir.Require():
                 return both(self.now(s.cond, state), self.block(rest, state))
             case ir.LetStmt():
-                return ir.Let(types.BOOL, s.name, self.now(s.value, state), self.block(rest, state), span=s.span)
+                return ir.Let(
+                    types.BOOL,
+                    s.name,
+                    self.now(s.value, state),
+                    self.block(rest, state),
+                    span=s.span,
+                )
             case ir.Choose():
                 inner = both(self.now(s.where, state), self.block(rest, state))
-                return ir.Quant(types.BOOL, "exists", s.name, self.now(s.domain, state), inner, span=s.span)
+                return ir.Quant(
+                    types.BOOL, "exists", s.name, self.now(s.domain, state), inner, span=s.span
+                )
             case ir.Assign():
                 old = state.get(s.var) or self.read(s.var)
                 path = tuple(p if isinstance(p, str) else self.now(p, state) for p in s.path)
-                return self.block(rest, {**state, s.var: self.put(old, path, self.now(s.value, state))})
+                return self.block(
+                    rest, {**state, s.var: self.put(old, path, self.now(s.value, state))}
+                )
             case ir.IfStmt():
-                then, orelse = self.block((*s.then, *rest), state), self.block((*s.orelse, *rest), state)
+                then = self.block((*s.then, *rest), state)
+                orelse = self.block((*s.orelse, *rest), state)
                 return ir.If(types.BOOL, self.now(s.cond, state), then, orelse, span=s.span)
         self.unread(s, rest)
         return self.block(rest, state)
@@ -97,10 +138,13 @@ class GuardBuilder(EnablingTranslator):
     """The condition of one action of an instance."""
 
     def __init__(self, binder: Any, e: ir.Enabled, action: Action) -> None:
-        self.binder, self.e, self.action = binder, e, action
+        self.binder = binder
+        self.e = e
+        self.action = action
 
     def condition(self, args: list[ir.Expr | None]) -> ir.Expr:
-        a, binder = self.action, self.binder
+        a = self.action
+        binder = self.binder
         params: list[tuple[str, types.Type]] = [(n, binder.type(t)) for n, t in a.params]
         me: ir.Expr | None = None
         if a.process:
@@ -108,41 +152,58 @@ class GuardBuilder(EnablingTranslator):
             t = binder.type(process.identities)
             me = ir.Const(t, a.process) if process.ident is None else ir.Local(t, "self")
             params = params if process.ident is None else [("self", t), *params]
-        env, message = dict(params), None
+        env = dict(params)
+        message = None
         if a.receive:
             message = binder.messages[a.receive.message]
             env |= dict(zip(a.receive.fields, (t for _, t in message.payload.fields), strict=True))
             if a.receive.sender and message.sender:
                 env[a.receive.sender] = message.sender
-        found = self.block(self.drawn(binder.block(a.body, env), [] if a.receive else args[len(params) :]), {})
+        found = self.block(
+            self.drawn(binder.block(a.body, env), [] if a.receive else args[len(params) :]), {}
+        )
         for fault in ("stopped", "byzantine"):
             if me is not None and (faulty := f"{fault} {a.process}") in binder.vars:
-                found = both(apply("not", apply("in_set", me, ir.Read(binder.vars[faulty], faulty))), found)
+                found = both(
+                    apply("not", apply("in_set", me, ir.Read(binder.vars[faulty], faulty))), found
+                )
         if a.receive and message:
             found = self.received(message, found, args[len(params) :])
         for (name, t), arg in reversed(list(zip(params, args, strict=False))):
             own = ir.Local(t, fresh_name(ir.base_name(name)))
             found = subst(found, {name: own})
             if arg is None:
-                found = ir.Quant(types.BOOL, "exists", own.name, apply("all", attr=t), found, span=self.e.span)
+                found = ir.Quant(
+                    types.BOOL, "exists", own.name, apply("all", attr=t), found, span=self.e.span
+                )
             else:
-                found = ir.Let(types.BOOL, own.name, fit(arg, t, ir.base_name(name)), found, span=self.e.span)
+                found = ir.Let(
+                    types.BOOL, own.name, fit(arg, t, ir.base_name(name)), found, span=self.e.span
+                )
         return found
 
     # messages
 
     def received(self, m: MessageType, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """The condition that a message with the `wanted` fields can be received and satisfies the guard `found`."""
+        """The condition that a message with the `wanted` fields can be received and satisfies the
+        guard `found`.
+        """
         receive = self.action.receive
         assert receive
         net: ir.Expr = ir.Read(self.binder.vars[m.var], m.var)
         if isinstance(net.type, types.MapOf):
             return self._received_from_fifo(m, net, found, wanted)
         x = ir.Local(elem(net), fresh_name("message"))
-        return ir.Quant(types.BOOL, "exists", x.name, net, self._message(m, x, found, wanted), span=self.e.span)
+        return ir.Quant(
+            types.BOOL, "exists", x.name, net, self._message(m, x, found, wanted), span=self.e.span
+        )
 
-    def _message(self, m: MessageType, x: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """The condition that x is a message of type m with the `wanted` fields and satisfies the guard `found`."""
+    def _message(
+        self, m: MessageType, x: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]
+    ) -> ir.Expr:
+        """The condition that x is a message of type m with the `wanted` fields and satisfies the
+        guard `found`.
+        """
         receive = self.action.receive
         assert receive
         r = apply("project", x, attr=m.name) if isinstance(x.type, types.Union) else x
@@ -155,10 +216,16 @@ class GuardBuilder(EnablingTranslator):
             me = ir.Local(self.binder.type(ident), "self")
             found = both(build("eq", (apply("field", r, attr="to"), me)), found)
         for w, (f, _) in reversed(list(zip(wanted, m.payload.fields, strict=False))):
-            found = both(build("eq", (apply("field", r, attr=f), w)), found) if w is not None else found
-        return both(apply("is", x, attr=m.name), found) if isinstance(x.type, types.Union) else found
+            found = (
+                both(build("eq", (apply("field", r, attr=f), w)), found) if w is not None else found
+            )
+        return (
+            both(apply("is", x, attr=m.name), found) if isinstance(x.type, types.Union) else found
+        )
 
-    def _received_from_fifo(self, m: MessageType, net: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
+    def _received_from_fifo(
+        self, m: MessageType, net: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]
+    ) -> ir.Expr:
         """Like `received`, for fifo channels: only the head of a queue can be received."""
         assert isinstance(net.type, types.MapOf) and isinstance(net.type.val, types.MapOf)
         sender = ir.Local(net.type.key, fresh_name("from"))
@@ -168,7 +235,14 @@ class GuardBuilder(EnablingTranslator):
         first = apply("index", queue, number(0))
         is_nonempty = apply("lt", number(0), apply("len", queue))
         inside = both(is_nonempty, self._message(m, first, found, wanted))
-        return ir.Quant(types.BOOL, "exists", sender.name, apply("all", attr=sender.type), inside, span=self.e.span)
+        return ir.Quant(
+            types.BOOL,
+            "exists",
+            sender.name,
+            apply("all", attr=sender.type),
+            inside,
+            span=self.e.span,
+        )
 
     # statements
 
@@ -181,7 +255,8 @@ class GuardBuilder(EnablingTranslator):
     def put(self, old: ir.Expr, path: tuple[ir.Expr | str, ...], value: ir.Expr) -> ir.Expr:
         if not path:
             return fit(value, old.type)
-        at, rest = path[0], path[1:]
+        at = path[0]
+        rest = path[1:]
         if isinstance(at, str):
             new = self.put(build("field", (old,), at), rest, value)
             return fit(build("with_field", (old, new), at), old.type)
@@ -189,7 +264,13 @@ class GuardBuilder(EnablingTranslator):
         return fit(build("with_index", (old, at, new)), old.type)
 
     def now(self, e: ir.Expr, state: State) -> ir.Expr:
-        return rewrite(e, lambda x: state.get(x.var, x) if isinstance(x, ir.Read) and not x.primed else x) if state else e
+        return (
+            rewrite(
+                e, lambda x: state.get(x.var, x) if isinstance(x, ir.Read) and not x.primed else x
+            )
+            if state
+            else e
+        )
 
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
         sent = {x.message for x in statements((s,)) if isinstance(x, ir.Send)}
@@ -205,7 +286,10 @@ class GuardBuilder(EnablingTranslator):
             elif not isinstance(x, ir.ForAll | ir.Send):  # `block` calls `unread` for these, too
                 what = "a `for`" if isinstance(s, ir.ForAll) else "a `send`"
                 name = ir.base_name(self.action.name)
-                why = f"whether `{name}` is enabled cannot be told: {what} in it changes what this needs"
+                why = (
+                    f"whether `{name}` is enabled cannot be told: "
+                    f"{what} in it changes what this needs"
+                )
                 raise BindError(why, x.span, "conditions before that")
 
 

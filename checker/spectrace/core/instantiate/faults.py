@@ -1,4 +1,6 @@
-"""The faults of an instance as variables and actions: crashes, stops, Byzantine processes, lost and duplicated messages."""
+"""The faults of an instance as variables and actions: crashes, stops, Byzantine processes, lost and
+duplicated messages.
+"""
 
 from __future__ import annotations
 
@@ -18,26 +20,40 @@ from spectrace.core.typed.operators.table import TRUE, apply, either, number
 from spectrace.core.typed.subtyping import card_of, trim_capacity
 from spectrace.core.typed.traversal import statements
 
-VARIABLES = {"crash": "crashes", "stop": "stopped", "byzantine": "byzantine", "loss": "losses", "duplication": "duplications"}
+VARIABLES = {
+    "crash": "crashes",
+    "stop": "stopped",
+    "byzantine": "byzantine",
+    "loss": "losses",
+    "duplication": "duplications",
+}
 
 
 class FaultBuilder:
     """Makes the variables and actions of the declared faults."""
 
     def __init__(self, actions: ActionBinder, declared: tuple[FaultDecl, ...]) -> None:
-        self.actions, self.declared = actions, declared
-        self.binder, self.model, self.variables = actions.binder, actions.model, actions.variables
+        self.actions = actions
+        self.declared = declared
+        self.binder = actions.binder
+        self.model = actions.model
+        self.variables = actions.variables
 
     def declare(self) -> None:
         """Adds the variables that count faults or hold the faulty processes."""
         for f in self.declared:
-            name, n = self._variable(f), self._budget(f)
+            name = self._variable(f)
+            n = self._budget(f)
             if f.kind in ("stop", "byzantine"):
                 assert f.target
-                t: types.Type = trim_capacity(self.binder.type(self.model.processes[f.target].identities), None)
+                t: types.Type = trim_capacity(
+                    self.binder.type(self.model.processes[f.target].identities), None
+                )
                 self.variables[name] = hidden_var(name, t, frozenset(), "fault")
                 if f.kind == "byzantine":
-                    self.variables[name] = replace(self.variables[name], init=_subsets(t, n), choice=True)
+                    self.variables[name] = replace(
+                        self.variables[name], init=_subsets(t, n), choice=True
+                    )
             else:
                 t = types.Int(0, n)
                 self.variables[name] = hidden_var(name, t, 0, "fault")
@@ -47,7 +63,8 @@ class FaultBuilder:
         return [a for f in self.declared for a in self._fault(f)]
 
     def _fault(self, f: FaultDecl) -> list[Transition]:
-        name, n = self._variable(f), self._budget(f)
+        name = self._variable(f)
+        n = self._budget(f)
         if f.kind in ("crash", "stop"):
             assert f.target
             return [self._crash(f, name, n) if f.kind == "crash" else self._stop(f, name, n)]
@@ -69,7 +86,9 @@ class FaultBuilder:
     # processes
 
     def _budget_statements(self, name: str, n: int) -> tuple[ir.Stmt, ir.Stmt]:
-        """The condition that fewer than n such faults have happened, and the statement that counts one more."""
+        """The condition that fewer than n such faults have happened, and the statement that counts
+        one more.
+        """
         t = self.variables[name].type
         used = ir.Read(t, name)
         up = fit(apply("add", used, number(1)), t)
@@ -100,22 +119,30 @@ class FaultBuilder:
         )
 
     def _byzantine(self, f: FaultDecl, name: str) -> list[Transition]:
-        """A Byzantine process sends any message that its process type can send, with any content.  A set network keeps the
-        message.  On the others it is received in the same step, so it takes no room in the network."""
+        """A Byzantine process sends any message that its process type can send, with any content.
+        A set network keeps the message.  On the others it is received in the same step, so it takes
+        no room in the network.
+        """
         assert f.target
-        bodies = [a.body for a in self.model.actions if a.process == f.target] + [self.model.processes[f.target].on_restart]
+        bodies = [a.body for a in self.model.actions if a.process == f.target] + [
+            self.model.processes[f.target].on_restart
+        ]
         sent = {s.message for body in bodies for s in statements(body) if isinstance(s, ir.Send)}
         out: list[Transition] = []
         for m in (m for m in self.binder.messages.values() if m.name in sent):
             self.binder.check_enumerable(m.payload, self.model.messages[m.name])
             if (n := types.card(m.payload)) > MASK_LIMIT:
                 hint = "bound its fields: in every state a Byzantine process may send each of them"
-                raise BindError(f"{m.name} has {n:,} possible contents", self.model.messages[m.name].span, hint)
+                raise BindError(
+                    f"{m.name} has {n:,} possible contents", self.model.messages[m.name].span, hint
+                )
             if self.model.network.kind == "set":
                 out.append(self._forge(f, name, m))
             else:
                 out += [
-                    self._handle_forged(f, name, m, a) for a in self.model.actions if a.receive and a.receive.message == m.name
+                    self._handle_forged(f, name, m, a)
+                    for a in self.model.actions
+                    if a.receive and a.receive.message == m.name
                 ]
         return out
 
@@ -127,17 +154,33 @@ class FaultBuilder:
         fields = tuple(ir.Local(t, f"{n}#byzantine") for n, t in m.payload.fields)
         to = ir.Local(m.to, "to#byzantine") if m.to else None
         sender = me if m.sender else None
-        body: list[ir.Stmt] = [byzantine, ir.Require(apply("not", ir.Sent(types.BOOL, m.name, fields, to, sender)))]
+        body: list[ir.Stmt] = [
+            byzantine,
+            ir.Require(apply("not", ir.Sent(types.BOOL, m.name, fields, to, sender))),
+        ]
         if to:
             body += self._address_guard(m, to)
         t = self.variables[m.var].type
-        if isinstance(t, types.Set) and isinstance(t.cap, int) and not isinstance(t.cap, Capacity) and t.cap < card_of(t.elem):
+        if (
+            isinstance(t, types.Set)
+            and isinstance(t.cap, int)
+            and not isinstance(t.cap, Capacity)
+            and t.cap < card_of(t.elem)
+        ):
             body.append(ir.Require(apply("lt", apply("len", ir.Read(t, m.var)), number(t.cap))))
         if (limit := self.binder.message_limit) is not None:
             body.append(ir.Require(apply("lt", count_messages(self.binder), number(limit))))
         body.append(ir.Send(m.name, fields, to, sender, span=f.span))
         params = (*own, *((x.name, x.type) for x in (*([to] if to else []), *fields)))
-        return Transition(f"byzantine {f.target} {m.name}", params, tuple(body), f.target, None, "byzantine", span=f.span)
+        return Transition(
+            f"byzantine {f.target} {m.name}",
+            params,
+            tuple(body),
+            f.target,
+            None,
+            "byzantine",
+            span=f.span,
+        )
 
     def _address_guard(self, m: MessageType, to: ir.Local) -> list[ir.Stmt]:
         """The condition that `to` is no number in a gap between the ranges of the handlers."""
@@ -156,10 +199,20 @@ class FaultBuilder:
         if own:
             sender = ir.Local(sender.type, a.receive.sender or "from#byzantine")
         fields = zip(a.receive.fields, (t for _, t in m.payload.fields), strict=True)
-        params = (*handler.params, *([(sender.name, sender.type)] if isinstance(sender, ir.Local) else []), *fields)
+        params = (
+            *handler.params,
+            *([(sender.name, sender.type)] if isinstance(sender, ir.Local) else []),
+            *fields,
+        )
         byzantine = ir.Require(apply("in_set", sender, ir.Read(self.variables[name].type, name)))
         return Transition(
-            f"byzantine {f.target} {m.name}", params, (byzantine, *handler.body), a.process, None, "byzantine", span=f.span
+            f"byzantine {f.target} {m.name}",
+            params,
+            (byzantine, *handler.body),
+            a.process,
+            None,
+            "byzantine",
+            span=f.span,
         )
 
     # messages
@@ -173,8 +226,14 @@ class FaultBuilder:
         where = {m.var for m in self.binder.messages.values() if f.target in (None, m.name)}
         out = []
         for net in (ir.Read(v.type, v.name) for v in self.variables.values() if v.name in where):
-            body = self._bag_fault(f, net) if isinstance(net.type, types.BagOf) else self._fifo_fault(f, net)
-            out.append(Transition(kind, (), (within_budget, *body, count), None, None, f.kind, span=f.span))
+            body = (
+                self._bag_fault(f, net)
+                if isinstance(net.type, types.BagOf)
+                else self._fifo_fault(f, net)
+            )
+            out.append(
+                Transition(kind, (), (within_budget, *body, count), None, None, f.kind, span=f.span)
+            )
         return out
 
     def _is_target(self, f: FaultDecl, m: ir.Expr) -> ir.Expr:
@@ -187,7 +246,11 @@ class FaultBuilder:
         chosen = ir.Choose(m.name, m.type, net, self._is_target(f, m))
         if f.kind == "loss":
             return [chosen, ir.Assign(net.var, (), apply("bag_remove", net, m))]
-        return [chosen, *_capacity_guard(net, net.type.cap), ir.Assign(net.var, (), fit(apply("bag_add", net, m), net.type))]
+        return [
+            chosen,
+            *_capacity_guard(net, net.type.cap),
+            ir.Assign(net.var, (), fit(apply("bag_add", net, m), net.type)),
+        ]
 
     def _fifo_fault(self, f: FaultDecl, net: ir.Read) -> list[ir.Stmt]:
         assert (
@@ -195,7 +258,8 @@ class FaultBuilder:
             and isinstance(net.type.val, types.MapOf)
             and isinstance(net.type.val.val, types.Seq)
         )
-        s, r = ir.Local(net.type.key, "sender#fault"), ir.Local(net.type.val.key, "receiver#fault")
+        s = ir.Local(net.type.key, "sender#fault")
+        r = ir.Local(net.type.val.key, "receiver#fault")
         queue = apply("index", apply("index", net, s), r)
         domain = apply("indices", queue)
         i = ir.Local(elem(domain), "at#fault")
@@ -227,5 +291,7 @@ def _capacity_guard(content: ir.Expr, cap: types.Bound) -> list[ir.Stmt]:
 
 def _subsets(t: types.Type, n: int) -> ir.Const:
     """All sets of type t with at most n elements."""
-    found = frozenset(frozenset(c) for k in range(n + 1) for c in combinations(types.values(elem_type(t)), k))
+    found = frozenset(
+        frozenset(c) for k in range(n + 1) for c in combinations(types.values(elem_type(t)), k)
+    )
     return ir.Const(types.Set(t), found)

@@ -1,9 +1,13 @@
-"""`hide g` in an instance: the protocol without this ghost, and without the properties that read it.
+"""`hide g` in an instance: the protocol without this ghost, and without the properties that read
+it.
 
-No step depends on a ghost, so the remaining states are exactly the projections of those of the full protocol.
+No step depends on a ghost, so the remaining states are exactly the projections of those of the full
+protocol.
 
-Fairness is the exception: a step that changes only a hidden ghost counts as taken in the full protocol,
-and is stuttering here.  So a counterexample to liveness is one of the full protocol, but `holds` has to
+Fairness is the exception: a step that changes only a hidden ghost counts as taken in the full
+protocol,
+and is stuttering here.  So a counterexample to liveness is one of the full protocol, but `holds`
+has to
 be confirmed (checking/hidden_ghosts.py).
 """
 
@@ -33,17 +37,29 @@ def hide_ghosts(m: Model, ghosts: Iterable[str]) -> Model:
             raise hidden_ghost_error(read[0], v)
 
     def reads_nothing_hidden(*es: ir.Expr | None) -> bool:
-        return not any(isinstance(x, ir.Read) and x.var in hidden for x in walk_with_definitions(m, *filter(None, es)))
+        return not any(
+            isinstance(x, ir.Read) and x.var in hidden
+            for x in walk_with_definitions(m, *filter(None, es))
+        )
 
     return replace(
         m,
         vars={name: v for name, v in m.vars.items() if name not in hidden},
         actions=tuple(replace(a, body=without_assignments(a.body, hidden)) for a in m.actions),
-        processes={name: replace(p, on_restart=without_assignments(p.on_restart, hidden)) for name, p in m.processes.items()},
+        processes={
+            name: replace(p, on_restart=without_assignments(p.on_restart, hidden))
+            for name, p in m.processes.items()
+        },
         properties=tuple(p for p in m.properties if reads_nothing_hidden(p.expr)),
-        temporal=tuple(t for t in m.temporal if reads_nothing_hidden(t.first, t.then, *(domain for _, domain in t.binders))),
+        temporal=tuple(
+            t
+            for t in m.temporal
+            if reads_nothing_hidden(t.first, t.then, *(domain for _, domain in t.binders))
+        ),
         refinements=tuple(r for r in m.refinements if reads_nothing_hidden(*r.mapping.values())),
-        scenarios=tuple(s for s in m.scenarios if reads_nothing_hidden(*(e.cond for e in s.events))),
+        scenarios=tuple(
+            s for s in m.scenarios if reads_nothing_hidden(*(e.cond for e in s.events))
+        ),
     )
 
 
@@ -51,7 +67,9 @@ def with_toggle(m: Model, actions: Collection[int]) -> Model:
     """The model in which every step of the actions with these indices changes the state."""
     toggle = VarDecl(TOGGLE, BOOL, BOOL, FALSE, ghost=True)
     flip = ir.Assign(TOGGLE, (), apply("not", ir.Read(BOOL, TOGGLE)))
-    changed = [replace(a, body=(*a.body, flip)) if i in actions else a for i, a in enumerate(m.actions)]
+    changed = [
+        replace(a, body=(*a.body, flip)) if i in actions else a for i, a in enumerate(m.actions)
+    ]
     return replace(m, vars={**m.vars, TOGGLE: toggle}, actions=tuple(changed))
 
 
@@ -63,7 +81,9 @@ def with_dependencies(m: Model, names: Iterable[str]) -> set[str]:
     todo = list(needed)
     while todo:
         name = todo.pop()
-        sources = walk_with_definitions(m, m.vars[name].init, *(s for s in assignments if s.var == name))
+        sources = walk_with_definitions(
+            m, m.vars[name].init, *(s for s in assignments if s.var == name)
+        )
         ghosts = {x.var for x in sources if isinstance(x, ir.Read) and m.vars[x.var].ghost}
         todo += ghosts - needed
         needed |= ghosts
@@ -72,7 +92,11 @@ def with_dependencies(m: Model, names: Iterable[str]) -> set[str]:
 
 def hidden_ghost_error(name: str, at: ir.Node) -> BindError:
     """The error that something reads a hidden ghost."""
-    return BindError(f"this reads `{name}`, which the instance hides", at.span, "a ghost that depends on it can be hidden, too")
+    return BindError(
+        f"this reads `{name}`, which the instance hides",
+        at.span,
+        "a ghost that depends on it can be hidden, too",
+    )
 
 
 __all__ = ["hidden_ghost_error", "hide_ghosts", "with_dependencies", "with_toggle"]

@@ -1,10 +1,11 @@
 """The local instance, which a cluster runs.
 
-Limits that only exploration needs do not apply: the network is not a variable with a capacity, faults have no budget, and
-parameters may be huge.  Global actions and variables belong to no process, so a spec that has them cannot run (`find_obstacles`).
+Limits that only exploration needs do not apply: the network is not a variable with a capacity,
+faults have no budget, and parameters may be huge.  Global actions and variables belong to no
+process, so a spec that has them cannot run (`find_obstacles`).
 
-For each process P there are two more actions: "start P" gives every variable its initial value; "restart P", after a crash, does
-so for the volatile ones and runs `on restart`.
+For each process P there are two more actions: "start P" gives every variable its initial value;
+"restart P", after a crash, does so for the volatile ones and runs `on restart`.
 """
 
 from __future__ import annotations
@@ -19,7 +20,13 @@ from spectrace.core.instantiate.discard import DiscardRule
 from spectrace.core.instantiate.network import NetworkBuilder
 from spectrace.core.instantiate.sizes import check_assumptions, find_declaration, sizes_of
 from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.typed.instance import BoundRefinement, Instance, MessageType, Transition, hidden_var
+from spectrace.core.typed.instance import (
+    BoundRefinement,
+    Instance,
+    MessageType,
+    Transition,
+    hidden_var,
+)
 from spectrace.core.typed.ir import Expr, Node, Read
 from spectrace.core.typed.model import Model
 from spectrace.core.typed.recent import RecentCache
@@ -38,7 +45,9 @@ class NotRunnable(BindError):
 def find_obstacles(model: Model) -> list[tuple[str, Node]]:
     """The reasons why a spec cannot run on a cluster, in the order of its text."""
     found: list[tuple[str, Node]] = [
-        (f"the action `{a.name}` is global: no process executes it", a) for a in model.actions if a.process is None
+        (f"the action `{a.name}` is global: no process executes it", a)
+        for a in model.actions
+        if a.process is None
     ]
     found += [
         (f"the variable `{v.name}` is global: no process owns it", v)
@@ -48,14 +57,20 @@ def find_obstacles(model: Model) -> list[tuple[str, Node]]:
     return sorted(found, key=lambda f: f[1].span.line if f[1].span else 0)
 
 
-def bind_local(model: Model, name: str | None = None, overrides: dict[str, Value] | None = None) -> Instance:
+def bind_local(
+    model: Model, name: str | None = None, overrides: dict[str, Value] | None = None
+) -> Instance:
     """The local instance of this name.  Raises NotRunnable, BindError, AssumptionFails."""
-    return RECENT_INSTANCES.get(model, (name, overrides), lambda: _bind_uncached(model, name, overrides))
+    return RECENT_INSTANCES.get(
+        model, (name, overrides), lambda: _bind_uncached(model, name, overrides)
+    )
 
 
 def _bind_uncached(model: Model, name: str | None, overrides: dict[str, Value] | None) -> Instance:
     for text, node in find_obstacles(model):
-        raise NotRunnable(text, node.span, "put it into a process, which sends messages to the others")
+        raise NotRunnable(
+            text, node.span, "put it into a process, which sends messages to the others"
+        )
     if not model.processes:
         raise NotRunnable(f"{model.name} has no process to run")
     model = replace(model, capacities=UNLIMITED_CAPACITIES)
@@ -67,8 +82,12 @@ def _bind_uncached(model: Model, name: str | None, overrides: dict[str, Value] |
 
 
 def find_discards(instance: Instance) -> list[DiscardRule]:
-    """The messages that a checker removes from the network, as the handlers of a local instance say."""
-    decl = replace(find_declaration(instance.model, instance.name), faults=(), bound=None, steps=None, view=())
+    """The messages that a checker removes from the network, as the handlers of a local instance
+    say.
+    """
+    decl = replace(
+        find_declaration(instance.model, instance.name), faults=(), bound=None, steps=None, view=()
+    )
     assembly = LocalInstanceBuilder(LocalBinder(instance.model, instance.sizes), decl, True)
     assembly.instance()
     return assembly.actions.discards()
@@ -92,7 +111,9 @@ class LocalBinder(Binder):
 class LocalNetwork(NetworkBuilder):
     """A variable for each message type, whatever the number of possible contents."""
 
-    def _shared(self, infos: dict[str, MessageType], large: list[str], capacity: int | None) -> None:
+    def _shared(
+        self, infos: dict[str, MessageType], large: list[str], capacity: int | None
+    ) -> None:
         for name in large:
             t = Set(Union((infos[name].full,)))
             self.variables[infos[name].var] = hidden_var(infos[name].var, t, frozenset(), "network")
@@ -104,28 +125,43 @@ class LocalInstanceBuilder(InstanceBuilder):
     def instance(self) -> Instance:
         found = super().instance()
         if isinstance(self.binder, LocalBinder) and self.binder.reads_in_flight:
-            return replace(found, vars={**found.vars, IN_FLIGHT: hidden_var(IN_FLIGHT, IN_FLIGHT_TYPE, 0, "network")})
+            return replace(
+                found,
+                vars={**found.vars, IN_FLIGHT: hidden_var(IN_FLIGHT, IN_FLIGHT_TYPE, 0, "network")},
+            )
         return found
 
     def network(self) -> NetworkBuilder:
         return LocalNetwork(self.binder, self.variables)
 
     def discards(self) -> list[DiscardRule]:
-        return []  # a node discards a message when it arrives: `discard` is the first `require` of the handler
+        # a node discards a message when it arrives: `discard` is the first `require` of the handler
+        return []
 
     def refinements(self, fair: bool) -> Iterator[BoundRefinement]:
         return iter(())  # only an exploration checks them
 
     def more_actions(self) -> list[Transition]:
-        return [self._start(p) for p in self.model.processes] + [self._restart(p) for p in self.model.processes]
+        return [self._start(p) for p in self.model.processes] + [
+            self._restart(p) for p in self.model.processes
+        ]
 
     def _start(self, process: str) -> Transition:
         params, me = self.actions.process_identity(process)
-        return Transition(f"start {process}", params, tuple(self.actions.begin(process, me)), process, None, "start")
+        return Transition(
+            f"start {process}",
+            params,
+            tuple(self.actions.begin(process, me)),
+            process,
+            None,
+            "start",
+        )
 
     def _restart(self, process: str) -> Transition:
         params, _ = self.actions.process_identity(process)
-        return Transition(f"restart {process}", params, self.actions.restart(process), process, None, "restart")
+        return Transition(
+            f"restart {process}", params, self.actions.restart(process), process, None, "restart"
+        )
 
 
 __all__ = ["IN_FLIGHT", "NotRunnable", "bind_local", "find_discards", "find_obstacles"]

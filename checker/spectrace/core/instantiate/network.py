@@ -1,7 +1,8 @@
 """The variables that hold the messages of an instance.
 
-A set network has one variable for each message type, or a shared one for types with too many possible contents for a bit mask.  A
-bag network is one variable.  Fifo channels are queues, one for each sender and receiver.
+A set network has one variable for each message type, or a shared one for types with too many
+possible contents for a bit mask.  A bag network is one variable.  Fifo channels are queues, one for
+each sender and receiver.
 """
 
 from __future__ import annotations
@@ -13,7 +14,12 @@ from spectrace.base.fast_dataclass import replace
 from spectrace.core.instantiate.binder import Binder
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.build import fit
-from spectrace.core.typed.capacities import DEFAULT_KEY, MAX_UNSIZED_SET, UNLIMITED_CAPACITIES, get_capacity
+from spectrace.core.typed.capacities import (
+    DEFAULT_KEY,
+    MAX_UNSIZED_SET,
+    UNLIMITED_CAPACITIES,
+    get_capacity,
+)
 from spectrace.core.typed.instance import MessageType, Var, check_finite, hidden_var
 from spectrace.core.typed.operators.table import fresh_name
 from spectrace.core.typed.subtyping import max_elements, trim_capacity
@@ -28,18 +34,23 @@ class NetworkBuilder:
     """Declares the network of an instance.  `variables`: where its variables are added."""
 
     def __init__(self, binder: Binder, variables: dict[str, Var]) -> None:
-        self.binder, self.model, self.variables = binder, binder.model, variables
+        self.binder = binder
+        self.model = binder.model
+        self.variables = variables
         self.name = "network of messages" if "network" in self.model.vars else "network"
 
     def declare(self) -> dict[str, MessageType]:
         """Adds the variables.  Returns the message types by name."""
-        kind, net = self.model.network.kind, self.model.network
+        kind = self.model.network.kind
+        net = self.model.network
         infos = {m.name: self._message(m.name) for m in self.model.messages.values()}
         capacity = self.binder.capacity(net.capacity) if net.capacity is not None else None
         if kind == "set":
             large = []
             # If some type will be stored as a list, each type without a capacity gets a room.
-            free = capacity is None and any(types.card(m.full) > MAX_UNSIZED_SET for m in infos.values())
+            free = capacity is None and any(
+                types.card(m.full) > MAX_UNSIZED_SET for m in infos.values()
+            )
             for m in infos.values():
                 own = self.model.messages[m.name].cap
                 cap = self.binder.capacity(own) if own is not None else None
@@ -57,12 +68,18 @@ class NetworkBuilder:
             infos = self._bag(infos, capacity) if kind == "bag" else self._channels(infos, capacity)
         return infos
 
-    def _shared(self, infos: dict[str, MessageType], large: list[str], capacity: int | None) -> None:
-        """Declares one variable for all message types that are too large for a bit mask.  Limits the
-        sum of all variables if their types alone do not keep it within the capacity."""
+    def _shared(
+        self, infos: dict[str, MessageType], large: list[str], capacity: int | None
+    ) -> None:
+        """Declares one variable for all message types that are too large for a bit mask.  Limits
+        the
+        sum of all variables if their types alone do not keep it within the capacity.
+        """
         if large:
             u = types.Union(tuple(infos[n].full for n in large))
-            self.variables[self.name] = hidden_var(self.name, types.Set(u, capacity), frozenset(), "network")
+            self.variables[self.name] = hidden_var(
+                self.name, types.Set(u, capacity), frozenset(), "network"
+            )
             for name in large:
                 infos[name] = replace(infos[name], var=self.name)
         if capacity is not None and capacity < UNLIMITED_CAPACITIES[DEFAULT_KEY]:
@@ -77,17 +94,21 @@ class NetworkBuilder:
         assert isinstance(payload, types.Record)
         check_finite(payload, d)
         handlers = self.model.handlers.get(name, [])
-        to, sender = d.to, d.sender
+        to = d.to
+        sender = d.sender
         receiver: Value = None
         if self.model.network.kind != "set":
             if not (to or handlers):
-                raise BindError("a message that nobody handles cannot be sent over this network", d.span)
+                raise BindError(
+                    "a message that nobody handles cannot be sent over this network", d.span
+                )
             to = to or self.model.processes[handlers[0]].identities
         if self.model.network.kind == "fifo":
             sender = sender or self._sender(name)
         if handlers and self.model.processes[handlers[0]].ident is None:
             receiver = handlers[0]
-        to, sender = self.binder.type(to) if to else None, self.binder.type(sender) if sender else None
+        to = self.binder.type(to) if to else None
+        sender = self.binder.type(sender) if sender else None
         extra = [(n, t) for n, t in (("to", to), ("from", sender)) if t]
         full = types.Record(name, (*payload.fields, *extra))
         return MessageType(name, payload, full, to, sender, f"sent {name}", receiver)
@@ -98,9 +119,15 @@ class NetworkBuilder:
         if len(senders) > 1:
             d = self.model.messages[name]
             raise BindError(
-                f"{name} is sent by {' and '.join(sorted(senders))} over fifo channels", d.span, "declare a message for each"
+                f"{name} is sent by {' and '.join(sorted(senders))} over fifo channels",
+                d.span,
+                "declare a message for each",
             )
-        return self.model.processes[next(iter(senders))].identities if senders else types.Enum("nobody", ("nobody",))
+        return (
+            self.model.processes[next(iter(senders))].identities
+            if senders
+            else types.Enum("nobody", ("nobody",))
+        )
 
     @cached_property
     def senders(self) -> dict[str, set[str]]:
@@ -117,11 +144,15 @@ class NetworkBuilder:
     def _bag(self, infos: dict[str, MessageType], capacity: int) -> dict[str, MessageType]:
         """Declares one bag for all messages."""
         u = types.Union(tuple(m.full for m in infos.values()))
-        self.variables[self.name] = hidden_var(self.name, types.BagOf(u, capacity), Bag(), "network")
+        self.variables[self.name] = hidden_var(
+            self.name, types.BagOf(u, capacity), Bag(), "network"
+        )
         return {n: replace(m, var=self.name) for n, m in infos.items()}
 
     def _channels(self, infos: dict[str, MessageType], capacity: int) -> dict[str, MessageType]:
-        """Declares the queues: one variable for each pair of a sending and a receiving process type."""
+        """Declares the queues: one variable for each pair of a sending and a receiving process
+        type.
+        """
         # Types do not tell processes apart: two kinds of process can have the same identities.
         pairs: dict[tuple[str, str], list[MessageType]] = {}
         for m in infos.values():
@@ -129,12 +160,15 @@ class NetworkBuilder:
             receiver = min(self.model.handlers.get(m.name, ()), default="")
             pairs.setdefault((sender, receiver), []).append(m)
         for processes, ms in pairs.items():
-            s, r = ms[0].sender, ms[0].to
+            s = ms[0].sender
+            r = ms[0].to
             assert s and r
             var = self.name if len(pairs) == 1 else f"network {types.show(s)} {types.show(r)}"
             if var in self.variables:
                 var = " ".join((var, "of", *processes))
-            t = types.MapOf(s, types.MapOf(r, types.Seq(types.Union(tuple(m.full for m in ms)), capacity)))
+            t = types.MapOf(
+                s, types.MapOf(r, types.Seq(types.Union(tuple(m.full for m in ms)), capacity))
+            )
             self.variables[var] = hidden_var(var, t, _empty_channels(t), "network")
             infos |= {m.name: replace(m, var=var) for m in ms}
         return infos
@@ -148,7 +182,9 @@ def limit_messages(binder: Binder, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, 
     out: list[ir.Stmt] = []
     for s in body:
         if isinstance(s, ir.IfStmt):
-            s = replace(s, then=limit_messages(binder, s.then), orelse=limit_messages(binder, s.orelse))
+            s = replace(
+                s, then=limit_messages(binder, s.then), orelse=limit_messages(binder, s.orelse)
+            )
         elif isinstance(s, ir.ForAll):
             s = replace(s, body=limit_messages(binder, s.body))
         out.append(s)

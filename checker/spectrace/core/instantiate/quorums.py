@@ -31,7 +31,9 @@ def count_quorums(binder: Any, e: ir.Expr) -> ir.Expr:
 
 
 def least_quorum_size(binder: Any, name: str) -> int | None:
-    """The size of the smallest quorums, if their sort is large and only its size makes a set one."""
+    """The size of the smallest quorums, if their sort is large and only its size makes a set
+    one.
+    """
     family = _large_family(binder, name)
     if family is None:
         return None
@@ -54,7 +56,9 @@ def _large_family(binder: Any, name: str) -> ir.SetOf | None:
 def _with_count(e: ir.Expr, quorum: str, sort: types.Sort, size: int) -> ir.Expr | None:
     """Replaces `forall x in quorum. P` by "P holds for `size` identities".
 
-    None unless that is the only use of the quorum, with nothing but `and` and `exists` around it."""
+    None unless that is the only use of the quorum, with nothing but `and` and `exists` around
+    it.
+    """
     match e:
         case ir.Quant(kind="forall", domain=ir.Local(name=name)) if name == quorum:
             if quorum in free_names(e.body):

@@ -1,11 +1,13 @@
 """Recursive definitions, unfolded at each call site.
 
-The state does not change during a call, so a nested call with the same arguments would never end.  The depth is therefore at most
-the number of different arguments; a deeper call is a fault.  Types narrow with each level (`f(n - 1)` with n in 0..5 is a call
-with 0..4), and if a condition is constant, only one branch is unfolded.
+The state does not change during a call, so a nested call with the same arguments would never end.
+The depth is therefore at most the number of different arguments; a deeper call is a fault.  Types
+narrow with each level (`f(n - 1)` with n in 0..5 is a call with 0..4), and if a condition is
+constant, only one branch is unfolded.
 
-If that is too deep, as for `seq[T]` or `int`, the depth becomes a size that the spec leaves out (capacities.py).  With unlimited rooms
-(UNLIMITED_ROOMS) the definition is called instead of unfolded (functions.py).
+If that is too deep, as for `seq[T]` or `int`, the depth becomes a size that the spec leaves out
+(capacities.py).  With unlimited rooms (UNLIMITED_ROOMS) the definition is called instead of
+unfolded (functions.py).
 """
 
 from __future__ import annotations
@@ -22,7 +24,14 @@ from spectrace.core.instantiate.sharing import share_calls
 from spectrace.core.semantics.functions import LazyFunction
 from spectrace.core.typed import ir, types
 from spectrace.core.typed.build import fit
-from spectrace.core.typed.capacities import DEFAULT_KEY, DEPTH, MAX_MAGNITUDE, UNLIMITED_CAPACITIES, Capacity, get_capacity
+from spectrace.core.typed.capacities import (
+    DEFAULT_KEY,
+    DEPTH,
+    MAX_MAGNITUDE,
+    UNLIMITED_CAPACITIES,
+    Capacity,
+    get_capacity,
+)
 from spectrace.core.typed.model import Def
 from spectrace.core.typed.operators.table import apply, fresh_name, number
 from spectrace.core.typed.traversal import free_names, map_parts, parts, reads
@@ -51,7 +60,8 @@ def _recursive(defs: Same[dict[str, Def]]) -> frozenset[str]:
     called = {name: {c.name for c in find_calls(d.body)} for name, d in defs.it.items()}
     found = set()
     for name in called:
-        reached, todo = set[str](), [name]
+        reached = set[str]()
+        todo = [name]
         while todo:
             new = called.get(todo.pop(), set()) - reached
             reached |= new
@@ -62,7 +72,10 @@ def _recursive(defs: Same[dict[str, Def]]) -> frozenset[str]:
 
 
 def inline_call(
-    params: Sequence[tuple[str, types.Type]], args: Sequence[ir.Expr], body: ir.Expr, span: Span | None = None
+    params: Sequence[tuple[str, types.Type]],
+    args: Sequence[ir.Expr],
+    body: ir.Expr,
+    span: Span | None = None,
 ) -> ir.Expr:
     """The body of a definition, with its parameters bound to the arguments."""
     for a, (n, _) in reversed(list(zip(args, params, strict=True))):
@@ -78,18 +91,23 @@ class Unfolding:
     """Unfolds the calls of recursive definitions for a binder.  `names`: these definitions."""
 
     def __init__(self, binder: Any, defs: dict[str, Def]) -> None:
-        self.binder, self.names = binder, find_recursive_definitions(defs)
-        self.active: dict[str, tuple[int, int | None]] = {}  # for each definition: its current and its greatest possible depth
+        self.binder = binder
+        self.names = find_recursive_definitions(defs)
+        # for each definition: its current and its greatest possible depth
+        self.active: dict[str, tuple[int, int | None]] = {}
         self.calls = 0
         self.in_dead_branch = False
-        self.depths: dict[str, Capacity] = {}  # the depth limits of definitions that cannot be unfolded completely
+        # the depth limits of definitions that cannot be unfolded completely
+        self.depths: dict[str, Capacity] = {}
         self.room: Capacity | None = None  # the depth limit of the current outermost call
-        self.bodies: dict[str, Any] | None = None  # `Function.bodies` while a Function is being made, else None
+        # `Function.bodies` while a Function is being made, else None
+        self.bodies: dict[str, Any] | None = None
 
     @contextmanager
     def dead_branch(self) -> Iterator[None]:
         """Within a branch that is never taken, only the types of calls matter."""
-        before, self.in_dead_branch = self.in_dead_branch, True
+        before = self.in_dead_branch
+        self.in_dead_branch = True
         yield
         self.in_dead_branch = before
 
@@ -101,29 +119,48 @@ class Unfolding:
             return self._unfolded(e, d, args)
         depth = get_capacity(self.binder.model.capacities, DEPTH + ir.base_name(d.name))
         # An earlier attempt may have shown that the call cannot be unfolded completely.
-        too_deep = (d.name in self.depths or depth.name in self.binder.model.capacities) and any(map(free_names, args))
+        too_deep = (d.name in self.depths or depth.name in self.binder.model.capacities) and any(
+            map(free_names, args)
+        )
         if not too_deep and (found := self._try_unfolding(e, d, args, None)) is not None:
             return found
         self.depths[d.name] = depth
-        found = self._function(d, args) if DEFAULT_KEY in self.binder.model.capacities else self._try_unfolding(e, d, args, depth)
+        found = (
+            self._function(d, args)
+            if DEFAULT_KEY in self.binder.model.capacities
+            else self._try_unfolding(e, d, args, depth)
+        )
         if found is None:
             text = f"`{ir.base_name(d.name)}` calls itself too often here, perhaps without end"
-            hint = f"{MAX_CALLS:,} calls can be written out, {MAX_DEPTH} deep; a variable (a ghost) can keep the result instead"
+            hint = (
+                f"{MAX_CALLS:,} calls can be written out, {MAX_DEPTH} deep; "
+                "a variable (a ghost) can keep the result instead"
+            )
             raise BindError(text, e.span, hint)
         return found
 
-    def _try_unfolding(self, e: ir.Call, d: Def, args: list[ir.Expr], depth: Capacity | None) -> ir.Expr | None:
-        """An outermost call, unfolded to `depth` (None: completely); None if that takes too many calls."""
+    def _try_unfolding(
+        self, e: ir.Call, d: Def, args: list[ir.Expr], depth: Capacity | None
+    ) -> ir.Expr | None:
+        """An outermost call, unfolded to `depth` (None: completely); None if that takes too many
+        calls.
+        """
         self.calls, self.room, was_in_dead_branch = 0, depth, self.in_dead_branch
         with suppress(TooManyCalls, RecursionError):
             return self._unfolded(e, d, args)
-        self.active, self.in_dead_branch = {}, was_in_dead_branch
+        self.active = {}
+        self.in_dead_branch = was_in_dead_branch
         return None
 
     def _unfolded(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
-        args = [_narrowed(a, self.binder.type(t), n) for a, (n, t) in zip(args, d.params, strict=True)]
+        args = [
+            _narrowed(a, self.binder.type(t), n) for a, (n, t) in zip(args, d.params, strict=True)
+        ]
         before = self.active.get(d.name)
-        nesting, most = before or (0, _argument_combinations([self.binder.type(t) for _, t in d.params]))
+        nesting, most = before or (
+            0,
+            _argument_combinations([self.binder.type(t) for _, t in d.params]),
+        )
         result = types.default_value(self.binder.type(d.body.type))
         t = _smallest_type(self.binder.type(d.body.type), result)
         if self.in_dead_branch or any(_never_fits(a) for a in args):
@@ -131,7 +168,12 @@ class Unfolding:
         elif nesting == most:
             body = apply("endless", attr=t)
         elif nesting == self.room:
-            deeper = ir.Fit(types.Int(0, self.room), number(nesting + 1), f"the calls of `{ir.base_name(d.name)}`", span=e.span)
+            deeper = ir.Fit(
+                types.Int(0, self.room),
+                number(nesting + 1),
+                f"the calls of `{ir.base_name(d.name)}`",
+                span=e.span,
+            )
             body = ir.Let(t, fresh_name("depth"), deeper, apply("endless", attr=t))
         else:
             self.calls += 1
@@ -143,50 +185,72 @@ class Unfolding:
             if before is not None:
                 self.active[d.name] = before
             return body
-        return _with_lets(body, [(fresh_name(ir.base_name(n)), a) for a, (n, _) in zip(args, d.params, strict=True)], e)
+        return _with_lets(
+            body,
+            [(fresh_name(ir.base_name(n)), a) for a, (n, _) in zip(args, d.params, strict=True)],
+            e,
+        )
 
     def _body(self, d: Def, args: list[ir.Expr]) -> ir.Expr:
-        # An argument that is a local keeps its name: process code recognizes its own variables by `self`.
+        # An argument that is a local keeps its name: process code recognizes its own variables by
+        # `self`.
         names = [
-            a.name if isinstance(a, ir.Local) else fresh_name(ir.base_name(n)) for a, (n, _) in zip(args, d.params, strict=True)
+            a.name if isinstance(a, ir.Local) else fresh_name(ir.base_name(n))
+            for a, (n, _) in zip(args, d.params, strict=True)
         ]
         known: dict[str, str | ir.Const] = {}
         for new, a, (n, t) in zip(names, args, d.params, strict=True):
             only = _known_value(a)
             known[n] = new if only is None else ir.Const(t, only)
         body = self.binder.expr(
-            _renamed(share_calls(d.body, self.names), known), {new: a.type for new, a in zip(names, args, strict=True)}
+            _renamed(share_calls(d.body, self.names), known),
+            {new: a.type for new, a in zip(names, args, strict=True)},
         )
         return _with_lets(body, list(zip(names, args, strict=True)), d)
 
     def _function(self, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
-        """The call as a lookup in a Function; None if it uses `sent`, `enabled` or the messages in flight, which a Function
-        cannot see."""
-        model, variables = self.binder.model, self.binder.vars
-        if any(isinstance(x, ir.Sent | ir.Enabled | ir.InFlight) for x in walk_with_definitions(model, d.body)):
+        """The call as a lookup in a Function; None if it uses `sent`, `enabled` or the messages in
+        flight, which a Function cannot see.
+        """
+        model = self.binder.model
+        variables = self.binder.vars
+        if any(
+            isinstance(x, ir.Sent | ir.Enabled | ir.InFlight)
+            for x in walk_with_definitions(model, d.body)
+        ):
             return None
         bodies = self.bodies = {}
         inner = self._looked_up(d, args)
         self.bodies = None
         me = dict(zip((n for n, _ in d.params), args, strict=True)).get("self")
         read = sorted({v for _, body in bodies.values() for v in reads(body)})
-        own = frozenset(v for v in read if me and v in model.vars and model.vars[v].process == d.process)
-        cells = [apply("index", ir.Read(variables[v], v), me) if me and v in own else ir.Read(variables[v], v) for v in read]
+        own = frozenset(
+            v for v in read if me and v in model.vars and model.vars[v].process == d.process
+        )
+        cells = [
+            apply("index", ir.Read(variables[v], v), me)
+            if me and v in own
+            else ir.Read(variables[v], v)
+            for v in read
+        ]
         key = apply("tuple", *parts(inner.args[1]), *cells)
-        function = ir.Const(types.MapOf(key.type, inner.type), LazyFunction(d.name, bodies, tuple(read), own))
+        function = ir.Const(
+            types.MapOf(key.type, inner.type), LazyFunction(d.name, bodies, tuple(read), own)
+        )
         return replace(inner, args=(function, key))
 
     def _looked_up(self, d: Def, args: list[ir.Expr]) -> ir.Apply:
         """A call within a Function."""
         assert self.bodies is not None
-        params, result = (
-            {n: _with_unlimited_sizes(self.binder.type(t)) for n, t in d.params},
-            _with_unlimited_sizes(self.binder.type(d.body.type)),
-        )
+        params = {n: _with_unlimited_sizes(self.binder.type(t)) for n, t in d.params}
+        result = _with_unlimited_sizes(self.binder.type(d.body.type))
         if d.name not in self.bodies:
             self.bodies[d.name] = None
             self.bodies[d.name] = tuple(params), fit(self.binder.expr(d.body, params), result)
-        key = apply("tuple", *(fit(a, t, ir.base_name(n)) for a, (n, t) in zip(args, params.items(), strict=True)))
+        key = apply(
+            "tuple",
+            *(fit(a, t, ir.base_name(n)) for a, (n, t) in zip(args, params.items(), strict=True)),
+        )
         return ir.Apply(result, "index", (ir.Local(types.MapOf(key.type, result), d.name), key))
 
 
@@ -202,7 +266,8 @@ def _with_unlimited_sizes(t: types.Type) -> types.Type:
 
 def _with_lets(body: ir.Expr, args: list[tuple[str, ir.Expr]], at: ir.Node) -> ir.Expr:
     for name, a in reversed(args):
-        written = isinstance(a, ir.Const) and _known_value(a) is not None  # already substituted for the name
+        # already substituted for the name
+        written = isinstance(a, ir.Const) and _known_value(a) is not None
         if not written and not (isinstance(a, ir.Local) and a.name == name):
             body = ir.Let(body.type, name, a, body, span=at.span)
     return body
@@ -213,7 +278,9 @@ def _narrowed(a: ir.Expr, t: types.Type, name: str) -> ir.Expr:
     if isinstance(a, ir.Fit) and a.type == t and isinstance(a.value.type, types.Int):
         a = a.value
     match a.type, t:
-        case types.Int(int(low), int(high)), types.Int(int(lo), int(hi)) if max(low, lo) <= min(high, hi):
+        case types.Int(int(low), int(high)), types.Int(int(lo), int(hi)) if max(low, lo) <= min(
+            high, hi
+        ):
             return fit(a, types.Int(max(low, lo), min(high, hi)), name)
     part = a.value if isinstance(a, ir.Fit) else a
     if isinstance(t, types.Seq) and isinstance(part, ir.Apply) and part.op == "slice":
@@ -225,27 +292,38 @@ def _narrowed(a: ir.Expr, t: types.Type, name: str) -> ir.Expr:
 
 def _max_slice_length(part: ir.Apply) -> int | None:
     """How long `s[a:b]` can be, if that is known."""
-    s, first = part.args[0].type, part.args[1].type
+    s = part.args[0].type
+    first = part.args[1].type
     if not isinstance(s, types.Seq) or not isinstance(s.cap, int) or isinstance(s.cap, Capacity):
         return None  # the recursion depth must not depend on the current rooms
-    return max(0, s.cap - max(0, first.lo)) if isinstance(first, types.Int) and isinstance(first.lo, int) else None
+    return (
+        max(0, s.cap - max(0, first.lo))
+        if isinstance(first, types.Int) and isinstance(first.lo, int)
+        else None
+    )
 
 
 def _never_fits(a: ir.Expr) -> bool:
     """Is it a Fit of a number whose range lies entirely outside the target range?"""
     match a:
-        case ir.Fit(type=types.Int(int(lo), int(hi)), value=ir.Expr(type=types.Int(int(low), int(high)))):
+        case ir.Fit(
+            type=types.Int(int(lo), int(hi)), value=ir.Expr(type=types.Int(int(low), int(high)))
+        ):
             return high < lo or hi < low
     return False
 
 
 def _known_value(a: ir.Expr) -> Value:
-    """The value of `a` if it is a constant scalar, a scalar of a one-value type, or a sequence of capacity 0; else None."""
+    """The value of `a` if it is a constant scalar, a scalar of a one-value type, or a sequence of
+    capacity 0; else None.
+    """
     if isinstance(a.type, types.Seq) and a.type.cap == 0:
         return ()
     if isinstance(a, ir.Const) and types.is_scalar(a.type):
         return a.value
-    return types.default_value(a.type) if types.is_scalar(a.type) and types.card(a.type) == 1 else None
+    return (
+        types.default_value(a.type) if types.is_scalar(a.type) and types.card(a.type) == 1 else None
+    )
 
 
 def _argument_combinations(params: list[types.Type]) -> int | None:
@@ -257,18 +335,26 @@ def _argument_combinations(params: list[types.Type]) -> int | None:
 
 
 def _smallest_type(t: types.Type, v: Value) -> types.Type:
-    """A finite type for v, the default value of t (`types.default_value`): missing sizes are as small as possible."""
+    """A finite type for v, the default value of t (`types.default_value`): missing sizes are as
+    small as possible.
+    """
     if isinstance(t, types.Int):
         return types.Int(v, v)
     t = types.rebuild(
-        t, lambda part: _smallest_type(part, types.default_value(part)) if _argument_combinations([part]) is None else part
+        t,
+        lambda part: (
+            _smallest_type(part, types.default_value(part))
+            if _argument_combinations([part]) is None
+            else part
+        ),
     )
     return replace(t, cap=0) if isinstance(t, types.Seq | types.BagOf) and t.cap is None else t
 
 
 def _renamed(e: ir.Expr, known: dict[str, str | ir.Const]) -> ir.Expr:
-    """A model-level expression with its locals renamed or replaced as in `known`.  Binders get fresh names, because one unfolded
-    call may be nested in another."""
+    """A model-level expression with its locals renamed or replaced as in `known`.  Binders get
+    fresh names, because one unfolded call may be nested in another.
+    """
     if isinstance(e, ir.Local):
         new = known.get(e.name, e.name)
         return replace(e, name=new) if isinstance(new, str) else replace(new, span=e.span)

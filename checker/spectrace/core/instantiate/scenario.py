@@ -1,7 +1,8 @@
 """A scenario as an instance of its own, which any engine can explore.
 
-A hidden variable counts the lines that the behaviour has followed.  A step that matches the next line increments it; any other
-step is allowed only at a `...`.  The scenario is possible if some reachable state has followed all lines.
+A hidden variable counts the lines that the behaviour has followed.  A step that matches the next
+line increments it; any other step is allowed only at a `...`.  The scenario is possible if some
+reachable state has followed all lines.
 """
 
 from __future__ import annotations
@@ -25,11 +26,13 @@ from spectrace.core.typed.values import Id, Value
 LINES = "lines followed"  # the hidden variable
 FOLLOWS = "follows#scenario"  # the name of the choice whether a step counts as the next line
 GOAL = "goal"
-MATCHED = f"{LINES} choices "  # before a name: how many of the line's values for it a step has chosen
+# before a name: how many of the line's values for it a step has chosen
+MATCHED = f"{LINES} choices "
 MAX_LINES = 60  # the most lines of a scenario
 COUNTER = types.Int(0, 255)  # the type of the MATCHED variables
 
-Cases = list[tuple[ir.Expr, tuple[tuple[str, ir.Expr], ...]]]  # pairs of a case and the conditions on choices that apply in it
+# pairs of a case and the conditions on choices that apply in it
+Cases = list[tuple[ir.Expr, tuple[tuple[str, ir.Expr], ...]]]
 
 
 @dataclass(frozen=True)
@@ -42,9 +45,11 @@ class ScenarioLine:
 
 @dataclass(frozen=True)
 class Candidate:
-    """A transition that matches a line if `conds` hold of its parameters and message, and `where` of its choices.  `where`: pairs
-    of the name of a choice and a condition.  `wanted`: for each name that a step may choose less or
-    more often than once, the values that it must choose, in this order."""
+    """A transition that matches a line if `conds` hold of its parameters and message, and `where`
+    of its choices.  `where`: pairs of the name of a choice and a condition.  `wanted`: for each
+    name that a step may choose less or
+    more often than once, the values that it must choose, in this order.
+    """
 
     action: Transition
     conds: tuple[ir.Expr, ...]
@@ -57,7 +62,10 @@ class Candidate:
         return {MATCHED + name: 0 for name, _ in self.wanted}
 
     def alone(self) -> Transition:
-        """The transition restricted to the steps that match the line.  The added conditions have no source span."""
+        """The transition restricted to the steps that match the line.
+
+        The added conditions have no source span.
+        """
         head = [ir.Require(c) for c in self.conds]
         body = _restrict_choices(self.action.body, [(TRUE, self.where)])
         return replace(self.action, body=(*head, *_require_choices(body, TRUE, self)))
@@ -65,7 +73,8 @@ class Candidate:
 
 def bind_lines(instance: Instance, scenario: Scenario) -> tuple[ScenarioLine, ...]:
     """The lines without `...`, with values for this instance.  Raises BindError."""
-    found, loose = list[ScenarioLine](), False
+    found = list[ScenarioLine]()
+    loose = False
     for e in scenario.events:
         if e.kind == "anything":
             loose = True
@@ -73,27 +82,44 @@ def bind_lines(instance: Instance, scenario: Scenario) -> tuple[ScenarioLine, ..
         found.append(ScenarioLine(_event(instance, e), loose))
         loose = False
     if len(found) > MAX_LINES:
-        raise BindError(f"{scenario.name} has {len(found)} steps, and {MAX_LINES} are the most", scenario.span)
+        raise BindError(
+            f"{scenario.name} has {len(found)} steps, and {MAX_LINES} are the most", scenario.span
+        )
     return tuple(found)
 
 
-def build_scenario_instance(instance: Instance, found: tuple[ScenarioLine, ...], start: State | None = None) -> Instance:
-    """The instance whose invariant GOAL is false where all lines in `found` are followed.  `start`: the state that it begins in
-    (None: the initial states)."""
+def build_scenario_instance(
+    instance: Instance, found: tuple[ScenarioLine, ...], start: State | None = None
+) -> Instance:
+    """The instance whose invariant GOAL is false where all lines in `found` are followed.  `start`:
+    the state that it begins in (None: the initial states).
+    """
     n = len(found)
     count = ir.Read(types.Int(0, n), LINES)
     loose = [k for k, line in enumerate(found) if line.loose]
-    candidates = [(k, w) for k, line in enumerate(found) for w in find_candidates(instance, line.event)]
-    actions = [t for i, a in enumerate(instance.actions) if (t := _restricted(i, a, candidates, loose, count))]
+    candidates = [
+        (k, w) for k, line in enumerate(found) for w in find_candidates(instance, line.event)
+    ]
+    actions = [
+        t
+        for i, a in enumerate(instance.actions)
+        if (t := _restricted(i, a, candidates, loose, count))
+    ]
     for k, line in enumerate(found):
         if line.event.cond is not None:
-            body = (ir.Require(apply("eq", count, number(k))), ir.Require(line.event.cond), _set_counter(count, number(k + 1)))
+            body = (
+                ir.Require(apply("eq", count, number(k))),
+                ir.Require(line.event.cond),
+                _set_counter(count, number(k + 1)),
+            )
             actions.append(Transition("expect", (), body, kind="expect"))
     # A line may give any name to the identity of a parameter.
     variables = dict(with_free_parameters(instance).vars)
     if start is not None:
         for name, v in instance.vars.items():
-            variables[name] = replace(v, init=ir.Const(v.type, start[name]), choice=False, keyed=False)
+            variables[name] = replace(
+                v, init=ir.Const(v.type, start[name]), choice=False, keyed=False
+            )
     variables[LINES] = hidden_var(LINES, count.type, 0, "scenario")
     for _, (_, candidate) in candidates:
         variables |= {name: hidden_var(name, COUNTER, 0, "scenario") for name in candidate.counters}
@@ -119,9 +145,15 @@ def _set_counter(count: ir.Read, value: ir.Expr) -> ir.Assign:
 
 
 def _restricted(
-    index: int, a: Transition, candidates: list[tuple[int, tuple[int, Candidate]]], loose: list[int], count: ir.Read
+    index: int,
+    a: Transition,
+    candidates: list[tuple[int, tuple[int, Candidate]]],
+    loose: list[int],
+    count: ir.Read,
 ) -> Transition | None:
-    """The transition, restricted to steps that match the next line or occur at a `...`; None if there can be none."""
+    """The transition, restricted to steps that match the next line or occur at a `...`; None if
+    there can be none.
+    """
     mine = [(k, w) for k, (i, w) in candidates if i == index]
     if not mine and not loose:
         return None
@@ -166,28 +198,47 @@ def _restrict_choices(body: tuple[ir.Stmt, ...], cases: Cases) -> tuple[ir.Stmt,
     for s in body:
         match s:
             case ir.Choose():
-                wanted = [(case, cond) for case, where in cases for name, cond in where if name == s.name]
-                more = (cond if case == TRUE else ir.If(types.BOOL, case, cond, TRUE) for case, cond in wanted)
+                wanted = [
+                    (case, cond) for case, where in cases for name, cond in where if name == s.name
+                ]
+                more = (
+                    cond if case == TRUE else ir.If(types.BOOL, case, cond, TRUE)
+                    for case, cond in wanted
+                )
                 out.append(replace(s, where=_all([s.where, *more])))
             case ir.IfStmt():
-                out.append(replace(s, then=_restrict_choices(s.then, cases), orelse=_restrict_choices(s.orelse, cases)))
+                out.append(
+                    replace(
+                        s,
+                        then=_restrict_choices(s.then, cases),
+                        orelse=_restrict_choices(s.orelse, cases),
+                    )
+                )
             case _:
                 out.append(s)
     return tuple(out)
 
 
-def _require_choices(body: tuple[ir.Stmt, ...], case: ir.Expr, candidate: Candidate) -> tuple[ir.Stmt, ...]:
+def _require_choices(
+    body: tuple[ir.Stmt, ...], case: ir.Expr, candidate: Candidate
+) -> tuple[ir.Stmt, ...]:
     """The statements, which in this case yield only the steps that choose the wanted values."""
     for name, values in candidate.wanted:
         counter = ir.Read(COUNTER, MATCHED + name)
         has_all = ir.If(types.BOOL, case, apply("eq", counter, number(len(values))), TRUE)
         reset = ir.Assign(counter.var, (), ir.Const(COUNTER, 0))
         # Other lines for this action share the counter, and are tested after this one.
-        body = (*_count_choices(body, case, name, values), ir.Require(has_all), ir.IfStmt(case, (reset,), ()))
+        body = (
+            *_count_choices(body, case, name, values),
+            ir.Require(has_all),
+            ir.IfStmt(case, (reset,), ()),
+        )
     return body
 
 
-def _count_choices(body: tuple[ir.Stmt, ...], case: ir.Expr, name: str, values: tuple[ir.Expr, ...]) -> tuple[ir.Stmt, ...]:
+def _count_choices(
+    body: tuple[ir.Stmt, ...], case: ir.Expr, name: str, values: tuple[ir.Expr, ...]
+) -> tuple[ir.Stmt, ...]:
     """The statements, where a choice of the next wanted value advances the counter of its name."""
     counter = ir.Read(COUNTER, MATCHED + name)
     counting: list[ir.Stmt] = []
@@ -199,8 +250,13 @@ def _count_choices(body: tuple[ir.Stmt, ...], case: ir.Expr, name: str, values: 
             continue
         counting.append(s)
         if isinstance(s, ir.Choose) and ir.base_name(s.name) == name:
-            for i, value in reversed(list(enumerate(values))):  # backwards, so that it advances once
-                is_next = [case, apply("eq", counter, number(i)), equal(ir.Local(s.type, s.name), value)]
+            # backwards, so that it advances once
+            for i, value in reversed(list(enumerate(values))):
+                is_next = [
+                    case,
+                    apply("eq", counter, number(i)),
+                    equal(ir.Local(s.type, s.name), value),
+                ]
                 advance = ir.Assign(counter.var, (), ir.Const(COUNTER, i + 1))
                 counting.append(ir.IfStmt(_all(is_next), (advance,), ()))
     return tuple(counting)
@@ -214,7 +270,7 @@ def equal(a: ir.Expr, b: ir.Expr) -> ir.Expr:
         return FALSE
 
 
-# ── which transitions a line describes ───────────────────────────────────────────────────────────────────────────────
+# which transitions a line describes
 
 
 def find_candidates(instance: Instance, e: ScenarioEvent) -> Iterator[tuple[int, Candidate]]:
@@ -226,10 +282,18 @@ def find_candidates(instance: Instance, e: ScenarioEvent) -> Iterator[tuple[int,
         match e.kind:
             case "action" if a.kind == "action" and ir.base_name(a.name) == e.name:
                 params = [ir.Local(t, n) for n, t in a.params if n != "self"]
-                found = _candidate(e, a, (*_identity_conditions(e, a), *(equal(params[at], v) for at, v in e.given)))
-            case "handler" if not e.forged and a.kind == "handler" and a.receive and a.receive.message == e.name:
+                found = _candidate(
+                    e,
+                    a,
+                    (*_identity_conditions(e, a), *(equal(params[at], v) for at, v in e.given)),
+                )
+            case "handler" if (
+                not e.forged and a.kind == "handler" and a.receive and a.receive.message == e.name
+            ):
                 found = _handler(instance, e, a)
-            case "handler" | "byzantine" if e.forged and a.kind == "byzantine" and a.name.split()[2] == e.name:
+            case "handler" | "byzantine" if (
+                e.forged and a.kind == "byzantine" and a.name.split()[2] == e.name
+            ):
                 found = _forged(instance, e, a)
             case "crash" | "stop" if a.kind == e.kind:
                 found = _candidate(e, a, _identity_conditions(e, a))
@@ -246,8 +310,15 @@ def _candidate(e: ScenarioEvent, a: Transition, conds: tuple[ir.Expr, ...]) -> C
     for name in dict.fromkeys(name for name, _ in e.chosen):
         values = tuple(value for other, value in e.chosen if other == name)
         if not types.is_member(len(values), COUNTER):
-            raise BindError(f"this gives {len(values)} values for `{name}`, and {COUNTER.hi} are the most", e.span)
-        choices = [s for s in statements(a.body) if isinstance(s, ir.Choose) and ir.base_name(s.name) == name]
+            raise BindError(
+                f"this gives {len(values)} values for `{name}`, and {COUNTER.hi} are the most",
+                e.span,
+            )
+        choices = [
+            s
+            for s in statements(a.body)
+            if isinstance(s, ir.Choose) and ir.base_name(s.name) == name
+        ]
         is_single = len(choices) == len(values) == 1
         if is_single:
             choice = choices[0]
@@ -259,12 +330,17 @@ def _candidate(e: ScenarioEvent, a: Transition, conds: tuple[ir.Expr, ...]) -> C
 
 def _identity_conditions(e: ScenarioEvent, a: Transition) -> tuple[ir.Expr, ...]:
     own = dict(a.params).get("self")
-    return (equal(ir.Local(own, "self"), e.identity),) if e.identity is not None and own is not None else ()
+    return (
+        (equal(ir.Local(own, "self"), e.identity),)
+        if e.identity is not None and own is not None
+        else ()
+    )
 
 
 def _handler(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
     assert a.receive
-    m, receive = instance.messages[e.name], a.receive
+    m = instance.messages[e.name]
+    receive = a.receive
     fields = [ir.Local(t, n) for n, (_, t) in zip(receive.fields, m.payload.fields, strict=True)]
     conds = [*_identity_conditions(e, a), *(equal(fields[at], v) for at, v in e.given)]
     if e.sender is not None and m.sender is not None:
@@ -274,7 +350,10 @@ def _handler(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
 
 
 def _forged(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
-    """A message of a Byzantine process.  Its fields are the last parameters (core/instantiate/faults.py)."""
+    """A message of a Byzantine process.
+
+    Its fields are the last parameters (core/instantiate/faults.py).
+    """
     m = instance.messages[e.name]
     params = [ir.Local(t, n) for n, t in a.params]
     first = len(params) - len(m.payload.fields)
@@ -304,13 +383,17 @@ def _network_fault(instance: Instance, e: ScenarioEvent, a: Transition) -> Candi
     fields = [apply("field", found, attr=name) for name, _ in m.full.fields]
     wanted = [(fields[at], v) for at, v in e.given]
     names = [name for name, _ in m.full.fields]
-    wanted += [(fields[names.index(end)], v) for end, v in (("to", e.to), ("from", e.sender)) if v is not None and end in names]
+    wanted += [
+        (fields[names.index(end)], v)
+        for end, v in (("to", e.to), ("from", e.sender))
+        if v is not None and end in names
+    ]
     same = _all(equal(f, v) for f, v in wanted)
     same = both(apply("is", x, attr=m.name), same) if isinstance(x.type, types.Union) else same
     return Candidate(a, (), ((s.name, same),))
 
 
-# ── values ───────────────────────────────────────────────────────────────────────────────────────────────────────────
+# values
 
 
 def _event(instance: Instance, e: ScenarioEvent) -> ScenarioEvent:
@@ -318,14 +401,18 @@ def _event(instance: Instance, e: ScenarioEvent) -> ScenarioEvent:
     if e.sender is not None and not e.forged and instance.messages[e.name].sender is None:
         is_single = isinstance(e.sender, ir.Const) and e.sender.value in instance.model.processes
         if not is_single:
-            raise BindError(f"in the network of {instance.name} nobody can tell who has sent `{e.name}`", e.span)
+            raise BindError(
+                f"in the network of {instance.name} nobody can tell who has sent `{e.name}`", e.span
+            )
 
     def value(x: ir.Expr | None) -> ir.Expr | None:
         if x is None:
             return None
         found = bind_expression(instance, x, {})
         for c in _constants(found):
-            if missing := next((i for i in _ids(c.value) if i.index >= instance.sizes.get(i.sort, 0)), None):
+            if missing := next(
+                (i for i in _ids(c.value) if i.index >= instance.sizes.get(i.sort, 0)), None
+            ):
                 n = instance.sizes.get(missing.sort, 0)
                 text = f"there is no {missing!r} in {instance.name}, where {missing.sort} = {n}"
                 raise BindError(text, x.span or e.span)
@@ -364,4 +451,10 @@ def _ids(v: Value) -> Iterator[Value]:
 def _named_sorts(e: ScenarioEvent) -> set[str]:
     """The sorts of which a line names an identity."""
     values = [e.identity, e.to, e.sender, e.cond, *(v for _, v in (*e.given, *e.chosen))]
-    return {s.name for v in values if v is not None for c in _constants(v) for s in types.sorts_in(c.type)}
+    return {
+        s.name
+        for v in values
+        if v is not None
+        for c in _constants(v)
+        for s in types.sorts_in(c.type)
+    }

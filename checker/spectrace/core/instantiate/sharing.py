@@ -1,6 +1,7 @@
 """Common subexpression elimination for recursive calls, as in `x if x > top(rest) else top(rest)`.
 
-A spec cannot name a value within an expression, and without sharing the unfolded definition would double with each level.
+A spec cannot name a value within an expression, and without sharing the unfolded definition would
+double with each level.
 """
 
 from __future__ import annotations
@@ -14,11 +15,19 @@ from spectrace.core.typed.traversal import map_parts, parts
 
 
 def share_calls(e: ir.Expr, names: Collection[str]) -> ir.Expr:
-    """The expression with equal calls of these definitions bound by one Let, if at least one of them is always evaluated."""
+    """The expression with equal calls of these definitions bound by one Let, if at least one of
+    them is always evaluated.
+    """
     for call in _unconditional_calls(e):
         if call.name in names and _count(e, call) > 1:
             result = ir.Local(call.type, fresh_name("result"), span=call.span)
-            return ir.Let(e.type, result.name, call, share_calls(_with_call_replaced(e, call, result), names), span=e.span)
+            return ir.Let(
+                e.type,
+                result.name,
+                call,
+                share_calls(_with_call_replaced(e, call, result), names),
+                span=e.span,
+            )
     return _map_parts(e, lambda x: share_calls(x, names))
 
 
@@ -35,7 +44,11 @@ def _unconditional_calls(e: ir.Expr) -> Iterator[ir.Call]:
 
 
 def _count(e: ir.Expr, call: ir.Call) -> int:
-    return 1 if e == call else sum(_count(x, call) for x in (e.args if isinstance(e, ir.Call) else parts(e)))
+    return (
+        1
+        if e == call
+        else sum(_count(x, call) for x in (e.args if isinstance(e, ir.Call) else parts(e)))
+    )
 
 
 def _with_call_replaced(e: ir.Expr, call: ir.Call, result: ir.Local) -> ir.Expr:
@@ -43,7 +56,11 @@ def _with_call_replaced(e: ir.Expr, call: ir.Call, result: ir.Local) -> ir.Expr:
 
 
 def _map_parts(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
-    return replace(e, args=tuple(map(change, e.args))) if isinstance(e, ir.Call) else map_parts(e, change)
+    return (
+        replace(e, args=tuple(map(change, e.args)))
+        if isinstance(e, ir.Call)
+        else map_parts(e, change)
+    )
 
 
 __all__ = ["share_calls"]

@@ -1,4 +1,6 @@
-"""The sizes of an instance: a value for every sort and parameter, from its declaration and from overrides."""
+"""The sizes of an instance: a value for every sort and parameter, from its declaration and from
+overrides.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +18,8 @@ from spectrace.core.typed.values import Value
 
 def find_declaration(model: Model, name: str | None) -> InstanceDecl:
     """The declaration of an instance; without a name the first.  Raises BindError."""
-    if name is None or (name == "default" and not model.instances):  # a spec without instances has this one
+    # a spec without instances has this one
+    if name is None or (name == "default" and not model.instances):
         return next(iter(model.instances.values()), InstanceDecl("default"))
     if name not in model.instances:
         import difflib  # slow to import
@@ -24,7 +27,8 @@ def find_declaration(model: Model, name: str | None) -> InstanceDecl:
         near = difflib.get_close_matches(name, model.instances, 1)
         have = ", ".join(model.instances) or "none"
         raise BindError(
-            f"no instance `{name}` in {model.source.name}", hint=f"did you mean `{near[0]}`?" if near else f"it has: {have}"
+            f"no instance `{name}` in {model.source.name}",
+            hint=f"did you mean `{near[0]}`?" if near else f"it has: {have}",
         )
     return model.instances[name]
 
@@ -36,9 +40,12 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
     for n in overrides:
         if n not in model.sorts and n not in model.params:
             raise BindError(
-                f"`{n}` is no sort or parameter of {model.name}", hint=f"it has: {', '.join([*model.sorts, *model.params])}"
+                f"`{n}` is no sort or parameter of {model.name}",
+                hint=f"it has: {', '.join([*model.sorts, *model.params])}",
             )
-    given: dict[str, ir.Expr] = {n: p.default for n, p in model.params.items() if p.default is not None}
+    given: dict[str, ir.Expr] = {
+        n: p.default for n, p in model.params.items() if p.default is not None
+    }
     given |= decl.sizes
     for n in model.sorts:
         if n not in given and n not in overrides and n in decl.names:
@@ -50,7 +57,8 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
         ready = {n: e for n, e in pending.items() if used_sizes(e) <= sizes.keys()}
         if not ready:
             raise BindError(
-                f"the sizes {', '.join(pending)} depend on one another or on one that is open", next(iter(pending.values())).span
+                f"the sizes {', '.join(pending)} depend on one another or on one that is open",
+                next(iter(pending.values())).span,
             )
         for n, e in ready.items():
             sizes[n] = Binder(model, sizes).closed(e)
@@ -58,13 +66,16 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
     for n in (*model.sorts, *model.params):
         if n not in sizes:
             raise BindError(
-                f"`{n}` has no value in instance {decl.name}", decl.span, hint=f"give it one: `{n} = 3`, or `-D {n}=3`"
+                f"`{n}` has no value in instance {decl.name}",
+                decl.span,
+                hint=f"give it one: `{n} = 3`, or `-D {n}=3`",
             )
         _check_size(model, n, sizes[n], None if n in overrides else decl.sizes.get(n))
     return sizes
 
 
-# Former parameters of shipped specs, for sizes that the checker now finds itself.  They are still accepted, and ignored.
+# Former parameters of shipped specs, for sizes that the checker now finds itself.  They are still
+# accepted, and ignored.
 REMOVED_PARAMS = {
     "epaxos_instances": ("under_way",),
     "kafka_replication": ("asks",),
@@ -91,7 +102,9 @@ def used_sizes(e: Any) -> set[str]:
     if isinstance(e, ir.Size):
         return {e.sort}
     if isinstance(e, ir.Node | types.Type):
-        return set().union(*(used_sizes(getattr(e, f)) for f in e.__dataclass_fields__ if f != "span"), set())
+        return set().union(
+            *(used_sizes(getattr(e, f)) for f in e.__dataclass_fields__ if f != "span"), set()
+        )
     if isinstance(e, tuple):
         return set().union(*(used_sizes(x) for x in e), set())
     return set()
@@ -109,7 +122,12 @@ def _check_size(model: Model, name: str, v: Value, given: ir.Expr | None) -> Non
         ok = v in t.members
     if not ok:
         raise BindError(f"{name} is of type {types.show(t)}, and {render(v)} is not", span)
-    if isinstance(t, types.Int) and isinstance(t.lo, int) and isinstance(t.hi, int) and not t.lo <= v <= t.hi:
+    if (
+        isinstance(t, types.Int)
+        and isinstance(t.lo, int)
+        and isinstance(t.hi, int)
+        and not t.lo <= v <= t.hi
+    ):
         raise BindError(f"{name} must lie in {t.lo}..{t.hi}, and {v} does not", span)
 
 
@@ -143,4 +161,8 @@ def _check_meeting(b: Binder, one: str, other: str, span: Span | None) -> None:
     for x in sets[0]:
         for y in sets[1]:
             if not x & y:
-                raise AssumptionFails(f"quorums are claimed to meet, but {one} {render(x)} and {other} {render(y)} do not", span)
+                raise AssumptionFails(
+                    f"quorums are claimed to meet, but {one} {render(x)} and {other} {render(y)} "
+                    "do not",
+                    span,
+                )

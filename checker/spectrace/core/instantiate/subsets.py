@@ -1,6 +1,8 @@
-"""Lists only subsets of the right size: for `choose s in subsets(S) where len(s) == 2` the pairs, not all subsets.
+"""Lists only subsets of the right size: for `choose s in subsets(S) where len(s) == 2` the pairs,
+not all subsets.
 
-The sizes follow from the leading conjuncts of the condition that depend only on `len(s)`.  The condition itself is not changed.
+The sizes follow from the leading conjuncts of the condition that depend only on `len(s)`.  The
+condition itself is not changed.
 """
 
 from __future__ import annotations
@@ -17,11 +19,15 @@ from spectrace.core.typed.subtyping import trim_capacity
 from spectrace.core.typed.traversal import parts
 from spectrace.core.typed.types import Set, card, values
 
-MAX_LISTED = 1 << 16  # the most subsets that are listed; a domain with at most this many is not restricted
+# the most subsets that are listed; a domain with at most this many is not restricted
+MAX_LISTED = 1 << 16
 
 
 def sized_subsets(domain: Expr, name: str, condition: Expr) -> Expr:
-    """The domain of a binder.  If it is a huge set of subsets, those whose size the condition excludes are left out."""
+    """The domain of a binder.
+
+    If it is a huge set of subsets, those whose size the condition excludes are left out.
+    """
     t = elem(domain)
     if not (isinstance(domain, Apply) and domain.op in ("subsets", "all") and isinstance(t, Set)):
         return domain
@@ -29,7 +35,8 @@ def sized_subsets(domain: Expr, name: str, condition: Expr) -> Expr:
     n = len(whole.value) if isinstance(whole, Const) else card(t.elem)
     if 1 << min(n, 64) <= MAX_LISTED or n > MAX_LISTED:
         return domain
-    total, sizes = 0, []
+    total = 0
+    sizes = []
     for k in _sizes(condition, name, min(n, t.cap) if isinstance(t.cap, int) else n):
         total += comb(n, k)
         sizes.append(k)
@@ -37,16 +44,24 @@ def sized_subsets(domain: Expr, name: str, condition: Expr) -> Expr:
             return domain
     items = sorted(whole.value, key=repr) if isinstance(whole, Const) else list(values(t.elem))
     listed = Const(
-        trim_capacity(t, total), frozenset(map(frozenset, chain(*(combinations(items, k) for k in sizes)))), span=domain.span
+        trim_capacity(t, total),
+        frozenset(map(frozenset, chain(*(combinations(items, k) for k in sizes)))),
+        span=domain.span,
     )
     if isinstance(whole, Const) or (isinstance(whole, Apply) and whole.op == "all"):
         return listed
     s = Local(t, fresh_name("s"))
-    return SetOf(listed.type, s.name, listed, apply("subset", s, whole), s, span=domain.span) if total else domain
+    return (
+        SetOf(listed.type, s.name, listed, apply("subset", s, whole), s, span=domain.span)
+        if total
+        else domain
+    )
 
 
 def premise(body: Expr) -> Expr:
-    """The premise of the implication that is the body of a `forall`; true if the body is not an implication."""
+    """The premise of the implication that is the body of a `forall`; true if the body is not an
+    implication.
+    """
     return body.cond if isinstance(body, If) and body.orelse == TRUE else TRUE
 
 
@@ -64,7 +79,9 @@ def least_size(condition: Expr, name: str, most: int) -> int | None:
 
 
 def _sizes(condition: Expr, name: str, most: int) -> Iterator[int]:
-    """The sizes up to `most` that the leading conjuncts of the condition allow for the set `name`."""
+    """The sizes up to `most` that the leading conjuncts of the condition allow for the set
+    `name`.
+    """
     about_size = []
     for c in _conjuncts(condition):
         if not _depends_only_on_size(c, name):

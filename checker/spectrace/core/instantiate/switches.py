@@ -15,16 +15,23 @@ Conditions = Mapping[Span | None, Expr]  # the conditions of a model, by source 
 
 
 def find_disabled_actions(instance: Instance, never: Collection[str]) -> dict[str, tuple[str, ...]]:
-    """The actions that the parameters of this instance disable, each with the responsible parameters.  `never`: the names of the
-    actions to consider, such as those that a search has never taken.
+    """The actions that the parameters of this instance disable, each with the responsible
+    parameters.  `never`: the names of the actions to consider, such as those that a search has
+    never taken.
 
-    An action is disabled if the parameters make a leading `require` false in all states.  A handler is also disabled if they rule
-    out every send of its message.
+    An action is disabled if the parameters make a leading `require` false in all states.  A handler
+    is also disabled if they rule out every send of its message.
     """
-    conditions = {s.span: s.cond for a in instance.model.actions for s in statements(a.body) if isinstance(s, Require | IfStmt)}
+    conditions = {
+        s.span: s.cond
+        for a in instance.model.actions
+        for s in statements(a.body)
+        if isinstance(s, Require | IfStmt)
+    }
     actions = [a for a in instance.actions if a.name in never]
     off = {a.name: settings for a in actions if (settings := _disabling_params(a, conditions))}
-    senders: dict[str, dict[str, tuple[str, ...]]] = {}  # message → sending action → the parameters that disable the send
+    # message → sending action → the parameters that disable the send
+    senders: dict[str, dict[str, tuple[str, ...]]] = {}
     for a in instance.actions:
         for message, settings in _sent(a.body, conditions, ()):
             known = senders.setdefault(message, {})
@@ -32,15 +39,26 @@ def find_disabled_actions(instance: Instance, never: Collection[str]) -> dict[st
     handlers = {a.name: senders.get(a.receive.message, {}) for a in actions if a.receive}
 
     def reasons(name: str) -> list[tuple[str, ...]]:
-        return [settings or off.get(sender, ()) for sender, settings in sorted(handlers[name].items()) if sender != name]
+        return [
+            settings or off.get(sender, ())
+            for sender, settings in sorted(handlers[name].items())
+            if sender != name
+        ]
 
-    while more := {n: found for n in handlers if n not in off and (found := reasons(n)) and all(found)}:
-        off |= {name: tuple(dict.fromkeys(p for settings in found for p in settings)) for name, found in more.items()}
+    while more := {
+        n: found for n in handlers if n not in off and (found := reasons(n)) and all(found)
+    }:
+        off |= {
+            name: tuple(dict.fromkeys(p for settings in found for p in settings))
+            for name, found in more.items()
+        }
     return {a.name: off[a.name] for a in actions if a.name in off}
 
 
 def _disabling_params(action: Transition, conditions: Conditions) -> tuple[str, ...]:
-    """The parameters that make a leading `require` of the action false in all states (the first such `require`)."""
+    """The parameters that make a leading `require` of the action false in all states (the first
+    such `require`).
+    """
     for s in action.body:
         if not isinstance(s, Require):
             break
@@ -49,26 +67,34 @@ def _disabling_params(action: Transition, conditions: Conditions) -> tuple[str, 
     return ()
 
 
-def _sent(body: tuple[Stmt, ...], conditions: Conditions, off: tuple[str, ...]) -> Iterator[tuple[str, tuple[str, ...]]]:
+def _sent(
+    body: tuple[Stmt, ...], conditions: Conditions, off: tuple[str, ...]
+) -> Iterator[tuple[str, tuple[str, ...]]]:
     """The messages that the statements send, each with the parameters that disable the send."""
     for s in body:
         match s:
             case Send():
                 yield s.message, off
             case IfStmt():
-                yield from _sent(s.then, conditions, off or _falsifying_params(s.cond, conditions.get(s.span)))
+                yield from _sent(
+                    s.then, conditions, off or _falsifying_params(s.cond, conditions.get(s.span))
+                )
                 yield from _sent(s.orelse, conditions, off)
             case ForAll():
                 yield from _sent(s.body, conditions, off)
 
 
 def _falsifying_params(bound: Expr, written: Expr | None) -> tuple[str, ...]:
-    """The parameters that make a condition false in all states, if any.  `written`: the condition before binding."""
+    """The parameters that make a condition false in all states, if any.
+
+    `written`: the condition before binding.
+    """
     if written is None:
         return ()
     parts_, texts = _conjuncts(bound), _conjuncts(written)
     if len(parts_) != len(texts):  # binding has simplified it
-        parts_, texts = [bound], [written]
+        parts_ = [bound]
+        texts = [written]
     found = (
         named
         for part, text in zip(parts_, texts, strict=True)
@@ -79,7 +105,11 @@ def _falsifying_params(bound: Expr, written: Expr | None) -> tuple[str, ...]:
 
 def _conjuncts(e: Expr) -> list[Expr]:
     """The conjuncts of an expression; in the core, `A and B` is an `If`."""
-    return [*_conjuncts(e.cond), *_conjuncts(e.then)] if isinstance(e, If) and e.orelse == FALSE else [e]
+    return (
+        [*_conjuncts(e.cond), *_conjuncts(e.then)]
+        if isinstance(e, If) and e.orelse == FALSE
+        else [e]
+    )
 
 
 def _params_in(e: Expr) -> tuple[str, ...]:

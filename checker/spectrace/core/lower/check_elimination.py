@@ -1,12 +1,12 @@
 """Proves that checks cannot fail, so that the program can leave them out.
 
-Most specs guard what could fault: `l[i - 1]` is evaluated only if `0 < i` and `i <= len(l)`, or the type of `i` has that range.
-Then the check follows from earlier conditions and the ranges of types by linear arithmetic.  It is proved by Fourier-Motzkin
-elimination: the assumptions and the negated check are reduced to a contradiction.  A check that cannot be proved remains in the
-program.
+Most specs guard what could fault: `l[i - 1]` is evaluated only if `0 < i` and `i <= len(l)`, or the
+type of `i` has that range.  Then the check follows from earlier conditions and the ranges of types
+by linear arithmetic.  It is proved by Fourier-Motzkin elimination: the assumptions and the negated
+check are reduced to a contradiction.  A check that cannot be proved remains in the program.
 
-Invariant: True means proved.  Integers are unbounded, as in `meaning`.  A `Fit` is treated as its operand, because its range is
-checked before the value is used.
+Invariant: True means proved.  Integers are unbounded, as in `meaning`.  A `Fit` is treated as its
+operand, because its range is checked before the value is used.
 """
 
 from __future__ import annotations
@@ -23,7 +23,8 @@ from spectrace.core.typed.types import BOOL, Int
 
 MAX_NODES = 2000  # the most nodes of a condition, after its names are replaced by their values
 MAX_STEPS = 400  # conditions examined for one check
-MAX_ATOM = 60  # a condition that is not linear is remembered as a whole if it has at most this many nodes
+# a condition that is not linear is remembered as a whole if it has at most this many nodes
+MAX_ATOM = 60
 MAX_ROWS = 120  # inequalities in one elimination
 
 Linear = tuple[dict[int, int], int]  # {term: coefficient} and a constant; terms are numbered
@@ -38,7 +39,11 @@ class Facts:
     atoms: frozenset[tuple[Expr, bool]] = frozenset()
 
     def __or__(self, other: Facts) -> Facts:
-        return Facts(self.rows | other.rows, self.atoms | other.atoms) if other.rows or other.atoms else self
+        return (
+            Facts(self.rows | other.rows, self.atoms | other.atoms)
+            if other.rows or other.atoms
+            else self
+        )
 
 
 class ProofTooLong(Exception):
@@ -47,7 +52,9 @@ class ProofTooLong(Exception):
 
 @dataclass
 class KnownFacts:
-    """The facts at a place in a block, each with the variables it depends on, and the values of names."""
+    """The facts at a place in a block, each with the variables it depends on, and the values of
+    names.
+    """
 
     facts: list[tuple[frozenset[str], Facts]] = field(default_factory=list)
     names: dict[str, Expr] = field(default_factory=dict)
@@ -90,8 +97,12 @@ class KnownFacts:
 
 
 def substitute_names(e: Expr, names: dict[str, Expr]) -> Expr:
-    """The expression with names replaced by their values, and without Fits of integers.  Raises ProofTooLong."""
-    inside, nodes = dict(names), 0
+    """The expression with names replaced by their values, and without Fits of integers.
+
+    Raises ProofTooLong.
+    """
+    inside = dict(names)
+    nodes = 0
 
     def go(x: Expr) -> Expr:
         nonlocal nodes
@@ -114,7 +125,8 @@ def substitute_names(e: Expr, names: dict[str, Expr]) -> Expr:
 
 
 def _has_more_nodes(e: Expr, n: int) -> bool:
-    stack, seen = [e], 0
+    stack = [e]
+    seen = 0
     while stack and seen <= n:
         seen += 1
         stack += parts(stack.pop())
@@ -125,7 +137,8 @@ class Prover:
     """Proves conditions in which all names are replaced by their values."""
 
     def __init__(self, terms: LinearTerms) -> None:
-        self.terms, self.steps = terms, 0
+        self.terms = terms
+        self.steps = 0
 
     def proved(self, e: Expr, truth: bool, facts: Facts) -> bool:
         """Do the facts imply this truth value of a condition?"""
@@ -139,7 +152,8 @@ class Prover:
                 return self.proved(x, not truth, facts)
             case If():
                 return all(
-                    side == Const(BOOL, truth) or self.proved(side, truth, facts | self.assumed(e.cond, holds, facts))
+                    side == Const(BOOL, truth)
+                    or self.proved(side, truth, facts | self.assumed(e.cond, holds, facts))
                     for side, holds in ((e.then, True), (e.orelse, False))
                 )
             case Quant(kind="forall") if truth:
@@ -157,7 +171,9 @@ class Prover:
         if not (isinstance(d, SetOf) and d.body == Local(d.body.type, d.name)):
             return Facts()
         inside = subst(d.where, {d.name: Local(d.body.type, q.name)})
-        return self.element(Quant(BOOL, q.kind, q.name, d.domain, TRUE), facts) | self.assumed(inside, True, facts)
+        return self.element(Quant(BOOL, q.kind, q.name, d.domain, TRUE), facts) | self.assumed(
+            inside, True, facts
+        )
 
     def assumed(self, e: Expr, truth: bool, facts: Facts) -> Facts:
         """The facts that follow from a condition's truth value."""
@@ -173,11 +189,17 @@ class Prover:
                 return self._assumed_if(e, truth, facts)
         rows = self.terms.inequalities(e, truth)
         if not truth and isinstance(e, Apply) and e.op == "eq" and _are_integers(*e.args):
-            rows = {r for r, other in self.terms.orders(*e.args) if self.terms.contradict(facts.rows | {other})}
+            rows = {
+                r
+                for r, other in self.terms.orders(*e.args)
+                if self.terms.contradict(facts.rows | {other})
+            }
         return Facts(frozenset(rows)) if rows else self._atom(e, truth)
 
     def _assumed_if(self, e: If, truth: bool, facts: Facts) -> Facts:
-        """If one branch is the constant `not truth`, then the other one is taken and has the value `truth`."""
+        """If one branch is the constant `not truth`, then the other one is taken and has the value
+        `truth`.
+        """
         for side, other, holds in ((e.then, e.orelse, False), (e.orelse, e.then, True)):
             if side == Const(BOOL, not truth):
                 found = self.assumed(e.cond, holds, facts)
@@ -219,12 +241,14 @@ class LinearTerms:
 
     def less(self, a: Expr, b: Expr, by: int) -> Row:
         """a + by <= b"""
-        (x, c), (y, d) = self.linear(a), self.linear(b)
+        (x, c) = self.linear(a)
+        (y, d) = self.linear(b)
         return frozenset(_plus(x, y, -1).items()), c - d + by
 
     def orders(self, a: Expr, b: Expr) -> tuple[tuple[Row, Row], ...]:
         """The pairs (a < b, b < a) and (b < a, a < b)."""
-        less, more = self.less(a, b, 1), self.less(b, a, 1)
+        less = self.less(a, b, 1)
+        more = self.less(b, a, 1)
         return (less, more), (more, less)
 
     def inequalities(self, e: Expr, truth: bool) -> set[Row]:
@@ -234,25 +258,41 @@ class LinearTerms:
                 return {self.less(a, b, 1) if truth else self.less(b, a, 0)}
             case Apply(op="eq", args=(a, b)) if _are_integers(a, b) and truth:
                 return {self.less(a, b, 0), self.less(b, a, 0)}
-            case Apply(op="fits", args=(a,), attr=Int(int(lo), int(hi))) if _are_integers(a) and truth:
+            case Apply(op="fits", args=(a,), attr=Int(int(lo), int(hi))) if (
+                _are_integers(a) and truth
+            ):
                 return {self.less(Const(a.type, lo), a, 0), self.less(a, Const(a.type, hi), 0)}
         return set()
 
     def counter_cases(self, e: Expr, truth: bool) -> list[frozenset[Row]] | None:
-        """The cases in which a condition does not have the truth value, each as inequalities; None if it is not linear."""
+        """The cases in which a condition does not have the truth value, each as inequalities; None
+        if it is not linear.
+        """
         match e:
             case Apply(op="eq", args=(a, b)) if truth and a == b:
                 return []
             case Apply(op="lt", args=(a, b)) if _are_integers(a, b):
                 return [frozenset(self.inequalities(e, not truth))]
             case Apply(op="eq", args=(a, b)) if _are_integers(a, b):
-                return [frozenset({r}) for r, _ in self.orders(a, b)] if truth else [frozenset(self.inequalities(e, True))]
-            case Apply(op="fits", args=(a,), attr=Int(int(lo), int(hi))) if _are_integers(a) and truth:
-                return [frozenset({self.less(a, Const(a.type, lo), 1)}), frozenset({self.less(Const(a.type, hi), a, 1)})]
+                return (
+                    [frozenset({r}) for r, _ in self.orders(a, b)]
+                    if truth
+                    else [frozenset(self.inequalities(e, True))]
+                )
+            case Apply(op="fits", args=(a,), attr=Int(int(lo), int(hi))) if (
+                _are_integers(a) and truth
+            ):
+                return [
+                    frozenset({self.less(a, Const(a.type, lo), 1)}),
+                    frozenset({self.less(Const(a.type, hi), a, 1)}),
+                ]
         return None
 
     def contradict(self, rows: frozenset[Row]) -> bool:
-        """Do the inequalities contradict each other, given the ranges of their terms?  False also if that takes too long."""
+        """Do the inequalities contradict each other, given the ranges of their terms?
+
+        False also if that takes too long.
+        """
         system = {_normalized(r) for r in rows}
         for t in {t for terms, _ in system for t, _ in terms}:
             system |= set(self.ranges[t])
@@ -277,7 +317,8 @@ def _plus(a: dict[int, int], b: dict[int, int], by: int) -> dict[int, int]:
 
 def _cheapest_term(system: set[Row]) -> int:
     """The term whose elimination adds the fewest inequalities."""
-    up, down = dict[int, int](), dict[int, int]()
+    up = dict[int, int]()
+    down = dict[int, int]()
     for terms, _ in system:
         for t, k in terms:
             side = up if k > 0 else down
@@ -289,7 +330,8 @@ def _eliminated(t: int, system: set[Row]) -> set[Row]:
     """The system after the elimination of term t."""
     of = {r: dict(r[0]).get(t, 0) for r in system}
     out = {r for r, k in of.items() if k == 0}
-    above, below = [(r, k) for r, k in of.items() if k > 0], [(r, k) for r, k in of.items() if k < 0]
+    above = [(r, k) for r, k in of.items() if k > 0]
+    below = [(r, k) for r, k in of.items() if k < 0]
     for p, a in above:
         for q, b in below:
             terms = _plus({x: -b * k for x, k in p[0]}, dict(q[0]), a)
@@ -298,7 +340,10 @@ def _eliminated(t: int, system: set[Row]) -> set[Row]:
 
 
 def _normalized(r: Row) -> Row:
-    """Divides by the greatest common divisor of the coefficients.  The constant is rounded up, since terms are integers."""
+    """Divides by the greatest common divisor of the coefficients.
+
+    The constant is rounded up, since terms are integers.
+    """
     g = gcd(*(k for _, k in r[0]))
     return (frozenset((t, k // g) for t, k in r[0]), -(-r[1] // g)) if g > 1 else r
 

@@ -1,8 +1,9 @@
 """Splits a property into pieces, each with its footprint: the bits of the state that it depends on.
 
-After a step the search evaluates only the pieces whose footprint has changed.  It looks for the negation of an invariant, so for
-`forall a. P(a)` there is a piece `not P(a)` for each a.
-Invariant: an expression has the same value in all states that agree on its footprint.  A footprint may be too large.
+After a step the search evaluates only the pieces whose footprint has changed.  It looks for the
+negation of an invariant, so for `forall a. P(a)` there is a piece `not P(a)` for each a.
+Invariant: an expression has the same value in all states that agree on its footprint.  A footprint
+may be too large.
 """
 
 from __future__ import annotations
@@ -17,7 +18,8 @@ from spectrace.core.typed.traversal import parts, subst
 from spectrace.core.typed.types import MapOf, Option, Record, Set, Type, card, is_member, values
 
 MAX_PIECES = 16
-MAX_ELEMENTS = 1 << 12  # up to this many possible elements, `x in S` depends only on the bits of S that x can select
+# up to this many possible elements, `x in S` depends only on the bits of S that x can select
+MAX_ELEMENTS = 1 << 12
 
 
 def split_disjunction(e: Expr, most: int = MAX_PIECES) -> list[Expr]:
@@ -27,12 +29,18 @@ def split_disjunction(e: Expr, most: int = MAX_PIECES) -> list[Expr]:
             return split_disjunction(inner, most)
         case Apply(op="not", args=(Quant(kind="forall") as q,)) if _has_small_domain(q, most):
             each = most // card(q.domain.attr)  # type: ignore[attr-defined]
-            return [p for body in _instances(q) for p in split_disjunction(apply("not", body), each)]
+            return [
+                p for body in _instances(q) for p in split_disjunction(apply("not", body), each)
+            ]
         case Quant(kind="exists") if _has_small_domain(e, most):
             each = most // card(e.domain.attr)  # type: ignore[attr-defined]
             return [p for body in _instances(e) for p in split_disjunction(body, each)]
         case Apply(op="not", args=(If(orelse=orelse) as both,)) if orelse == FALSE and most > 1:
-            return [p for x in (both.cond, both.then) for p in split_disjunction(apply("not", x), most // 2)]
+            return [
+                p
+                for x in (both.cond, both.then)
+                for p in split_disjunction(apply("not", x), most // 2)
+            ]
         case If(then=then) if then == TRUE and most > 1:
             return [p for x in (e.cond, e.orelse) for p in split_disjunction(x, most // 2)]
     return [e]
@@ -58,18 +66,24 @@ def footprint(state: StateLayout, e: Expr) -> tuple[int, ...]:
 
 def _bits_read(state: StateLayout, e: Expr) -> Iterator[tuple[int, int]]:
     match e:
-        case Apply(op="index", args=(Read(type=MapOf() as t) as r, Const() as key)) if is_member(key.value, t.key):
+        case Apply(op="index", args=(Read(type=MapOf() as t) as r, Const() as key)) if is_member(
+            key.value, t.key
+        ):
             array = layout(t).array
             assert array
-            cell, slot = array.at(rank(t.key, key.value)), state.slots[r.var]
+            cell = array.at(rank(t.key, key.value))
+            slot = state.slots[r.var]
             yield from state.extent(t.val, slot.word + cell.word, slot.shift + cell.shift)
-        case Apply(op="in_set", args=(x, Read(type=Set() as t) as r)) if is_mask(t) and card(t.elem) <= MAX_ELEMENTS:
+        case Apply(op="in_set", args=(x, Read(type=Set() as t) as r)) if (
+            is_mask(t) and card(t.elem) <= MAX_ELEMENTS
+        ):
             slot = state.slots[r.var]
             for i in _ranks(t.elem, x):
                 at = slot.shift + i
                 yield slot.word + at // 64, 1 << at % 64
             yield from _bits_read(state, x)
-        case Let(value=Const() | Local() | Fit() | Apply(op="record")):  # the name may stand for an element of a set
+        # the name may stand for an element of a set
+        case Let(value=Const() | Local() | Fit() | Apply(op="record")):
             yield from _bits_read(state, e.value)
             yield from _bits_read(state, subst(e.body, {e.name: e.value}))
         case Read():
@@ -88,7 +102,8 @@ def _ranks(t: Type, x: Expr) -> set[int]:
         case Fit(), Option(e) if x.value.type == e:
             return {1 + i for i in _ranks(e, x.value)}
         case Apply(op="record"), Record(_, fs) if x.type == t:
-            found, stride = {0}, 1
+            found = {0}
+            stride = 1
             for (_, f), arg in zip(fs, x.args, strict=True):
                 found = {i + j * stride for i in found for j in _ranks(f, arg)}
                 stride *= card(f)

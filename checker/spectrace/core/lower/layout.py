@@ -1,9 +1,10 @@
-"""How finite values are packed into bits.  Every type has one layout, so equal values have equal bits.
+"""How finite values are packed into bits.  Every type has one layout, so equal values have equal
+bits.
 
-A value of at most 64 bits is narrow: it lies within one word.  A larger one is wide: it starts on a word of its own, and none of
-its narrow parts spans two words.  Integers are stored relative to the lower bound of their type.  A set is a mask with one bit
-for each possible element, or, if that is smaller, a count and sorted elements, like a bag.  A state is the product of its
-variables.
+A value of at most 64 bits is narrow: it lies within one word.  A larger one is wide: it starts on a
+word of its own, and none of its narrow parts spans two words.  Integers are stored relative to the
+lower bound of their type.  A set is a mask with one bit for each possible element, or, if that is
+smaller, a count and sorted elements, like a bag.  A state is the product of its variables.
 """
 
 from __future__ import annotations
@@ -52,8 +53,9 @@ class Slot:
 
 @dataclass(frozen=True)
 class Array:
-    """`n` elements of one type from `slot` on.  `per` elements of `bits` bits share a word; if `per` is 0, each takes `words`
-    words."""
+    """`n` elements of one type from `slot` on.  `per` elements of `bits` bits share a word; if
+    `per` is 0, each takes `words` words.
+    """
 
     slot: Slot
     n: int
@@ -71,9 +73,11 @@ class Array:
 
 @dataclass(frozen=True)
 class Layout:
-    """kind: "scalar"; "mask"; "product", whose `parts` are the positions of its fields; "array", for maps; "counted", for
-    sequences, bags and sets that are no masks: parts[0] is the position of the length, `array` holds the elements.  `bits` is the
-    exact width of a narrow value; a wide one has `words` words."""
+    """kind: "scalar"; "mask"; "product", whose `parts` are the positions of its fields; "array",
+    for maps; "counted", for sequences, bags and sets that are no masks: parts[0] is the position of
+    the length, `array` holds the elements.  `bits` is the exact width of a narrow value; a wide one
+    has `words` words.
+    """
 
     kind: str
     bits: int
@@ -87,8 +91,9 @@ class Layout:
 
 
 class TooWide(Exception):
-    """A value would take too many bits, such as a set over a huge domain without a capacity.  `span`: its place in the spec, if
-    it is known."""
+    """A value would take too many bits, such as a set over a huge domain without a capacity.
+    `span`: its place in the spec, if it is known.
+    """
 
     span: Span | None = None
 
@@ -182,7 +187,10 @@ TABLE_LIMIT = 1 << 12  # values of a type whose ranks are in a table
 
 @memoized_in_tree
 def is_tabled(t: Type) -> bool:
-    """Are ranks looked up in a table?  There is no formula for sets with a capacity and for bags."""
+    """Are ranks looked up in a table?
+
+    There is no formula for sets with a capacity and for bags.
+    """
     if isinstance(t, Set) and t.cap is None and card(t.elem) <= WORD and is_rankable(t.elem):
         return False
     return isinstance(t, Set | BagOf) and card(t) <= TABLE_LIMIT
@@ -204,7 +212,11 @@ def _scalar(n: int) -> Layout:
     bits = (n - 1).bit_length() if n else 0
     if bits > MAX_BITS:
         raise TooWide(f"a number of more than {MAX_BITS:,} bits")
-    return Layout("scalar", bits, 1) if bits <= WORD else Layout("scalar", _round(bits), -(-bits // WORD))
+    return (
+        Layout("scalar", bits, 1)
+        if bits <= WORD
+        else Layout("scalar", _round(bits), -(-bits // WORD))
+    )
 
 
 def packed_size(t: Type | int) -> tuple[int, int]:
@@ -223,12 +235,15 @@ def packed_size(t: Type | int) -> tuple[int, int]:
 def arrange_parts(
     parts: list[Type | int], whole_words: bool = False, last: Container[int] = ()
 ) -> tuple[int, int, tuple[Slot, ...]]:
-    """(bits, words, slots) for the parts of a value.  They share one word if they fit.  Otherwise they are placed first-fit, the
-    largest first, and no narrow part spans two words.  `whole_words`: they are always placed first-fit.
-    `last`: the indices of parts that are placed after all others."""
+    """(bits, words, slots) for the parts of a value.  They share one word if they fit.  Otherwise
+    they are placed first-fit, the largest first, and no narrow part spans two words.
+    `whole_words`: they are always placed first-fit.
+    `last`: the indices of parts that are placed after all others.
+    """
     sizes = [packed_size(p) for p in parts]
     if sum(b for b, _ in sizes) <= WORD and not whole_words:
-        slots, at = [], 0
+        slots = []
+        at = 0
         for b, _ in sizes:
             slots.append(Slot(0, at))
             at += b
@@ -249,7 +264,11 @@ def arrange_parts(
         found[i] = Slot(word, used[word])
         used[word] += bits
     words = max(1, len(used))
-    return words * WORD if not whole_words or words > 1 else WORD, words, tuple(found[i] for i in range(len(parts)))
+    return (
+        words * WORD if not whole_words or words > 1 else WORD,
+        words,
+        tuple(found[i] for i in range(len(parts))),
+    )
 
 
 def _product(parts: list[Type | int]) -> Layout:

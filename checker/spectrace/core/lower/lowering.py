@@ -1,7 +1,9 @@
 """Instance → Program.
 
-- Before a statement with partial operations stands a Check that they are defined.  So engines can treat all operators as total.
-- The network consists of ordinary variables: a send is an assignment, a handler chooses a message.  Parameters are choices, too.
+- Before a statement with partial operations stands a Check that they are defined.  So engines can
+  treat all operators as total.
+- The network consists of ordinary variables: a send is an assignment, a handler chooses a message.
+  Parameters are choices, too.
 """
 
 from __future__ import annotations
@@ -31,9 +33,12 @@ class Lowering(TotalExpressions):
         super().__init__(instance, expand, certain)
         self.filters: dict[ir.Assign, tuple[ir.Stmt, ...]] = {}
 
-    def block(self, body: tuple[ir.Stmt, ...], known: KnownFacts | None = None) -> tuple[ir.Stmt, ...]:
-        """The lowered statements, without the checks that cannot fail at their place.  `known`: facts at the start of the
-        block."""
+    def block(
+        self, body: tuple[ir.Stmt, ...], known: KnownFacts | None = None
+    ) -> tuple[ir.Stmt, ...]:
+        """The lowered statements, without the checks that cannot fail at their place.  `known`:
+        facts at the start of the block.
+        """
         known = known or KnownFacts()
         out: list[ir.Stmt] = []
         for x in (x for s in body for x in self.stmt(s)):
@@ -44,7 +49,11 @@ class Lowering(TotalExpressions):
         return tuple(out)
 
     def _written(self, s: ir.Stmt) -> set[str]:
-        sent = {self.instance.messages[x.message].var for x in statements((s,)) if isinstance(x, ir.Send)}
+        sent = {
+            self.instance.messages[x.message].var
+            for x in statements((s,))
+            if isinstance(x, ir.Send)
+        }
         return sent | assigned_variables((s,))
 
     def _lower_blocks(self, s: ir.IfStmt | ir.ForAll, known: KnownFacts) -> ir.Stmt:
@@ -94,7 +103,9 @@ class Lowering(TotalExpressions):
                     yield ir.Require(self.total(s.where), span=s.span)
 
     def _assign(self, s: ir.Assign) -> Iterator[ir.Stmt]:
-        """Equal assignments of a set comprehension to a variable become the same statements, so engines can share their code."""
+        """Equal assignments of a set comprehension to a variable become the same statements, so
+        engines can share their code.
+        """
         if isinstance(s.value, ir.SetOf) and not s.path:
             if s not in self.filters:
                 self.filters[s] = tuple(self._lower_assignment(s))
@@ -116,9 +127,12 @@ class Lowering(TotalExpressions):
             path.append(self.total(p))
             if isinstance(at.type, Seq):
                 yield from (
-                    replace(c, span=s.span) for c in self.own_checks(ir.Apply(at.type.elem, "index", (at, self.total(p))))
+                    replace(c, span=s.span)
+                    for c in self.own_checks(ir.Apply(at.type.elem, "index", (at, self.total(p))))
                 )
-            at = ir.Apply(TABLE["index"].type((at.type, p.type), None), "index", (at, self.total(p)))
+            at = ir.Apply(
+                TABLE["index"].type((at.type, p.type), None), "index", (at, self.total(p))
+            )
         yield replace(s, path=tuple(path), value=self.total(s.value))
 
     def _send(self, s: ir.Send) -> Iterator[ir.Stmt]:
@@ -127,7 +141,9 @@ class Lowering(TotalExpressions):
             yield from self._broadcast(s, m)
             return
         extra = [e for e, kept in ((s.to, m.to), (s.sender, m.sender)) if kept is not None]
-        message = ir.Apply(m.full, "record", (*s.args, *(e for e in extra if e is not None)), m.full)
+        message = ir.Apply(
+            m.full, "record", (*s.args, *(e for e in extra if e is not None)), m.full
+        )
         yield from self.checks(message)
         yield from self._add_to_network(s, m, self.total(message))
 
@@ -139,7 +155,9 @@ class Lowering(TotalExpressions):
             yield from self._send(replace(s, to=ir.Const(m.to, next(values(m.to)))))
             return
         to = ir.Local(m.to, fresh_name("to"))
-        yield ir.ForAll(to.name, apply("all", attr=m.to), tuple(self._send(replace(s, to=to))), span=s.span)
+        yield ir.ForAll(
+            to.name, apply("all", attr=m.to), tuple(self._send(replace(s, to=to))), span=s.span
+        )
 
     def _add_to_network(self, s: ir.Send, m: MessageType, message: ir.Expr) -> Iterator[ir.Stmt]:
         net = self.read(m.var)
@@ -152,7 +170,11 @@ class Lowering(TotalExpressions):
             queue = apply("index", apply("index", net, path[0]), path[1])
             t = t.val.val
             assert isinstance(t, Seq)
-            new = apply("concat", queue, ir.Apply(Seq(t.elem, 1), "seq", (self._inject(m, message, t.elem),)))
+            new = apply(
+                "concat",
+                queue,
+                ir.Apply(Seq(t.elem, 1), "seq", (self._inject(m, message, t.elem),)),
+            )
         elif isinstance(t, BagOf):
             new = apply("bag_add", net, self._inject(m, message, t.elem))
         else:
@@ -179,7 +201,9 @@ class Lowering(TotalExpressions):
         return ProgramAction(a.name, (*head, *self.block(a.body)), tuple(given))
 
     def _receive(self, a: Transition) -> tuple[list[ir.Stmt], ir.Local]:
-        """The statements that receive a message, and the local that holds the message (in a fifo network: its sender)."""
+        """The statements that receive a message, and the local that holds the message (in a fifo
+        network: its sender).
+        """
         assert a.receive
         m = self.instance.messages[a.receive.message]
         net = self.read(m.var)
@@ -197,7 +221,10 @@ class Lowering(TotalExpressions):
         return out, message
 
     def _bind_fields(self, a: Transition, m: MessageType, message: ir.Expr) -> list[ir.Stmt]:
-        """Names for the fields, the sender and the receiver of a message.  Without an addressee the receiver is a choice."""
+        """Names for the fields, the sender and the receiver of a message.
+
+        Without an addressee the receiver is a choice.
+        """
         assert a.receive
         names = [(n, f) for n, (f, _) in zip(a.receive.fields, m.payload.fields, strict=True)]
         if a.receive.sender:
@@ -212,7 +239,9 @@ class Lowering(TotalExpressions):
             out.append(ir.LetStmt("self", fit(to, params["self"])))
         return out + [_choose_any(n, t) for n, t in a.params if not (addressed and n == "self")]
 
-    def _receive_from_fifo(self, a: Transition, m: MessageType, net: ir.Read) -> tuple[list[ir.Stmt], ir.Local]:
+    def _receive_from_fifo(
+        self, a: Transition, m: MessageType, net: ir.Read
+    ) -> tuple[list[ir.Stmt], ir.Local]:
         assert isinstance(net.type, MapOf) and isinstance(net.type.val, MapOf)
         sender = ir.Local(net.type.key, fresh_name("from"))
         me: ir.Expr = ir.Local(net.type.val.key, "self")
@@ -235,7 +264,7 @@ def _choose_any(name: str, t: Type) -> ir.Choose:
     return ir.Choose(name, t, apply("all", attr=t), TRUE)
 
 
-# ── the whole ────────────────────────────────────────────────────────────────────────────────────────────────────────
+# the whole
 
 
 def lower(instance: Instance, certain: bool = True) -> Program:
@@ -247,7 +276,11 @@ def lower(instance: Instance, certain: bool = True) -> Program:
         low.block(instance.initial),
         tuple(low.action(a) for a in instance.actions),
         tuple(_predicates(low, instance)),
-        tuple(StepCheck(p.name, low.uncertain(p.expr), low.total(p.expr)) for p in instance.properties if p.kind == "step"),
+        tuple(
+            StepCheck(p.name, low.uncertain(p.expr), low.total(p.expr))
+            for p in instance.properties
+            if p.kind == "step"
+        ),
         _bound(low, instance),
         low.total(instance.terminal),
     )
@@ -263,7 +296,9 @@ def _bound(low: Lowering, instance: Instance) -> ir.Expr | None:
 
 
 def _defined(low: Lowering, e: ir.Expr) -> tuple[ir.Expr, ErrorSite | None]:
-    """The condition under which an expression has a value, and the first place where it can fault (None: nowhere)."""
+    """The condition under which an expression has a value, and the first place where it can fault
+    (None: nowhere).
+    """
     checks = low.uncertain(e)
     defined: ir.Expr = TRUE
     for c in checks:
@@ -272,7 +307,10 @@ def _defined(low: Lowering, e: ir.Expr) -> tuple[ir.Expr, ErrorSite | None]:
 
 
 def _predicates(low: Lowering, instance: Instance) -> Iterator[StateCheck]:
-    """The predicates to evaluate in every state.  The fault predicate of a property comes before the property itself."""
+    """The predicates to evaluate in every state.
+
+    The fault predicate of a property comes before the property itself.
+    """
     for p, index in instance.asked():
         kind = "reachable" if p.kind == "reachable" else "invariant"
         defined, site = _defined(low, p.expr)
@@ -281,4 +319,6 @@ def _predicates(low: Lowering, instance: Instance) -> Iterator[StateCheck]:
         if p.kind not in ("bound", "terminal", "temporal"):
             e = low.total(p.expr)
             is_reported = e if kind == "reachable" else apply("not", e)
-            yield StateCheck(kind, p.name, index, is_reported if not site else both(defined, is_reported))
+            yield StateCheck(
+                kind, p.name, index, is_reported if not site else both(defined, is_reported)
+            )

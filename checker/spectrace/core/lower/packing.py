@@ -1,4 +1,7 @@
-"""Values as bits: the rank of a value in its type, and values and states as words.  `layout` says where each part lies."""
+"""Values as bits: the rank of a value in its type, and values and states as words.
+
+`layout` says where each part lies.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +10,16 @@ from functools import lru_cache, partial
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.layout import WORD, Slot, TooWide, arrange_parts, is_number, is_tabled, layout, rank_table
+from spectrace.core.lower.layout import (
+    WORD,
+    Slot,
+    TooWide,
+    arrange_parts,
+    is_number,
+    is_tabled,
+    layout,
+    rank_table,
+)
 from spectrace.core.semantics.bounds import describes_overflow
 from spectrace.core.typed.tree import memoized_in_tree
 from spectrace.core.typed.types import (
@@ -33,14 +45,19 @@ from spectrace.core.typed.values import Bag, Id, Map, Rec, Value
 
 
 class _ConversionCache:
-    """The latest conversions of the values of one type.  States differ in few places, so most parts occur again and again."""
+    """The latest conversions of the values of one type.
+
+    States differ in few places, so most parts occur again and again.
+    """
 
     def __init__(self, t: Type) -> None:
         def remembered(convert: Callable[[Type, Any], Any]) -> Callable[[Any], Any]:
             return lru_cache(maxsize=512)(partial(convert, t))
 
-        self.rank, self.unrank = remembered(_rank), remembered(unrank)
-        self.encode, self.decode = remembered(_encoded), remembered(_decoded)
+        self.rank = remembered(_rank)
+        self.unrank = remembered(unrank)
+        self.encode = remembered(_encoded)
+        self.decode = remembered(_decoded)
 
 
 @memoized_in_tree
@@ -86,14 +103,15 @@ def _rank(t: Type, v: Value) -> int:
 
 
 def _mixed_radix(ts: list[Type], vs: object) -> int:
-    out, stride = 0, 1
+    out = 0
+    stride = 1
     for t, v in zip(ts, vs, strict=True):  # type: ignore[call-overload]
         out += rank(t, v) * stride
         stride *= card(t)
     return out
 
 
-# ── packing values ───────────────────────────────────────────────────────────────────────────────────────────────────
+# packing values
 
 
 def pack(t: Type, v: Value) -> list[int]:
@@ -153,9 +171,11 @@ def _write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
         case Set(e, _) | Seq(e, _) | BagOf(e, _):
             assert how.array
             _write_bits(words, word, shift, how.parts[0], len(v))
-            if isinstance(e, Int) and type(v) is tuple and how.array.per:  # a fast path for long sequences of numbers
+            # a fast path for long sequences of numbers
+            if isinstance(e, Int) and type(v) is tuple and how.array.per:
                 a, lo = how.array, int(e.lo)  # type: ignore[arg-type]
-                word, shift = word + a.slot.word, shift + a.slot.shift
+                word = word + a.slot.word
+                shift = shift + a.slot.shift
                 for i, y in enumerate(v):
                     words[word + i // a.per] |= y - lo << shift + i % a.per * a.bits
                 return
@@ -164,7 +184,9 @@ def _write(words: list[int], word: int, shift: int, t: Type, v: Value) -> None:
 
 
 def _slots(e: Type, v: Value) -> list[Value]:
-    """The elements in storage order: a sequence keeps its order; sets and bags are sorted by packed words, last word first."""
+    """The elements in storage order: a sequence keeps its order; sets and bags are sorted by packed
+    words, last word first.
+    """
     if type(v) is tuple:
         return list(v)
     every = [x for x in v for _ in range(v[x])] if isinstance(v, Bag) else list(v)
@@ -226,7 +248,11 @@ def _from_mixed_radix(ts: list[Type], i: int) -> list[Value]:
 def read(words: list[int], word: int, shift: int, t: Type) -> Value:
     """The value at a position: the inverse of `write`."""
     how = layout(t)
-    return _read(words, word, shift, t) if how.wide else _conversions(t).decode(words[word] >> shift & (1 << how.bits) - 1)
+    return (
+        _read(words, word, shift, t)
+        if how.wide
+        else _conversions(t).decode(words[word] >> shift & (1 << how.bits) - 1)
+    )
 
 
 def _decoded(t: Type, bits: int) -> Value:
@@ -264,14 +290,20 @@ def _read(words: list[int], word: int, shift: int, t: Type) -> Value:
         case _ if how.kind == "mask":
             assert isinstance(t, Set)
             every = card(t.elem)
-            whole = sum(words[word + j] << WORD * j for j in range(how.words)) >> shift & ((1 << every) - 1)
+            whole = sum(words[word + j] << WORD * j for j in range(how.words)) >> shift & (
+                (1 << every) - 1
+            )
             return frozenset(map(_conversions(t.elem).unrank, _ones(whole)))
         case Set(e, int(cap)) | Seq(e, int(cap)) | BagOf(e, int(cap)):
             assert how.array
-            found = tuple(part(how.array.at(i), e) for i in range(bits(how.parts[0], cap.bit_length())))
+            found = tuple(
+                part(how.array.at(i), e) for i in range(bits(how.parts[0], cap.bit_length()))
+            )
             if isinstance(t, Seq):
                 return found
-            return frozenset(found) if isinstance(t, Set) else Bag({x: found.count(x) for x in found})
+            return (
+                frozenset(found) if isinstance(t, Set) else Bag({x: found.count(x) for x in found})
+            )
     raise TooWide(show(t))
 
 
@@ -294,7 +326,9 @@ class StateLayout:
         """The bits of these variables, word by word."""
         words = [0] * self.words
         for name in names:
-            for word, bits in self.extent(self.types[name], self.slots[name].word, self.slots[name].shift):
+            for word, bits in self.extent(
+                self.types[name], self.slots[name].word, self.slots[name].shift
+            ):
                 words[word] |= bits
         return tuple(words)
 
@@ -314,7 +348,10 @@ class StateLayout:
 
     def unpack(self, words: list[int]) -> dict[str, Value]:
         """The inverse of `pack`."""
-        return {n: read(words, self.slots[n].word, self.slots[n].shift, t) for n, t in self.types.items()}
+        return {
+            n: read(words, self.slots[n].word, self.slots[n].shift, t)
+            for n, t in self.types.items()
+        }
 
 
 def state_layout(types: dict[str, Type]) -> StateLayout:

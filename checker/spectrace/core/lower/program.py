@@ -1,5 +1,6 @@
-"""The lowered program from which native code and solver terms are generated: total expressions, choices, conditions, Checks and
-assignments to finite variables.  See lowering.py."""
+"""The lowered program from which native code and solver terms are generated: total expressions,
+choices, conditions, Checks and assignments to finite variables.  See lowering.py.
+"""
 
 from __future__ import annotations
 
@@ -25,8 +26,10 @@ class ErrorSite:
 
 @dataclass(frozen=True)
 class StateCheck:
-    """A total condition on a state that the search reports when it is true.  kind: "invariant" (`expr` is its negation), "fault"
-    (`expr` says that the property `name` faults), "reachable".  `index`: the rank, see Instance.asked."""
+    """A total condition on a state that the search reports when it is true.  kind: "invariant"
+    (`expr` is its negation), "fault" (`expr` says that the property `name` faults), "reachable".
+    `index`: the rank, see Instance.asked.
+    """
 
     kind: str
     name: str
@@ -37,7 +40,10 @@ class StateCheck:
 
 @dataclass(frozen=True)
 class StepCheck:
-    """A step property over a state and the next one.  `checks`: conditions without which it faults.  `expr`: total."""
+    """A step property over a state and the next one.
+
+    `checks`: conditions without which it faults.  `expr`: total.
+    """
 
     name: str
     checks: tuple[ir.Check, ...]
@@ -46,8 +52,10 @@ class StepCheck:
 
 @dataclass(frozen=True)
 class ProgramAction:
-    """An action whose `body` has a choice for everything, parameters included.  `way`: the locals that distinguish its instances
-    for fairness: the process, the parameters and the message (in a fifo network: the sender)."""
+    """An action whose `body` has a choice for everything, parameters included.  `way`: the locals
+    that distinguish its instances for fairness: the process, the parameters and the message (in a
+    fifo network: the sender).
+    """
 
     name: str
     body: tuple[ir.Stmt, ...]
@@ -56,7 +64,10 @@ class ProgramAction:
 
 @dataclass(frozen=True)
 class Program:
-    """A lowered instance.  `initial`: the statements that make an initial state.  `steps`: the step properties."""
+    """A lowered instance.
+
+    `initial`: the statements that make an initial state.  `steps`: the step properties.
+    """
 
     instance: Instance
     vars: dict[str, Type]

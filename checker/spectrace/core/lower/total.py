@@ -1,4 +1,5 @@
-"""Rewrites expressions into primitive operators, and computes the conditions under which they are defined.
+"""Rewrites expressions into primitive operators, and computes the conditions under which they are
+defined.
 
 A Check of these conditions precedes each statement, so engines can treat all operators as total.
 """
@@ -14,7 +15,14 @@ from spectrace.core.typed.build import build, elem
 from spectrace.core.typed.capacities import OVERFLOW_TEXT, has_capacities, with_capacities_of
 from spectrace.core.typed.instance import Instance, MessageType
 from spectrace.core.typed.operators import TABLE
-from spectrace.core.typed.operators.table import FALSE, TRUE, apply, both, fresh_name, with_named_arguments
+from spectrace.core.typed.operators.table import (
+    FALSE,
+    TRUE,
+    apply,
+    both,
+    fresh_name,
+    with_named_arguments,
+)
 from spectrace.core.typed.subtyping import is_subtype
 from spectrace.core.typed.traversal import LEAVES, map_parts
 from spectrace.core.typed.types import BOOL, MapOf, Record, Set, Type
@@ -28,19 +36,25 @@ def _is_trivially_true(cond: ir.Expr) -> bool:
 
 
 class TotalExpressions:
-    """Lowers the expressions of one instance.  `expand`: replace derived operators by primitive ones; false for exports that
-    people read.  `certain`: leave out checks that provably cannot fail."""
+    """Lowers the expressions of one instance.  `expand`: replace derived operators by primitive
+    ones; false for exports that people read.  `certain`: leave out checks that provably cannot
+    fail.
+    """
 
     def __init__(self, instance: Instance, expand: bool = True, certain: bool = True) -> None:
-        self.instance, self.expand, self.certain = instance, expand, certain
-        self._totals: dict[int, tuple[ir.Expr, ir.Expr]] = {}  # by id; the entry keeps the original alive
+        self.instance = instance
+        self.expand = expand
+        self.certain = certain
+        # by id; the entry keeps the original alive
+        self._totals: dict[int, tuple[ir.Expr, ir.Expr]] = {}
         self._cached_checks: dict[int, tuple[ir.Expr, list[ir.Check]]] = {}  # likewise
 
     def total(self, e: ir.Expr) -> ir.Expr:
         """The expression in primitive operators.  It has a value where its `checks` hold."""
         if type(e) in LEAVES:
             return e
-        if (known := self._totals.get(id(e))) is None:  # `checks` lowers the same expressions repeatedly
+        # `checks` lowers the same expressions repeatedly
+        if (known := self._totals.get(id(e))) is None:
             known = self._totals[id(e)] = e, self._total(e)
         return known[1]
 
@@ -50,16 +64,20 @@ class TotalExpressions:
         e = map_parts(e, self.total)
         if not isinstance(e, ir.Apply) or not self.expand or (expand := TABLE[e.op].expand) is None:
             return e
-        return self.total(with_named_arguments(e.args, lambda *xs: _with_span_of(expand(replace(e, args=xs)), e)))
+        return self.total(
+            with_named_arguments(e.args, lambda *xs: _with_span_of(expand(replace(e, args=xs)), e))
+        )
 
     def checks(self, e: ir.Expr) -> list[ir.Check]:
-        """The conditions under which the expression has a value, in the order of evaluation.  Each is total if the earlier ones
-        hold."""
+        """The conditions under which the expression has a value, in the order of evaluation.  Each
+        is total if the earlier ones hold.
+        """
         if type(e) in LEAVES:
             return []
         if not self.expand:  # exports give each check names of its own
             return self._checks(e)
-        if (known := self._cached_checks.get(id(e))) is None:  # the calls of a definition share its body
+        # the calls of a definition share its body
+        if (known := self._cached_checks.get(id(e))) is None:
             known = self._cached_checks[id(e)] = e, self._checks(e)
         return list(known[1])
 
@@ -72,7 +90,8 @@ class TotalExpressions:
             case ir.Fit():
                 return [*self.checks(e.value), *self._fit_checks(e)]
             case ir.If():
-                then, orelse = self.checks(e.then), self.checks(e.orelse)
+                then = self.checks(e.then)
+                orelse = self.checks(e.orelse)
                 if then or orelse:
                     c = self.total(e.cond)
                     then = [replace(x, cond=ir.If(BOOL, c, x.cond, TRUE)) for x in then]
@@ -90,14 +109,22 @@ class TotalExpressions:
                 return self._comprehension(e)
             case ir.Mapping():
                 assert isinstance(e.type, MapOf)
-                return self._forall(e.name, apply("all", attr=e.type.key), TRUE, self.checks(e.body))
+                return self._forall(
+                    e.name, apply("all", attr=e.type.key), TRUE, self.checks(e.body)
+                )
         return []
 
     def _fit_checks(self, e: ir.Fit) -> list[ir.Check]:
-        """The checks that the value fits its type.  The last one is for the rooms (capacities.py); exports do not need it."""
-        errors = {with_capacities_of(e.type, e.value.type): ("the value does not fit", e.error_kind)}
+        """The checks that the value fits its type.
+
+        The last one is for the rooms (capacities.py); exports do not need it.
+        """
+        errors = {
+            with_capacities_of(e.type, e.value.type): ("the value does not fit", e.error_kind)
+        }
         if self.expand and has_capacities(e.type):
-            errors.setdefault(e.type, (OVERFLOW_TEXT, ir.ErrorKind.OVERFLOW))  # with equal types, the spec fault takes precedence
+            # with equal types, the spec fault takes precedence
+            errors.setdefault(e.type, (OVERFLOW_TEXT, ir.ErrorKind.OVERFLOW))
         checks = []
         for t, (text, kind) in errors.items():
             if not is_subtype(e.value.type, t):
@@ -107,7 +134,8 @@ class TotalExpressions:
 
     def uncertain(self, e: ir.Expr) -> tuple[ir.Check, ...]:
         """The checks of a condition, without those that cannot fail."""
-        known, out = KnownFacts(), []
+        known = KnownFacts()
+        out = []
         for c in self.checks(e):
             if not (self.certain and known.implies(c.cond)):
                 known.learn(c.cond)
@@ -117,17 +145,22 @@ class TotalExpressions:
     def own_checks(self, e: ir.Apply) -> list[ir.Check]:
         """The conditions of this operator alone."""
         row = TABLE[e.op]
-        if row.defined is None or (e.op == "index" and isinstance(e.args[0].type, MapOf)):  # maps are total
+        # maps are total
+        if row.defined is None or (e.op == "index" and isinstance(e.args[0].type, MapOf)):
             return []
         args = tuple(self.total(a) for a in e.args)
         defined = row.defined
         cond = self.total(with_named_arguments(args, lambda *xs: defined(replace(e, args=xs))))
         return [] if _is_trivially_true(cond) else [ir.Check(cond, row.fault, span=e.span)]
 
-    def _binder_checks(self, name: str, domain: ir.Expr, where: ir.Expr, inner: list[ir.Check]) -> list[ir.Check]:
+    def _binder_checks(
+        self, name: str, domain: ir.Expr, where: ir.Expr, inner: list[ir.Check]
+    ) -> list[ir.Check]:
         return self.checks(domain) + self._forall(name, self.total(domain), where, inner)
 
-    def _forall(self, name: str, domain: ir.Expr, where: ir.Expr, inner: list[ir.Check]) -> list[ir.Check]:
+    def _forall(
+        self, name: str, domain: ir.Expr, where: ir.Expr, inner: list[ir.Check]
+    ) -> list[ir.Check]:
         def cond(c: ir.Check) -> ir.Expr:
             return c.cond if where == TRUE else ir.If(BOOL, where, c.cond, TRUE)
 
@@ -147,13 +180,16 @@ class TotalExpressions:
     def sent(self, e: ir.Sent) -> ir.Expr:
         """`sent M(…)` as an expression over the network variable."""
         m = self.instance.messages[e.message]
-        net, wanted = replace(self.read(m.var), primed=e.primed), self._wanted(e)
+        net = replace(self.read(m.var), primed=e.primed)
+        wanted = self._wanted(e)
         if isinstance(net.type, Set) and isinstance(net.type.elem, Record) and net.type.cap is None:
             return self._by_content(m, net, wanted)
         return self._by_search(m, net, wanted)
 
     def _wanted(self, e: ir.Sent) -> list[ir.Expr | None]:
-        """The expected value of each field, of the addressee and of the sender; None matches anything."""
+        """The expected value of each field, of the addressee and of the sender; None matches
+        anything.
+        """
         m = self.instance.messages[e.message]
         return [*e.args, *([e.to] if m.to else []), *([e.sender] if m.sender else [])]
 
@@ -161,7 +197,9 @@ class TotalExpressions:
         return ir.Read(self.instance.vars[var].type, var)
 
     def _by_content(self, m: MessageType, net: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
-        """Membership of the message in a set, with a quantifier for each field that may have any value."""
+        """Membership of the message in a set, with a quantifier for each field that may have any
+        value.
+        """
         binders: list[tuple[str, Type]] = []
         fields: list[ir.Expr] = []
         guards: list[ir.Expr] = []
@@ -199,11 +237,14 @@ class TotalExpressions:
 
     def _in_channels(self, net: ir.Expr, matches: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
         assert isinstance(net.type, MapOf) and isinstance(net.type.val, MapOf)
-        s, r = ir.Local(net.type.key, fresh_name("s")), ir.Local(net.type.val.key, fresh_name("r"))
+        s = ir.Local(net.type.key, fresh_name("s"))
+        r = ir.Local(net.type.val.key, fresh_name("r"))
         queue = apply("index", apply("index", net, s), r)
         domain = self.total(apply("indices", queue))
         i = ir.Local(elem(domain), fresh_name("i"))
-        out: ir.Expr = ir.Quant(BOOL, "exists", i.name, domain, matches(ir.Apply(elem(queue), "index", (queue, i))))
+        out: ir.Expr = ir.Quant(
+            BOOL, "exists", i.name, domain, matches(ir.Apply(elem(queue), "index", (queue, i)))
+        )
         for b in (r, s):
             out = ir.Quant(BOOL, "exists", b.name, apply("all", attr=b.type), out)
         return out

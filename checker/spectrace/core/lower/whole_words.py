@@ -1,6 +1,8 @@
-"""Rounds the rooms of sequences, bags and sets that are stored as lists to whole words (core/lower/layout.py).
+"""Rounds the rooms of sequences, bags and sets that are stored as lists to whole words
+(core/lower/layout.py).
 
-A room is rounded up to use the spare bits of its last word, or down if that saves a word and leaves enough headroom.
+A room is rounded up to use the spare bits of its last word, or down if that saves a word and leaves
+enough headroom.
 """
 
 from __future__ import annotations
@@ -17,12 +19,21 @@ MIN_HEADROOM = 1.25  # a room that is rounded down stays above this multiple of 
 Listed = types.Set | types.Seq | types.BagOf
 
 
-def round_capacities(capacities: Mapping[str, int], needs: Mapping[str, int], variables: Iterable[types.Type]) -> dict[str, int]:
-    """The rooms, with those of the lists in `needs` rounded to whole words.  `variables`: the state's types with the old
-    rooms."""
-    lists = {t.cap.name: t for variable in variables for t in _lists(variable) if isinstance(t.cap, Capacity)}
+def round_capacities(
+    capacities: Mapping[str, int], needs: Mapping[str, int], variables: Iterable[types.Type]
+) -> dict[str, int]:
+    """The rooms, with those of the lists in `needs` rounded to whole words.  `variables`: the
+    state's types with the old rooms.
+    """
+    lists = {
+        t.cap.name: t
+        for variable in variables
+        for t in _lists(variable)
+        if isinstance(t.cap, Capacity)
+    }
     return {
-        name: _rounded(lists[name], n, needs[name]) if name in needs and name in lists else n for name, n in capacities.items()
+        name: _rounded(lists[name], n, needs[name]) if name in needs and name in lists else n
+        for name, n in capacities.items()
     }
 
 

@@ -31,7 +31,10 @@ def describes_cut(variable: str) -> bool:
 
 
 def describes_overflow(variable: str) -> bool:
-    """Is this one of those that only step properties read?  All their bits are 0 within the bound."""
+    """Is this one of those that only step properties read?
+
+    All their bits are 0 within the bound.
+    """
     return describes_cut(variable) and variable != BEYOND
 
 
@@ -56,4 +59,8 @@ def undo_restore(shown: State) -> State:
 
 
 def _overflows(state: State) -> list[tuple[str, Value]]:
-    return [(name.removeprefix(OVERSIZED), held) for name, held in state.items() if name.startswith(OVERSIZED) and held]
+    return [
+        (name.removeprefix(OVERSIZED), held)
+        for name, held in state.items()
+        if name.startswith(OVERSIZED) and held
+    ]

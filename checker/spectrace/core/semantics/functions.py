@@ -1,4 +1,5 @@
-"""Recursive definitions that are called instead of unfolded, for engines that run in Python and pack no states.
+"""Recursive definitions that are called instead of unfolded, for engines that run in Python and
+pack no states.
 
 In an expression such a definition is a constant map whose values are computed on lookup.
 """
@@ -17,7 +18,10 @@ Arguments = tuple[Value, ...]
 
 
 class PendingCall(Exception):
-    """The result of a call is needed first.  args: the name of the definition, and its arguments."""
+    """The result of a call is needed first.
+
+    args: the name of the definition, and its arguments.
+    """
 
 
 class CallResults(dict[Arguments, Value]):
@@ -34,9 +38,9 @@ class CallResults(dict[Arguments, Value]):
 class LazyFunction:
     """A recursive definition as a lazy map.
 
-    A key is the arguments of the definition `name`, followed by the values of the variables in `reads`; for variables in `own`,
-    only the cell of `self`.  `bodies`: the parameters and body of each definition.  In a body, a local with the name of a
-    definition is bound to its Results.
+    A key is the arguments of the definition `name`, followed by the values of the variables in
+    `reads`; for variables in `own`, only the cell of `self`.  `bodies`: the parameters and body of
+    each definition.  In a body, a local with the name of a definition is bound to its Results.
     """
 
     name: str
@@ -45,17 +49,27 @@ class LazyFunction:
     own: frozenset[str]
 
     def __getitem__(self, key: Arguments) -> Value:
-        """Raises EvaluationError.  Uses an explicit call stack, since Python's is too small for recursion over a long sequence."""
+        """Raises EvaluationError.
+
+        Uses an explicit call stack, since Python's is too small for recursion over a long
+        sequence.
+        """
         params = self.bodies[self.name][0]
-        first, cells = key[: len(params)], zip(self.reads, key[len(params) :], strict=True)
-        world = EvaluationScope(None, {v: Map([(first[params.index("self")], x)]) if v in self.own else x for v, x in cells})
+        first = key[: len(params)]
+        cells = zip(self.reads, key[len(params) :], strict=True)
+        world = EvaluationScope(
+            None,
+            {v: Map([(first[params.index("self")], x)]) if v in self.own else x for v, x in cells},
+        )
         results = {name: CallResults(name) for name in self.bodies}
         waiting = {(self.name, first): None}
         while waiting:
             name, args = next(reversed(waiting))
             params, body = self.bodies[name]
             try:
-                results[name][args] = evaluate(body, {**results, **dict(zip(params, args, strict=True))}, world)
+                results[name][args] = evaluate(
+                    body, {**results, **dict(zip(params, args, strict=True))}, world
+                )
                 waiting.popitem()
             except PendingCall as call:
                 if call.args in waiting or len(waiting) > MAX_NESTED:

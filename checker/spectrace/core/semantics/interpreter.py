@@ -1,8 +1,9 @@
 """The reference semantics of a spec, in plain Python: simple, and slow.
 
-`evaluate` computes an expression; `successors` yields every outcome of one action in one state.  Initial states are defined in
-initial.py.  Tests compare all engines with these two files, which therefore share no code with the engines.  A state is a dict
-from variable to value, which is never changed in place.
+`evaluate` computes an expression; `successors` yields every outcome of one action in one state.
+Initial states are defined in initial.py.  Tests compare all engines with these two files, which
+therefore share no code with the engines.  A state is a dict from variable to value, which is never
+changed in place.
 """
 
 from __future__ import annotations
@@ -27,12 +28,15 @@ Env = dict[str, Value]
 
 
 class EvaluationError(Exception):
-    """A partial operation outside its domain: a spec fault at `node`.  If `needs` is set, the spec is not at fault: a value needs
-    these larger rooms (core/typed/capacities.py)."""
+    """A partial operation outside its domain: a spec fault at `node`.  If `needs` is set, the spec
+    is not at fault: a value needs these larger rooms (core/typed/capacities.py).
+    """
 
     def __init__(self, node: ir.Node, text: str, needs: dict[str, int] | None = None) -> None:
         super().__init__(text)
-        self.node, self.text, self.needs = node, text, needs
+        self.node = node
+        self.text = text
+        self.needs = needs
 
     @property
     def kind(self) -> ir.ErrorKind:
@@ -47,7 +51,9 @@ class EvaluationError(Exception):
 
 @dataclass(frozen=True)
 class EvaluationScope:
-    """What an expression can read: the instance, the state, and for step properties the state after the step."""
+    """What an expression can read: the instance, the state, and for step properties the state after
+    the step.
+    """
 
     instance: Instance | None
     state: State
@@ -64,7 +70,8 @@ def evaluate(e: ir.Expr, env: Env, world: EvaluationScope = EMPTY_SCOPE) -> Valu
     if type(e) is Apply:
         if meter := active_meter():
             meter.spend(1)
-        meaning, args = TABLE[e.op].meaning, e.args
+        meaning = TABLE[e.op].meaning
+        args = e.args
         try:
             if len(args) == 2:  # a call with a list of arguments takes much longer
                 return meaning(e, evaluate(args[0], env, world), evaluate(args[1], env, world))
@@ -99,9 +106,12 @@ def _each(args: tuple[ir.Expr, ...], env: Env, world: EvaluationScope) -> list[V
     return [evaluate(a, env, world) for a in args]
 
 
-def _for_each(body: ir.Expr, name: str, elements: Iterable[Value], env: Env, world: EvaluationScope) -> list[Value]:
+def _for_each(
+    body: ir.Expr, name: str, elements: Iterable[Value], env: Env, world: EvaluationScope
+) -> list[Value]:
     """The value of `body` with each of the elements as `name`."""
-    inner, found = env.copy(), []
+    inner = env.copy()
+    found = []
     meter = active_meter()
     for x in elements:
         if meter:
@@ -123,11 +133,15 @@ def _collected(e: ir.Expr, env: Env, world: EvaluationScope) -> Value:
         if types.is_sparse(e.type) and e.name not in free_names(e.body):
             return Sparse(evaluate(e.body, env, world))
         keys = types.values(e.type.key)
-        return Map(zip(keys, _for_each(e.body, e.name, types.values(e.type.key), env, world), strict=True))
+        return Map(
+            zip(keys, _for_each(e.body, e.name, types.values(e.type.key), env, world), strict=True)
+        )
     raise AssertionError(f"not an instance-level expression: {e}")
 
 
-def _selected(e: ir.SetOf | ir.Fold, domain: Iterable[Value], env: Env, world: EvaluationScope) -> list[Value]:
+def _selected(
+    e: ir.SetOf | ir.Fold, domain: Iterable[Value], env: Env, world: EvaluationScope
+) -> list[Value]:
     """The value of the body for each element that satisfies `where`."""
     kept = compress(domain, _for_each(e.where, e.name, domain, env, world))
     return _for_each(e.body, e.name, kept, env, world)
@@ -160,7 +174,7 @@ def fit(node: ir.Node, value: Value, t: types.Type) -> Value:
     return value
 
 
-# ── the network ──────────────────────────────────────────────────────────────────────────────────────────────────────
+# the network
 
 
 def messages_in_network(world: EvaluationScope, name: str) -> list[Rec]:
@@ -168,7 +182,9 @@ def messages_in_network(world: EvaluationScope, name: str) -> list[Rec]:
     assert world.instance is not None
     content = world.state[world.instance.messages[name].var]
     if world.instance.network == "fifo":
-        return [x for row in content.values() for queue in row.values() for x in queue if x.name == name]
+        return [
+            x for row in content.values() for queue in row.values() for x in queue if x.name == name
+        ]
     return [x for x in content if x.name == name]
 
 
@@ -177,7 +193,9 @@ def _is_sent(e: ir.Sent, env: Env, world: EvaluationScope) -> bool:
     assert world.instance is not None
     decl = world.instance.messages[e.message]
     asked = e.args + ((e.to,) if decl.to else ()) + ((e.sender,) if decl.sender else ())
-    matching = messages_in_network(EvaluationScope(world.instance, world.after or {}) if e.primed else world, e.message)
+    matching = messages_in_network(
+        EvaluationScope(world.instance, world.after or {}) if e.primed else world, e.message
+    )
     if meter := active_meter():
         meter.spend(3 + len(matching) // 2)
     for i, a in enumerate(asked):
@@ -190,17 +208,22 @@ def _is_sent(e: ir.Sent, env: Env, world: EvaluationScope) -> bool:
 def _put(s: ir.Send, world: EvaluationScope, m: MessageType, message: Rec) -> State:
     """The state with one more message in the network."""
     assert world.instance is not None
-    kind, content, t = world.instance.network, world.state[m.var], world.instance.vars[m.var].type
+    kind = world.instance.network
+    content = world.state[m.var]
+    t = world.instance.vars[m.var].type
     if kind == "fifo":
         assert isinstance(t, types.MapOf) and isinstance(t.val, types.MapOf)
-        sender, to = message.values[-1], message.values[-2]
-        grown, of = (*content[sender][to], message), t.val.val
+        sender = message.values[-1]
+        to = message.values[-2]
+        grown = (*content[sender][to], message)
+        of = t.val.val
         new: Value = content.set(sender, content[sender].set(to, grown))
     else:
         grown = new = content | {message} if kind == "set" else content.add(message)
         of = t
     assert isinstance(of, (types.Set, types.Seq, types.BagOf))
-    if (isinstance(of.cap, int) and len(grown) > of.cap) or not types.is_member(message, of.elem):  # the other messages fit
+    # the other messages fit
+    if (isinstance(of.cap, int) and len(grown) > of.cap) or not types.is_member(message, of.elem):
         fit(capacity_node(s), new, t)
     return {**world.state, m.var: new}
 
@@ -211,23 +234,32 @@ def capacity_node(s: ir.Stmt) -> ir.Fit:
 
 
 def consume_message(world: EvaluationScope, m: MessageType, message: Rec) -> State:
-    """The state after a message is received: without one copy of it, unless the network is a set."""
+    """The state after a message is received: without one copy of it, unless the network is a
+    set.
+    """
     assert world.instance is not None
-    kind, content = world.instance.network, world.state[m.var]
+    kind = world.instance.network
+    content = world.state[m.var]
     if kind == "set":
         return world.state
     if kind == "bag":
         return {**world.state, m.var: content.add(message, -1)}
-    sender, to = message.values[-1], message.values[-2]
-    return {**world.state, m.var: content.set(sender, content[sender].set(to, content[sender][to][1:]))}
+    sender = message.values[-1]
+    to = message.values[-2]
+    return {
+        **world.state,
+        m.var: content.set(sender, content[sender].set(to, content[sender][to][1:])),
+    }
 
 
-# ── actions ──────────────────────────────────────────────────────────────────────────────────────────────────────────
+# actions
 
 
 @dataclass(frozen=True)
 class ActionOutcome:
-    """One outcome of an action: the state after it (None if it faults), the choices, the messages received and sent."""
+    """One outcome of an action: the state after it (None if it faults), the choices, the messages
+    received and sent.
+    """
 
     state: State | None
     choices: tuple[tuple[str, Value], ...] = ()
@@ -237,7 +269,9 @@ class ActionOutcome:
 
 
 def successors(instance: Instance, action: Transition, state: State) -> Iterator[ActionOutcome]:
-    """All outcomes of an action in a state: one for each combination of parameters, received message and choices."""
+    """All outcomes of an action in a state: one for each combination of parameters, received
+    message and choices.
+    """
     world = EvaluationScope(instance, state)
     for env in _assignments(action.params):
         if action.receive is None:
@@ -249,7 +283,12 @@ def successors(instance: Instance, action: Transition, state: State) -> Iterator
             if action.receive.sender:
                 bound[action.receive.sender] = message.values[-1]
             taken = EvaluationScope(instance, consume_message(world, m, message))
-            yield from _run(action.body, {**env, **bound}, taken, ActionOutcome(taken.state, tuple(env.items()), message))
+            yield from _run(
+                action.body,
+                {**env, **bound},
+                taken,
+                ActionOutcome(taken.state, tuple(env.items()), message),
+            )
 
 
 def _assignments(params: tuple[tuple[str, types.Type], ...]) -> Iterator[Env]:
@@ -266,15 +305,21 @@ def deliverable_messages(world: EvaluationScope, m: MessageType, receiver: Value
     """The different messages that this receiver can receive; from a fifo channel only the first."""
     assert world.instance is not None
     if world.instance.network == "fifo":
-        queues = [row[receiver if receiver is not None else m.receiver] for row in world.state[m.var].values()]
+        queues = [
+            row[receiver if receiver is not None else m.receiver]
+            for row in world.state[m.var].values()
+        ]
         return [queue[0] for queue in queues if queue and queue[0].name == m.name]
-    found, at = messages_in_network(world, m.name), len(m.payload.fields)
+    found = messages_in_network(world, m.name)
+    at = len(m.payload.fields)
     if found and m.to and receiver is not None:
         found = [x for x in found if x.values[at] == receiver]
     return list(sort_elements(found))
 
 
-def _run(body: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope, so_far: ActionOutcome) -> Iterator[ActionOutcome]:
+def _run(
+    body: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope, so_far: ActionOutcome
+) -> Iterator[ActionOutcome]:
     """Runs statements top to bottom, branching where there is a choice."""
     todo = [iter(body)]  # the rest of each open block, the innermost last
     meter = active_meter()
@@ -321,7 +366,9 @@ def _choose(
     body = (ir.Require(s.where, span=s.span), *rest)
     for x in sort_elements(evaluate(s.domain, env, world)):
         inner = {**env, s.name: x}
-        chosen = ActionOutcome(so_far.state, (*so_far.choices, (s.name, x)), so_far.received, so_far.sent)
+        chosen = ActionOutcome(
+            so_far.state, (*so_far.choices, (s.name, x)), so_far.received, so_far.sent
+        )
         yield from _run(body, inner, world, chosen)
 
 
@@ -330,7 +377,9 @@ def _assign(s: ir.Assign, env: Env, world: EvaluationScope) -> State:
     return {**world.state, s.var: _updated(s, world.state[s.var], s.path, value, env, world)}
 
 
-def _updated(s: ir.Assign, old: Value, path: tuple[Any, ...], new: Value, env: Env, world: EvaluationScope) -> Value:
+def _updated(
+    s: ir.Assign, old: Value, path: tuple[Any, ...], new: Value, env: Env, world: EvaluationScope
+) -> Value:
     """`old` with a new value at the end of a path."""
     if not path:
         return new
@@ -340,13 +389,22 @@ def _updated(s: ir.Assign, old: Value, path: tuple[Any, ...], new: Value, env: E
     if isinstance(old, Rec):
         assert world.instance is not None
         at = world.instance.records[old.name].index(key)
-        return Rec(old.name, (*old.values[:at], _updated(s, old.values[at], path[1:], new, env, world), *old.values[at + 1 :]))
+        return Rec(
+            old.name,
+            (
+                *old.values[:at],
+                _updated(s, old.values[at], path[1:], new, env, world),
+                *old.values[at + 1 :],
+            ),
+        )
     if not (isinstance(key, int) and 0 <= key < len(old)):
         raise EvaluationError(s, f"index {key} of a sequence of length {len(old)}")
     return (*old[:key], _updated(s, old[key], path[1:], new, env, world), *old[key + 1 :])
 
 
-def _send(s: ir.Send, env: Env, world: EvaluationScope, so_far: ActionOutcome) -> tuple[EvaluationScope, ActionOutcome]:
+def _send(
+    s: ir.Send, env: Env, world: EvaluationScope, so_far: ActionOutcome
+) -> tuple[EvaluationScope, ActionOutcome]:
     assert world.instance is not None
     m = world.instance.messages[s.message]
     fields = [evaluate(a, env, world) for a in s.args]
@@ -357,17 +415,22 @@ def _send(s: ir.Send, env: Env, world: EvaluationScope, so_far: ActionOutcome) -
     for r in receivers:
         message = Rec(m.name, (*fields, *([r] if m.to else []), *sender))
         world = EvaluationScope(world.instance, _put(s, world, m, message))
-        so_far = ActionOutcome(so_far.state, so_far.choices, so_far.received, (*so_far.sent, message))
+        so_far = ActionOutcome(
+            so_far.state, so_far.choices, so_far.received, (*so_far.sent, message)
+        )
     return world, so_far
 
 
-def _for_all(s: ir.ForAll, env: Env, world: EvaluationScope, so_far: ActionOutcome) -> tuple[EvaluationScope, ActionOutcome]:
+def _for_all(
+    s: ir.ForAll, env: Env, world: EvaluationScope, so_far: ActionOutcome
+) -> tuple[EvaluationScope, ActionOutcome]:
     for x in evaluate(s.domain, env, world):
         (outcome,) = _run(s.body, {**env, s.name: x}, world, so_far)
         if outcome.fault:
             raise outcome.fault
         assert outcome.state is not None
-        world, so_far = EvaluationScope(world.instance, outcome.state), outcome
+        world = EvaluationScope(world.instance, outcome.state)
+        so_far = outcome
     return world, so_far
 
 
@@ -394,10 +457,19 @@ def render(v: Value) -> str:
         rest = [f"else: {render(v.rest)}"] if isinstance(v, Sparse) else []
         return "{" + ", ".join([*(f"{render(k)}: {render(x)}" for k, x in v.items()), *rest]) + "}"
     if isinstance(v, Bag):
-        return "{" + ", ".join(sorted(render(k) + (f" x{v[k]}" if v[k] > 1 else "") for k in v)) + "}"
+        return (
+            "{" + ", ".join(sorted(render(k) + (f" x{v[k]}" if v[k] > 1 else "") for k in v)) + "}"
+        )
     if type(v) is tuple:
         return "[" + ", ".join(map(render, v)) + "]"
     return str(v)
 
 
-__all__ = ["ActionOutcome", "EvaluationError", "EvaluationScope", "evaluate", "render", "successors"]
+__all__ = [
+    "ActionOutcome",
+    "EvaluationError",
+    "EvaluationScope",
+    "evaluate",
+    "render",
+    "successors",
+]

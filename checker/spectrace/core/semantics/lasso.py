@@ -1,10 +1,13 @@
-"""Finds short counterexamples to temporal properties: a lasso, which is a path to a state and a fair cycle from there.
+"""Finds short counterexamples to temporal properties: a lasso, which is a path to a state and a
+fair cycle from there.
 
-The state graph is given as a function: `steps(state)` yields the steps to other states, each with its target (None: outside the
-graph) and the fairness conditions (liveness.py) that it meets.
+The state graph is given as a function: `steps(state)` yields the steps to other states, each with
+its target (None: outside the graph) and the fairness conditions (liveness.py) that it meets.
 
-Finding a shortest fair cycle is NP-hard.  So a greedy search gives a first lasso, and an exhaustive one then looks for a shorter
-one.  If that ends within MAX_EXHAUSTIVE_STEPS, the result is a shortest lasso."""
+Finding a shortest fair cycle is NP-hard.  So a greedy search gives a first lasso, and an exhaustive
+one then looks for a shorter one.  If that ends within MAX_EXHAUSTIVE_STEPS, the result is a
+shortest lasso.
+"""
 
 from __future__ import annotations
 
@@ -23,14 +26,17 @@ MAX_GREEDY_STEPS = 50_000  # the greedy search tries no further stem after this 
 MAX_EXHAUSTIVE_STEPS = 100_000  # the exhaustive search gives up after this many steps
 
 Steps = Callable[[int], Iterable[tuple[int | None, frozenset[FairnessCondition]]]]
-Walk = list[tuple[int, frozenset[FairnessCondition]]]  # the states of a path, each with the conditions that the step to it meets
+# the states of a path, each with the conditions that the step to it meets
+Walk = list[tuple[int, frozenset[FairnessCondition]]]
 
 
 @dataclass
 class Lasso:
-    """`stem`: the states from an initial one to the start of the cycle.  `cycle`: the path back to that state; empty if nothing
-    more happens.  `fair`: why each fairness condition holds: ("taken", i) if step i of the cycle meets it, ("impossible", i) if
-    no such step is enabled in state i of the cycle."""
+    """`stem`: the states from an initial one to the start of the cycle.  `cycle`: the path back to
+    that state; empty if nothing more happens.  `fair`: why each fairness condition holds: ("taken",
+    i) if step i of the cycle meets it, ("impossible", i) if no such step is enabled in state i of
+    the cycle.
+    """
 
     stem: list[int]
     cycle: Walk
@@ -43,12 +49,15 @@ class Lasso:
 
 
 class CycleProgress(NamedTuple):
-    """A path from the start of a cycle: its last state, and what it still lacks to be a counterexample."""
+    """A path from the start of a cycle: its last state, and what it still lacks to be a
+    counterexample.
+    """
 
     state: int
     lacks_visit: bool
     lacks_begin: bool
-    owed: frozenset[FairnessCondition]  # not taken, and enabled in all states (weak) or in some state (strong)
+    # not taken, and enabled in all states (weak) or in some state (strong)
+    owed: frozenset[FairnessCondition]
     taken: frozenset[FairnessCondition]  # only the strong ones: a weak one is never owed again
 
     @property
@@ -78,11 +87,18 @@ def shortest_paths(
 
 
 def find_stems(
-    initial: Iterable[int], begins: Collection[int], stays: Collection[int], ends: Collection[int], steps: Steps
+    initial: Iterable[int],
+    begins: Collection[int],
+    stays: Collection[int],
+    ends: Collection[int],
+    steps: Steps,
 ) -> Iterator[list[int]]:
-    """Shortest paths to each of `ends` that visit a state of `begins` and from there on stay in `stays`."""
+    """Shortest paths to each of `ends` that visit a state of `begins` and from there on stay in
+    `stays`.
+    """
 
-    def phases(node: int) -> Iterable[int]:  # state n is node 2n before the visit to `begins`, and node 2n + 1 after it
+    # state n is node 2n before the visit to `begins`, and node 2n + 1 after it
+    def phases(node: int) -> Iterable[int]:
         n, begun = divmod(node, 2)
         if not begun and n in begins and n in stays:
             yield 2 * n + 1
@@ -90,7 +106,9 @@ def find_stems(
             if target is not None and (not begun or target in stays):
                 yield 2 * target + begun
 
-    for path in shortest_paths((2 * n for n in initial), phases, lambda node: node % 2 == 1 and node // 2 in ends):
+    for path in shortest_paths(
+        (2 * n for n in initial), phases, lambda node: node % 2 == 1 and node // 2 in ends
+    ):
         states = [node // 2 for node in path]
         yield [n for i, n in enumerate(states) if i == 0 or n != states[i - 1]]
 
@@ -101,9 +119,11 @@ def find_shortest_lasso(
     early_stems: Iterable[list[int]] = (),
     begins: Callable[[int], bool] | None = None,
 ) -> Lasso | None:
-    """The shortest lasso that the searches find; None if there are no stems.  `cycle` gives the search for a cycle from the last
-    state of a stem.  `early_stems`: paths after which the counterexample has yet to begin, so that their cycle needs a state for
-    which `begins` is true.  Both kinds of stems are sorted by length."""
+    """The shortest lasso that the searches find; None if there are no stems.  `cycle` gives the
+    search for a cycle from the last state of a stem.  `early_stems`: paths after which the
+    counterexample has yet to begin, so that their cycle needs a state for which `begins` is true.
+    Both kinds of stems are sorted by length.
+    """
     greedy_stems, stems = tee(stems)
     best = _least_greedy(greedy_stems, cycle)
     if best is None:
@@ -137,7 +157,10 @@ def _least_greedy(stems: Iterable[list[int]], cycle: Callable[[int], CycleSearch
     return best
 
 
-def _path_to(last: CycleProgress, before: dict[CycleProgress, tuple[CycleProgress, frozenset[FairnessCondition]]]) -> Walk:
+def _path_to(
+    last: CycleProgress,
+    before: dict[CycleProgress, tuple[CycleProgress, frozenset[FairnessCondition]]],
+) -> Walk:
     path: Walk = []
     while last in before:
         previous, conditions = before[last]
@@ -149,8 +172,9 @@ def _path_to(last: CycleProgress, before: dict[CycleProgress, tuple[CycleProgres
 class CycleSearch:
     """Finds a fair cycle within a set of states that a fair behaviour can visit infinitely often.
 
-    `inside`: is a state in that set?  `visits`: the cycle must have a state for which this is true.  `targets`: the successors of
-    a state, if they are cheaper to compute than `steps`.  `same`: do two numbers denote the same state?
+    `inside`: is a state in that set?  `visits`: the cycle must have a state for which this is true.
+    `targets`: the successors of a state, if they are cheaper to compute than `steps`.  `same`: do
+    two numbers denote the same state?
     """
 
     def __init__(
@@ -162,16 +186,33 @@ class CycleSearch:
         targets: Callable[[int], Iterable[int]] | None = None,
         same: Callable[[int, int], bool] = eq,
     ) -> None:
-        self.inside, self.visits, self.steps, self.same = inside, visits, steps, same
-        self.targets = targets or (lambda n: (target for target, _ in steps(n) if target is not None))
-        self.start, self.path, self.steps_examined = start, list[tuple[int, frozenset[FairnessCondition]]](), 0
+        self.inside = inside
+        self.visits = visits
+        self.steps = steps
+        self.same = same
+        self.targets = targets or (
+            lambda n: (target for target, _ in steps(n) if target is not None)
+        )
+        self.start = start
+        self.path = list[tuple[int, frozenset[FairnessCondition]]]()
+        self.steps_examined = 0
         self._enabled: dict[int, frozenset[FairnessCondition]] = {}
 
-    def find_shortest(self, max_length: int, max_steps: int, begins: Callable[[int], bool] | None = None) -> bool:
-        """Sets `path` to a shortest fair cycle.  False if none has at most `max_length` steps, or if the search examined
-        `max_steps` steps.  `begins`: the cycle must have a state for which this is true, too."""
+    def find_shortest(
+        self, max_length: int, max_steps: int, begins: Callable[[int], bool] | None = None
+    ) -> bool:
+        """Sets `path` to a shortest fair cycle.  False if none has at most `max_length` steps, or
+        if the search examined `max_steps` steps.  `begins`: the cycle must have a state for which
+        this is true, too.
+        """
         lacks_begin = begins is not None and not begins(self.start)
-        first = CycleProgress(self.start, not self.visits(self.start), lacks_begin, self._possible(self.start), frozenset())
+        first = CycleProgress(
+            self.start,
+            not self.visits(self.start),
+            lacks_begin,
+            self._possible(self.start),
+            frozenset(),
+        )
         if first.is_complete:
             return True
         before: dict[CycleProgress, tuple[CycleProgress, frozenset[FairnessCondition]]] = {}
@@ -195,7 +236,9 @@ class CycleSearch:
     def _advance(
         self, here: CycleProgress, begins: Callable[[int], bool] | None
     ) -> Iterator[tuple[CycleProgress, frozenset[FairnessCondition]]]:
-        """The progress after each step that stays inside, with the conditions that the step meets."""
+        """The progress after each step that stays inside, with the conditions that the step
+        meets.
+        """
         for target, conditions in self.steps(here.state):
             self.steps_examined += 1
             if target is None or not self.inside(target):
@@ -208,7 +251,10 @@ class CycleSearch:
             owed |= {p for p in enabled if p.strong and p not in taken}
             lacks_visit = here.lacks_visit and not self.visits(target)
             lacks_begin = here.lacks_begin and begins is not None and not begins(target)
-            yield CycleProgress(target, lacks_visit, lacks_begin, frozenset(owed), taken), conditions
+            yield (
+                CycleProgress(target, lacks_visit, lacks_begin, frozenset(owed), taken),
+                conditions,
+            )
 
     def find_greedily(self) -> None:
         """Sets `path` to a fair cycle that always goes to the nearest step that it still needs."""
@@ -227,7 +273,9 @@ class CycleSearch:
         return self._enabled[n]
 
     def _missing(self) -> list[Callable[[int, frozenset[FairnessCondition], int], bool]]:
-        """The requirements that the path does not meet yet, each as a test: does a step (from, conditions, to) meet it?"""
+        """The requirements that the path does not meet yet, each as a test: does a step (from,
+        conditions, to) meet it?
+        """
         states = self.states
         wanted: list[Callable[[int, frozenset[FairnessCondition], int], bool]] = []
         if not any(map(self.visits, states)):
@@ -238,14 +286,21 @@ class CycleSearch:
             if p.strong:
                 wanted.append(lambda _, conditions, __, p=p: p in conditions)  # type: ignore[misc]
             elif all(p in found for found in possible):
-                wanted.append(lambda _, conditions, to, p=p: p in conditions or p not in self._possible(to))  # type: ignore[misc]
+                wanted.append(
+                    lambda _, conditions, to, p=p: p in conditions or p not in self._possible(to)
+                )  # type: ignore[misc]
         return wanted
 
-    def _extend(self, missing: list[Callable[[int, frozenset[FairnessCondition], int], bool]]) -> None:
-        """Extends the path to the nearest step that meets a requirement; of several, the one that meets most."""
+    def _extend(
+        self, missing: list[Callable[[int, frozenset[FairnessCondition], int], bool]]
+    ) -> None:
+        """Extends the path to the nearest step that meets a requirement; of several, the one that
+        meets most.
+        """
         here = self.states[-1]
         before: dict[int, tuple[int, frozenset[FairnessCondition]] | None] = {here: None}
-        level, best = [here], (0, here, here, frozenset[FairnessCondition]())
+        level = [here]
+        best = (0, here, here, frozenset[FairnessCondition]())
         while level and not best[0]:
             following = []
             for n in level:
@@ -265,7 +320,9 @@ class CycleSearch:
         self._append_path(before, n)
         self.path.append((target, conditions))
 
-    def _append_path(self, before: dict[int, tuple[int, frozenset[FairnessCondition]] | None], to: int) -> None:
+    def _append_path(
+        self, before: dict[int, tuple[int, frozenset[FairnessCondition]] | None], to: int
+    ) -> None:
         path: Walk = []
         while (last := before[to]) is not None:
             path.append((to, last[1]))
@@ -274,9 +331,15 @@ class CycleSearch:
 
     def _close(self) -> None:
         """Extends the path to the start of the cycle."""
-        back = next(shortest_paths([self.states[-1]], self._targets_inside, lambda n: self.same(n, self.start)))
+        back = next(
+            shortest_paths(
+                [self.states[-1]], self._targets_inside, lambda n: self.same(n, self.start)
+            )
+        )
         for n, to in pairwise(back):
-            self.path.append((to, next(conditions for target, conditions in self.steps(n) if target == to)))
+            self.path.append(
+                (to, next(conditions for target, conditions in self.steps(n) if target == to))
+            )
 
     def _targets_inside(self, n: int) -> Iterator[int]:
         for target in self.targets(n):
@@ -293,5 +356,8 @@ class CycleSearch:
             if step is not None:
                 found[p] = "taken", step
             else:
-                found[p] = "impossible", next(i for i, n in enumerate(states) if p not in self._possible(n))
+                found[p] = (
+                    "impossible",
+                    next(i for i, n in enumerate(states) if p not in self._possible(n)),
+                )
         return found

@@ -1,8 +1,10 @@
-"""The reference semantics of temporal properties and fairness, in plain Python over the state graph.
+"""The reference semantics of temporal properties and fairness, in plain Python over the state
+graph.
 
-Behaviours are infinite: if nothing more happens, the last state is repeated.  A behaviour is fair if it meets all fairness
-conditions.  A weakly fair step is taken infinitely often if it is eventually always enabled, a strongly fair one if it is enabled
-infinitely often.  Stuttering steps are ignored.
+Behaviours are infinite: if nothing more happens, the last state is repeated.  A behaviour is fair
+if it meets all fairness conditions.  A weakly fair step is taken infinitely often if it is
+eventually always enabled, a strongly fair one if it is enabled infinitely often.  Stuttering steps
+are ignored.
 """
 
 from __future__ import annotations
@@ -13,7 +15,13 @@ from dataclasses import field
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.semantics.bounds import is_within_bound
 from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationScope, State, evaluate, successors
+from spectrace.core.semantics.interpreter import (
+    ActionOutcome,
+    EvaluationScope,
+    State,
+    evaluate,
+    successors,
+)
 from spectrace.core.typed.instance import Instance, Transition
 from spectrace.core.typed.model import Temporal
 from spectrace.core.typed.values import Value
@@ -23,8 +31,10 @@ Env = dict[str, Value]
 
 @dataclass(frozen=True)
 class FairnessCondition:
-    """A fairness condition on an action with certain parameters.  `given`: the process, the parameters and the message (in a fifo
-    network: its sender); None: the condition is on all of them together."""
+    """A fairness condition on an action with certain parameters.  `given`: the process, the
+    parameters and the message (in a fifo network: its sender); None: the condition is on all of
+    them together.
+    """
 
     action: str
     process: str | None
@@ -36,24 +46,32 @@ class FairnessCondition:
         return self.process or "", self.action, repr(self.given)
 
 
-def conditions_met(instance: Instance, a: Transition, step: ActionOutcome) -> frozenset[FairnessCondition]:
+def conditions_met(
+    instance: Instance, a: Transition, step: ActionOutcome
+) -> frozenset[FairnessCondition]:
     """The fairness conditions that this step satisfies."""
     if not a.fair:
         return frozenset()
     given = tuple(value for _, value in step.choices[: len(a.params) + a.drawn])
     if step.received is not None:
         given += (step.received.values[-1] if instance.network == "fifo" else step.received,)
-    return frozenset(FairnessCondition(a.name, a.process, f.strong, None if f.joint else given) for f in a.fair)
+    return frozenset(
+        FairnessCondition(a.name, a.process, f.strong, None if f.joint else given) for f in a.fair
+    )
 
 
 @dataclass
 class ReferenceGraph:
-    """The reachable states, and for each its steps to other states: the target (None: outside the bound), the fairness
-    conditions that the step meets, and whether it is a step of the protocol and not a fault."""
+    """The reachable states, and for each its steps to other states: the target (None: outside the
+    bound), the fairness conditions that the step meets, and whether it is a step of the protocol
+    and not a fault.
+    """
 
     states: list[State] = field(default_factory=list)
     initial: list[int] = field(default_factory=list)
-    steps: list[list[tuple[int | None, frozenset[FairnessCondition], bool]]] = field(default_factory=list)
+    steps: list[list[tuple[int | None, frozenset[FairnessCondition], bool]]] = field(
+        default_factory=list
+    )
 
     def possible(self, at: int) -> frozenset[FairnessCondition]:
         """The fairness conditions for which a step is enabled in a state."""
@@ -68,9 +86,13 @@ def build_graph(instance: Instance) -> ReferenceGraph:
     return found
 
 
-def expand_graph(instance: Instance, found: ReferenceGraph, initial: Iterable[State]) -> Iterator[int]:
-    """Fills a graph that has no steps yet, starting with the states that it has.  Yields the number of
-    each state once its steps are known."""
+def expand_graph(
+    instance: Instance, found: ReferenceGraph, initial: Iterable[State]
+) -> Iterator[int]:
+    """Fills a graph that has no steps yet, starting with the states that it has.  Yields the number
+    of
+    each state once its steps are known.
+    """
     number = {frozenset(s.items()): at for at, s in enumerate(found.states)}
 
     def inside(s: State) -> bool:
@@ -84,10 +106,19 @@ def expand_graph(instance: Instance, found: ReferenceGraph, initial: Iterable[St
 
     found.initial = list(dict.fromkeys(add(s) for s in initial if inside(s)))
     for state in found.states:  # `add` appends to this list
-        steps = [(a, o) for a in instance.actions for o in successors(instance, a, state) if o.state is not None]
+        steps = [
+            (a, o)
+            for a in instance.actions
+            for o in successors(instance, a, state)
+            if o.state is not None
+        ]
         found.steps.append(
             [
-                (add(o.state) if inside(o.state) else None, conditions_met(instance, a, o), a.kind in ("action", "handler"))
+                (
+                    add(o.state) if inside(o.state) else None,
+                    conditions_met(instance, a, o),
+                    a.kind in ("action", "handler"),
+                )
                 for a, o in steps
                 if o.state is not None and o.state != state
             ]
@@ -95,7 +126,7 @@ def expand_graph(instance: Instance, found: ReferenceGraph, initial: Iterable[St
         yield len(found.steps) - 1
 
 
-# ── temporal properties ──────────────────────────────────────────────────────────────────────────────────────────────
+# temporal properties
 
 
 def quantifier_cases(t: Temporal) -> Iterator[Env]:
@@ -114,8 +145,10 @@ def quantifier_cases(t: Temporal) -> Iterator[Env]:
 
 @dataclass(frozen=True)
 class LassoShape:
-    """The form of a counterexample: from a state with `begins` on, `stays` is true in all states, and `visits` infinitely often.
-    Each is a function of the truth values of both parts of the property.  `initially`: it must begin in an initial state."""
+    """The form of a counterexample: from a state with `begins` on, `stays` is true in all states,
+    and `visits` infinitely often.  Each is a function of the truth values of both parts of the
+    property.  `initially`: it must begin in an initial state.
+    """
 
     begins: Callable[[bool, bool], bool]
     stays: Callable[[bool, bool], bool]
@@ -141,7 +174,7 @@ SHAPES = {
 }
 
 
-# ── fair cycles ──────────────────────────────────────────────────────────────────────────────────────────────────────
+# fair cycles
 
 
 def reachable_from(start: Iterable[int], following: Callable[[int], Iterable[int]]) -> set[int]:
@@ -158,7 +191,9 @@ def reachable_from(start: Iterable[int], following: Callable[[int], Iterable[int
 def strong_components(nodes: set[int], graph: ReferenceGraph) -> Iterator[set[int]]:
     """The strongly connected components of the subgraph with these nodes (Kosaraju's algorithm)."""
     before: dict[int, set[int]] = {n: set() for n in nodes}
-    after: dict[int, set[int]] = {n: {t for t, _, _ in graph.steps[n] if t in nodes and t is not None} for n in nodes}
+    after: dict[int, set[int]] = {
+        n: {t for t, _, _ in graph.steps[n] if t in nodes and t is not None} for n in nodes
+    }
     for n in nodes:
         for t in after[n]:
             before[t].add(n)
@@ -187,19 +222,29 @@ def _postorder(after: dict[int, set[int]]) -> list[int]:
 
 
 def fair_components(nodes: set[int], graph: ReferenceGraph, visits: set[int]) -> Iterator[set[int]]:
-    """Sets of states within `nodes` that a fair behaviour can visit infinitely often, each with a state of `visits`."""
+    """Sets of states within `nodes` that a fair behaviour can visit infinitely often, each with a
+    state of `visits`.
+    """
     todo = [nodes]
     while todo:
         for part in strong_components(todo.pop(), graph):
             if not part & visits:
                 continue
             possible = [graph.possible(n) for n in part]
-            taken = {p for n in part for t, conditions, _ in graph.steps[n] if t in part for p in conditions}
+            taken = {
+                p
+                for n in part
+                for t, conditions, _ in graph.steps[n]
+                if t in part
+                for p in conditions
+            }
             never_taken = {p for found in possible for p in found if p.strong} - taken
             if {p for p in frozenset.intersection(*possible) if not p.strong} - taken:
                 continue  # no behaviour that stays in this component is fair
             if never_taken:  # a fair behaviour can only visit states in which these are not enabled
-                todo.append({n for n, found in zip(part, possible, strict=True) if not found & never_taken})
+                todo.append(
+                    {n for n, found in zip(part, possible, strict=True) if not found & never_taken}
+                )
             else:
                 yield part
 
@@ -207,26 +252,33 @@ def fair_components(nodes: set[int], graph: ReferenceGraph, visits: set[int]) ->
 def find_violation(
     instance: Instance, g: ReferenceGraph, t: Temporal, env: Env
 ) -> tuple[set[int], set[int], set[int], list[set[int]]] | None:
-    """The counterexamples to a property for one combination of values: the states in which they can begin, those in which they
-    stay, those that they visit infinitely often, and the possible sets of states that they repeat.  None if the property
-    holds."""
+    """The counterexamples to a property for one combination of values: the states in which they can
+    begin, those in which they stay, those that they visit infinitely often, and the possible sets
+    of states that they repeat.  None if the property holds.
+    """
 
     def truth(e: object, s: State) -> bool:
         return e is not None and bool(evaluate(e, env, EvaluationScope(instance, s)))  # type: ignore[arg-type]
 
     both = [(truth(t.first, s), truth(t.then, s)) for s in g.states]
     shape = SHAPES[t.kind]
-    begins = {n for n in (g.initial if shape.initially else range(len(both))) if shape.begins(*both[n])}
+    begins = {
+        n for n in (g.initial if shape.initially else range(len(both))) if shape.begins(*both[n])
+    }
     stays = {n for n, now in enumerate(both) if shape.stays(*now)}
-    ahead = reachable_from(begins & stays, lambda n: {x for x, _, _ in g.steps[n] if x in stays and x is not None})
+    ahead = reachable_from(
+        begins & stays, lambda n: {x for x, _, _ in g.steps[n] if x in stays and x is not None}
+    )
     visits = {n for n, now in enumerate(both) if shape.visits(*now)}
     found = list(fair_components(ahead, g, visits))
     return (begins, stays, visits, found) if found else None
 
 
 def find_unrecoverable_states(instance: Instance, g: ReferenceGraph, t: Temporal) -> list[int]:
-    """The states from which the protocol cannot reach a state in which a `recoverable` property is true.
-    The way may lead through a cut step, so a state that can reach one is not lost."""
+    """The states from which the protocol cannot reach a state in which a `recoverable` property is
+    true.
+    The way may lead through a cut step, so a state that can reach one is not lost.
+    """
     back: list[set[int]] = [set() for _ in g.states]
     leaving: list[int] = []
     for n, steps in enumerate(g.steps):
@@ -235,6 +287,8 @@ def find_unrecoverable_states(instance: Instance, g: ReferenceGraph, t: Temporal
                 back[target].add(n)
             elif own:
                 leaving.append(n)
-    good = [n for n, s in enumerate(g.states) if evaluate(t.first, {}, EvaluationScope(instance, s))]
+    good = [
+        n for n, s in enumerate(g.states) if evaluate(t.first, {}, EvaluationScope(instance, s))
+    ]
     can_recover = reachable_from(good + leaving, lambda n: back[n])
     return [n for n in range(len(g.states)) if n not in can_recover]

@@ -1,4 +1,5 @@
-"""Counts the work of the reference interpreter, so that it can be stopped at the same point in every run.
+"""Counts the work of the reference interpreter, so that it can be stopped at the same point in
+every run.
 
 A unit is one operator, one statement, or one element that is enumerated.
 """

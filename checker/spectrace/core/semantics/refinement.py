@@ -1,8 +1,8 @@
 """The reference semantics of refinement, in plain Python over the state graph.
 
-A mapping gives each state of a protocol a state of an abstract protocol.  The protocol refines the abstract one if initial states
-map to initial states, and each step maps to an abstract step or to stuttering.  If both have fair actions, each fair behaviour
-must map to a fair one.
+A mapping gives each state of a protocol a state of an abstract protocol.  The protocol refines the
+abstract one if initial states map to initial states, and each step maps to an abstract step or to
+stuttering.  If both have fair actions, each fair behaviour must map to a fair one.
 """
 
 from __future__ import annotations
@@ -13,8 +13,20 @@ from itertools import pairwise
 
 from spectrace.base.fast_dataclass import replace
 from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationScope, State, evaluate, successors
-from spectrace.core.semantics.liveness import FairnessCondition, ReferenceGraph, build_graph, conditions_met, fair_components
+from spectrace.core.semantics.interpreter import (
+    ActionOutcome,
+    EvaluationScope,
+    State,
+    evaluate,
+    successors,
+)
+from spectrace.core.semantics.liveness import (
+    FairnessCondition,
+    ReferenceGraph,
+    build_graph,
+    conditions_met,
+    fair_components,
+)
 from spectrace.core.typed.capacities import CapacityExceeded
 from spectrace.core.typed.instance import BoundRefinement, Instance, Transition, Var
 from spectrace.core.typed.model import Model
@@ -45,14 +57,29 @@ def map_state(instance: Instance, r: BoundRefinement, state: State) -> State:
 
 
 def is_abstract_step(r: BoundRefinement, before: State | None, after: State) -> bool:
-    """Can the abstract protocol go from one state to the other?  `before` None: can it begin there?  Raises CapacityExceeded."""
+    """Can the abstract protocol go from one state to the other?
+
+    `before` None: can it begin there?  Raises CapacityExceeded.
+    """
     if before is None:
-        return any(True for _ in initial_states(r.abstract, lambda v, me, found: _restricted(after, v, me, found)))
-    return before == after or any(o.state == after for _, o in _outcomes(r, r.abstract.actions, before))
+        return any(
+            True
+            for _ in initial_states(
+                r.abstract, lambda v, me, found: _restricted(after, v, me, found)
+            )
+        )
+    return before == after or any(
+        o.state == after for _, o in _outcomes(r, r.abstract.actions, before)
+    )
 
 
-def _outcomes(r: BoundRefinement, actions: Iterable[Transition], state: State) -> Iterator[tuple[Transition, ActionOutcome]]:
-    """The outcomes of abstract actions.  At the end raises TooNarrow if any exceeded a room, since it may be a valid step."""
+def _outcomes(
+    r: BoundRefinement, actions: Iterable[Transition], state: State
+) -> Iterator[tuple[Transition, ActionOutcome]]:
+    """The outcomes of abstract actions.
+
+    At the end raises TooNarrow if any exceeded a room, since it may be a valid step.
+    """
     needs: dict[str, int] = {}
     for a in actions:
         for o in successors(r.abstract, a, state):
@@ -69,7 +96,9 @@ def _restricted(state: State, v: Var, me: Value, found: list[Value]) -> list[Val
 
 
 def find_violation(instance: Instance, r: BoundRefinement) -> list[State] | None:
-    """A shortest behaviour whose last step (or initial state) the abstract protocol does not have; None if there is none."""
+    """A shortest behaviour whose last step (or initial state) the abstract protocol does not have;
+    None if there is none.
+    """
     concrete = build_graph(instance)
     images = [map_state(instance, r, s) for s in concrete.states]
     parents: dict[int, int | None] = dict.fromkeys(concrete.initial)
@@ -79,7 +108,11 @@ def find_violation(instance: Instance, r: BoundRefinement) -> list[State] | None
             wrong = None, n
     for n, steps in enumerate(concrete.steps):  # breadth first
         for target, _, _ in steps:
-            if wrong is None and target is not None and not is_abstract_step(r, images[n], images[target]):
+            if (
+                wrong is None
+                and target is not None
+                and not is_abstract_step(r, images[n], images[target])
+            ):
                 wrong = n, target
             if target is not None:
                 parents.setdefault(target, n)
@@ -93,15 +126,16 @@ def find_violation(instance: Instance, r: BoundRefinement) -> list[State] | None
     return [concrete.states[n] for n in reversed(path)]
 
 
-# ── fairness ─────────────────────────────────────────────────────────────────────────────────────────────────────────────
+# fairness
 
 
 @dataclass(frozen=True)
 class FairnessViolation:
     """A fairness condition of the abstract protocol that a fair behaviour violates.
 
-    The behaviour leads through the `whole` graph to one of `parts` and stays there.  From then on it takes only steps of `build_graph`,
-    which lacks the steps that satisfy the condition, and visits a state of `visits` infinitely often.
+    The behaviour leads through the `whole` graph to one of `parts` and stays there.  From then on
+    it takes only steps of `build_graph`, which lacks the steps that satisfy the condition, and
+    visits a state of `visits` infinitely often.
     """
 
     condition: FairnessCondition
@@ -116,29 +150,41 @@ class AbstractFairness:
 
     def __init__(self, r: BoundRefinement) -> None:
         self.refinement = r
-        self._known: dict[frozenset[tuple[str, Value]], list[tuple[State, frozenset[FairnessCondition]]]] = {}
+        self._known: dict[
+            frozenset[tuple[str, Value]], list[tuple[State, frozenset[FairnessCondition]]]
+        ] = {}
 
     def steps(self, state: State) -> list[tuple[State, frozenset[FairnessCondition]]]:
         """The steps to other states."""
-        key, r = frozenset(state.items()), self.refinement
+        key = frozenset(state.items())
+        r = self.refinement
         if key not in self._known:
             found = [
-                (o, conditions_met(r.abstract, a, o)) for a, o in _outcomes(r, (a for a in r.abstract.actions if a.fair), state)
+                (o, conditions_met(r.abstract, a, o))
+                for a, o in _outcomes(r, (a for a in r.abstract.actions if a.fair), state)
             ]
-            self._known[key] = [(o.state, conditions) for o, conditions in found if o.state not in (None, state)]
+            self._known[key] = [
+                (o.state, conditions) for o, conditions in found if o.state not in (None, state)
+            ]
         return self._known[key]
 
     def possible(self, state: State) -> frozenset[FairnessCondition]:
         return frozenset(p for _, conditions in self.steps(state) for p in conditions)
 
     def met(self, before: State, after: State) -> frozenset[FairnessCondition]:
-        return frozenset(p for s, conditions in self.steps(before) if s == after for p in conditions)
+        return frozenset(
+            p for s, conditions in self.steps(before) if s == after for p in conditions
+        )
 
 
-def find_broken_fairness(instance: Instance, r: BoundRefinement, cycle: list[State]) -> list[FairnessCondition]:
-    """The abstract fairness conditions that are violated if this cycle repeats forever.  The last state of the cycle equals the
-    first; a single state means stuttering."""
-    fairness, images = AbstractFairness(r), [map_state(instance, r, s) for s in cycle]
+def find_broken_fairness(
+    instance: Instance, r: BoundRefinement, cycle: list[State]
+) -> list[FairnessCondition]:
+    """The abstract fairness conditions that are violated if this cycle repeats forever.  The last
+    state of the cycle equals the first; a single state means stuttering.
+    """
+    fairness = AbstractFairness(r)
+    images = [map_state(instance, r, s) for s in cycle]
     possible = [fairness.possible(s) for s in images]
     met = frozenset[FairnessCondition]().union(*(fairness.met(a, b) for a, b in pairwise(images)))
     strong = {p for found in possible for p in found if p.strong}
@@ -146,11 +192,15 @@ def find_broken_fairness(instance: Instance, r: BoundRefinement, cycle: list[Sta
 
 
 def find_fairness_violation(instance: Instance, r: BoundRefinement) -> FairnessViolation | None:
-    """A fairness condition of the abstract protocol that some fair behaviour breaks, if there is one."""
+    """A fairness condition of the abstract protocol that some fair behaviour breaks, if there is
+    one.
+    """
     return next(fairness_violations(instance, r, build_graph(instance)), None)
 
 
-def fairness_violations(instance: Instance, r: BoundRefinement, concrete: ReferenceGraph) -> Iterator[FairnessViolation]:
+def fairness_violations(
+    instance: Instance, r: BoundRefinement, concrete: ReferenceGraph
+) -> Iterator[FairnessViolation]:
     """The fairness conditions of the abstract protocol that fair behaviours of this graph break."""
     fairness = AbstractFairness(r)
     images = [map_state(instance, r, s) for s in concrete.states]
@@ -160,7 +210,11 @@ def fairness_violations(instance: Instance, r: BoundRefinement, concrete: Refere
         for n, steps in enumerate(concrete.steps):
             without.steps.append(
                 [
-                    (None if t is None or p in fairness.met(images[n], images[t]) else t, conditions, protocol)
+                    (
+                        None if t is None or p in fairness.met(images[n], images[t]) else t,
+                        conditions,
+                        protocol,
+                    )
                     for t, conditions, protocol in steps
                 ]
             )

@@ -1,6 +1,7 @@
 """Names for bound instances, which engines use as cache keys for what they compile.
 
-A name is derived from the texts of the specs, the requested sizes, and the code that binds and compiles the instance.
+A name is derived from the texts of the specs, the requested sizes, and the code that binds and
+compiles the instance.
 
 Invariant: an instance that differs in any way from the one that was bound has no name.
 """
@@ -18,7 +19,8 @@ if TYPE_CHECKING:
     from spectrace.core.typed.instance import Instance
 
 CHECKER_FOLDER = os.path.dirname(os.path.dirname(os.path.dirname(__file__)))
-FOLDERS = ("base", "core", "language", "loading", "sizing", "engines/native")  # including subfolders
+# including subfolders
+FOLDERS = ("base", "core", "language", "loading", "sizing", "engines/native")
 
 
 def set_cache_key(instance: Instance, name: str) -> None:
@@ -26,7 +28,9 @@ def set_cache_key(instance: Instance, name: str) -> None:
 
 
 def get_cache_key(instance: Instance) -> str | None:
-    """The name that was given to this instance; None if there is none, or if the instance was changed since."""
+    """The name that was given to this instance; None if there is none, or if the instance was
+    changed since.
+    """
     name, content = vars(instance).get("_origin", (None, None))
     return name if content == _content(instance) else None
 
@@ -42,7 +46,9 @@ def code_version() -> str:
     """A hash of the code that reads, binds, lowers and compiles specs."""
     hashed = sha256(repr(sys.version_info[:2]).encode())
     folders = [os.path.join(CHECKER_FOLDER, "engines")]
-    folders += sorted(found for top in FOLDERS for found, _, _ in os.walk(os.path.join(CHECKER_FOLDER, top)))
+    folders += sorted(
+        found for top in FOLDERS for found, _, _ in os.walk(os.path.join(CHECKER_FOLDER, top))
+    )
     for folder in folders:
         with os.scandir(folder) as files:
             paths = sorted(f.path for f in files if f.name.endswith((".py", ".lark")))

@@ -10,7 +10,15 @@ from spectrace.base.errors import BindError
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.typed import ir, ranks, types
 from spectrace.core.typed.build import elem, fit
-from spectrace.core.typed.model import Expect, Fairness, Model, Property, Receive, Scenario, Temporal
+from spectrace.core.typed.model import (
+    Expect,
+    Fairness,
+    Model,
+    Property,
+    Receive,
+    Scenario,
+    Temporal,
+)
 from spectrace.core.typed.operators.table import TRUE
 from spectrace.core.typed.traversal import reads, subst
 from spectrace.core.typed.values import Value
@@ -18,9 +26,11 @@ from spectrace.core.typed.values import Value
 
 @dataclass(frozen=True)
 class Var(ir.Node):
-    """A state variable.  `choice`: `init` is the set of possible initial values.  `keyed`: a map with one cell for each process;
-    then `init` is for one cell.  `hidden`: empty if the spec declares it, else what it was made for: "network", "fault", "bound"
-    or "scenario".  `init` may read the initial values of other variables; a keyed one only those of the same process."""
+    """A state variable.  `choice`: `init` is the set of possible initial values.  `keyed`: a map
+    with one cell for each process; then `init` is for one cell.  `hidden`: empty if the spec
+    declares it, else what it was made for: "network", "fault", "bound" or "scenario".  `init` may
+    read the initial values of other variables; a keyed one only those of the same process.
+    """
 
     name: str
     type: types.Type
@@ -33,7 +43,10 @@ class Var(ir.Node):
     hidden: str = ""
 
     def begin(self, me: ir.Expr | None, local: str) -> Iterator[ir.Stmt]:
-        """The statements that initialize the variable (of the process `me`).  `local`: the name for a chosen value."""
+        """The statements that initialize the variable (of the process `me`).
+
+        `local`: the name for a chosen value.
+        """
         path: tuple[ir.Expr | str, ...] = () if me is None else (me,)
         init = self.init if me is None else subst(self.init, {"self": me})
         if not self.choice:
@@ -41,22 +54,35 @@ class Var(ir.Node):
             return
         if kept := as_filter(init):
             x = ir.Local(elem(kept.domain), local)
-            yield ir.Choose(local, x.type, kept.domain, subst(kept.where, {kept.name: x}), span=self.span)
-            yield ir.Assign(self.name, path, fit(x, elem(init), f"`{self.name}`", self.span), span=self.span)
+            yield ir.Choose(
+                local, x.type, kept.domain, subst(kept.where, {kept.name: x}), span=self.span
+            )
+            yield ir.Assign(
+                self.name, path, fit(x, elem(init), f"`{self.name}`", self.span), span=self.span
+            )
         else:
             yield ir.Choose(local, elem(init), init, TRUE, span=self.span)
             yield ir.Assign(self.name, path, ir.Local(elem(init), local), span=self.span)
 
 
 def as_filter(e: ir.Expr) -> ir.SetOf | None:
-    """`e` if it is a filter `{x for x in S if P}`, whose elements can be enumerated without building the set; else None."""
+    """`e` if it is a filter `{x for x in S if P}`, whose elements can be enumerated without
+    building the set; else None.
+    """
     e = e.value if isinstance(e, ir.Fit) else e
-    return e if isinstance(e, ir.SetOf) and isinstance(e.body, ir.Local) and e.body.name == e.name else None
+    return (
+        e
+        if isinstance(e, ir.SetOf) and isinstance(e.body, ir.Local) and e.body.name == e.name
+        else None
+    )
 
 
 def sort_by_dependency(variables: Iterable[Var]) -> list[Var]:
-    """The variables in a stable topological order: each comes after those that its initial value reads."""
-    known, found = {v.name: v for v in variables}, dict[str, Var]()
+    """The variables in a stable topological order: each comes after those that its initial value
+    reads.
+    """
+    known = {v.name: v for v in variables}
+    found = dict[str, Var]()
 
     def add(v: Var) -> None:
         if v.name not in found:
@@ -70,7 +96,10 @@ def sort_by_dependency(variables: Iterable[Var]) -> list[Var]:
 
 
 def hidden_var(name: str, t: types.Type, value: Value, kind: str) -> Var:
-    """A variable that the spec does not declare, with its initial value.  `kind`: what it is for (`Var.hidden`)."""
+    """A variable that the spec does not declare, with its initial value.
+
+    `kind`: what it is for (`Var.hidden`).
+    """
     return Var(name, t, ir.Const(t, value), hidden=kind)
 
 
@@ -79,13 +108,18 @@ def check_finite(t: types.Type, declared: ir.Node) -> None:
     try:
         types.card(t)
     except types.Infinite:
-        raise BindError(f"`{getattr(declared, 'name', '')}` has an unbounded type, {types.show(t)}", declared.span) from None
+        raise BindError(
+            f"`{getattr(declared, 'name', '')}` has an unbounded type, {types.show(t)}",
+            declared.span,
+        ) from None
 
 
 @dataclass(frozen=True)
 class MessageType:
-    """A message type.  `payload` has the declared fields; `full` also has `to` and `from`, in this order, if the network keeps
-    them.  `var`: the network variable that holds the messages.  `receiver`: the receiving process if it has no identities."""
+    """A message type.  `payload` has the declared fields; `full` also has `to` and `from`, in this
+    order, if the network keeps them.  `var`: the network variable that holds the messages.
+    `receiver`: the receiving process if it has no identities.
+    """
 
     name: str
     payload: types.Record
@@ -98,8 +132,10 @@ class MessageType:
 
 @dataclass(frozen=True)
 class Transition(ir.Node):
-    """An action.  kind: "action" | "handler" | "crash" | "stop" | "byzantine" | "loss" | "duplication", and in a local instance
-    "start" | "restart".  In a process with identities the first parameter is "self"."""
+    """An action.  kind: "action" | "handler" | "crash" | "stop" | "byzantine" | "loss" |
+    "duplication", and in a local instance "start" | "restart".  In a process with identities the
+    first parameter is "self".
+    """
 
     name: str
     params: tuple[tuple[str, types.Type], ...]
@@ -113,8 +149,10 @@ class Transition(ir.Node):
 
 @dataclass(frozen=True)
 class BoundRefinement(ir.Node):
-    """A property: every behaviour, seen through `mapping`, is one of the abstract instance.  mapping: for each variable of the
-    abstract instance an expression over the state of this one, of the same type."""
+    """A property: every behaviour, seen through `mapping`, is one of the abstract instance.
+    mapping: for each variable of the abstract instance an expression over the state of this one, of
+    the same type.
+    """
 
     name: str
     abstract: Instance
@@ -123,7 +161,10 @@ class BoundRefinement(ir.Node):
 
 @dataclass(frozen=True)
 class Instance:
-    """A protocol with finite types.  Networks and faults are variables and actions like all others."""
+    """A protocol with finite types.
+
+    Networks and faults are variables and actions like all others.
+    """
 
     model: Model
     name: str
@@ -141,9 +182,12 @@ class Instance:
     temporal: tuple[Temporal, ...] = ()
     refinements: tuple[BoundRefinement, ...] = ()
     scenarios: tuple[Scenario, ...] = ()
-    depths: dict[str, int] = field(default_factory=dict)  # the rooms for the depth of recursive definitions
-    view: tuple[ir.Expr, ...] = ()  # if not empty, `check` identifies states by these expressions (view.py)
-    unhidden: Model | None = None  # if the instance hides ghosts: the model that still has them (hiding.py)
+    # the rooms for the depth of recursive definitions
+    depths: dict[str, int] = field(default_factory=dict)
+    # if not empty, `check` identifies states by these expressions (view.py)
+    view: tuple[ir.Expr, ...] = ()
+    # if the instance hides ghosts: the model that still has them (hiding.py)
+    unhidden: Model | None = None
 
     def __repr__(self) -> str:
         sizes = ", ".join(f"{n} = {v}" for n, v in self.sizes.items())
@@ -183,10 +227,16 @@ class Instance:
         )
 
     def asked(self) -> Iterator[tuple[Property, int]]:
-        """The properties that are evaluated in every state, each with its rank.  Of several spec faults at the same depth the one
-        of lowest rank is reported (ranks.py).  The bound, `terminal` and the conditions
-        of temporal properties and the mappings of refinements are included because they can fault."""
-        for first, kinds in ((ranks.INVARIANT_RANK, ("invariant", "lemma")), (ranks.REACHABLE_RANK, ("reachable",))):
+        """The properties that are evaluated in every state, each with its rank.  Of several spec
+        faults at the same depth the one of lowest rank is reported (ranks.py).  The bound,
+        `terminal` and the conditions
+        of temporal properties and the mappings of refinements are included because they can
+        fault.
+        """
+        for first, kinds in (
+            (ranks.INVARIANT_RANK, ("invariant", "lemma")),
+            (ranks.REACHABLE_RANK, ("reachable",)),
+        ):
             for i, p in enumerate(p for p in self.properties if p.kind in kinds):
                 yield p, first + i
         if self.bound is not None:
@@ -201,7 +251,9 @@ class Instance:
 
 def _conditions(t: Temporal) -> ir.Expr:
     """An expression that faults in the states in which a condition of a temporal property does."""
-    found = ir.Let(types.BOOL, f"{t.name}#first", t.first, t.then) if t.then is not None else t.first
+    found = (
+        ir.Let(types.BOOL, f"{t.name}#first", t.first, t.then) if t.then is not None else t.first
+    )
     for name, domain in reversed(t.binders):
         found = ir.Quant(types.BOOL, "forall", name, domain, found)
     return found

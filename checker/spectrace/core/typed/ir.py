@@ -5,7 +5,8 @@ There are three levels, each with fewer kinds of nodes than the one before (veri
   instance  parameters are constants, types are finite, numbers have exact intervals, calls are inlined.
   program   expressions are total: a Check stands before everything that can fault.  There is no Send: networks are variables.
 
-If is the only lazy node; `and`, `or` and `implies` are written with it.  Each binder of the text has a name of its own
+If is the only lazy node; `and`, `or` and `implies` are written with it.  Each binder of the text
+has a name of its own
 ("v#3" for the user's v), which all inlined calls of a definition share.
 A quantifier faults if its body faults for any element, so no order of evaluation can be observed.
 """
@@ -42,7 +43,7 @@ class Node(Tree):
     span: Span | None = field(default=None, compare=False, repr=False)
 
 
-# ── expressions ──────────────────────────────────────────────────────────────────────────────────────────────────────
+# expressions
 
 
 @dataclass(frozen=True)
@@ -75,7 +76,9 @@ class Size(Expr):
 
 @dataclass(frozen=True)
 class Read(Expr):
-    """The value of a state variable; `primed`: in the state after the step (step properties only)."""
+    """The value of a state variable; `primed`: in the state after the step (step properties
+    only).
+    """
 
     var: str
     primed: bool = False
@@ -83,15 +86,18 @@ class Read(Expr):
 
 @dataclass(frozen=True)
 class Local(Expr):
-    """A bound name: parameter of an action, of a definition, of a quantifier, a `let`, a `choose`."""
+    """A bound name: parameter of an action, of a definition, of a quantifier, a `let`, a
+    `choose`.
+    """
 
     name: str
 
 
 @dataclass(frozen=True)
 class Apply(Expr):
-    """An operator of the table (core/operators) on strict arguments.  `attr`: a field name, tuple position or type, if the
-    operator needs one."""
+    """An operator of the table (core/operators) on strict arguments.  `attr`: a field name, tuple
+    position or type, if the operator needs one.
+    """
 
     op: str
     args: tuple[Expr, ...]
@@ -100,7 +106,10 @@ class Apply(Expr):
 
 @dataclass(frozen=True)
 class If(Expr):
-    """The only lazy node.  a and b = If(a, b, false); a or b = If(a, true, b); a implies b = If(a, b, true)."""
+    """The only lazy node.
+
+    a and b = If(a, b, false); a or b = If(a, true, b); a implies b = If(a, b, true).
+    """
 
     cond: Expr
     then: Expr
@@ -119,9 +128,11 @@ class Quant(Expr):
 
 @dataclass(frozen=True)
 class Fold(Expr):
-    """One value made of `body` for all elements of `domain` with `where`.  kind: "sum"; "min" | "max", which fault without
-    elements; "union" of sets; "concat", sequences one after the other (the domain is a set of numbers, in ascending order);
-    "only", the body for the single element (made by the expansion of an operator)."""
+    """One value made of `body` for all elements of `domain` with `where`.  kind: "sum"; "min" |
+    "max", which fault without elements; "union" of sets; "concat", sequences one after the other
+    (the domain is a set of numbers, in ascending order); "only", the body for the single element
+    (made by the expansion of an operator).
+    """
 
     kind: str
     name: str
@@ -159,7 +170,10 @@ class Let(Expr):
 
 @dataclass(frozen=True)
 class Call(Expr):
-    """A definition (or quorum) applied to strict arguments (level model only).  `primed`: in the state after the step."""
+    """A definition (or quorum) applied to strict arguments (level model only).
+
+    `primed`: in the state after the step.
+    """
 
     name: str
     args: tuple[Expr, ...] = ()
@@ -168,8 +182,9 @@ class Call(Expr):
 
 @dataclass(frozen=True)
 class Fit(Expr):
-    """Converts `value` to `type`: T to T?, or a number to another range.  Faults if the value does not fit.  `what`: the name of
-    the target in the message of the fault."""
+    """Converts `value` to `type`: T to T?, or a number to another range.  Faults if the value does
+    not fit.  `what`: the name of the target in the message of the fault.
+    """
 
     value: Expr
     what: str = ""
@@ -181,8 +196,9 @@ class Fit(Expr):
 
 @dataclass(frozen=True)
 class Sent(Expr):
-    """Is a matching message in the network: ever sent (set) or in flight (bag, fifo)?  None matches any field, addressee `to` or
-    `sender` (levels model and instance).  `primed`: after the step."""
+    """Is a matching message in the network: ever sent (set) or in flight (bag, fifo)?  None matches
+    any field, addressee `to` or `sender` (levels model and instance).  `primed`: after the step.
+    """
 
     message: str
     args: tuple[Expr | None, ...]
@@ -193,15 +209,18 @@ class Sent(Expr):
 
 @dataclass(frozen=True)
 class InFlight(Expr):
-    """The number of messages in flight (bag, fifo), or of different messages ever sent (set) (level model only)."""
+    """The number of messages in flight (bag, fifo), or of different messages ever sent (set) (level
+    model only).
+    """
 
     primed: bool = False
 
 
 @dataclass(frozen=True)
 class Enabled(Expr):
-    """Can this action be taken, or a message of this name be received?  `args`: the process, if it has identities, and the
-    parameters or fields; None may be anything (level model only)."""
+    """Can this action be taken, or a message of this name be received?  `args`: the process, if it
+    has identities, and the parameters or fields; None may be anything (level model only).
+    """
 
     action: str
     process: str | None
@@ -217,7 +236,7 @@ class Byzantine(Expr):
     primed: bool = False
 
 
-# ── statements: run top to bottom, atomically ────────────────────────────────────────────────────────────────────────
+# statements: run top to bottom, atomically
 
 
 @dataclass(frozen=True)
@@ -260,7 +279,10 @@ class LetStmt(Stmt):
 
 @dataclass(frozen=True)
 class Choose(Stmt):
-    """Each element of `domain` with `where` gives a transition of its own.  Without such an element the action is disabled."""
+    """Each element of `domain` with `where` gives a transition of its own.
+
+    Without such an element the action is disabled.
+    """
 
     name: str
     type: Type
@@ -277,7 +299,10 @@ class IfStmt(Stmt):
 
 @dataclass(frozen=True)
 class ForAll(Stmt):
-    """Runs the body once for each element of `domain`.  The front end has checked that the order does not matter."""
+    """Runs the body once for each element of `domain`.
+
+    The front end has checked that the order does not matter.
+    """
 
     name: str
     domain: Expr
@@ -286,8 +311,9 @@ class ForAll(Stmt):
 
 @dataclass(frozen=True)
 class Send(Stmt):
-    """Puts a message in the network.  `to`: None sends it to all processes that handle it.  `sender`: None outside of
-    processes."""
+    """Puts a message in the network.  `to`: None sends it to all processes that handle it.
+    `sender`: None outside of processes.
+    """
 
     message: str
     args: tuple[Expr, ...]

@@ -1,7 +1,8 @@
 """Miniscoping: moves quantifiers inward, past everything that does not depend on their variable.
 
-In `forall a, b. p(a) implies q(a, b)` the condition p(a) would be evaluated for every b, unless `forall b` moves behind
-`implies`.  The value does not change because lowered expressions are total: no order of evaluation can be observed.
+In `forall a, b. p(a) implies q(a, b)` the condition p(a) would be evaluated for every b, unless
+`forall b` moves behind `implies`.  The value does not change because lowered expressions are total:
+no order of evaluation can be observed.
 """
 
 from __future__ import annotations
@@ -34,7 +35,8 @@ def sink(q: Quant, e: Expr) -> Expr:
             return here if is_outermost(q, inner) else replace(e, body=inner)
         case If() if q.name not in free_names(e.cond):
             return sink_into_branches(q, e)
-        case If() if q.kind == "forall" and e.orelse == TRUE and q.name not in free_names(e.then):  # implies
+        # implies
+        case If() if q.kind == "forall" and e.orelse == TRUE and q.name not in free_names(e.then):
             return replace(e, cond=sink(replace(q, kind="exists"), e.cond))
         case If() if distributes(q, e):
             return split(q, e) or here
@@ -43,7 +45,9 @@ def sink(q: Quant, e: Expr) -> Expr:
 
 def sink_into_branches(q: Quant, e: If) -> Expr:
     """Moves `q` into the branches of an `if` whose condition does not depend on it."""
-    then, orelse = (x if x in (TRUE, FALSE) and is_neutral(q, x) else sink(q, x) for x in (e.then, e.orelse))
+    then, orelse = (
+        x if x in (TRUE, FALSE) and is_neutral(q, x) else sink(q, x) for x in (e.then, e.orelse)
+    )
     return replace(e, then=then, orelse=orelse)
 
 
@@ -61,10 +65,15 @@ def split(q: Quant, e: If) -> Expr | None:
     """Quantifies both parts separately, if that moves the quantifier further inward."""
     if not is_inhabited(q):
         return None
-    left, right = sink(q, e.cond), sink(q, e.then if q.kind == "forall" else e.orelse)
+    left = sink(q, e.cond)
+    right = sink(q, e.then if q.kind == "forall" else e.orelse)
     if is_outermost(q, left) and is_outermost(q, right):
         return None
-    return replace(e, cond=left, then=right) if q.kind == "forall" else replace(e, cond=left, orelse=right)
+    return (
+        replace(e, cond=left, then=right)
+        if q.kind == "forall"
+        else replace(e, cond=left, orelse=right)
+    )
 
 
 def is_outermost(q: Quant, e: Expr) -> bool:

@@ -1,7 +1,9 @@
-"""A Model: one protocol as declared, with names resolved and expressions typed.  Its sizes are symbolic until `bind` gives them.
+"""A Model: one protocol as declared, with names resolved and expressions typed.  Its sizes are
+symbolic until `bind` gives them.
 
-Declarations are in the order of the text.  The variable `x: T` of a process P is a state variable `x` ("P.x" if two processes use
-the name) of type MapOf(identity of P, T), or T if P has no identities.
+Declarations are in the order of the text.  The variable `x: T` of a process P is a state variable
+`x` ("P.x" if two processes use the name) of type MapOf(identity of P, T), or T if P has no
+identities.
 """
 
 from __future__ import annotations
@@ -19,7 +21,10 @@ from spectrace.core.typed.types import Enum, Record, Type
 
 @dataclass(frozen=True)
 class ParamDecl(Node):
-    """`type`: Bool, Int or Enum.  `default`: an expression without free names; None if every instance must give a value."""
+    """`type`: Bool, Int or Enum.
+
+    `default`: an expression without free names; None if every instance must give a value.
+    """
 
     name: str
     type: Type
@@ -28,9 +33,11 @@ class ParamDecl(Node):
 
 @dataclass(frozen=True)
 class VarDecl(Node):
-    """`init`: the initial value, or with `choice` the set of possible ones.  For a process variable `type` is the map, `cell` the
-    type of its values, and `init` is for one process and may use Local("self").  `after`: the variables whose initial values it
-    reads; for a `constant`, the earlier constants of its sort."""
+    """`init`: the initial value, or with `choice` the set of possible ones.  For a process variable
+    `type` is the map, `cell` the type of its values, and `init` is for one process and may use
+    Local("self").  `after`: the variables whose initial values it reads; for a `constant`, the
+    earlier constants of its sort.
+    """
 
     name: str
     type: Type
@@ -47,8 +54,9 @@ class VarDecl(Node):
 
 @dataclass(frozen=True)
 class MessageDecl(Node):
-    """`payload` has the declared fields.  `to`: the identity type of the addressee, if it has one; `sender`: of the sender, if a
-    handler uses it."""
+    """`payload` has the declared fields.  `to`: the identity type of the addressee, if it has one;
+    `sender`: of the sender, if a handler uses it.
+    """
 
     name: str
     payload: Record
@@ -67,7 +75,10 @@ class NetworkDecl(Node):
 
 @dataclass(frozen=True)
 class ProcessDecl(Node):
-    """`ident`: the type of its identities (sort, range or enum); None: a single process.  `on_restart` runs after a crash."""
+    """`ident`: the type of its identities (sort, range or enum); None: a single process.
+
+    `on_restart` runs after a crash.
+    """
 
     name: str
     ident: Type | None
@@ -81,8 +92,9 @@ class ProcessDecl(Node):
 
 @dataclass(frozen=True)
 class Receive:
-    """The message that a handler receives.  `fields`, `sender`: the names bound to its fields and its sender.  `discard`: the
-    condition under which the receiver will never use the message."""
+    """The message that a handler receives.  `fields`, `sender`: the names bound to its fields and
+    its sender.  `discard`: the condition under which the receiver will never use the message.
+    """
 
     message: str
     fields: tuple[str, ...]
@@ -92,9 +104,10 @@ class Receive:
 
 @dataclass(frozen=True)
 class Fairness:
-    """Fairness of an action: it is taken infinitely often if it is enabled from some time on (weak) or infinitely often
-    (`strong`).  That applies to each combination of process, parameters and message (in a fifo network: sender), or, if `joint`,
-    to all of them together."""
+    """Fairness of an action: it is taken infinitely often if it is enabled from some time on (weak)
+    or infinitely often (`strong`).  That applies to each combination of process, parameters and
+    message (in a fifo network: sender), or, if `joint`, to all of them together.
+    """
 
     strong: bool = False
     joint: bool = False
@@ -102,7 +115,10 @@ class Fairness:
 
 @dataclass(frozen=True)
 class Action(Node):
-    """`params`: (local name, type).  In a process with identities `self` is Local("self") and not among them."""
+    """`params`: (local name, type).
+
+    In a process with identities `self` is Local("self") and not among them.
+    """
 
     name: str
     params: tuple[tuple[str, Type], ...]
@@ -126,8 +142,9 @@ class Def(Node):
 
 @dataclass(frozen=True)
 class Quorum(Node):
-    """A family of subsets of a sort; the definition `name` is the set of them.  `meets`: families whose members intersect all
-    members of this one, which every instance checks."""
+    """A family of subsets of a sort; the definition `name` is the set of them.  `meets`: families
+    whose members intersect all members of this one, which every instance checks.
+    """
 
     name: str
     sort: str
@@ -148,9 +165,11 @@ class Property(Node):
 
 @dataclass(frozen=True)
 class Temporal(Node):
-    """A property of infinite behaviours, for each value of `binders` (name, set).  kind: "eventually" | "eventually always" |
-    "always eventually" (of `first`) | "leads_to" | "leads_to always" (from `first` to `then`) | "recoverable" (from every
-    reachable state the protocol can reach one in which `first` is true)."""
+    """A property of infinite behaviours, for each value of `binders` (name, set).  kind:
+    "eventually" | "eventually always" | "always eventually" (of `first`) | "leads_to" | "leads_to
+    always" (from `first` to `then`) | "recoverable" (from every reachable state the protocol can
+    reach one in which `first` is true).
+    """
 
     kind: str
     name: str
@@ -161,7 +180,10 @@ class Temporal(Node):
 
 @dataclass(frozen=True)
 class Assume(Node):
-    """A condition on parameters and sizes.  An instance for which it is false is refused (exit 10)."""
+    """A condition on parameters and sizes.
+
+    An instance for which it is false is refused (exit 10).
+    """
 
     expr: Expr
     text: str
@@ -169,8 +191,9 @@ class Assume(Node):
 
 @dataclass(frozen=True)
 class FaultDecl(Node):
-    """kind: "crash" | "stop" | "byzantine" (of `target`, a process) | "loss" | "duplication" (of `target`, a message, or None:
-    any)."""
+    """kind: "crash" | "stop" | "byzantine" (of `target`, a process) | "loss" | "duplication" (of
+    `target`, a message, or None: any).
+    """
 
     kind: str
     target: str | None
@@ -187,8 +210,9 @@ class Count:
 
 @dataclass(frozen=True)
 class Expect(Node):
-    """verdict: "holds" | "violates" | "deadlock" | "fault".  `counts` keys: "states", "orbits", "transitions", "length",
-    "depth"."""
+    """verdict: "holds" | "violates" | "deadlock" | "fault".  `counts` keys: "states", "orbits",
+    "transitions", "length", "depth".
+    """
 
     verdict: str
     property: str | None = None
@@ -197,7 +221,10 @@ class Expect(Node):
 
 @dataclass(frozen=True)
 class InstanceDecl(Node):
-    """`sizes`: closed expressions for sorts and params.  `names`: display names of identities, by sort."""
+    """`sizes`: closed expressions for sorts and params.
+
+    `names`: display names of identities, by sort.
+    """
 
     name: str
     sizes: dict[str, Expr] = field(default_factory=dict)
@@ -210,7 +237,8 @@ class InstanceDecl(Node):
     slow: bool = False
     # ("action", "on", "steps" or "process", its name, its fairness or None)
     fair: tuple[tuple[str, str, Fairness | None], ...] = ()
-    asks: tuple[str, ...] = ()  # the on-request temporal properties and refinements that this instance checks
+    # the on-request temporal properties and refinements that this instance checks
+    asks: tuple[str, ...] = ()
     steps: Expr | None = None  # the bound of steps, over the states before and after
     network: str | None = None  # overrides the spec's kind of network
     hidden: tuple[str, ...] = ()  # ghosts that are left out of the state
@@ -227,8 +255,10 @@ class InstanceDecl(Node):
 class RefinementDecl(Node):
     """A property: this protocol implements the abstract one that `spec` describes.
 
-    written: the name of that spec in this one.  sorts: the type that stands for each sort of `spec`.  params: the values of its
-    parameters.  mapping: the values of its variables, as expressions over the state of this protocol."""
+    written: the name of that spec in this one.  sorts: the type that stands for each sort of
+    `spec`.  params: the values of its parameters.  mapping: the values of its variables, as
+    expressions over the state of this protocol.
+    """
 
     name: str
     written: str
@@ -242,10 +272,12 @@ class RefinementDecl(Node):
 class ScenarioEvent(Node):
     """A line of a scenario.
 
-    kind: "anything" (any number of steps), "expect" (`cond` is true here), or the kind of the Transition to take.  name: of the
-    action or message.  process: the process type that takes the step (None: any); identity: which process of that type.  given:
-    (position, value) of parameters or fields.  to, sender: the receiver and sender of the message.  forged: a Byzantine process
-    sends it.  chosen: (name, value) of choices in the step."""
+    kind: "anything" (any number of steps), "expect" (`cond` is true here), or the kind of the
+    Transition to take.  name: of the action or message.  process: the process type that takes the
+    step (None: any); identity: which process of that type.  given: (position, value) of parameters
+    or fields.  to, sender: the receiver and sender of the message.  forged: a Byzantine process
+    sends it.  chosen: (name, value) of choices in the step.
+    """
 
     kind: str
     name: str = ""
@@ -261,8 +293,9 @@ class ScenarioEvent(Node):
 
 @dataclass(frozen=True)
 class Scenario(Node):
-    """A claim that some behaviour has these steps in this order, or, if not `possible`, that none has.  instances: the names of
-    those in which it is checked."""
+    """A claim that some behaviour has these steps in this order, or, if not `possible`, that none
+    has.  instances: the names of those in which it is checked.
+    """
 
     name: str
     events: tuple[ScenarioEvent, ...]
@@ -333,9 +366,13 @@ class Model:
         return found
 
     def checks(self, name: str, d: InstanceDecl) -> bool:
-        """Is a temporal property or a refinement checked in this instance?  If some instances ask for it, only in those.
-        Never with a view, since the check needs every state and step."""
-        return not d.view and (name in d.asks or not any(name in other.asks for other in self.instances.values()))
+        """Is a temporal property or a refinement checked in this instance?  If some instances ask
+        for it, only in those.
+        Never with a view, since the check needs every state and step.
+        """
+        return not d.view and (
+            name in d.asks or not any(name in other.asks for other in self.instances.values())
+        )
 
     @cached_property
     def beginning(self) -> list[VarDecl]:
@@ -354,12 +391,18 @@ class Model:
 
     def carried(self, d: InstanceDecl) -> Model:
         """The protocol with the kind of network that an instance has."""
-        return self if d.network in (None, self.network.kind) else replace(self, network=NetworkDecl(d.network, span=d.span))
+        return (
+            self
+            if d.network in (None, self.network.kind)
+            else replace(self, network=NetworkDecl(d.network, span=d.span))
+        )
 
     @property
     def limited(self) -> bool:
         """Does a set network have a capacity?"""
-        return self.network.capacity is not None or any(m.cap is not None for m in self.messages.values())
+        return self.network.capacity is not None or any(
+            m.cap is not None for m in self.messages.values()
+        )
 
     def place(self, node: Node) -> str:
         """file:line of a node."""

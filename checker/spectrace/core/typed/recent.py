@@ -1,4 +1,6 @@
-"""A small cache of results derived from models: runs with many seeds and validations of many logs need the same ones."""
+"""A small cache of results derived from models: runs with many seeds and validations of many logs
+need the same ones.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +15,9 @@ CACHE_SIZE = 16
 
 
 class RecentCache(Generic[T]):
-    """A cache keyed by the identity of a model and the `repr` of the other inputs (`repr` distinguishes 1 from True)."""
+    """A cache keyed by the identity of a model and the `repr` of the other inputs (`repr`
+    distinguishes 1 from True).
+    """
 
     def __init__(self) -> None:
         self.kept: deque[tuple[Model, str, T]] = deque(maxlen=CACHE_SIZE)

@@ -1,6 +1,7 @@
 """The parts of a state that a search may drop (computed by checker/reduction, used by the engines).
 
-`Forgetting.light` is the reference implementation; engines/native/kernels/forget.py does the same to packed rows.
+`Forgetting.light` is the reference implementation; engines/native/kernels/forget.py does the same
+to packed rows.
 """
 
 from __future__ import annotations
@@ -13,8 +14,9 @@ Local = tuple[Value, ...]  # the values of a process's variables
 
 @dataclass(frozen=True)
 class ProcessReduction:
-    """The reduction for one process.  `me`: its identity, None for a single process.  `states` maps each local state to its
-    representative and the messages that the process can still use."""
+    """The reduction for one process.  `me`: its identity, None for a single process.  `states` maps
+    each local state to its representative and the messages that the process can still use.
+    """
 
     variables: tuple[str, ...]
     me: Value
@@ -23,8 +25,10 @@ class ProcessReduction:
 
 @dataclass(frozen=True)
 class Reduction:
-    """`kinds`: the types of messages that are removed when no process can use them.  `exact`: the reduction also preserves
-    stuttering steps; only then is a state without steps certainly a deadlock."""
+    """`kinds`: the types of messages that are removed when no process can use them.  `exact`: the
+    reduction also preserves stuttering steps; only then is a state without steps certainly a
+    deadlock.
+    """
 
     processes: tuple[ProcessReduction, ...]
     kinds: frozenset[str]
@@ -33,7 +37,9 @@ class Reduction:
 
     def light(self, state: dict[str, Value]) -> dict[str, Value]:
         """The representative of a state."""
-        found, useful, all_known = dict(state), set[Rec](), True
+        found = dict(state)
+        useful = set[Rec]()
+        all_known = True
         for p in self.processes:
             local = tuple(state[v] if p.me is None else state[v][p.me] for v in p.variables)
             known = p.states.get(local)

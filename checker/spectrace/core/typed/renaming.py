@@ -18,9 +18,14 @@ def rename_identities(v: Value, names: Names) -> Value:
         case Rec():
             return Rec(v.name, tuple(rename_identities(x, names) for x in v.values))
         case Sparse():
-            return Sparse(rename_identities(v.rest, names), {k: rename_identities(x, names) for k, x in v.items()})
+            return Sparse(
+                rename_identities(v.rest, names),
+                {k: rename_identities(x, names) for k, x in v.items()},
+            )
         case Map():
-            return Map({rename_identities(k, names): rename_identities(x, names) for k, x in v.items()})
+            return Map(
+                {rename_identities(k, names): rename_identities(x, names) for k, x in v.items()}
+            )
         case Bag():
             return Bag({rename_identities(x, names): v[x] for x in v})
         case tuple():
@@ -47,11 +52,15 @@ def identities_in(v: Value) -> Iterator[Id]:
 
 
 def renaming_by_appearance(sorts: Mapping[str, int], seen: Iterable[Id]) -> dict[Id, Id]:
-    """A renaming of all identities of these sorts that puts those in `seen` first, in that order."""
+    """A renaming of all identities of these sorts that puts those in `seen` first, in that
+    order.
+    """
     names = dict[Id, Id]()
     seen = list(seen)  # it is read once for each sort
     for sort, size in sorts.items():
-        every = dict.fromkeys([*(x for x in seen if x.sort == sort), *(Id(sort, i) for i in range(size))])
+        every = dict.fromkeys(
+            [*(x for x in seen if x.sort == sort), *(Id(sort, i) for i in range(size))]
+        )
         names |= {x: Id(sort, i) for i, x in enumerate(every)}
     return names
 
@@ -59,8 +68,9 @@ def renaming_by_appearance(sorts: Mapping[str, int], seen: Iterable[Id]) -> dict
 def close_under_renamings(
     values: Iterable[Value], renamings: Sequence[Names], most: float = math.inf
 ) -> tuple[list[Value], list[list[int]]]:
-    """The closure of `values` under the renamings, and for each value the indices of its images.  Stops when more than `most`
-    values are known."""
+    """The closure of `values` under the renamings, and for each value the indices of its images.
+    Stops when more than `most` values are known.
+    """
     known = {v: n for n, v in enumerate(values)}
     found, numbers = list(known), list[list[int]]()
     for v in found if renamings else ():  # `found` grows during the loop
@@ -74,8 +84,11 @@ def close_under_renamings(
 
 
 def find_orbits(exchanged: list[list[int]]) -> list[list[int]]:
-    """The orbits, as lists of indices, from the image table that `close_under_renamings` returns."""
-    found, seen = [], set[int]()
+    """The orbits, as lists of indices, from the image table that `close_under_renamings`
+    returns.
+    """
+    found = []
+    seen = set[int]()
     for first in range(len(exchanged)):
         if first not in seen:
             orbit = [first]
@@ -88,4 +101,10 @@ def find_orbits(exchanged: list[list[int]]) -> list[list[int]]:
     return found
 
 
-__all__ = ["close_under_renamings", "find_orbits", "identities_in", "rename_identities", "renaming_by_appearance"]
+__all__ = [
+    "close_under_renamings",
+    "find_orbits",
+    "identities_in",
+    "rename_identities",
+    "renaming_by_appearance",
+]

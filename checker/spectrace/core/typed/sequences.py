@@ -1,8 +1,9 @@
-"""The common prefix of two sequences, without comparing all items.  Logs grow at their end, and the cost of a step should
-depend only on the number of new items.
+"""The common prefix of two sequences, without comparing all items.  Logs grow at their end, and the
+cost of a step should depend only on the number of new items.
 
-`record_prefix` records that a new sequence starts with items of an old one.  `common_prefix_length` uses these records, and caches its latest
-answers.  Both refer to sequences by identity, so the sequences are kept alive as long as the records.
+`record_prefix` records that a new sequence starts with items of an old one.  `common_prefix_length`
+uses these records, and caches its latest answers.  Both refer to sequences by identity, so the
+sequences are kept alive as long as the records.
 """
 
 from __future__ import annotations
@@ -24,7 +25,8 @@ _RECORDS_LOCK = threading.Lock()  # for writers
 
 def record_prefix(new: Items, old: Items, keep: int) -> None:
     """Records that the first `keep` items of a new sequence are those of an old one."""
-    if type(new) is tuple and len(new) >= MIN_TRACKED_LENGTH:  # `Shared` sequences track their own prefix
+    # `Shared` sequences track their own prefix
+    if type(new) is tuple and len(new) >= MIN_TRACKED_LENGTH:
         with _RECORDS_LOCK:
             while len(PREFIX_RECORDS) >= min(MAX_RECORDS, MAX_ITEMS // len(new) + 1):
                 del PREFIX_RECORDS[next(iter(PREFIX_RECORDS))]

@@ -1,6 +1,8 @@
-"""How types relate: which values of one type are values of another, and the least type for the values of two.
+"""How types relate: which values of one type are values of another, and the least type for the
+values of two.
 
-An operator whose arguments need a common type finds it with `join`; `typed.fit` then converts each argument to it.
+An operator whose arguments need a common type finds it with `join`; `typed.fit` then converts each
+argument to it.
 """
 
 from __future__ import annotations
@@ -13,8 +15,10 @@ from spectrace.core.typed.tree import memoized_in_tree
 
 
 class TypeMismatch(Exception):
-    """An operator does not take these arguments; the text says what it takes, in the user's words.  `position`: the argument that
-    is wrong, if it is one.  `span`: the place of the operator, if it is known."""
+    """An operator does not take these arguments; the text says what it takes, in the user's words.
+    `position`: the argument that is wrong, if it is one.  `span`: the place of the operator, if it
+    is known.
+    """
 
     def __init__(self, text: str, position: int | None = None) -> None:
         super().__init__(text)
@@ -61,7 +65,9 @@ def join(a: types.Type, b: types.Type) -> types.Type:
         case types.Record(n, fs), types.Record(m, gs) if n == m:
             if not same_declaration(a, b):
                 raise TypeMismatch(f"two records are called {n}")
-            return types.Record(n, tuple((f, join(t, u)) for (f, t), (_, u) in zip(fs, gs, strict=True)))
+            return types.Record(
+                n, tuple((f, join(t, u)) for (f, t), (_, u) in zip(fs, gs, strict=True))
+            )
         case types.Union() | types.Record(), types.Union() | types.Record():
             own, other = ({r.name: r for r in variants(t)} for t in (a, b))
             if own.keys() < other.keys():
@@ -84,7 +90,10 @@ def union_shapes(t: types.Type) -> frozenset[frozenset[str]]:
 
 
 def comparison_type(a: types.Type, b: types.Type) -> types.Type:
-    """The common type of two values that are compared.  Raises TypeMismatch, also for two records of different names."""
+    """The common type of two values that are compared.
+
+    Raises TypeMismatch, also for two records of different names.
+    """
     t = join(a, b)
     if union_shapes(t) - union_shapes(a) - union_shapes(b):
         raise TypeMismatch(f"{types.show(a)} and {types.show(b)} have nothing in common")
@@ -92,7 +101,10 @@ def comparison_type(a: types.Type, b: types.Type) -> types.Type:
 
 
 def _joined_sets(a: types.Type, b: types.Type, elem: types.Type) -> types.Type:
-    """A set type with the larger capacity.  If only one has a capacity, the other's is the number of its possible elements."""
+    """A set type with the larger capacity.
+
+    If only one has a capacity, the other's is the number of its possible elements.
+    """
     assert isinstance(a, types.Set) and isinstance(b, types.Set)
     if (a.cap is None) == (b.cap is None) and (a.cap is not None or elem in (a.elem, b.elem)):
         return types.Set(elem, _max_bound(a.cap, b.cap))
@@ -168,7 +180,9 @@ def trim_capacity(elem: types.Type, cap: Any) -> types.Set:
 
 
 def max_elements(t: types.Type) -> Any:
-    """The largest possible number of elements of a set; None if it is not known, and 0 if t is no set type."""
+    """The largest possible number of elements of a set; None if it is not known, and 0 if t is no
+    set type.
+    """
     if not isinstance(t, types.Set):
         return 0
     try:
@@ -181,7 +195,9 @@ MAX_UNCAPPED_SET = 4096  # sets of up to this many possible elements need no cap
 
 
 def result_set_type(elem: types.Type, cap: Any) -> types.Set:
-    """The type of a set that an operator returns, with a capacity only if there are many possible elements."""
+    """The type of a set that an operator returns, with a capacity only if there are many possible
+    elements.
+    """
     try:
         return types.Set(elem) if types.card(elem) <= MAX_UNCAPPED_SET else trim_capacity(elem, cap)
     except types.Infinite:
@@ -209,7 +225,9 @@ def with_sizes_from(a: types.Type, t: types.Type) -> types.Type:
             return types.Option(with_sizes_from(x, y))
         case types.Set(x, _), types.Set(y, cap):
             inner = with_sizes_from(x, y)
-            return t if inner == y else result_set_type(inner, max_elements(a) if cap is None else cap)
+            return (
+                t if inner == y else result_set_type(inner, max_elements(a) if cap is None else cap)
+            )
         case (types.Seq(x, c), types.Seq(y, cap)) | (types.BagOf(x, c), types.BagOf(y, cap)):
             return type(t)(with_sizes_from(x, y), c if cap is None else cap)  # type: ignore[call-arg]
         case types.Tuple(xs), types.Tuple(ys) if len(xs) == len(ys):
@@ -240,9 +258,15 @@ def is_subtype(a: types.Type, b: types.Type) -> bool:
         case _, types.Option(y):
             return is_subtype(a, y)
         case (
-            (types.Set(x, c1), types.Set(y, c2)) | (types.Seq(x, c1), types.Seq(y, c2)) | (types.BagOf(x, c1), types.BagOf(y, c2))
+            (types.Set(x, c1), types.Set(y, c2))
+            | (types.Seq(x, c1), types.Seq(y, c2))
+            | (types.BagOf(x, c1), types.BagOf(y, c2))
         ):
-            room = c2 is None or (c1 is not None and c1 <= c2) or (isinstance(a, types.Set) and _size_at_most(a, c2))  # type: ignore[operator]
+            room = (
+                c2 is None
+                or (c1 is not None and c1 <= c2)
+                or (isinstance(a, types.Set) and _size_at_most(a, c2))
+            )  # type: ignore[operator]
             return room and is_subtype(x, y)
         case types.Set(types.Unknown(), _), types.BagOf():
             return True
@@ -251,7 +275,9 @@ def is_subtype(a: types.Type, b: types.Type) -> bool:
         case types.MapOf(k1, v1), types.MapOf(k2, v2):
             return k1 == k2 and is_subtype(v1, v2)
         case types.Record(), types.Record():
-            return same_declaration(a, b) and all(map(is_subtype, types.children(a), types.children(b)))
+            return same_declaration(a, b) and all(
+                map(is_subtype, types.children(a), types.children(b))
+            )
         case (types.Union(), types.Union() | types.Record()) | (types.Record(), types.Union()):
             into = {r.name: r for r in variants(b)}
             return all(r.name in into and is_subtype(r, into[r.name]) for r in variants(a))
@@ -259,15 +285,27 @@ def is_subtype(a: types.Type, b: types.Type) -> bool:
 
 
 def check_keys(a: types.Type, b: types.Type, span: Span | None) -> None:
-    """Raises TypeMismatch if a map in type a has other keys than the corresponding map in b: a conversion cannot change keys."""
+    """Raises TypeMismatch if a map in type a has other keys than the corresponding map in b: a
+    conversion cannot change keys.
+    """
     match a, b:
         case types.MapOf(k1, _), types.MapOf(k2, _) if not _same_keys(k1, k2):
-            why = TypeMismatch(f"this map has the keys {types.show(k1)}, and it must have {types.show(k2)}")
+            why = TypeMismatch(
+                f"this map has the keys {types.show(k1)}, and it must have {types.show(k2)}"
+            )
             why.span = span
             raise why
         case _, types.Option(y) if not isinstance(a, types.Option):
             check_keys(a, y, span)
-        case (types.MapOf() | types.Option() | types.Tuple() | types.Set() | types.Seq() | types.BagOf(), _):
+        case (
+            types.MapOf()
+            | types.Option()
+            | types.Tuple()
+            | types.Set()
+            | types.Seq()
+            | types.BagOf(),
+            _,
+        ):
             for x, y in zip(types.children(a), types.children(b)):
                 check_keys(x, y, span)
         case types.Record() | types.Union(), _:

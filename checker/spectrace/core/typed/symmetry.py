@@ -1,11 +1,13 @@
 """Which renamings of identities map the behaviours of an instance to its behaviours.
 
-Every permutation of a sort maps steps to steps, since no expression names an identity.  Initial states are different: binding
-gives an identity parameter (`param root: Node`) one fixed identity, so only the permutations that leave these identities in
-place map initial states to initial states.  Code that looks at one identity in place of all others asks this module.
+Every permutation of a sort maps steps to steps, since no expression names an identity.  Initial
+states are different: binding gives an identity parameter (`param root: Node`) one fixed identity,
+so only the permutations that leave these identities in place map initial states to initial states.
+Code that looks at one identity in place of all others asks this module.
 
-The native search may apply every permutation, because a parameter is a variable and is renamed with the state.  A stored state
-is then one of `with_free_parameters(instance)`, and `display_names` renames it back.
+The native search may apply every permutation, because a parameter is a variable and is renamed with
+the state.  A stored state is then one of `with_free_parameters(instance)`, and `display_names`
+renames it back.
 """
 
 from __future__ import annotations
@@ -34,26 +36,36 @@ def fixed_identities(instance: Instance) -> dict[str, Id]:
     return fixed
 
 
-def skip_symmetric(instance: Instance, items: Iterable[T], key: Callable[[T], Value]) -> Iterator[T]:
-    """The items, without those whose key is an earlier key up to a renaming that fixes the parameters.
+def skip_symmetric(
+    instance: Instance, items: Iterable[T], key: Callable[[T], Value]
+) -> Iterator[T]:
+    """The items, without those whose key is an earlier key up to a renaming that fixes the
+    parameters.
 
-    At least one item of each orbit remains.  There may be more if identities occur in sets."""
+    At least one item of each orbit remains.  There may be more if identities occur in sets.
+    """
     fixed = sorted(fixed_identities(instance).values(), key=lambda identity: identity.index)
     seen = set[Value]()
     for item in items:
         value = key(item)
-        normal_form = rename_identities(value, renaming_by_appearance(instance.sorts, [*fixed, *identities_in(value)]))
+        normal_form = rename_identities(
+            value, renaming_by_appearance(instance.sorts, [*fixed, *identities_in(value)])
+        )
         if normal_form not in seen:
             seen.add(normal_form)
             yield item
 
 
-def display_names(instance: Instance, state: Mapping[str, Value], mentioned: Iterable[Id] = ()) -> dict[Id, Id]:
+def display_names(
+    instance: Instance, state: Mapping[str, Value], mentioned: Iterable[Id] = ()
+) -> dict[Id, Id]:
     """A renaming that gives the parameters in `state` their fixed identities, and numbers the
     others in the order of `mentioned`."""
     fixed = fixed_identities(instance)
     parameters = sorted(fixed, key=lambda name: fixed[name].index)
-    return renaming_by_appearance(instance.sorts, [*(state[name] for name in parameters), *mentioned])
+    return renaming_by_appearance(
+        instance.sorts, [*(state[name] for name in parameters), *mentioned]
+    )
 
 
 def with_free_parameters(instance: Instance) -> Instance:

@@ -1,4 +1,6 @@
-"""Walking through expressions and statements: their parts, the names and variables in them, and replacing parts."""
+"""Walking through expressions and statements: their parts, the names and variables in them, and
+replacing parts.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +15,8 @@ from spectrace.core.typed import ir
 Env = dict[str, ir.Expr]
 BINDERS = ir.Quant, ir.Fold, ir.SetOf, ir.Mapping, ir.Let
 NO_NAMES = frozenset[str]()
-LEAVES = frozenset((ir.Const, ir.Local, ir.Read))  # the most common nodes, tested first because `match` is slow
+# the most common nodes, tested first because `match` is slow
+LEAVES = frozenset((ir.Const, ir.Local, ir.Read))
 
 
 def statements(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
@@ -39,7 +42,11 @@ def without_assignments(body: Iterable[ir.Stmt], variables: set[str]) -> tuple[i
                 continue
             case ir.IfStmt():
                 out.append(
-                    replace(st, then=without_assignments(st.then, variables), orelse=without_assignments(st.orelse, variables))
+                    replace(
+                        st,
+                        then=without_assignments(st.then, variables),
+                        orelse=without_assignments(st.orelse, variables),
+                    )
                 )
             case ir.ForAll():
                 out.append(replace(st, body=without_assignments(st.body, variables)))
@@ -107,12 +114,20 @@ def _free(e: ir.Expr) -> frozenset[str]:
 def reads(e: ir.Expr) -> frozenset[str]:
     """The variables that an expression reads."""
     if e._reads is None:
-        e._keep("_reads", frozenset((e.var,)) if isinstance(e, ir.Read) else NO_NAMES.union(*map(reads, parts(e))))
+        e._keep(
+            "_reads",
+            frozenset((e.var,))
+            if isinstance(e, ir.Read)
+            else NO_NAMES.union(*map(reads, parts(e))),
+        )
     return e._reads  # type: ignore[return-value]
 
 
 def subst(e: ir.Expr, env: Env) -> ir.Expr:
-    """Substitutes free locals.  Respects shadowing, which occurs where one inlined call of a definition is nested in another."""
+    """Substitutes free locals.
+
+    Respects shadowing, which occurs where one inlined call of a definition is nested in another.
+    """
     return _substituted(env, e)
 
 
@@ -123,13 +138,18 @@ def _substituted(env: Env, e: ir.Expr) -> ir.Expr:
     if not isinstance(e, BINDERS) or e.name not in env:
         return map_parts(e, go)
     rest = {name: value for name, value in env.items() if name != e.name}
-    outside, inside = (tuple(n for n in names if hasattr(e, n)) for names in (("value", "domain"), ("where", "body")))
+    outside, inside = (
+        tuple(n for n in names if hasattr(e, n))
+        for names in (("value", "domain"), ("where", "body"))
+    )
     return _with(_with(e, go, *outside), partial(_substituted, rest), *inside)
 
 
 def binds(e: ir.Expr, name: str) -> bool:
     """Is this name bound somewhere in the expression?"""
-    return (isinstance(e, BINDERS) and e.name == name) or any(binds(part, name) for part in parts(e))
+    return (isinstance(e, BINDERS) and e.name == name) or any(
+        binds(part, name) for part in parts(e)
+    )
 
 
 def rewrite(e: ir.Expr, f: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
@@ -150,9 +170,13 @@ def map_parts(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
         return e
     match e:
         case ir.If():
-            cond, then, orelse = go(e.cond), go(e.then), go(e.orelse)
+            cond = go(e.cond)
+            then = go(e.then)
+            orelse = go(e.orelse)
             return (
-                e if cond is e.cond and then is e.then and orelse is e.orelse else ir.If(e.type, cond, then, orelse, span=e.span)
+                e
+                if cond is e.cond and then is e.then and orelse is e.orelse
+                else ir.If(e.type, cond, then, orelse, span=e.span)
             )
         case ir.Quant():
             return _with(e, go, "domain", "body")
@@ -169,7 +193,12 @@ def map_parts(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
             def go_optional(x: ir.Expr | None) -> ir.Expr | None:
                 return None if x is None else go(x)
 
-            return replace(e, args=tuple(map(go_optional, e.args)), to=go_optional(e.to), sender=go_optional(e.sender))
+            return replace(
+                e,
+                args=tuple(map(go_optional, e.args)),
+                to=go_optional(e.to),
+                sender=go_optional(e.sender),
+            )
         case ir.Enabled():
             return replace(e, args=tuple(None if x is None else go(x) for x in e.args))
     return e

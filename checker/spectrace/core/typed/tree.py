@@ -11,8 +11,9 @@ from spectrace.base.fast_dataclass import content
 
 
 class Tree:
-    """Base of frozen dataclasses.  The hash and other derived results are cached in attributes that start with `_`.  These are
-    not compared, copied or pickled."""
+    """Base of frozen dataclasses.  The hash and other derived results are cached in attributes that
+    start with `_`.  These are not compared, copied or pickled.
+    """
 
     _hash: int | None = None
     _free: frozenset[str] | None = None  # see `traversal.free`
@@ -42,7 +43,10 @@ R = TypeVar("R")
 
 
 def memoized_in_tree(function: Callable[[T], R]) -> Callable[[T], R]:
-    """Memoizes a function of a tree in the tree itself: a cache would hash and compare trees.  None is not memoized."""
+    """Memoizes a function of a tree in the tree itself: a cache would hash and compare trees.
+
+    None is not memoized.
+    """
     name = sys.intern(f"_{function.__module__}.{function.__name__}")
 
     @wraps(function)

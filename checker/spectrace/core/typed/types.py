@@ -1,8 +1,8 @@
 """The types of the language.
 
-A type is an immutable tree.  In a Model the bounds of integers, sequences and bags may be expressions over parameters; in an
-Instance they are numbers and every sort has a size, so a type has finitely many values.  `values(t)` lists them in the canonical
-order, `card(t)` is their number.
+A type is an immutable tree.  In a Model the bounds of integers, sequences and bags may be
+expressions over parameters; in an Instance they are numbers and every sort has a size, so a type
+has finitely many values.  `values(t)` lists them in the canonical order, `card(t)` is their number.
 """
 
 from __future__ import annotations
@@ -19,7 +19,8 @@ from spectrace.core.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
 MAX_DENSE_KEYS = 1 << 20  # maps from a larger range of integers are Sparse
 MAX_CACHED_VALUES = 64  # scalar types with up to this many values keep a list of them
-Bound = int | Tree | None  # a Tree: an expression over parameters (ir.Expr), which has a value in an instance
+# a Tree: an expression over parameters (ir.Expr), which has a value in an instance
+Bound = int | Tree | None
 
 
 @dataclass(frozen=True)
@@ -34,7 +35,10 @@ class Bool(Type):
 
 @dataclass(frozen=True)
 class Int(Type):
-    """The integers lo..hi, both included.  None: no bound (only between operators, never stored)."""
+    """The integers lo..hi, both included.
+
+    None: no bound (only between operators, never stored).
+    """
 
     lo: Bound = None
     hi: Bound = None
@@ -84,7 +88,9 @@ def positions(t: Record) -> dict[str, int]:
 
 @dataclass(frozen=True)
 class Union(Type):
-    """One of several records, told apart by their names: `A or B`, and the messages of one network."""
+    """One of several records, told apart by their names: `A or B`, and the messages of one
+    network.
+    """
 
     variants: tuple[Record, ...]
 
@@ -141,7 +147,10 @@ class Seq(Type):
 
 @dataclass(frozen=True)
 class Unknown(Type):
-    """The element type of `{}` and `[]`, and the type of the value in `none`: it has no values.  No variable has such a type."""
+    """The element type of `{}` and `[]`, and the type of the value in `none`: it has no values.
+
+    No variable has such a type.
+    """
 
 
 BOOL = Bool()
@@ -219,7 +228,11 @@ def _card(t: Type) -> int:
         case MapOf(k, v):
             return _power(card(v), card(k))
         case Seq(e, int(cap)):
-            return 1 + cap * card(e) if card(e) <= 1 else _total(_power(card(e), k) for k in range(cap + 1))
+            return (
+                1 + cap * card(e)
+                if card(e) <= 1
+                else _total(_power(card(e), k) for k in range(cap + 1))
+            )
     raise Infinite(t)
 
 
@@ -261,7 +274,9 @@ def values(t: Type) -> Iterator[Value]:
 
 @memoized_in_tree
 def _cached_values(t: Type) -> tuple[Value, ...]:
-    """The values of a small scalar type, which parameters and keys need again and again; empty for other types."""
+    """The values of a small scalar type, which parameters and keys need again and again; empty for
+    other types.
+    """
     try:
         return tuple(_values(t)) if is_scalar(t) and card(t) <= MAX_CACHED_VALUES else ()
     except Infinite:
@@ -354,7 +369,10 @@ def _product(ts: Any) -> Iterator[tuple[Value, ...]]:
 
 
 def is_member(v: Value, t: Type) -> bool:
-    """Is `v` a value of the finite type `t`?  Only ranges and capacities are checked: inference has checked the rest."""
+    """Is `v` a value of the finite type `t`?
+
+    Only ranges and capacities are checked: inference has checked the rest.
+    """
     if v is None:
         return type(t) is Option
     if type(t) is Int:  # `match` would take three times as long
@@ -375,7 +393,9 @@ def is_member(v: Value, t: Type) -> bool:
 
 def _has_valid_parts(v: Value, t: Type) -> bool:
     if type(t) is MapOf:
-        return all(map(is_member, v.image() if isinstance(v, Sparse) else v.values(), repeat(t.val)))
+        return all(
+            map(is_member, v.image() if isinstance(v, Sparse) else v.values(), repeat(t.val))
+        )
     if type(t) is Tuple:
         return all(is_member(x, e) for x, e in zip(v, t.elems, strict=True))
     if not isinstance(t, (Seq, Set, BagOf)) or not v:
@@ -393,7 +413,9 @@ def show(t: Type) -> str:
         case Bool():
             return "bool"
         case Int(lo, hi, name):
-            return name or ("int" if _left_out(lo) and _left_out(hi) else f"{_bound(lo)}..{_bound(hi)}")
+            return name or (
+                "int" if _left_out(lo) and _left_out(hi) else f"{_bound(lo)}..{_bound(hi)}"
+            )
         case Enum(name, _) | Sort(name, _) | Record(name, _):
             return name
         case Option(e):

@@ -9,14 +9,21 @@ from spectrace.core.typed.model import Model
 
 
 def walk_with_definitions(model: Model, *nodes: ir.Node) -> Iterator[ir.Node]:
-    """These expressions or statements, all their parts, and those of the definitions that they call."""
-    todo, called = list(reversed(nodes)), set[str]()
+    """These expressions or statements, all their parts, and those of the definitions that they
+    call.
+    """
+    todo = list(reversed(nodes))
+    called = set[str]()
     while todo:
         yield (node := todo.pop())
         if isinstance(node, ir.Call) and node.name in model.defs and node.name not in called:
             called.add(node.name)
             todo.append(model.defs[node.name].body)
-        inner = [x for value in vars(node).values() for x in (value if isinstance(value, tuple) else (value,))]
+        inner = [
+            x
+            for value in vars(node).values()
+            for x in (value if isinstance(value, tuple) else (value,))
+        ]
         todo += [x for x in reversed(inner) if isinstance(x, ir.Expr | ir.Stmt)]
 
 

@@ -1,7 +1,8 @@
 """The values of the language, as plain immutable Python.
 
-bool, int, str (enum members), Id (sorts), None or the value (options), Rec (records and messages), tuple (tuples and sequences),
-frozenset, Map (Sparse if its keys are a huge range), Bag.  layout.py says how a value is packed into bits.
+bool, int, str (enum members), Id (sorts), None or the value (options), Rec (records and messages),
+tuple (tuples and sequences), frozenset, Map (Sparse if its keys are a huge range), Bag.  layout.py
+says how a value is packed into bits.
 """
 
 from __future__ import annotations
@@ -11,7 +12,8 @@ from typing import Any, NamedTuple
 from weakref import ref
 
 Value = Any
-MIN_TRACKED_KEYS = 16  # a map with at least this many keys remembers the maps that it was derived from
+# a map with at least this many keys remembers the maps that it was derived from
+MIN_TRACKED_KEYS = 16
 REST = "else"  # the printed key for all keys that a sparse map does not list
 
 
@@ -26,7 +28,9 @@ class Id(NamedTuple):
 
 
 class Rec(NamedTuple):
-    """A record or a message: the name of its type and the values of its fields, in declared order."""
+    """A record or a message: the name of its type and the values of its fields, in declared
+    order.
+    """
 
     name: str
     values: tuple[Value, ...]
@@ -40,8 +44,9 @@ def _printed(key: Value) -> Value:
 
 
 class Map(dict[Value, Value]):
-    """A total map: an immutable, hashable dict.  A large one remembers the last maps that it was made from and the key that was
-    changed each time, so that `new` need not compare all values."""
+    """A total map: an immutable, hashable dict.  A large one remembers the last maps that it was
+    made from and the key that was changed each time, so that `new` need not compare all values.
+    """
 
     __slots__ = ("__weakref__", "_hash", "_made")
 
@@ -70,7 +75,9 @@ class Map(dict[Value, Value]):
         return Map, (dict(self),)
 
     def __missing__(self, key: object) -> Value:
-        """Identities can be written as they are printed, also within tuples: `state["want"]["Client1"]`."""
+        """Identities can be written as they are printed, also within tuples:
+        `state["want"]["Client1"]`.
+        """
         named = [k for k in self if _printed(k) == key] if isinstance(key, str | tuple) else []
         if not named:
             raise KeyError(key)
@@ -85,7 +92,9 @@ class Map(dict[Value, Value]):
     def _refuse_change(self, *_: Any) -> Any:
         raise TypeError("a map cannot be changed in place")
 
-    __setitem__ = __delitem__ = __ior__ = clear = pop = popitem = setdefault = update = _refuse_change  # type: ignore[assignment]
+    __setitem__ = __delitem__ = __ior__ = clear = pop = popitem = setdefault = update = (
+        _refuse_change  # type: ignore[assignment]
+    )
 
     def new(self, old: Map) -> list[tuple[Value, Value]]:
         """The items whose values are not the same objects as in `old`, a map with the same keys."""
@@ -117,7 +126,9 @@ class Map(dict[Value, Value]):
         return found
 
     def _changed_key(self, old: Map) -> Value | None:
-        """The only key at which this map can differ from `old`, which it was made from; None if that is not known."""
+        """The only key at which this map can differ from `old`, which it was made from; None if
+        that is not known.
+        """
         made: tuple[tuple[ref[Map], Value], ...] = getattr(self, "_made", ())
         for before, key in made:
             if key != made[0][1]:
@@ -128,10 +139,12 @@ class Map(dict[Value, Value]):
 
 
 class Sparse(Map):
-    """A map whose keys are a huge range of integers.  It stores only the keys whose value is not `rest`.
+    """A map whose keys are a huge range of integers.  It stores only the keys whose value is not
+    `rest`.
 
-    They are stored in two dicts: a changed copy shares the lower one and copies the upper one, which is merged into the lower one
-    when its size exceeds the square root of the lower one's."""
+    They are stored in two dicts: a changed copy shares the lower one and copies the upper one,
+    which is merged into the lower one when its size exceeds the square root of the lower one's.
+    """
 
     __slots__ = ("_count", "_listed", "_lower", "_upper", "rest")
 
@@ -140,7 +153,9 @@ class Sparse(Map):
 
     def __init__(self, rest: Value, pairs: Any = ()) -> None:
         self.rest = rest
-        self._lower = {k: x for k, x in (pairs.items() if isinstance(pairs, Mapping) else pairs) if x != rest}
+        self._lower = {
+            k: x for k, x in (pairs.items() if isinstance(pairs, Mapping) else pairs) if x != rest
+        }
         self._upper: dict[Value, Value] = {}
         self._count = len(self._lower)
 
@@ -204,30 +219,44 @@ class Sparse(Map):
     def new(self, old: Map) -> list[tuple[Value, Value]]:
         if (key := self._changed_key(old)) is not None:
             return [(key, self[key])] if self[key] is not old[key] else []
-        return [(k, self[k]) for k in (*self, *(k for k in old if k not in self)) if self[k] is not old[k]]
+        return [
+            (k, self[k])
+            for k in (*self, *(k for k in old if k not in self))
+            if self[k] is not old[k]
+        ]
 
     def image(self) -> frozenset[Value]:
         return super().image() | {self.rest}
 
     def among(self, new: Mapping[Value, Value]) -> Map:
-        return self.set(*next(iter(new.items()))) if len(new) == 1 else Sparse(self.rest, {**self.listed, **new})
+        return (
+            self.set(*next(iter(new.items())))
+            if len(new) == 1
+            else Sparse(self.rest, {**self.listed, **new})
+        )
 
     def set(self, key: Value, value: Value) -> Map:
         if self[key] is value:
             return self
         found = Sparse(self.rest)
-        found._lower, found._upper = self._lower, {**self._upper, key: value}
+        found._lower = self._lower
+        found._upper = {**self._upper, key: value}
         if value == self.rest and key not in self._lower:
             del found._upper[key]
         elif len(found._upper) ** 2 > len(self._lower) + MIN_TRACKED_KEYS:
-            found._lower, found._upper = found._merged(found._upper), {}
+            found._lower = found._merged(found._upper)
+            found._upper = {}
         found._count = self._count + (value != self.rest) - (key in self)
         found._made = ((ref(self), key), *getattr(self, "_made", ())[:2])
         return found
 
     def other(self, value: Value, lo: int, hi: int) -> Sequence[int]:
         """A superset of `Map.other`: all keys from lo to hi, unless `value` is `rest`."""
-        return sorted([k for k in self.listed if lo <= k <= hi]) if self.rest == value else range(lo, hi + 1)
+        return (
+            sorted([k for k in self.listed if lo <= k <= hi])
+            if self.rest == value
+            else range(lo, hi + 1)
+        )
 
 
 class Bag(Mapping[Value, int]):

@@ -1,7 +1,8 @@
-"""`view x, y % 2` in an instance: of the states with equal values of these expressions, a search explores only the first.
+"""`view x, y % 2` in an instance: of the states with equal values of these expressions, a search
+explores only the first.
 
-A spec cannot name its network or its fault counters, so every view includes them.  It also includes the parameters that are
-identities, which symmetry must not permute.
+A spec cannot name its network or its fault counters, so every view includes them.  It also includes
+the parameters that are identities, which symmetry must not permute.
 """
 
 from __future__ import annotations
@@ -19,7 +20,9 @@ NAME = "the view"  # in the message of a spec fault
 
 
 def view_expressions(instance: Instance) -> list[ir.Expr]:
-    """The expressions that identify a state: those of the view, then the variables that every view includes."""
+    """The expressions that identify a state: those of the view, then the variables that every view
+    includes.
+    """
     declared = instance.model.vars
     always = [v for v in instance.vars.values() if v.hidden or declared[v.name].constant]
     return [*instance.view, *(ir.Read(v.type, v.name) for v in always)]
@@ -41,7 +44,10 @@ def view_is_defined(instance: Instance) -> ir.Expr:
 
 def with_view_check(instance: Instance) -> Instance:
     """The instance with an extra invariant that faults where the view is undefined."""
-    return replace(instance, properties=(*instance.properties, Property("invariant", NAME, view_is_defined(instance))))
+    return replace(
+        instance,
+        properties=(*instance.properties, Property("invariant", NAME, view_is_defined(instance))),
+    )
 
 
 __all__ = ["ignored_variables", "view_expressions", "view_is_defined", "with_view_check"]

@@ -1,7 +1,8 @@
-"""Carries the finished levels of a search over to an instance with more room: machine code that converts their rows.
+"""Carries the finished levels of a search over to an instance with more room: machine code that
+converts their rows.
 
-No value has outgrown its room in a step that led to these levels, or in a property of their states.  So the instance with more
-room has the same first levels (core/typed/capacities.py).
+No value has outgrown its room in a step that led to these levels, or in a property of their states.
+So the instance with more room has the same first levels (core/typed/capacities.py).
 """
 
 from __future__ import annotations
@@ -22,7 +23,14 @@ from spectrace.engines.native.searching.finished import CarriedLevels, FinishedL
 
 MIN_TRANSITIONS = 1 << 18  # a search with fewer is repeated faster than the conversion is compiled
 OPTIMISE_FROM_STATES = 1 << 21  # from this many states on, it pays to optimise the conversion
-CONVERT = [("ptr", "rows"), ("i64", "n"), ("ptr", "out"), ("ptr", "canonical"), ("i64", "plan"), ("ptr", "halted")]
+CONVERT = [
+    ("ptr", "rows"),
+    ("i64", "n"),
+    ("ptr", "out"),
+    ("ptr", "canonical"),
+    ("i64", "plan"),
+    ("ptr", "halted"),
+]
 
 
 @dataclass
@@ -34,27 +42,43 @@ class PreviousSearch:
     layout: StateLayout
 
     def carried(self, program: Program, layout: StateLayout) -> CarriedLevels | None:
-        """These levels for the program of an instance with more room; None if it is better to start over."""
+        """These levels for the program of an instance with more room; None if it is better to start
+        over.
+        """
         saved = self.levels.saved
-        if saved.transitions < MIN_TRANSITIONS or [a.name for a in program.actions] != [a.name for a in self.program.actions]:
+        if saved.transitions < MIN_TRANSITIONS or [a.name for a in program.actions] != [
+            a.name for a in self.program.actions
+        ]:
             return None
         # Fault predicates depend on the rooms.
         bits = {(p.kind, p.name): bit for bit, p in enumerate(merge_properties(program).predicates)}
         old = merge_properties(self.program).predicates
-        witnesses = {bits[old[bit].kind, old[bit].name]: found for bit, found in saved.witnesses.items()}
-        engine, _ = load_module(_conversion(self.layout, layout), unoptimised=saved.ends[-1] < OPTIMISE_FROM_STATES)
-        return CarriedLevels(self.levels, replace(saved, witnesses=witnesses), engine.get_function_address("convert"), engine)
+        witnesses = {
+            bits[old[bit].kind, old[bit].name]: found for bit, found in saved.witnesses.items()
+        }
+        engine, _ = load_module(
+            _conversion(self.layout, layout), unoptimised=saved.ends[-1] < OPTIMISE_FROM_STATES
+        )
+        return CarriedLevels(
+            self.levels,
+            replace(saved, witnesses=witnesses),
+            engine.get_function_address("convert"),
+            engine,
+        )
 
 
 def _conversion(old: StateLayout, new: StateLayout) -> str:
     """The LLVM IR of the function `convert`, which is described at `CarriedLevels`."""
-    fn, module = FunctionBuilder("convert", CONVERT, "i64", "nounwind"), ModuleBuilder(extracts=has_fast_bmi2())
+    fn = FunctionBuilder("convert", CONVERT, "i64", "nounwind")
+    module = ModuleBuilder(extracts=has_fast_bmi2())
     gen = Conversions(fn, module)
     with fn.loop("%n") as (i, more, _):
-        row, out = fn.word("%rows", fn.bin("mul", i, old.words)), fn.word("%out", fn.bin("mul", i, new.words))
+        row = fn.word("%rows", fn.bin("mul", i, old.words))
+        out = fn.word("%out", fn.bin("mul", i, new.words))
 
         def return_unless(fine: Bit) -> None:
-            stop, go = fn.fresh("stop"), fn.fresh("go")
+            stop = fn.fresh("stop")
+            go = fn.fresh("go")
             fn.branch(fine, go, stop)
             fn.label(stop)
             fn.ret(f"i64 {i}")

@@ -1,4 +1,7 @@
-"""Evaluates single states with the machine code: predicates, enabled actions, faults.  For comparison with another engine."""
+"""Evaluates single states with the machine code: predicates, enabled actions, faults.
+
+For comparison with another engine.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,10 @@ FIRST_ROOM = 64  # initial capacity of the successor buffer
 
 @dataclass(frozen=True)
 class NativeEvaluation:
-    """`hits`: is each predicate true?  `enabled`: has each action a step?  `faulty`: does some action run into a spec fault?"""
+    """`hits`: is each predicate true?
+
+    `enabled`: has each action a step?  `faulty`: does some action run into a spec fault?
+    """
 
     hits: list[bool]
     enabled: list[bool]
@@ -31,38 +37,55 @@ class NativeEvaluator:
 
     def __init__(self, exploration: Exploration) -> None:
         program = exploration.program
-        self.predicates, self.actions = len(program.predicates), len(program.actions)
+        self.predicates = len(program.predicates)
+        self.actions = len(program.actions)
         self.compiled = exploration.compiled
         if exploration.instance.bound is not None or program.steps:
-            self.compiled = compile_program(replace(lower(replace(exploration.instance, bound=None)), steps=()), False)
-        word, pointer = ctypes.c_int64, ctypes.c_void_p
-        self._check = ctypes.CFUNCTYPE(word, pointer, pointer, word)(exploration.compiled.addresses["check"])
-        self._expand = ctypes.CFUNCTYPE(word, pointer, pointer, word, pointer, pointer)(self.compiled.addresses["expand"])
+            self.compiled = compile_program(
+                replace(lower(replace(exploration.instance, bound=None)), steps=()), False
+            )
+        word = ctypes.c_int64
+        pointer = ctypes.c_void_p
+        self._check = ctypes.CFUNCTYPE(word, pointer, pointer, word)(
+            exploration.compiled.addresses["check"]
+        )
+        self._expand = ctypes.CFUNCTYPE(word, pointer, pointer, word, pointer, pointer)(
+            self.compiled.addresses["expand"]
+        )
         self._room = FIRST_ROOM
         self._shared_bits = exploration.shared_bits if has_shared_bits(program) else None
 
     def __call__(self, state: State) -> NativeEvaluation:
         row = np.array(self.compiled.layout.pack(state), dtype=np.uint64)
         if self._shared_bits:
-            hits = sum(1 << k for k in self._shared_bits.true_predicates(range(self.predicates), row))
+            hits = sum(
+                1 << k for k in self._shared_bits.true_predicates(range(self.predicates), row)
+            )
         else:
             hits = self._check(row.ctypes.data, None, (1 << self.predicates) - 1)
-        counts, event = np.zeros(max(1, self.actions), np.int64), np.zeros(4, np.int64)
+        counts = np.zeros(max(1, self.actions), np.int64)
+        event = np.zeros(4, np.int64)
         while True:
-            out = np.zeros((self._room + 1, len(row)), np.uint64)  # successors that do not fit overwrite the last row
-            n = self._expand(row.ctypes.data, out.ctypes.data, self._room, counts.ctypes.data, event.ctypes.data)
+            # successors that do not fit overwrite the last row
+            out = np.zeros((self._room + 1, len(row)), np.uint64)
+            n = self._expand(
+                row.ctypes.data, out.ctypes.data, self._room, counts.ctypes.data, event.ctypes.data
+            )
             if n <= self._room:
                 break
             self._room = n
             event[:] = 0
         return NativeEvaluation(
-            [bool(hits >> k & 1) for k in range(self.predicates)], (counts[: self.actions] > 0).tolist(), event[1] != 0
+            [bool(hits >> k & 1) for k in range(self.predicates)],
+            (counts[: self.actions] > 0).tolist(),
+            event[1] != 0,
         )
 
 
 def sample_states(exploration: Exploration, found: int, most: int) -> Iterator[State]:
-    """Up to `most` states, evenly spread over the search; none if a limit was hit before the search began.  found: the number of
-    states that the search has found."""
+    """Up to `most` states, evenly spread over the search; none if a limit was hit before the search
+    began.  found: the number of states that the search has found.
+    """
     if exploration.search is None:
         return
     step = max(1, -(-found // most))

@@ -16,7 +16,11 @@ def check_graph(exploration: Exploration, result: Result, limits: Limits | None 
     def check_refinement(result: Result) -> Result:
         from spectrace.engines.native import refinement
 
-        return refinement.check_refinements(exploration, result, limits) if exploration.in_memory else result
+        return (
+            refinement.check_refinements(exploration, result, limits)
+            if exploration.in_memory
+            else result
+        )
 
     def check_liveness(result: Result) -> Result:
         from spectrace.engines.native.liveness import properties
@@ -28,4 +32,6 @@ def check_graph(exploration: Exploration, result: Result, limits: Limits | None 
 
         return abstract_fairness.check_abstract_fairness(exploration, result, limits)
 
-    return check_state_graph(exploration.instance, result, check_refinement, check_liveness, check_fairness)
+    return check_state_graph(
+        exploration.instance, result, check_refinement, check_liveness, check_fairness
+    )

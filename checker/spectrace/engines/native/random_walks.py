@@ -1,4 +1,5 @@
-"""Random walks by machine code (kernels/random_steps.py), for instances that are too large to explore.
+"""Random walks by machine code (kernels/random_steps.py), for instances that are too large to
+explore.
 
 Only a walk's number is kept.  To show a walk, it is run again and replayed by the definition.
 """
@@ -16,7 +17,12 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline, enforce_limits, memory_in_use
+from spectrace.base.deadline import (
+    TimeLimitExceeded,
+    enforce_deadline,
+    enforce_limits,
+    memory_in_use,
+)
 from spectrace.core.semantics.interpreter import State
 from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.codegen.property_bits import (
@@ -38,10 +44,13 @@ KERNELS = get_kernels("random_steps")
 EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.DEADLOCKED: "deadlock"}
 RESULT_FIELDS = (k.TAKEN, k.STATS_UNION, k.LEAST_STEPS)  # the buffers with results
 FIRST_CAP = 1 << 8  # initial capacity for the successors of one state
-CHUNK = 1 << 14  # most walks per call of the kernel; the first calls take fewer, since walks may be long
-HEAD_START = 0.1  # the draft runs for this share of `Compiled.worthwhile` first: most violations are found at once
+# most walks per call of the kernel; the first calls take fewer, since walks may be long
+CHUNK = 1 << 14
+# the draft runs for this share of `Compiled.worthwhile` first: most violations are found at once
+HEAD_START = 0.1
 TOTAL_WEIGHT = 1 << 20  # the weights of all actions are scaled to this sum
-MAX_RESERVED_STEPS = 1 << 16  # up to this depth, a walk is recorded without measuring its length first
+# up to this depth, a walk is recorded without measuring its length first
+MAX_RESERVED_STEPS = 1 << 16
 SHORTENING_STATES = 100_000  # states that are searched for a shorter counterexample
 
 LISTED_BYTES = 1 << 28  # memory limit for listing the initial states
@@ -53,8 +62,9 @@ Rows = NDArray[np.uint64]
 class NativeWalker(Exploration):
     """Random walks through one instance, without symmetry.
 
-    depth: the most steps of a walk.  drawn: returns a sample of the initial states; called if they cannot all be listed.
-    weights: relative weights of actions by name (default 1)."""
+    depth: the most steps of a walk.  drawn: returns a sample of the initial states; called if they
+    cannot all be listed.  weights: relative weights of actions by name (default 1).
+    """
 
     walking = True
 
@@ -68,7 +78,10 @@ class NativeWalker(Exploration):
         drawn: Callable[[], list[State]],
     ) -> None:
         super().__init__(instance, symmetry=False, deadlock=deadlock)
-        self.seed, self.depth, self.weights, self.drawn = seed, depth, weights, drawn
+        self.seed = seed
+        self.depth = depth
+        self.weights = weights
+        self.drawn = drawn
 
     @cached_property
     def initial(self) -> Rows:
@@ -78,20 +91,34 @@ class NativeWalker(Exploration):
             rows = search.initial_states()
         finally:
             search.close()
-        return np.array([self.compiled.layout.pack(s) for s in self.drawn()], np.uint64) if rows is None else rows
+        return (
+            np.array([self.compiled.layout.pack(s) for s in self.drawn()], np.uint64)
+            if rows is None
+            else rows
+        )
 
     def explore(self, number: int, limits: Limits) -> tuple[Result, int]:
-        """Runs `number` walks, stopping early at a finding or a limit.  Returns the result and the number of walks run.
-        Raises TooWide, TimeLimitExceeded, Full."""
+        """Runs `number` walks, stopping early at a finding or a limit.  Returns the result and the
+        number of walks run.
+        Raises TooWide, TimeLimitExceeded, Full.
+        """
         end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
-        with enforce_limits(end, None if limits.max_memory is None else limits.max_memory + memory_in_use()):
-            result = Result(Verdict.UNKNOWN, exhaustive=False, fired={a.name: 0 for a in self.program.actions})
+        with enforce_limits(
+            end, None if limits.max_memory is None else limits.max_memory + memory_in_use()
+        ):
+            result = Result(
+                Verdict.UNKNOWN, exhaustive=False, fired={a.name: 0 for a in self.program.actions}
+            )
             if not len(self.initial):
                 return result, 0
             loop = WalkKernel(self, 0)
-            watchers = [WitnessWatcher(self, word) for word in split_into_words(predicates_without_bit(self.program))]
+            watchers = [
+                WitnessWatcher(self, word)
+                for word in split_into_words(predicates_without_bit(self.program))
+            ]
         KERNELS.load()  # now, not within the time limit
-        halt, status = HaltFlag(), k.DONE
+        halt = HaltFlag()
+        status = k.DONE
         halt.others |= set(self.compiled.halts)
         loop.q[k.HALT] = address_of(halt.cell)
         for watcher in watchers:
@@ -100,9 +127,16 @@ class NativeWalker(Exploration):
         began = time.perf_counter()
         with halt(end):
             while status == k.DONE and loop.q[k.WALK] < number:
-                walked, now = int(loop.q[k.WALK]), time.perf_counter()
-                left = min((now - began) * (number - walked) / max(1, walked), math.inf if end is None else end - now)
-                if left > self.compiled.break_even_seconds and now - began > self.compiled.break_even_seconds * HEAD_START:
+                walked = int(loop.q[k.WALK])
+                now = time.perf_counter()
+                left = min(
+                    (now - began) * (number - walked) / max(1, walked),
+                    math.inf if end is None else end - now,
+                )
+                if (
+                    left > self.compiled.break_even_seconds
+                    and now - began > self.compiled.break_even_seconds * HEAD_START
+                ):
                     with (
                         suppress(TimeLimitExceeded, KeyboardInterrupt),
                         enforce_deadline(end),
@@ -112,7 +146,8 @@ class NativeWalker(Exploration):
                         halt.others |= set(self.compiled.halts)
                 kept = loop.results()
                 status = loop.run(min(number, walked + min(walked + 1, CHUNK)))
-                if halt.cell[0] and self.compiled.halts:  # the last results of the spec's functions are invalid
+                # the last results of the spec's functions are invalid
+                if halt.cell[0] and self.compiled.halts:
                     loop.restore(kept)
                 for watcher in watchers:
                     watcher.catch_up(loop)
@@ -123,13 +158,18 @@ class NativeWalker(Exploration):
         for a, n in zip(self.program.actions, loop.buffers[k.TAKEN], strict=False):
             result.fired[a.name] += int(n)
         for a, ever in zip(self.program.actions, loop.buffers[k.STATS_UNION], strict=False):
-            result.fired[a.name] = result.fired[a.name] or int(ever >> 32 != 0)  # a step that changes nothing counts as fired
+            # a step that changes nothing counts as fired
+            result.fired[a.name] = result.fired[a.name] or int(ever >> 32 != 0)
         least = loop.least_steps([members[0] for members in predicate_bits(self.program)])
         for watcher in watchers:
             least |= watcher.least_steps(watcher.predicates)
-        result.witnesses = {self.program.predicates[index].name: steps for index, steps in least.items()}
-        result.transitions, result.depth = int(loop.q[k.STEPS]), int(loop.q[k.LONGEST])
-        walk, at = int(loop.q[k.WALK]), int(loop.q[k.AT])
+        result.witnesses = {
+            self.program.predicates[index].name: steps for index, steps in least.items()
+        }
+        result.transitions = int(loop.q[k.STEPS])
+        result.depth = int(loop.q[k.LONGEST])
+        walk = int(loop.q[k.WALK])
+        at = int(loop.q[k.AT])
         if status in EVENTS:
             event = SearchEvent(EVENTS[status], int(loop.q[k.WHICH]), walk, at)
             if has_shared_bits(self.program):
@@ -151,9 +191,12 @@ class NativeWalker(Exploration):
         return found
 
     def trace(self, state_id: int) -> Trace:
-        """The walk with this number, shortened: from each state it goes to the latest state of the walk that is a successor."""
+        """The walk with this number, shortened: from each state it goes to the latest state of the
+        walk that is a successor.
+        """
         rows = [r.tobytes() for r in self._rows(state_id)]
-        at, way = 0, [rows[0]]
+        at = 0
+        way = [rows[0]]
         while at < len(rows) - 1:
             successors_here = self._successors(way[-1])
             at = max(i for i in range(at + 1, len(rows)) if rows[i] in successors_here)
@@ -177,31 +220,42 @@ class NativeWalker(Exploration):
         return {r.tobytes() for r in loop.successors(np.frombuffer(row, np.uint64).copy())}
 
     def _shorter(self, result: Result) -> Result:
-        """The result with a shorter counterexample if a small search finds one; otherwise the result unchanged."""
+        """The result with a shorter counterexample if a small search finds one; otherwise the
+        result unchanged.
+        """
         assert result.trace is not None
         search = Exploration(self.instance, symmetry=False, deadlock=self.deadlock)
         search.__dict__["compiled"] = self.compiled
         try:
-            found = search.run(Limits(max_states=SHORTENING_STATES, max_depth=max(0, len(result.trace) - 1)))
+            found = search.run(
+                Limits(max_states=SHORTENING_STATES, max_depth=max(0, len(result.trace) - 1))
+            )
         finally:
             search.close()
         if found.trace is None or len(found.trace) >= len(result.trace):
             return result
-        return result.with_(**{name: getattr(found, name) for name in ("verdict", "property", "message", "place", "trace")})
+        return result.with_(
+            **{
+                name: getattr(found, name)
+                for name in ("verdict", "property", "message", "place", "trace")
+            }
+        )
 
 
 class WalkKernel:
     """The fields and buffers of the kernel.  `number`: the first walk."""
 
     def __init__(self, walker: NativeWalker, number: int) -> None:
-        compiled, program = walker.compiled, walker.program
+        compiled = walker.compiled
+        program = walker.program
         self.words = compiled.layout.words
         actions = len(program.actions)
         weights = np.array([walker.weights.get(a.name, 1.0) for a in program.actions])
         self.q = np.zeros(len(k.FIELDS), np.int64)
         self.buffers: dict[int, NDArray[Any]] = {}
         self._keep(k.INITIAL, np.ascontiguousarray(walker.initial))
-        shares = np.ceil(weights * (TOTAL_WEIGHT / max(1e-9, weights.sum())))  # rounded up, so that no positive weight becomes 0
+        # rounded up, so that no positive weight becomes 0
+        shares = np.ceil(weights * (TOTAL_WEIGHT / max(1e-9, weights.sum())))
         self._keep(k.WEIGHTS, shares.astype(np.int64))
         self._keep(k.HALT, np.zeros(1, np.int64))
         self._keep(k.ROW, np.zeros(self.words, np.uint64))
@@ -230,7 +284,9 @@ class WalkKernel:
 
     def use(self, compiled: MachineCode) -> None:
         """Sets the functions of the spec."""
-        self.q[k.EXPAND], self.q[k.CHECK], self.q[k.TOUCHED] = (compiled.addresses[n] for n in ("expand", "check", "touched"))
+        self.q[k.EXPAND], self.q[k.CHECK], self.q[k.TOUCHED] = (
+            compiled.addresses[n] for n in ("expand", "check", "touched")
+        )
 
     def _keep(self, field: int, buffer: NDArray[Any]) -> None:
         self.buffers[field], self.q[field] = buffer, address_of(buffer)
@@ -250,13 +306,22 @@ class WalkKernel:
         expand = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(int(self.q[k.EXPAND]))
         while True:
             stats, event, out = (self.buffers[field] for field in (k.STATS, k.EVENT, k.OUT))
-            n = expand(address_of(row), address_of(out), int(self.q[k.CAP]), address_of(stats), address_of(event))
+            n = expand(
+                address_of(row),
+                address_of(out),
+                int(self.q[k.CAP]),
+                address_of(stats),
+                address_of(event),
+            )
             if n <= self.q[k.CAP]:
                 return out[: n * self.words].reshape(n, self.words)
             self._room(2 * n)
 
     def least_steps(self, predicates: Sequence[int]) -> dict[int, int]:
-        """The fewest steps to each predicate that was reached.  predicates: the index for each bit."""
+        """The fewest steps to each predicate that was reached.
+
+        predicates: the index for each bit.
+        """
         least = zip(predicates, self.buffers[k.LEAST_STEPS], strict=False)
         return {index: int(steps) for index, steps in least if steps < NEVER}
 
@@ -265,12 +330,16 @@ class WalkKernel:
         return self.q.copy(), *(self.buffers[field].copy() for field in RESULT_FIELDS)
 
     def restore(self, kept: tuple[NDArray[Any], ...]) -> None:
-        for array, before in zip((self.q, *(self.buffers[field] for field in RESULT_FIELDS)), kept, strict=True):
+        for array, before in zip(
+            (self.q, *(self.buffers[field] for field in RESULT_FIELDS)), kept, strict=True
+        ):
             array[:] = before
 
 
 class WitnessWatcher(WalkKernel):
-    """Takes the same walks again, to look for `reachable` properties that have no bit in the kernel."""
+    """Takes the same walks again, to look for `reachable` properties that have no bit in the
+    kernel.
+    """
 
     def __init__(self, walker: NativeWalker, predicates: Sequence[int]) -> None:
         super().__init__(walker, 0)

@@ -1,4 +1,6 @@
-"""Builds from a Forgetting the tables with which kernels/forget.py finds the representative of a row."""
+"""Builds from a Forgetting the tables with which kernels/forget.py finds the representative of a
+row.
+"""
 
 from __future__ import annotations
 
@@ -24,13 +26,18 @@ class ReductionTables:
     """The arrays for one instance.  `address` is valid as long as this object lives."""
 
     def __init__(self, instance: Instance, places: StateLayout, forgetting: Reduction) -> None:
-        self.instance, self.places = instance, places
+        self.instance = instance
+        self.places = places
         self._arrays: list[NDArray[np.generic]] = []
         self._masks: dict[frozenset[Rec], int] = {}
         self.kinds = [n for n in sorted(forgetting.kinds) if self._is_mask(n)]
         network = places.mask(instance.messages[n].var for n in self.kinds)
         self.numbers: dict[Rec, int] = {}
-        lists = [table for name in sorted(forgetting.networks) if (table := self._list_record(name, forgetting))]
+        lists = [
+            table
+            for name in sorted(forgetting.networks)
+            if (table := self._list_record(name, forgetting))
+        ]
         found = [self._process_record(p) for p in forgetting.processes]
         room = places.words + -(-len(self.numbers) // WORD)
         keeps = [self._message_mask(messages, room) for messages in self._masks]
@@ -62,28 +69,41 @@ class ReductionTables:
         words = [0] * room
         for x in messages:
             if x in self.numbers:
-                at, word = self.numbers[x], self.places.words
+                at = self.numbers[x]
+                word = self.places.words
             else:
                 m = self.instance.messages[x.name]
                 slot = self.places.slots[m.var]
-                at, word = slot.shift + rank(m.full, x), slot.word
+                at = slot.shift + rank(m.full, x)
+                word = slot.word
             words[word + at // WORD] |= 1 << at % WORD
         return words
 
     def _list_record(self, name: str, forgetting: Reduction) -> tuple[int, ...] | None:
-        """The record (kernels/forget_fields.py) of a network that is stored as a list.  None if it is not a list, if some kind of
-        its messages may not be removed, or if the masks have no room for a bit per message."""
-        t, place = self.places.types[name], self.places.slots[name]
+        """The record (kernels/forget_fields.py) of a network that is stored as a list.  None if it
+        is not a list, if some kind of its messages may not be removed, or if the masks have no room
+        for a bit per message.
+        """
+        t = self.places.types[name]
+        place = self.places.slots[name]
         mine = {n for n, m in self.instance.messages.items() if m.var == name}
-        if not isinstance(t, Set) or not isinstance(t.cap, int) or is_mask(t) or not mine <= forgetting.kinds:
+        if (
+            not isinstance(t, Set)
+            or not isinstance(t.cap, int)
+            or is_mask(t)
+            or not mine <= forgetting.kinds
+        ):
             return None
-        sets = {id(useful): useful for p in forgetting.processes for _, useful in p.states.values()}.values()
+        sets = {
+            id(useful): useful for p in forgetting.processes for _, useful in p.states.values()
+        }.values()
         messages = list(dict.fromkeys(x for useful in sets for x in useful if x.name in mine))
         if len(self.numbers) + len(messages) > LIST_MASK_WORDS * WORD:
             return None
         self.kinds += sorted(mine)
         how = layout(t)
-        array, (length,) = how.array, how.parts
+        array = how.array
+        (length,) = how.parts
         assert array
         size = 1 if array.per else array.words
         slots = 1 << (2 * len(messages)).bit_length()
@@ -100,11 +120,13 @@ class ReductionTables:
     def _cells(self, p: ProcessReduction) -> Iterator[tuple[Slot, Type]]:
         """The places and types of the variables of a process."""
         for name in p.variables:
-            slot, t = self.places.slots[name], self.places.types[name]
+            slot = self.places.slots[name]
+            t = self.places.types[name]
             if p.me is not None and isinstance(t, MapOf):
                 array = layout(t).array
                 assert array
-                inner, t = array.at(rank(t.key, p.me)), t.val
+                inner = array.at(rank(t.key, p.me))
+                t = t.val
                 slot = Slot(slot.word + inner.word, slot.shift + inner.shift)
             yield slot, t
 
@@ -126,10 +148,19 @@ class ReductionTables:
         table = np.zeros((size, 1 + 2 * len(at)), np.uint64)
         for local, (other, useful) in p.states.items():
             mine = key(local)
-            keep = self._masks.setdefault(frozenset(m for m in useful if m.name in self.kinds), len(self._masks))
+            keep = self._masks.setdefault(
+                frozenset(m for m in useful if m.name in self.kinds), len(self._masks)
+            )
             _enter(table, keep + 1, mine, *(a ^ b for a, b in zip(mine, key(other), strict=True)))
-        positions, bits = np.array(at, np.int64), np.array([masks[w] for w in at], np.uint64)
-        return len(at), self._keep_alive(positions), self._keep_alive(bits), size, self._keep_alive(table)
+        positions = np.array(at, np.int64)
+        bits = np.array([masks[w] for w in at], np.uint64)
+        return (
+            len(at),
+            self._keep_alive(positions),
+            self._keep_alive(bits),
+            size,
+            self._keep_alive(table),
+        )
 
 
 def _enter(table: NDArray[np.uint64], number: int, key: list[int], *rest: int) -> None:

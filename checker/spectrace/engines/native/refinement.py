@@ -1,8 +1,8 @@
 """Checks refinements over the states that a search has found (see kernels/refinement.py).
 
-The refinement mapping is compiled to a function that appends the abstract state to a concrete one.  Abstract steps are computed
-only from the abstract states that occur.  With symmetry, the steps from one state of each orbit suffice, because the mapping
-commutes with permutations.
+The refinement mapping is compiled to a function that appends the abstract state to a concrete one.
+Abstract steps are computed only from the abstract states that occur.  With symmetry, the steps from
+one state of each orbit suffice, because the mapping commutes with permutations.
 """
 
 from __future__ import annotations
@@ -44,12 +44,14 @@ from spectrace.engines.replay import Disagreement
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 
 KERNELS = get_kernels("refinement")
-FIRST_CAP, FIRST_STEPS = 1 << 8, 1 << 10
+FIRST_CAP = 1 << 8
+FIRST_STEPS = 1 << 10
 
 
 def check_refinements(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
     """Checks the refinements after a search, and updates its result."""
-    started, seconds = time.perf_counter(), remaining_limits(result, limits).time_limit
+    started = time.perf_counter()
+    seconds = remaining_limits(result, limits).time_limit
 
     def within() -> Result:
         with enforce_deadline(None if seconds is None else started + seconds):
@@ -72,7 +74,9 @@ def _judged(exploration: Exploration, result: Result) -> Result:
         if trace is not None and comes_first(trace, result):
             return report_refinement_violation(result, r, trace)
         if not check.steps and result.exhaustive:
-            result.warnings.append(f"refinement {r.name} holds vacuously: no step changes the abstract state")
+            result.warnings.append(
+                f"refinement {r.name} holds vacuously: no step changes the abstract state"
+            )
     return result
 
 
@@ -81,15 +85,22 @@ class RefinementChecker:
 
     def __init__(self, exploration: Exploration, r: BoundRefinement) -> None:
         assert exploration.search
-        self.exploration, self.search, self.refinement = exploration, exploration.search, r
+        self.exploration = exploration
+        self.search = exploration.search
+        self.refinement = r
         self.steps = 0  # distinct abstract steps seen
         self.abstract = compile_program(lower(r.abstract), False, seconds=exploration.seconds)
         program, self.places = build_mapping_program(exploration.program, r)
-        self.mapping = compile_program(program, False, places=self.places, seconds=exploration.seconds)
+        self.mapping = compile_program(
+            program, False, places=self.places, seconds=exploration.seconds
+        )
         for code in (self.abstract, self.mapping):
             self.search.halt_with(code.halts)
-            exploration.compiled.engines += code.engines  # kept alive: the search writes to their halt flags
-        self.read = exploration.compiled.layout.mask(v for s in program.actions[0].body for v in reads(s.value))  # type: ignore[attr-defined]
+            # kept alive: the search writes to their halt flags
+            exploration.compiled.engines += code.engines
+        self.read = exploration.compiled.layout.mask(
+            v for s in program.actions[0].body for v in reads(s.value)
+        )  # type: ignore[attr-defined]
 
     def counterexample(self) -> Trace | None:
         """A shortest behaviour whose last step the abstract spec does not allow."""
@@ -98,13 +109,19 @@ class RefinementChecker:
             found = [x for x in pool.map(self._first_violation, parts) if x]
         if not found:
             return None
-        way, first = min(((self.exploration.trace(n), first) for n, first in found), key=lambda x: len(x[0]) + (not x[1]))
+        way, first = min(
+            ((self.exploration.trace(n), first) for n, first in found),
+            key=lambda x: len(x[0]) + (not x[1]),
+        )
         return way if first else append_wrong_step(self.exploration.instance, self.refinement, way)
 
     def _first_violation(self, part: Partition) -> tuple[int, bool] | None:
-        """The id of the first state of a partition that violates the refinement, with True if it is an initial state that the
-        abstract spec does not allow, and False if it is the source of a forbidden step.  None if there is none."""
-        f, n = RefinementFunctions(self), part.parts
+        """The id of the first state of a partition that violates the refinement, with True if it is
+        an initial state that the abstract spec does not allow, and False if it is the source of a
+        forbidden step.  None if there is none.
+        """
+        f = RefinementFunctions(self)
+        n = part.parts
         initial = np.flatnonzero(part.parent_ids() == NO_PARENT).astype(np.int64)
         for state in initial[self._not_initial(self.images(part, f, initial))][:1]:
             return int(state) * n + part.me, True
@@ -128,7 +145,10 @@ class RefinementChecker:
         """For each of these abstract states, whether it is not an initial state."""
         different, of = np.unique(rows, axis=0, return_inverse=True)
         wrong = [
-            not is_abstract_step(self.refinement, None, self.abstract.layout.unpack([int(w) for w in row])) for row in different
+            not is_abstract_step(
+                self.refinement, None, self.abstract.layout.unpack([int(w) for w in row])
+            )
+            for row in different
         ]
         return np.array(wrong, bool)[of.reshape(-1)]
 
@@ -137,8 +157,11 @@ class RefinementFunctions:
     """The functions of both specs and their buffers, as the kernels use them."""
 
     def __init__(self, check: RefinementChecker) -> None:
-        exploration, abstract, mapping = check.exploration, check.abstract, check.mapping
-        self.words, self.width = exploration.compiled.layout.words, abstract.layout.words
+        exploration = check.exploration
+        abstract = check.abstract
+        mapping = check.mapping
+        self.words = exploration.compiled.layout.words
+        self.width = abstract.layout.words
         actions = len(exploration.program.actions) + len(check.refinement.abstract.actions)
         self.q = np.zeros(14, np.int64)
         self.buffers: dict[int, Any] = {
@@ -148,8 +171,10 @@ class RefinementFunctions:
             k.STATS: np.zeros(actions + 1, np.int64),
             k.EVENT: np.zeros(4, np.int64),
         }
-        self.q[k.EXPAND], self.q[k.ABSTRACT] = exploration.compiled.addresses["expand"], abstract.addresses["expand"]
-        self.q[k.MAP], self.q[k.WIDTH] = mapping.addresses["expand"], mapping.layout.words
+        self.q[k.EXPAND] = exploration.compiled.addresses["expand"]
+        self.q[k.ABSTRACT] = abstract.addresses["expand"]
+        self.q[k.MAP] = mapping.addresses["expand"]
+        self.q[k.WIDTH] = mapping.layout.words
         self._room(k.OUT, k.CAP, self.words, FIRST_CAP)
         self._room(k.ABSTRACT_OUT, k.ABSTRACT_CAP, self.width, FIRST_CAP)
         self.slots = np.zeros(2 * FIRST_STEPS, np.int32)
@@ -178,13 +203,27 @@ class RefinementFunctions:
 
 
 def build_mapping_program(program: Program, r: BoundRefinement) -> tuple[Program, StateLayout]:
-    """A program whose only action writes the abstract state into the words after the concrete one, and the layout of both."""
-    total, base = TotalExpressions(program.instance).total, state_layout(program.vars)
+    """A program whose only action writes the abstract state into the words after the concrete one,
+    and the layout of both.
+    """
+    total = TotalExpressions(program.instance).total
+    base = state_layout(program.vars)
     behind = state_layout({f"{name} of {r.name}": v.type for name, v in r.abstract.vars.items()})
-    body = tuple(ir.Assign(name, (), total(e)) for name, e in zip(behind.types, r.mapping.values(), strict=True))
+    body = tuple(
+        ir.Assign(name, (), total(e))
+        for name, e in zip(behind.types, r.mapping.values(), strict=True)
+    )
     slots = {name: Slot(base.words + at.word, at.shift) for name, at in behind.slots.items()}
-    places = StateLayout(base.words + behind.words, {**base.slots, **slots}, {**base.types, **behind.types})
+    places = StateLayout(
+        base.words + behind.words, {**base.slots, **slots}, {**base.types, **behind.types}
+    )
     found = replace(
-        program, vars=places.types, actions=(ProgramAction("map", body),), predicates=(), steps=(), bound=None, initial=()
+        program,
+        vars=places.types,
+        actions=(ProgramAction("map", body),),
+        predicates=(),
+        steps=(),
+        bound=None,
+        initial=(),
     )
     return found, places

@@ -1,8 +1,9 @@
 """Instance → Result by native exploration: compile, search, and replay the counterexample.
 
-The search stores rows of words.  A trace is replayed from the rows on the path to a state: `meaning` computes the successors, and
-the replay takes one that has the next row (with symmetry: as its canonical form).  So every trace is a behaviour of the
-definition, whatever the machine code did.
+The search stores rows of words.  A trace is replayed from the rows on the path to a state:
+`meaning` computes the successors, and the replay takes one that has the next row (with symmetry: as
+its canonical form).  So every trace is a behaviour of the definition, whatever the machine code
+did.
 """
 
 from __future__ import annotations
@@ -38,7 +39,11 @@ from spectrace.core.lower.lowering import lower
 from spectrace.core.lower.packing import StateLayout, state_layout
 from spectrace.core.lower.program import ErrorSite, Program, StepCheck
 from spectrace.core.semantics.bounds import describes_overflow, undo_restore
-from spectrace.core.semantics.initial import InitialOverflowError, initial_states, initial_value_error
+from spectrace.core.semantics.initial import (
+    InitialOverflowError,
+    initial_states,
+    initial_value_error,
+)
 from spectrace.core.semantics.interpreter import State
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.ir import ErrorKind, Expr, If, Read
@@ -61,14 +66,33 @@ from spectrace.engines.native.jit import program_cache
 from spectrace.engines.native.jit.compiled import CANONICAL_VERSION, MachineCode, Recipe
 from spectrace.engines.native.jit.objects import load_module
 from spectrace.engines.native.reduction_tables import ReductionTables
-from spectrace.engines.native.searching.checkpoint import SORTED, Checkpoint, SavedLevels, SearchFolder
+from spectrace.engines.native.searching.checkpoint import (
+    SORTED,
+    Checkpoint,
+    SavedLevels,
+    SearchFolder,
+)
 from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed
-from spectrace.engines.native.searching.search import Kernel, MemorySearch, SearchOutcome, memory_budget
+from spectrace.engines.native.searching.search import (
+    Kernel,
+    MemorySearch,
+    SearchOutcome,
+    memory_budget,
+)
 from spectrace.engines.native.searching.states import StateStore
 from spectrace.engines.native.vacuous import ActionGuard, antecedents, false_guards, true_somewhere
 from spectrace.engines.replay import as_step, evaluate_property, find_errors, outcomes
-from spectrace.engines.results import Finding, Limits, LocatedError, Progress, Result, Step, Trace, Verdict
+from spectrace.engines.results import (
+    Finding,
+    Limits,
+    LocatedError,
+    Progress,
+    Result,
+    Step,
+    Trace,
+    Verdict,
+)
 
 if TYPE_CHECKING:
     from spectrace.engines.native.carry import PreviousSearch
@@ -76,7 +100,8 @@ if TYPE_CHECKING:
     from spectrace.engines.native.shared_bits import SharedBits
 
 MAX_INITIAL = 10_000  # initial states that are searched for the first state of a trace
-MIN_REPETITION_BYTES = 1 << 24  # the least memory for a search that is repeated beside the first one
+# the least memory for a search that is repeated beside the first one
+MIN_REPETITION_BYTES = 1 << 24
 
 
 class Exploration:
@@ -93,7 +118,9 @@ class Exploration:
         shortcuts: Shortcuts = ALL,
         forgetting: Reduction | None = None,
     ) -> None:
-        self.instance, self.deadlock, self.shortcuts = instance, deadlock, shortcuts
+        self.instance = instance
+        self.deadlock = deadlock
+        self.shortcuts = shortcuts
         self.forgetting = forgetting
         self.inexact_deadlocks = deadlock and forgetting is not None and not forgetting.exact
         self.symmetry = symmetry and any(n > 1 for n in instance.sorts.values())
@@ -102,7 +129,8 @@ class Exploration:
         self._held = ExitStack()  # the folders that are in use
         self._saved: Path | None = None  # the folder from which a later search can resume
         self.outcome: SearchOutcome | None = None
-        self.earlier: PreviousSearch | None = None  # the levels of a search with less room, from which `run` continues
+        # the levels of a search with less room, from which `run` continues
+        self.earlier: PreviousSearch | None = None
 
     @property
     def seconds(self) -> float:
@@ -120,19 +148,29 @@ class Exploration:
 
     @cached_property
     def program(self) -> Program:
-        return self._cached.program if self._cached else lower(self.instance, self.shortcuts.certain)
+        return (
+            self._cached.program if self._cached else lower(self.instance, self.shortcuts.certain)
+        )
 
     @cached_property
     def antecedents(self) -> list[tuple[str, Expr]]:
-        """For each invariant `A implies B`, its name and the condition A: it holds vacuously if A is never true."""
-        return self._cached.antecedents if self._cached else list(antecedents(self.instance, self.program))
+        """For each invariant `A implies B`, its name and the condition A: it holds vacuously if A
+        is never true.
+        """
+        return (
+            self._cached.antecedents
+            if self._cached
+            else list(antecedents(self.instance, self.program))
+        )
 
     @cached_property
     def compiled(self) -> MachineCode:
         """The machine code.  Raises TooWide."""
-        started, symmetry = time.perf_counter(), self.symmetry
+        started = time.perf_counter()
+        symmetry = self.symmetry
 
-        def write() -> list[str]:  # keeps this value of `symmetry`; the attribute may be switched off between two runs
+        # keeps this value of `symmetry`; the attribute may be switched off between two runs
+        def write() -> list[str]:
             return self._prepared(symmetry=symmetry)[1]
 
         found = self._cached.recipe.kept(write) if self._cached else None
@@ -141,24 +179,41 @@ class Exploration:
             found = recipe.compiled([load_module(ir, unoptimised=True) for ir in modules], write)
             if not self.forgetting:
                 program_cache.write(
-                    self.instance, self._settings, program_cache.CachedProgram(self.program, self.antecedents, recipe)
+                    self.instance,
+                    self._settings,
+                    program_cache.CachedProgram(self.program, self.antecedents, recipe),
                 )
         self.compile_seconds = time.perf_counter() - started
         return found
 
-    def _prepared(self, unoptimised: bool = False, symmetry: bool | None = None) -> tuple[Recipe, list[str]]:
+    def _prepared(
+        self, unoptimised: bool = False, symmetry: bool | None = None
+    ) -> tuple[Recipe, list[str]]:
         from spectrace.engines.native.codegen.compile import generate_ir
 
         symmetry = self.symmetry if symmetry is None else symmetry
-        extra = {f"antecedents{i}": [e for _, e in word] for i, word in enumerate(split_into_words(self.antecedents))}
+        extra = {
+            f"antecedents{i}": [e for _, e in word]
+            for i, word in enumerate(split_into_words(self.antecedents))
+        }
         if self.inexact_deadlocks:
             extra["terminal"] = [self.program.terminal]
         if self.forgetting and not self.forgetting.exact and self.program.steps:
             extra["idle"] = [_false_of_no_change(p) for p in merge_properties(self.program).steps]
         try:
-            return generate_ir(self.program, symmetry, extra, self.shortcuts, self._state_layout(), self.walking, unoptimised)
+            return generate_ir(
+                self.program,
+                symmetry,
+                extra,
+                self.shortcuts,
+                self._state_layout(),
+                self.walking,
+                unoptimised,
+            )
         except TooWide as why:
-            raise TooWide(f"{why} ({self._file_and_line(why.span)})" if why.span else str(why)) from None
+            raise TooWide(
+                f"{why} ({self._file_and_line(why.span)})" if why.span else str(why)
+            ) from None
 
     def _state_layout(self) -> StateLayout:
         return state_layout(self.program.vars)
@@ -174,20 +229,34 @@ class Exploration:
         folder: SearchFolder | None = None,
         disk: Callable[[], SearchFolder] | None = None,
     ) -> Result:
-        """Explores; the result has traces and warnings.  folder: where finished levels are saved.  disk: gives the folder in
-        which the search continues when memory is full.  Raises TooWide, Unusable."""
+        """Explores; the result has traces and warnings.  folder: where finished levels are saved.
+        disk: gives the folder in which the search continues when memory is full.  Raises TooWide,
+        Unusable.
+        """
         self.limits = limits = limits or Limits()
         started = time.perf_counter()
         self.end = None if limits.time_limit is None else started + limits.time_limit
         try:
-            with enforce_limits(self.end, None if limits.max_memory is None else limits.max_memory + memory_in_use()):
+            with enforce_limits(
+                self.end, None if limits.max_memory is None else limits.max_memory + memory_in_use()
+            ):
                 self.compiled  # noqa: B018
                 carried = self._carried()
             rest = None if self.end is None else seconds_left(self.end)
         except (TimeLimitExceeded, MemoryLimitExceeded) as over:
-            seconds = {"compile": time.perf_counter() - started, "explore": 0.0, "total": time.perf_counter() - started}
+            seconds = {
+                "compile": time.perf_counter() - started,
+                "explore": 0.0,
+                "total": time.perf_counter() - started,
+            }
             why = "time" if isinstance(over, TimeLimitExceeded) else "memory"
-            return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=why, symmetry=self.symmetry, seconds=seconds)
+            return Result(
+                Verdict.UNKNOWN,
+                exhaustive=False,
+                stopped_by=why,
+                symmetry=self.symmetry,
+                seconds=seconds,
+            )
         bounds = replace(limits, time_limit=rest)
         try:
             outcome = self._searched(bounds, threads, progress, folder, disk, carried)
@@ -203,34 +272,49 @@ class Exploration:
 
         return SharedBits(self.program, self.compiled.layout)
 
-    def identify_properties(self, outcome: SearchOutcome, limits: Limits, threads: int = 1) -> SearchOutcome:
-        """The outcome of the search with indices of the program's properties in place of the kernel's
-        bits.  limits: those that the search had."""
+    def identify_properties(
+        self, outcome: SearchOutcome, limits: Limits, threads: int = 1
+    ) -> SearchOutcome:
+        """The outcome of the search with indices of the program's properties in place of the
+        kernel's
+        bits.  limits: those that the search had.
+        """
         if not has_shared_bits(self.program):
             return outcome
         from spectrace.engines.native.shared_bits import RepeatedSearch
 
         assert self.search
         if limits.max_memory is not None:
-            limits = replace(limits, max_memory=max(limits.max_memory - self.search.used_bytes, MIN_REPETITION_BYTES))
-        end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit - outcome.seconds
+            limits = replace(
+                limits,
+                max_memory=max(limits.max_memory - self.search.used_bytes, MIN_REPETITION_BYTES),
+            )
+        end = (
+            None
+            if limits.time_limit is None
+            else time.perf_counter() + limits.time_limit - outcome.seconds
+        )
 
         def repeat(kernel: Kernel, max_depth: int | None) -> MemorySearch:
             seconds = None if end is None else max(0.0, end - time.perf_counter())
-            return self._search(kernel, replace(limits, max_depth=max_depth, time_limit=seconds), threads)
+            return self._search(
+                kernel, replace(limits, max_depth=max_depth, time_limit=seconds), threads
+            )
 
         return RepeatedSearch(self.shared_bits, self.search, repeat).resolve(outcome)
 
     def _carried(self) -> CarriedLevels | None:
-        earlier, self.earlier = self.earlier, None
+        earlier = self.earlier
+        self.earlier = None
         found = earlier.carried(self.program, self.compiled.layout) if earlier else None
         if earlier and not found:
             earlier.levels.close()
         return found
 
     def finished_levels(self) -> PreviousSearch | None:
-        """The finished levels that this search leaves for one with more room; None if the states are not in memory.  They stay
-        valid after `close`."""
+        """The finished levels that this search leaves for one with more room; None if the states
+        are not in memory.  They stay valid after `close`.
+        """
         from spectrace.engines.native.carry import PreviousSearch
 
         levels = self.search.finished() if isinstance(self.search, MemorySearch) else None
@@ -239,7 +323,9 @@ class Exploration:
     @property
     def _graph_property(self) -> str | None:
         """The name of a property or refinement that needs all states in memory, if there is one."""
-        names = [t.name for t in self.instance.temporal] + [r.name for r in self.instance.refinements]
+        names = [t.name for t in self.instance.temporal] + [
+            r.name for r in self.instance.refinements
+        ]
         return names[0] if names else None
 
     def _searched(
@@ -252,18 +338,29 @@ class Exploration:
         carried: CarriedLevels | None,
     ) -> SearchOutcome:
         """Searches in memory, and then from disk if that is necessary and allowed."""
-        places, better = self._layout_hash(), (self.compiled.break_even_seconds, self._improved)
+        places = self._layout_hash()
+        better = (self.compiled.break_even_seconds, self._improved)
         if folder:
             self._held.callback(folder.hold())
         saved = folder.read(places) if folder else None
         self._began = time.perf_counter(), time.process_time()
         if folder and saved and saved[0] == SORTED:
-            known = SearchCounters(**{name: saved[1][name] for name in SearchCounters.__dataclass_fields__})
+            known = SearchCounters(
+                **{name: saved[1][name] for name in SearchCounters.__dataclass_fields__}
+            )
             settings = self._kernel(), limits, threads, memory_budget(limits)
-            return self._from_disk(self._external(folder, saved[1], known, settings, (progress, better)))
+            return self._from_disk(
+                self._external(folder, saved[1], known, settings, (progress, better))
+            )
         words = self.compiled.layout.words
-        checkpoint = Checkpoint(folder, words, places, SavedLevels.of(saved[1]) if saved else None) if folder else None
-        self.search = search = self._search(self._kernel(), limits, threads, progress, better, checkpoint, carried)
+        checkpoint = (
+            Checkpoint(folder, words, places, SavedLevels.of(saved[1]) if saved else None)
+            if folder
+            else None
+        )
+        self.search = search = self._search(
+            self._kernel(), limits, threads, progress, better, checkpoint, carried
+        )
         try:
             outcome = search.run()
         except CarryFailed:
@@ -277,15 +374,29 @@ class Exploration:
             carried.levels.close()
             search.close()
             self._held.close()
-            return self._searched(replace(limits, time_limit=self._seconds_left()), threads, progress, folder, disk, None)
-        if outcome.stopped_by != "memory" or disk is None or self._graph_property or not search.has_levels:
+            return self._searched(
+                replace(limits, time_limit=self._seconds_left()),
+                threads,
+                progress,
+                folder,
+                disk,
+                None,
+            )
+        if (
+            outcome.stopped_by != "memory"
+            or disk is None
+            or self._graph_property
+            or not search.has_levels
+        ):
             return outcome
         settings = search.kernel, limits, threads, search.memory
         try:
             place = disk()
             if place is not folder:
                 self._held.callback(place.hold())
-            external = self._external(place, None, search.known(), settings, (progress, search.better))
+            external = self._external(
+                place, None, search.known(), settings, (progress, search.better)
+            )
         except OSError:  # no usable folder on disk
             return outcome
         if stopped := external.take(search.hand_over()):
@@ -294,7 +405,9 @@ class Exploration:
                 self._held.callback(place.remove)
             return replace(outcome, stopped_by=stopped, witnesses={}, events=[])
         later = self._from_disk(external)
-        return replace(later, peak_memory_bytes=max(outcome.peak_memory_bytes, later.peak_memory_bytes))
+        return replace(
+            later, peak_memory_bytes=max(outcome.peak_memory_bytes, later.peak_memory_bytes)
+        )
 
     def _seconds_left(self) -> float | None:
         """The seconds until the time limit."""
@@ -306,10 +419,14 @@ class Exploration:
         saved: dict[str, Any] | None,
         known: SearchCounters,
         settings: tuple[Kernel, Limits, int, int],
-        callbacks: tuple[Callable[[Progress], None] | None, tuple[float, Callable[[], Kernel]] | None],
+        callbacks: tuple[
+            Callable[[Progress], None] | None, tuple[float, Callable[[], Kernel]] | None
+        ],
     ) -> DiskSearch:
-        """A search from disk.  saved: the data of the checkpoint to resume from, if any.  settings: the kernel, the limits, the
-        number of threads, and the bytes of memory.  callbacks: `progress` and `better`, as for `MemorySearch`."""
+        """A search from disk.  saved: the data of the checkpoint to resume from, if any.  settings:
+        the kernel, the limits, the number of threads, and the bytes of memory.  callbacks:
+        `progress` and `better`, as for `MemorySearch`.
+        """
         from spectrace.engines.native.searching.external import DiskSearch, SearchClock
         from spectrace.engines.native.searching.levels import DiskLevels
 
@@ -317,7 +434,8 @@ class Exploration:
         return DiskSearch(*settings, levels, known, SearchClock(*self._began, self.end), *callbacks)
 
     def _from_disk(self, search: DiskSearch) -> SearchOutcome:
-        self.search, folder = search, search.levels.folder
+        self.search = search
+        folder = search.levels.folder
         outcome = search.run()
         if search.levels.committed and folder.resumable:
             self._saved = folder.path
@@ -330,22 +448,35 @@ class Exploration:
         return self._kernel()
 
     def _layout_hash(self) -> str:
-        """A hash of the state layout and of the version of canonical forms.  Saved states can be read only under the same
-        hash."""
-        layout, forms = self.compiled.layout, [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
-        # Rows are the same without these variables, unless identities in them affect canonical forms.
-        unused = {name for name, t in layout.types.items() if describes_overflow(name) and not (self.symmetry and sorts_in(t))}
+        """A hash of the state layout and of the version of canonical forms.  Saved states can be
+        read only under the same hash.
+        """
+        layout = self.compiled.layout
+        forms = [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
+        # Rows are the same without these variables, unless identities in them affect canonical
+        # forms.
+        unused = {
+            name
+            for name, t in layout.types.items()
+            if describes_overflow(name) and not (self.symmetry and sorts_in(t))
+        }
         slots = {name: slot for name, slot in layout.slots.items() if name not in unused}
         types = {name: t for name, t in layout.types.items() if name not in unused}
         return hashlib.sha256(repr((layout.words, slots, types, *forms)).encode()).hexdigest()
 
     @cached_property
     def _tables(self) -> ReductionTables | None:
-        return ReductionTables(self.instance, self.compiled.layout, self.forgetting) if self.forgetting else None
+        return (
+            ReductionTables(self.instance, self.compiled.layout, self.forgetting)
+            if self.forgetting
+            else None
+        )
 
     def _kernel(self) -> Kernel:
         at = self.compiled.addresses
-        predicates = [self.program.predicates[members[0]] for members in predicate_bits(self.program)]
+        predicates = [
+            self.program.predicates[members[0]] for members in predicate_bits(self.program)
+        ]
         stop = sum(1 << k for k, p in enumerate(predicates) if p.kind != "reachable")
         watch = sum(1 << k for k, p in enumerate(predicates) if p.kind == "reachable")
         symmetric: Any = {k: at[k] for k in ("refine", "permute", "key")} if self.symmetry else {}
@@ -373,14 +504,24 @@ class Exploration:
 
     def _result(self, o: SearchOutcome) -> Result:
         assert self.search
-        result = Result(Verdict.HOLDS, stopped_by=o.stopped_by, symmetry=self.symmetry, depth=o.depth)
-        result.distinct_states, result.transitions, result.cut, result.excluded = o.distinct, o.transitions, o.cut, o.outside
+        result = Result(
+            Verdict.HOLDS, stopped_by=o.stopped_by, symmetry=self.symmetry, depth=o.depth
+        )
+        result.distinct_states = o.distinct
+        result.transitions = o.transitions
+        result.cut = o.cut
+        result.excluded = o.outside
         result.viewed = bool(self.search.kernel.compared)
         result.exhaustive = o.exhausted and not o.cut and not o.outside and not result.viewed
-        result.cpu_seconds, result.peak_memory_bytes = o.cpu_seconds, o.peak_memory_bytes
+        result.cpu_seconds = o.cpu_seconds
+        result.peak_memory_bytes = o.peak_memory_bytes
         result.bytes_per_state = round(o.bytes_per_state)
         result.levels = self.search.finished_levels
-        result.seconds = {"compile": self.compile_seconds, "explore": o.seconds, "total": self.compile_seconds + o.seconds}
+        result.seconds = {
+            "compile": self.compile_seconds,
+            "explore": o.seconds,
+            "total": self.compile_seconds + o.seconds,
+        }
         result.fired = self._fired(o)
         predicates = self.program.predicates
         result.witnesses = {predicates[k].name: depth for k, (_, depth) in o.witnesses.items()}
@@ -388,24 +529,33 @@ class Exploration:
         if o.stopped_by not in (None, "event") and self._saved:
             result.message = f"--resume {self._saved} goes on from there"
         elif o.stopped_by == "memory" and self._graph_property:
-            result.message = f"{self._graph_property} is asked of all states at once, so they have to fit"
+            result.message = (
+                f"{self._graph_property} is asked of all states at once, so they have to fit"
+            )
         if site := next((self.compiled.sites[e.which] for e in o.events if e.state_id < 0), None):
             if site.kind is not ErrorKind.OVERFLOW:
                 raise self._initial_fault(site)
             return result.with_(
-                verdict=Verdict.SPEC_FAULT, message=site.text, error_kind=site.kind, growing=self._initial_rooms()
+                verdict=Verdict.SPEC_FAULT,
+                message=site.text,
+                error_kind=site.kind,
+                growing=self._initial_rooms(),
             )
         found = [self._finding(e) for e in o.events]
         if found:  # an overflow comes first
-            return self._report(result, min(found, key=lambda f: (f.error_kind is not ErrorKind.OVERFLOW, f.key)))
-        if o.exhausted and o.distinct and not self.forgetting:  # reduction might falsify the warnings
+            return self._report(
+                result, min(found, key=lambda f: (f.error_kind is not ErrorKind.OVERFLOW, f.key))
+            )
+        # reduction might falsify the warnings
+        if o.exhausted and o.distinct and not self.forgetting:
             with suppress(TimeLimitExceeded), enforce_deadline(self.end):
                 result.warnings = self.warnings(result)
         return result.concluded(p.name for p in predicates if p.kind == "reachable")
 
     def _fired(self, o: SearchOutcome) -> dict[str, int]:
         fired: dict[str, int] = {}
-        for a, n in zip(self.program.actions, o.stats, strict=False):  # the statistics have at least one entry
+        # the statistics have at least one entry
+        for a, n in zip(self.program.actions, o.stats, strict=False):
             fired[a.name] = fired.get(a.name, 0) + int(n)
         return fired
 
@@ -416,15 +566,33 @@ class Exploration:
             if p.kind == "invariant":
                 return Finding(e.depth, Finding.RANKS["invariant"], p.index, e.state_id)
             text = f"{p.name}: {p.site.text if p.site else ''}"
-            return Finding(e.depth, Finding.RANKS["fault"], p.index, e.state_id, text, place, p.site.kind if p.site else None)
+            return Finding(
+                e.depth,
+                Finding.RANKS["fault"],
+                p.index,
+                e.state_id,
+                text,
+                place,
+                p.site.kind if p.site else None,
+            )
         if e.kind == "step":
             return Finding(e.depth + 1, Finding.RANKS["step"], e.which, e.state_id)
         if e.kind == "fault":
             site = self.compiled.sites[e.which]
-            asked = (i for i, p in enumerate(self.program.steps) if site in [ErrorSite.of(c) for c in p.checks])
+            asked = (
+                i
+                for i, p in enumerate(self.program.steps)
+                if site in [ErrorSite.of(c) for c in p.checks]
+            )
             index = next((STEP_RANK + i for i in asked), 0)
             return Finding(
-                e.depth, Finding.RANKS["fault"], index, e.state_id, site.text, self._file_and_line(site.span), site.kind
+                e.depth,
+                Finding.RANKS["fault"],
+                index,
+                e.state_id,
+                site.text,
+                self._file_and_line(site.span),
+                site.kind,
             )
         return Finding(e.depth, Finding.RANKS["deadlock"], 0, e.state_id)
 
@@ -433,31 +601,45 @@ class Exploration:
         return f"{name}:{span.line}" if span else name
 
     def _report(self, result: Result, f: Finding) -> Result:
-        if f.error_kind is ErrorKind.OVERFLOW:  # no trace is shown: the search will continue with more room
+        # no trace is shown: the search will continue with more room
+        if f.error_kind is ErrorKind.OVERFLOW:
             found = Trace(self.compiled.layout.unpack([int(w) for w in self.last_row(f.state)]))
-            return result.with_(verdict=Verdict.SPEC_FAULT, message=f.text, place=f.place, error_kind=f.error_kind, trace=found)
+            return result.with_(
+                verdict=Verdict.SPEC_FAULT,
+                message=f.text,
+                place=f.place,
+                error_kind=f.error_kind,
+                trace=found,
+            )
         trace = self.trace(f.state)
         if f.rank == Finding.RANKS["deadlock"]:
             return result.with_(verdict=Verdict.DEADLOCK, trace=trace)
         if f.rank == Finding.RANKS["invariant"]:
-            return result.with_(verdict=Verdict.VIOLATED, property=self._property_name(f.index), trace=trace)
+            return result.with_(
+                verdict=Verdict.VIOLATED, property=self._property_name(f.index), trace=trace
+            )
         last = trace.steps[-1].state if trace.steps else trace.initial
         if f.rank == Finding.RANKS["step"]:
             return result.with_(
-                verdict=Verdict.VIOLATED, property=self.program.steps[f.index].name, trace=self._bad_step(trace, last, f.index)
+                verdict=Verdict.VIOLATED,
+                property=self.program.steps[f.index].name,
+                trace=self._bad_step(trace, last, f.index),
             )
         return self._faulty(result, trace, last, f)
 
     def _initial_fault(self, site: ErrorSite) -> BindError:
-        """The error for a spec fault in an initial value.  It names the last variable that is declared on or before the line of
-        the fault."""
+        """The error for a spec fault in an initial value.  It names the last variable that is
+        declared on or before the line of the fault.
+        """
         line = site.span.line if site.span else 0
         declared = [v for v in self.instance.vars.values() if v.span]
         v = max(declared, key=lambda v: (v.span.line <= line, v.span.line))  # type: ignore[union-attr]
         return initial_value_error(self.instance, v, site.text)
 
     def _initial_rooms(self) -> dict[str, int]:
-        """The rooms that are too small for an initial value; empty if the first MAX_INITIAL states fit."""
+        """The rooms that are too small for an initial value; empty if the first MAX_INITIAL states
+        fit.
+        """
         try:
             deque(islice(initial_states(self.instance), MAX_INITIAL), 0)
         except InitialOverflowError as why:
@@ -470,12 +652,17 @@ class Exploration:
     def _bad_step(self, trace: Trace, last: State, index: int) -> Trace:
         prop = [p for p in self.instance.properties if p.kind == "step"][index]
         for action, outcome in outcomes(self.instance, last):
-            if outcome.state is not None and evaluate_property(self.instance, prop, last, outcome.state) is False:
+            if (
+                outcome.state is not None
+                and evaluate_property(self.instance, prop, last, outcome.state) is False
+            ):
                 return Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
         raise AssertionError("the native engine and the definition disagree about a step property")
 
     def _faulty(self, result: Result, trace: Trace, last: State, f: Finding) -> Result:
-        """The result for a spec fault, with the definition's message, which shows the values involved."""
+        """The result for a spec fault, with the definition's message, which shows the values
+        involved.
+        """
         errors = self._faults(last, f.index)
         overflows = [error for error in errors if error.kind is ErrorKind.OVERFLOW]
         same_place = [error for error in errors if error.place == f.place]
@@ -483,14 +670,18 @@ class Exploration:
         return result.with_error(candidates[0], trace)
 
     def _faults(self, state: State, index: int) -> list[LocatedError]:
-        """The spec faults in a state.  index: that of a `Finding`; 0 for actions, STEP_RANK + i for step
-        property i, otherwise a state property."""
+        """The spec faults in a state.  index: that of a `Finding`; 0 for actions, STEP_RANK + i for
+        step
+        property i, otherwise a state property.
+        """
         if index == 0:
             return find_errors(self.instance, state)
         if STEP_RANK <= index < BOUND_RANK:
             steps = [p for p in self.instance.properties if p.kind == "step"]
             return find_errors(self.instance, state, steps[index - STEP_RANK])
-        return find_errors(self.instance, state, next(p for p, at in self.instance.asked() if at == index))
+        return find_errors(
+            self.instance, state, next(p for p, at in self.instance.asked() if at == index)
+        )
 
     # behaviours
 
@@ -520,7 +711,9 @@ class Exploration:
         state, steps = start, list[Step]()
         for wanted in rows[1:]:
             action, outcome = next(
-                (a, o) for a, o in outcomes(self.instance, state) if o.state is not None and self.row(o.state) == wanted
+                (a, o)
+                for a, o in outcomes(self.instance, state)
+                if o.state is not None and self.row(o.state) == wanted
             )
             assert outcome.state is not None
             steps.append(as_step(action, outcome))
@@ -528,20 +721,25 @@ class Exploration:
         return Trace(start, tuple(steps))
 
     def _initial_state(self, row: bytes) -> State:
-        """The first initial state with this row; if there are very many, or they take long to find, the unpacked row."""
-        initial, vast = initial_states(self.instance), any(map(_has_vast, self.program.vars.values()))
+        """The first initial state with this row; if there are very many, or they take long to find,
+        the unpacked row.
+        """
+        initial = initial_states(self.instance)
+        vast = any(map(_has_vast, self.program.vars.values()))
         quick = sum(estimate_work(v.init) for v in self.instance.vars.values()) < MAX_INITIAL
         some = initial if vast else islice(initial, MAX_INITIAL if quick else 0)
         found = next((s for s in some if self.row(s) == row), None)
         if found is not None:
             return found
         state = self.compiled.layout.unpack([int(w) for w in np.frombuffer(row, np.uint64)])
-        names = display_names(self.instance, state)  # the canonical form may have renamed the identity parameters
+        # the canonical form may have renamed the identity parameters
+        names = display_names(self.instance, state)
         return {name: rename_identities(value, names) for name, value in state.items()}
 
     def trace_through(self, states: list[State]) -> Trace | None:
-        """A shortest behaviour to the first of these states, continued through the others; None if the search has not found the
-        first.  With symmetry, identities may be renamed."""
+        """A shortest behaviour to the first of these states, continued through the others; None if
+        the search has not found the first.  With symmetry, identities may be renamed.
+        """
         assert self.search
         found = self.search.find(np.array(self.compiled.layout.pack(states[0]), dtype=np.uint64))
         if found is None:
@@ -558,8 +756,10 @@ class Exploration:
             search.close()
 
     def needs_stuttering_steps(self, depth: int | None) -> bool:
-        """Could stuttering steps, which an inexact reduction drops, change the verdict?  A step property may be false of such a
-        step, and a state whose only steps are such is no deadlock.  depth: the last level in which to look for such states."""
+        """Could stuttering steps, which an inexact reduction drops, change the verdict?  A step
+        property may be false of such a step, and a state whose only steps are such is no deadlock.
+        depth: the last level in which to look for such states.
+        """
         assert self.search
         at = self.compiled.addresses
         if "idle" in at and self.search.sweep(at["idle"], (1 << len(step_bits(self.program))) - 1):
@@ -567,7 +767,9 @@ class Exploration:
         return self.inexact_deadlocks and self.search.has_deadlock(at["terminal"], depth)
 
     def states(self) -> Iterator[State]:
-        """Every state found (one of each orbit, under symmetry); none if a limit came before the search."""
+        """Every state found (one of each orbit, under symmetry); none if a limit came before the
+        search.
+        """
         for block in self.search.states() if self.search else ():
             for row in block:
                 yield self.compiled.layout.unpack([int(w) for w in row])
@@ -575,8 +777,12 @@ class Exploration:
     # warnings
 
     def warnings(self, result: Result) -> list[str]:
-        """Actions that never happened, although the instance does not switch them off, and invariants that hold vacuously."""
-        within = "" if result.exhaustive else "under the view" if result.viewed else "within the bound"
+        """Actions that never happened, although the instance does not switch them off, and
+        invariants that hold vacuously.
+        """
+        within = (
+            "" if result.exhaustive else "under the view" if result.viewed else "within the bound"
+        )
         never = [name for name, count in result.fired.items() if count == 0]
         result.switched_off = find_disabled_actions(self.instance, never) if never else {}
         dead = [name for name in never if name not in result.switched_off]
@@ -588,7 +794,10 @@ class Exploration:
             for k, (name, _) in enumerate(self.antecedents):
                 if not hit >> k & 1:
                     truth = f"not true in any state {within}" if within else "never true"
-                    out.append(f"invariant {name} holds vacuously: what stands before its `implies` is {truth}")
+                    out.append(
+                        f"invariant {name} holds vacuously: what stands before its `implies` is "
+                        f"{truth}"
+                    )
         return out
 
     def true_somewhere(self, conditions: list[Expr]) -> set[Expr]:
@@ -601,7 +810,10 @@ class Exploration:
         assert self.search
         mask = first = 0
         for i, word in enumerate(split_into_words(self.antecedents)):
-            mask |= self.search.sweep(self.compiled.addresses[f"antecedents{i}"], (1 << len(word)) - 1) << first
+            mask |= (
+                self.search.sweep(self.compiled.addresses[f"antecedents{i}"], (1 << len(word)) - 1)
+                << first
+            )
             first += len(word)
         return mask
 
@@ -613,7 +825,9 @@ class Exploration:
 
 
 def _false_of_no_change(p: StepCheck) -> Expr:
-    """The condition that a step property is false or undefined for a step from a state to itself."""
+    """The condition that a step property is false or undefined for a step from a state to
+    itself.
+    """
     found = apply("not", p.expr)
     for c in reversed(p.checks):
         found = If(BOOL, c.cond, found, TRUE)
@@ -625,10 +839,15 @@ def _has_vast(t: Type) -> bool:
 
 
 def _dead_action_warning(action: str, guard: ActionGuard | None, within: str) -> str:
-    """The warning about an action that never happened.  within: what kept the search from some states, if anything did."""
+    """The warning about an action that never happened.
+
+    within: what kept the search from some states, if anything did.
+    """
     line = f" (line {line_name(guard.line)})" if guard and guard.line else ""
     if not within:
-        return f"action {action} never happens" + (f": its guard{line} is never true" if guard else "")
+        return f"action {action} never happens" + (
+            f": its guard{line} is never true" if guard else ""
+        )
     why = f": its guard{line} is not true in any state there" if guard else ""
     return f"action {action} cannot happen {within}{why}"
 

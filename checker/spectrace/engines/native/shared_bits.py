@@ -16,7 +16,12 @@ import numpy as np
 from spectrace.core.lower.packing import StateLayout
 from spectrace.core.lower.program import Program
 from spectrace.engines.native.codegen.compile import compile_program
-from spectrace.engines.native.codegen.property_bits import predicate_bits, predicates_without_bit, split_into_words, step_bits
+from spectrace.engines.native.codegen.property_bits import (
+    predicate_bits,
+    predicates_without_bit,
+    split_into_words,
+    step_bits,
+)
 from spectrace.engines.native.jit.compiled import MachineCode
 from spectrace.engines.native.searching.findings import SearchEvent
 from spectrace.engines.native.searching.partition import Kernel, Rows
@@ -45,7 +50,9 @@ class SharedBits:
         key = tuple(indices)
         if key not in self._compiled:
             predicates = tuple(self.program.predicates[i] for i in indices)
-            bare = replace(self.program, initial=(), actions=(), predicates=predicates, steps=(), bound=None)
+            bare = replace(
+                self.program, initial=(), actions=(), predicates=predicates, steps=(), bound=None
+            )
             self._compiled[key] = compile_program(bare, False, places=self.layout)
         return self._compiled[key]
 
@@ -57,11 +64,17 @@ class SharedBits:
             yield from (index for bit, index in enumerate(word) if hits >> bit & 1)
 
     def identify(self, event: SearchEvent, row: Rows) -> SearchEvent:
-        """The event with the index of the first property that fails in its state, in place of a bit."""
+        """The event with the index of the first property that fails in its state, in place of a
+        bit.
+        """
         members = self.members(event.kind, event.which)
         if len(members) == 1:
             return replace(event, which=members[0])
-        failing = self.true_predicates(members, row) if event.kind == "predicate" else self._false_steps(members, row)
+        failing = (
+            self.true_predicates(members, row)
+            if event.kind == "predicate"
+            else self._false_steps(members, row)
+        )
         first = next(failing, None)
         if first is None:
             raise Disagreement("none of the properties that share a bit fails in its state")
@@ -73,14 +86,22 @@ class SharedBits:
         state = self.layout.unpack([int(word) for word in row])
         successors = [o.state for _, o in outcomes(instance, state) if o.state is not None]
         for index in indices:
-            if any(evaluate_property(instance, properties[index], state, after) is False for after in successors):
+            if any(
+                evaluate_property(instance, properties[index], state, after) is False
+                for after in successors
+            ):
                 yield index
 
 
 class RepeatedSearch:
     """Repeats a search with other properties.  `make_search(kernel, max_depth)` prepares one."""
 
-    def __init__(self, bits: SharedBits, first: StateStore, make_search: Callable[[Kernel, int | None], MemorySearch]) -> None:
+    def __init__(
+        self,
+        bits: SharedBits,
+        first: StateStore,
+        make_search: Callable[[Kernel, int | None], MemorySearch],
+    ) -> None:
         self.bits = bits
         self.first = first
         self.make_search = make_search
@@ -99,7 +120,9 @@ class RepeatedSearch:
                 undecided += members
         self._stopped_by = None
         if outcome.stopped_by not in ("time", "interrupt"):
-            witnesses |= self._witnesses(undecided, None if outcome.stopped_by is None else outcome.depth)
+            witnesses |= self._witnesses(
+                undecided, None if outcome.stopped_by is None else outcome.depth
+            )
         outcome = replace(outcome, events=events, witnesses=witnesses)
         if outcome.stopped_by is None and self._stopped_by is not None:
             return replace(outcome, stopped_by=self._stopped_by, exhausted=False)
@@ -116,13 +139,19 @@ class RepeatedSearch:
         if shared.kind == "step":
             states |= self._step_violations(members, shared.depth)
         else:
-            states |= {index: state for index, (state, _) in self._witnesses(members, shared.depth).items()}
-        return [replace(shared, which=index, state_id=state) for index, state in sorted(states.items())]
+            states |= {
+                index: state for index, (state, _) in self._witnesses(members, shared.depth).items()
+            }
+        return [
+            replace(shared, which=index, state_id=state) for index, state in sorted(states.items())
+        ]
 
     @cached_property
     def _kernel(self) -> Kernel:
         """The kernel of the first search, without its predicates."""
-        return replace(self.first.kernel, stop=0, watch=0, screen=0, suspects=0, check_deadlock=False)
+        return replace(
+            self.first.kernel, stop=0, watch=0, screen=0, suspects=0, check_deadlock=False
+        )
 
     def _witnesses(self, indices: Sequence[int], depth: int | None) -> dict[int, tuple[int, int]]:
         """For each predicate that is true within this depth, the first such state and its depth."""
@@ -154,18 +183,30 @@ class RepeatedSearch:
         sources = {}
         for word in split_into_words(indices):
             steps = tuple(program.steps[i] for i in word)
-            code = compile_program(replace(program, predicates=(), steps=steps), False, places=self.bits.layout)
-            kernel = replace(self._kernel, expand=code.addresses["expand"], successors=0, halts=self._kernel.halts + code.halts)
+            code = compile_program(
+                replace(program, predicates=(), steps=steps), False, places=self.bits.layout
+            )
+            kernel = replace(
+                self._kernel,
+                expand=code.addresses["expand"],
+                successors=0,
+                halts=self._kernel.halts + code.halts,
+            )
             search = self.make_search(kernel, depth + 1)
             try:
                 for event in search.run().events:
-                    if event.kind == "step" and (same := self._id_in_first(search.row(event.state_id))) is not None:
+                    if (
+                        event.kind == "step"
+                        and (same := self._id_in_first(search.row(event.state_id))) is not None
+                    ):
                         sources[word[event.which]] = same
             finally:
                 search.close()
         return sources
 
     def _id_in_first(self, row: Rows) -> int | None:
-        """The id of exactly this row in the first search: under a view, another one may stand for it."""
+        """The id of exactly this row in the first search: under a view, another one may stand for
+        it.
+        """
         state = self.first.find(row)
         return state if state is not None and np.array_equal(self.first.row(state), row) else None

@@ -1,5 +1,7 @@
-"""Did an instance pass only because nothing was checked?  Finds the false guards of actions that never happened, and the
-conditions of invariants `A implies B`, which hold vacuously if A is never true."""
+"""Did an instance pass only because nothing was checked?  Finds the false guards of actions that
+never happened, and the conditions of invariants `A implies B`, which hold vacuously if A is never
+true.
+"""
 
 from __future__ import annotations
 
@@ -22,14 +24,18 @@ from spectrace.engines.native.searching.states import StateStore
 
 @dataclass(frozen=True)
 class ActionGuard:
-    """A `require` of an action: its line, and the condition that it holds for some parameter values."""
+    """A `require` of an action: its line, and the condition that it holds for some parameter
+    values.
+    """
 
     line: int | None
     possible: Expr
 
 
 def antecedents(instance: Instance, program: Program) -> Iterator[tuple[str, Expr]]:
-    """For each invariant or lemma `forall … . A implies B`: its name and `exists … . A`, unless A is constant or can fault."""
+    """For each invariant or lemma `forall … . A implies B`: its name and `exists … . A`, unless A
+    is constant or can fault.
+    """
     low = Lowering(instance)
     for p in instance.properties:
         if p.kind not in ("invariant", "lemma"):
@@ -55,19 +61,25 @@ def _antecedent(e: Expr) -> Expr | None:
 def false_guards(
     program: Program, actions: Sequence[str], some_true: Callable[[list[Expr]], set[Expr]]
 ) -> dict[str, ActionGuard]:
-    """For each of these actions the first guard that is true in no state found, if there is one.  some_true: returns which of up
-    to MAX_PREDICATES conditions are true in some state."""
+    """For each of these actions the first guard that is true in no state found, if there is one.
+    some_true: returns which of up to MAX_PREDICATES conditions are true in some state.
+    """
     guards = {name: list(_guards(program.instance, name)) for name in actions}
     conditions = list(dict.fromkeys(g.possible for found in guards.values() for g in found))
     true: set[Expr] = set()
     for i in range(0, len(conditions), MAX_PREDICATES):
         true |= some_true(conditions[i : i + MAX_PREDICATES])
-    first = {name: next((g for g in found if g.possible not in true), None) for name, found in guards.items()}
+    first = {
+        name: next((g for g in found if g.possible not in true), None)
+        for name, found in guards.items()
+    }
     return {name: guard for name, guard in first.items() if guard}
 
 
 def _guards(instance: Instance, name: str) -> Iterator[ActionGuard]:
-    """The guards at the beginning of an action, as far as they depend on the state and its parameters alone."""
+    """The guards at the beginning of an action, as far as they depend on the state and its
+    parameters alone.
+    """
     action = next(a for a in instance.actions if a.name == name)
     low = Lowering(instance)
     for s in action.body if action.receive is None else ():
@@ -80,8 +92,13 @@ def _guards(instance: Instance, name: str) -> Iterator[ActionGuard]:
             yield ActionGuard(s.span.line if s.span else None, possible)
 
 
-def true_somewhere(search: StateStore, program: Program, places: StateLayout, conditions: list[Expr]) -> set[Expr]:
-    """The conditions that are true in some state found.  places: the layout of the rows, which a view shifts."""
+def true_somewhere(
+    search: StateStore, program: Program, places: StateLayout, conditions: list[Expr]
+) -> set[Expr]:
+    """The conditions that are true in some state found.
+
+    places: the layout of the rows, which a view shifts.
+    """
     from spectrace.engines.native.codegen.compile import compile_program
 
     state_only = replace(program, initial=(), actions=(), predicates=(), steps=(), bound=None)

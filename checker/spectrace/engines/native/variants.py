@@ -1,8 +1,9 @@
 """Explores many variants of an instance, each with a few actions changed.
 
-For each variant only the changed actions are compiled, without optimisation, which takes milliseconds: small state spaces need
-no fast code.  The other functions are those of the original, called by their addresses.  So the state layout, the properties
-and the initial states must be those of the original; a variant with other properties is compiled as a whole.
+For each variant only the changed actions are compiled, without optimisation, which takes
+milliseconds: small state spaces need no fast code.  The other functions are those of the original,
+called by their addresses.  So the state layout, the properties and the initial states must be those
+of the original; a variant with other properties is compiled as a whole.
 """
 
 from __future__ import annotations
@@ -35,15 +36,17 @@ from spectrace.engines.replay import find_errors
 from spectrace.engines.results import Limits
 
 ACTION = re.compile(r"call i64 @act(\d+)\(")
-SHARED = ("initial", "check", "touched", "refine", "permute", "key")  # functions that all variants have in common
+# functions that all variants have in common
+SHARED = ("initial", "check", "touched", "refine", "permute", "key")
 
 
 @dataclass
 class VariantFindings:
     """The findings of a whole exploration.
 
-    false: what failed: violated properties, `reachable` ones that were not reached, "deadlock" or "spec fault".  stopped: the
-    limit that ended it early, if any."""
+    false: what failed: violated properties, `reachable` ones that were not reached, "deadlock" or
+    "spec fault".  stopped: the limit that ended it early, if any.
+    """
 
     states: int
     false: list[str] = field(default_factory=list)
@@ -51,19 +54,31 @@ class VariantFindings:
 
 
 class Variant(Exploration):
-    """One variant, or the original.  Unlike other explorations it continues after a violation, to find all false properties."""
+    """One variant, or the original.
+
+    Unlike other explorations it continues after a violation, to find all false properties.
+    """
 
     def __init__(
-        self, instance: Instance, deadlock: bool, program: Program, compiled: MachineCode, changed: frozenset[int] = frozenset()
+        self,
+        instance: Instance,
+        deadlock: bool,
+        program: Program,
+        compiled: MachineCode,
+        changed: frozenset[int] = frozenset(),
     ) -> None:
         super().__init__(instance, deadlock=deadlock)
         self.changed = changed
         vars(self).update(program=program, compiled=compiled)
 
     def look(self, limits: Limits) -> VariantFindings:
-        """Explores all states, unless a deadlock, a fault or a violated step property ends the search."""
+        """Explores all states, unless a deadlock, a fault or a violated step property ends the
+        search.
+        """
         kernel = self._kernel()
-        self.search = MemorySearch(replace(kernel, stop=0, watch=kernel.stop | kernel.watch), limits)
+        self.search = MemorySearch(
+            replace(kernel, stop=0, watch=kernel.stop | kernel.watch), limits
+        )
         found = self.identify_properties(self.search.run(), limits)
         if found.stopped_by == "interrupt":
             raise KeyboardInterrupt
@@ -72,7 +87,11 @@ class Variant(Exploration):
         narrow = [e for e in found.events if self._lacks_room(e)]
         false = [self._event_name(e) for e in found.events if e not in narrow]
         for k, p in enumerate(self.program.predicates):
-            if p.kind == "fault" and k in found.witnesses and self._property_lacks_room(found.witnesses[k][0]):
+            if (
+                p.kind == "fault"
+                and k in found.witnesses
+                and self._property_lacks_room(found.witnesses[k][0])
+            ):
                 return VariantFindings(found.distinct, [], "size")
             missing = k not in found.witnesses and found.stopped_by is None
             if missing if p.kind == "reachable" else k in found.witnesses:
@@ -86,12 +105,17 @@ class Variant(Exploration):
             return False
         if event.state_id < 0:  # in an initial value
             return self.compiled.sites[event.which].kind is ErrorKind.OVERFLOW
-        found = find_errors(self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(event.state_id)]))
+        found = find_errors(
+            self.instance,
+            self.compiled.layout.unpack([int(w) for w in self.last_row(event.state_id)]),
+        )
         return bool(found) and all(error.kind is ErrorKind.OVERFLOW for error in found)
 
     def _property_lacks_room(self, state_id: int) -> bool:
         """Does a property fault in this state only for lack of room?"""
-        world = EvaluationScope(self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(state_id)]))
+        world = EvaluationScope(
+            self.instance, self.compiled.layout.unpack([int(w) for w in self.last_row(state_id)])
+        )
         try:
             for p, _ in self.instance.asked():
                 evaluate(p.expr, {}, world)
@@ -102,7 +126,9 @@ class Variant(Exploration):
     def _event_name(self, event: SearchEvent) -> str:
         """The name of the step property, fault or deadlock that ended a search."""
         return (
-            self.program.steps[event.which].name if event.kind == "step" else {"fault": "spec fault"}.get(event.kind, event.kind)
+            self.program.steps[event.which].name
+            if event.kind == "step"
+            else {"fault": "spec fault"}.get(event.kind, event.kind)
         )
 
     @cached_property
@@ -118,7 +144,8 @@ class _Functions(ProgramCompiler):
 
     def __init__(self, program: Program, symmetry: bool, places: StateLayout | None = None) -> None:
         super().__init__(program, symmetry, places=places, unoptimised=True)
-        self.settled = frozenset()  # the analysis of the original's actions need not hold for the changed ones
+        # the analysis of the original's actions need not hold for the changed ones
+        self.settled = frozenset()
 
     def original(self) -> list[str]:
         """All modules, with the functions of actions exported."""
@@ -126,8 +153,9 @@ class _Functions(ProgramCompiler):
         return [_exported(main), *rest]
 
     def changed(self, numbers: Collection[int], addresses: dict[str, int]) -> str:
-        """A module with the actions of these numbers, and `expand` for all actions.  addresses: those of the original's
-        functions, which it calls for the other actions."""
+        """A module with the actions of these numbers, and `expand` for all actions.  addresses:
+        those of the original's functions, which it calls for the other actions.
+        """
         if estimate_step_property_cost(self.program.steps, self.costs) > STEP_BUDGET:
             self._judge()
         for i in numbers:
@@ -136,7 +164,9 @@ class _Functions(ProgramCompiler):
 
         def called(found: re.Match[str]) -> str:
             known = addresses[f"act{found[1]}"]
-            return found[0] if int(found[1]) in numbers else f"call i64 inttoptr (i64 {known} to ptr)("
+            return (
+                found[0] if int(found[1]) in numbers else f"call i64 inttoptr (i64 {known} to ptr)("
+            )
 
         return ACTION.sub(called, _exported(self._text()))
 
@@ -150,7 +180,8 @@ class Variants:
     """The original, and what its variants share with it.  Raises TooWide."""
 
     def __init__(self, instance: Instance, deadlock: bool = True) -> None:
-        self.instance, self.deadlock = instance, deadlock
+        self.instance = instance
+        self.deadlock = deadlock
         self.program = lower(instance)
         self.symmetry = any(n > 1 for n in instance.sorts.values())
         functions = _Functions(self.program, self.symmetry)
@@ -162,20 +193,27 @@ class Variants:
         self.compiled = self._compiled(functions, addresses, engines)
         self.original = Variant(instance, deadlock, self.program, self.compiled)
 
-    def _compiled(self, functions: ProgramCompiler, addresses: dict[str, int], engines: list[Any]) -> MachineCode:
+    def _compiled(
+        self, functions: ProgramCompiler, addresses: dict[str, int], engines: list[Any]
+    ) -> MachineCode:
         sites = sorted(self.sites, key=lambda s: self.sites[s])
         halts = tuple(filter(None, (e.get_global_value_address("halt") for e in engines)))
-        return MachineCode(functions.layout, addresses, sites, tuple(functions.sorts.values()), engines, halts)
+        return MachineCode(
+            functions.layout, addresses, sites, tuple(functions.sorts.values()), engines, halts
+        )
 
     def fits(self, instance: Instance) -> bool:
         """Does the instance have the same variables, types and action names?"""
         types = {n: v.type for n, v in instance.vars.items()}
         same = types == {n: v.type for n, v in self.instance.vars.items()}
-        return same and [a.name for a in instance.actions] == [a.name for a in self.instance.actions]
+        return same and [a.name for a in instance.actions] == [
+            a.name for a in self.instance.actions
+        ]
 
     def variant(self, instance: Instance, changed: Collection[int]) -> Variant:
-        """The variant for an instance that `fits` and differs from the original only in the actions with the numbers
-        `changed`."""
+        """The variant for an instance that `fits` and differs from the original only in the actions
+        with the numbers `changed`.
+        """
         lowering = Lowering(instance)
         actions = list(self.program.actions)
         for i in changed:
@@ -185,11 +223,15 @@ class Variants:
         functions.sites = self.sites
         engine = _load(functions.changed(changed, self.compiled.addresses))
         new = {n: engine.get_function_address(n) for n in ("expand", *(f"act{i}" for i in changed))}
-        compiled = self._compiled(functions, {**self.compiled.addresses, **new}, [engine, *self.compiled.engines])
+        compiled = self._compiled(
+            functions, {**self.compiled.addresses, **new}, [engine, *self.compiled.engines]
+        )
         return Variant(instance, self.deadlock, program, compiled, frozenset(changed))
 
     def recompiled(self, instance: Instance) -> Variant:
-        """The variant for an instance that `fits` and shares no code with the original, as its properties differ, too."""
+        """The variant for an instance that `fits` and shares no code with the original, as its
+        properties differ, too.
+        """
         variant = Variants(instance, self.deadlock).original
         variant.changed = frozenset(range(len(instance.actions)))
         return variant
@@ -204,14 +246,23 @@ class Variants:
         return not self.original.rows.keys() <= variant.rows.keys()
 
     def same_steps(self, variant: Variant) -> bool:
-        """Does the variant have the same steps from all states of the original?  Steps that change nothing do not count."""
+        """Does the variant have the same steps from all states of the original?
+
+        Steps that change nothing do not count.
+        """
         actions = [f"act{i}" for i in variant.changed]
-        doubtful = {row for name in actions for row in self._different(name, variant, self.original.rows)}
+        doubtful = {
+            row for name in actions for row in self._different(name, variant, self.original.rows)
+        }
         return not any(self._different("expand", variant, doubtful))
 
     def _different(self, name: str, variant: Variant, rows: Iterable[bytes]) -> Iterator[bytes]:
-        """Those of the rows whose successors by the function `name` differ between the original and the variant."""
-        old, new = (_Successors(v.compiled, name, len(v.program.actions)) for v in (self.original, variant))
+        """Those of the rows whose successors by the function `name` differ between the original and
+        the variant.
+        """
+        old, new = (
+            _Successors(v.compiled, name, len(v.program.actions)) for v in (self.original, variant)
+        )
         return (row for row in rows if old(row) - {row} != new(row) - {row})
 
     def close(self) -> None:
@@ -222,9 +273,14 @@ class _Successors:
     """Calls `expand`, or the function of an action, for single states."""
 
     def __init__(self, compiled: MachineCode, name: str, actions: int) -> None:
-        self.function = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(compiled.addresses[name])
-        self.words, self.event, self.stats = compiled.layout.words, np.zeros(4, np.int64), np.zeros(max(1, actions), np.int64)
-        # The fourth argument: `stats` for `expand`; for an action, the number of successors that are already written.
+        self.function = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(
+            compiled.addresses[name]
+        )
+        self.words = compiled.layout.words
+        self.event = np.zeros(4, np.int64)
+        self.stats = np.zeros(max(1, actions), np.int64)
+        # The fourth argument: `stats` for `expand`; for an action, the number of successors that
+        # are already written.
         self.given = self.stats.ctypes.data if name == "expand" else 0
         self._make_room(first_cap(self.words))
 
@@ -234,11 +290,18 @@ class _Successors:
     def __call__(self, row: bytes) -> set[bytes]:
         source = np.frombuffer(row, np.uint64)
         while True:
-            n = self.function(source.ctypes.data, self.out.ctypes.data, self.cap, self.given, self.event.ctypes.data)
+            n = self.function(
+                source.ctypes.data,
+                self.out.ctypes.data,
+                self.cap,
+                self.given,
+                self.event.ctypes.data,
+            )
             if n <= self.cap:
                 break
             self._make_room(2 * n)
-        found, width = self.out[: n * self.words].tobytes(), 8 * self.words
+        found = self.out[: n * self.words].tobytes()
+        width = 8 * self.words
         return {found[i : i + width] for i in range(0, len(found), width)}
 
 

@@ -1,9 +1,10 @@
 """A native exploration of an instance with a view (core/typed/view.py).
 
-The first words of a row hold the value of the view, and only they tell rows apart.  The rest is the first state that had this
-value.  With symmetry the first words are made canonical and the state is not renamed, so the orbits of the view are exact.
-Which state is the first depends on the order of the search.  So there is one thread, and no draft of the code that might have
-another order of steps.
+The first words of a row hold the value of the view, and only they tell rows apart.  The rest is the
+first state that had this value.  With symmetry the first words are made canonical and the state is
+not renamed, so the orbits of the view are exact.  Which state is the first depends on the order of
+the search.  So there is one thread, and no draft of the code that might have another order of
+steps.
 """
 
 from __future__ import annotations
@@ -48,15 +49,17 @@ CANON = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 3)
 
 
 class ViewSearch(MemorySearch):
-    """A search that calls `look(row, out, how)` in place of `canonical`, to write the view into each row.  `how` points to the
-    addresses of `canonical` and of its plan."""
+    """A search that calls `look(row, out, how)` in place of `canonical`, to write the view into
+    each row.  `how` points to the addresses of `canonical` and of its plan.
+    """
 
     def use_view(self, look: int, how: int, halts: tuple[int, ...]) -> None:
         self.partition.put(CANON=look, PLAN=how)
         self.halt_with(halts)
 
     def _canonical(self, rows: Rows) -> Rows:
-        found, p = np.array(rows, np.uint64), self.partition.p
+        found = np.array(rows, np.uint64)
+        p = self.partition.p
         look = CANON(int(p[k.CANON]))
         for row in found:
             if self._halt.cell[0]:
@@ -65,8 +68,11 @@ class ViewSearch(MemorySearch):
         return found
 
     def path(self, state_id: int) -> Rows:
-        """Follows the parents: a step from another predecessor may lead to the same view, but not to the same state."""
-        parents, ids = self.partition.parent_ids(), [state_id]
+        """Follows the parents: a step from another predecessor may lead to the same view, but not
+        to the same state.
+        """
+        parents = self.partition.parent_ids()
+        ids = [state_id]
         while (parent := int(parents[ids[-1]])) != k.NO_PARENT:
             ids.append(parent)
         self._halt.clear()  # a replay needs whole rows, also after a limit
@@ -74,7 +80,10 @@ class ViewSearch(MemorySearch):
 
 
 class ViewExploration(Exploration):
-    """An exploration with the view of its instance.  It needs one thread, and keeps its states in memory."""
+    """An exploration with the view of its instance.
+
+    It needs one thread, and keeps its states in memory.
+    """
 
     def __init__(self, instance: Instance, symmetry: bool = True, deadlock: bool = True) -> None:
         super().__init__(view.with_view_check(instance), symmetry, deadlock)
@@ -82,18 +91,28 @@ class ViewExploration(Exploration):
             set_cache_key(self.instance, f"{name} with its view")
         self._view_parts = {str(i): e for i, e in enumerate(view.view_expressions(instance))}
         self._engines: list[Any] = []
-        self._how = np.zeros(2, np.int64)  # the address of `canonical` and that of its plan; 0 without symmetry
+        # the address of `canonical` and that of its plan; 0 without symmetry
+        self._how = np.zeros(2, np.int64)
 
     @cached_property
     def _view(self) -> StateLayout:
         """The layout of the view's parts."""
-        return state_layout({DEFINED: BOOL, **{name: e.type for name, e in self._view_parts.items()}})
+        return state_layout(
+            {DEFINED: BOOL, **{name: e.type for name, e in self._view_parts.items()}}
+        )
 
     def _state_layout(self) -> StateLayout:
-        own, first = state_layout(self.program.vars), self._view.words
-        return StateLayout(first + own.words, {n: Slot(first + at.word, at.shift) for n, at in own.slots.items()}, own.types)
+        own = state_layout(self.program.vars)
+        first = self._view.words
+        return StateLayout(
+            first + own.words,
+            {n: Slot(first + at.word, at.shift) for n, at in own.slots.items()},
+            own.types,
+        )
 
-    def _prepared(self, unoptimised: bool = False, symmetry: bool | None = None) -> tuple[Recipe, list[str]]:
+    def _prepared(
+        self, unoptimised: bool = False, symmetry: bool | None = None
+    ) -> tuple[Recipe, list[str]]:
         return super()._prepared(False, False)
 
     def _kernel(self) -> Kernel:
@@ -106,9 +125,12 @@ class ViewExploration(Exploration):
         if self.symmetry:
             self._renaming = compile_program(bare_program(self.program, self._view), True)
             at = self._renaming.addresses
-            self._plan = CanonicalPlan(self._view.words, self._renaming.sorts, at["refine"], at["permute"], at["key"])
+            self._plan = CanonicalPlan(
+                self._view.words, self._renaming.sorts, at["refine"], at["permute"], at["key"]
+            )
             self._how[:] = get_kernels("canon").address("canonical"), self._plan.address
-        if self._drafts or (self.symmetry and self._renaming.break_even_seconds < math.inf):  # the rest may be optimised already
+        # the rest may be optimised already
+        if self._drafts or (self.symmetry and self._renaming.break_even_seconds < math.inf):
             found.break_even_seconds = min(found.break_even_seconds, IMPROVED_AFTER)
         return found
 
@@ -119,14 +141,20 @@ class ViewExploration(Exploration):
 
     def _use(self, search: ViewSearch) -> None:
         halts = filter(None, (e.get_global_value_address("halt") for e in self._engines))
-        search.use_view(self._look, address_of(self._how), (*halts, *(self._renaming.halts if self.symmetry else ())))
+        search.use_view(
+            self._look,
+            address_of(self._how),
+            (*halts, *(self._renaming.halts if self.symmetry else ())),
+        )
 
     def _improved(self) -> Kernel:
         assert isinstance(self.search, ViewSearch)
         self._look = self._loaded(self.compiled.layout, unoptimised=False)
         if self.symmetry:
             self._renaming.optimise()
-            self._plan.use(*(self._renaming.addresses[name] for name in ("refine", "permute", "key")))
+            self._plan.use(
+                *(self._renaming.addresses[name] for name in ("refine", "permute", "key"))
+            )
         self._use(self.search)
         return super()._improved()
 
@@ -138,14 +166,20 @@ class ViewExploration(Exploration):
         return int(engine.get_function_address("look"))
 
     def _look_text(self, layout: StateLayout) -> str:
-        """The IR of `look(src, out, how)`, which writes the view and then the state of `src` to `out`.  `src` and `out` may be
-        the same address."""
-        fn, module = (
-            FunctionBuilder("look", [("ptr", "src"), ("ptr", "out"), ("ptr", "how")], "i64", "nounwind"),
-            ModuleBuilder(extracts=has_fast_bmi2()),
+        """The IR of `look(src, out, how)`, which writes the view and then the state of `src` to
+        `out`.  `src` and `out` may be the same address.
+        """
+        fn = FunctionBuilder(
+            "look", [("ptr", "src"), ("ptr", "out"), ("ptr", "how")], "i64", "nounwind"
         )
-        gen, low, first = ExpressionEmitter(fn, module, layout, CostModel()), Lowering(self.instance), self._view.words
-        row, ready, rename, done = fn.alloca(layout.words), fn.fresh("ready"), fn.fresh("rename"), fn.fresh("done")
+        module = ModuleBuilder(extracts=has_fast_bmi2())
+        gen = ExpressionEmitter(fn, module, layout, CostModel())
+        low = Lowering(self.instance)
+        first = self._view.words
+        row = fn.alloca(layout.words)
+        ready = fn.fresh("ready")
+        rename = fn.fresh("rename")
+        done = fn.fresh("done")
         fn.zero(row, first)
         fn.copy(fn.word(row, first), fn.word("%src", first), layout.words - first)
 

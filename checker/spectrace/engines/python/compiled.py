@@ -4,8 +4,9 @@
     for outcome in compiled.successors(action, state, {"self": Id("RM", 0)}): ...
     compiled.violated(state)
 
-States, values and outcomes are those of `meaning`, in the same order.  An action becomes a function of a state, its parameters
-and `pick`, which it calls at every `choose`; `ChoiceEnumerator` runs it once for each sequence of choices.
+States, values and outcomes are those of `meaning`, in the same order.  An action becomes a function
+of a state, its parameters and `pick`, which it calls at every `choose`; `ChoiceEnumerator` runs it
+once for each sequence of choices.
 """
 
 from __future__ import annotations
@@ -37,7 +38,10 @@ from spectrace.engines.python.source import StatementWriter
 
 
 class Disabled(Exception):
-    """There is nothing to choose, so the action is not enabled.  `site`: the number of the `choose`."""
+    """There is nothing to choose, so the action is not enabled.
+
+    `site`: the number of the `choose`.
+    """
 
     def __init__(self, site: int) -> None:
         super().__init__(site)
@@ -47,27 +51,38 @@ class Disabled(Exception):
 Options = Callable[[Iterable[Value]], Iterator[Value]]
 Pick = Callable[[int, Iterable[Value], Options | None], Value]
 Run = Callable[[Pick], Any]
-Assignment = tuple[tuple[Value, ...], tuple[tuple[str, Value], ...], Value]  # parameters, the same with their names, and `self`
-MAX_COMBINATIONS = 4096  # the most combinations of parameters that are cached for an action; also the most rendered messages
+# parameters, the same with their names, and `self`
+Assignment = tuple[tuple[Value, ...], tuple[tuple[str, Value], ...], Value]
+# the most combinations of parameters that are cached for an action; also the most rendered messages
+MAX_COMBINATIONS = 4096
 
 
 def unwrap_choice(x: Any) -> Value:
-    """The chosen value.  An option whose condition faults is a pair (value, Fault); choosing it raises the Fault."""
+    """The chosen value.
+
+    An option whose condition faults is a pair (value, Fault); choosing it raises the Fault.
+    """
     if type(x) is tuple and len(x) == 2 and isinstance(x[1], EvaluationError):
         raise x[1]
     return x
 
 
 class ChoiceEnumerator:
-    """Runs a function of `pick` once for each sequence of choices, depth first.  `known`: the given choices, by site."""
+    """Runs a function of `pick` once for each sequence of choices, depth first.
+
+    `known`: the given choices, by site.
+    """
 
     def __init__(self, run: Run, known: Mapping[int, Value] | None = None) -> None:
-        self.run, self.known = run, known or {}
+        self.run = run
+        self.known = known or {}
         self.trail: list[tuple[int, Value, Iterator[Value]]] = []
         self.at = 0
 
     def __iter__(self) -> Iterator[tuple[tuple[tuple[int, Value], ...], Any]]:
-        """The choices of each run as (site, value), and its result, its Fault, or the site of a `choose` without options."""
+        """The choices of each run as (site, value), and its result, its Fault, or the site of a
+        `choose` without options.
+        """
         while True:
             self.at = 0
             try:
@@ -111,8 +126,10 @@ def plain_choice(x: Any) -> Value:
 
 @dataclass(frozen=True)
 class CompiledAction:
-    """A compiled action.  `run(state, params, fields, sender, pick)` returns (state, messages sent), or the number of the
-    statement that disables the action; it raises Fault.  `writes`: the variables it may change."""
+    """A compiled action.  `run(state, params, fields, sender, pick)` returns (state, messages
+    sent), or the number of the statement that disables the action; it raises Fault.  `writes`: the
+    variables it may change.
+    """
 
     action: Transition
     run: Callable[..., Any]
@@ -122,7 +139,10 @@ class CompiledAction:
 
 @dataclass(frozen=True)
 class CompiledProperty:
-    """A compiled property: `holds(state, after, log)`.  `reads`, `asks`: the variables and messages that it depends on."""
+    """A compiled property: `holds(state, after, log)`.
+
+    `reads`, `asks`: the variables and messages that it depends on.
+    """
 
     property: Property
     holds: Callable[..., bool]
@@ -136,12 +156,19 @@ class CompiledProperty:
 
 def has_choices(body: tuple[Stmt, ...]) -> bool:
     return any(
-        isinstance(s, Choose) or any(has_choices(getattr(s, part, ())) for part in ("then", "orelse", "body")) for s in body
+        isinstance(s, Choose)
+        or any(has_choices(getattr(s, part, ())) for part in ("then", "orelse", "body"))
+        for s in body
     )
 
 
-def write_action(module: GeneratedModule, name: str, action: Transition, cells: bool, log: bool) -> tuple[frozenset[str], bool]:
-    """Adds the function of an action.  Returns the variables that it writes, and whether it has choices."""
+def write_action(
+    module: GeneratedModule, name: str, action: Transition, cells: bool, log: bool
+) -> tuple[frozenset[str], bool]:
+    """Adds the function of an action.
+
+    Returns the variables that it writes, and whether it has choices.
+    """
     w = StatementWriter(module, cells, log)
     params = [w.env.setdefault(n, w.name(n)) for n, _ in action.params]
     fields: list[str] = []
@@ -151,7 +178,11 @@ def write_action(module: GeneratedModule, name: str, action: Transition, cells: 
             w.env[action.receive.sender] = "SENDER"
     w.block(action.body)
     lines = [f"def {name}(S, PARAMS, FIELDS, SENDER, pick):  # {action.name}"]
-    lines += [f"{INDENT}({', '.join(names)},) = {given}" for names, given in ((params, "PARAMS"), (fields, "FIELDS")) if names]
+    lines += [
+        f"{INDENT}({', '.join(names)},) = {given}"
+        for names, given in ((params, "PARAMS"), (fields, "FIELDS"))
+        if names
+    ]
     lines += [f"{INDENT}{w.vars[v]} = S[{v!r}]" for v in sorted(w.used)]
     after = "".join(f", {v!r}: {w.vars[v]}" for v in sorted(w.written))
     lines += [f"{INDENT}SENT = []", *(INDENT + line for line in w.out)]
@@ -161,50 +192,80 @@ def write_action(module: GeneratedModule, name: str, action: Transition, cells: 
 
 
 def write_expression(module: GeneratedModule, name: str, e: Expr, log: bool) -> StatementWriter:
-    """Adds the function of an expression over a state, the next state (for step properties) and a log."""
+    """Adds the function of an expression over a state, the next state (for step properties) and a
+    log.
+    """
     w = StatementWriter(module, log=log)
     text = w.expr(e)
     lines = [f"def {name}(S, AFTER, LOG):"]
     for key, local in w.vars.items():
-        lines.append(f"{INDENT}{local} = {'AFTER' if key.endswith(chr(39)) else 'S'}[{key.rstrip(chr(39))!r}]")
+        lines.append(
+            f"{INDENT}{local} = "
+            f"{'AFTER' if key.endswith(chr(39)) else 'S'}[{key.rstrip(chr(39))!r}]"
+        )
     lines += [f"{INDENT}{local} = {asked}" for asked, local in w.answers.items()]
     module.add([*lines, *(INDENT + line for line in w.out), f"{INDENT}return {text}"])
     return w
 
 
 class CompiledInstance:
-    """The functions of an instance.  `log`: the network is not part of the state but an object with `seen` and `having`.
-    Properties over huge types then try only values that messages carry; properties that need all values are listed in `skipped`.
-    Raises DomainTooLarge if an action lists all values of a huge type."""
+    """The functions of an instance.  `log`: the network is not part of the state but an object with
+    `seen` and `having`.  Properties over huge types then try only values that messages carry;
+    properties that need all values are listed in `skipped`.  Raises DomainTooLarge if an action
+    lists all values of a huge type.
+    """
 
     def __init__(self, instance: Instance, log: bool = False) -> None:
-        self.instance, self.log = instance, log
+        self.instance = instance
+        self.log = log
         self.module = GeneratedModule(instance)
-        made = [write_action(self.module, f"action_{i}", a, False, log) for i, a in enumerate(instance.actions)]
+        made = [
+            write_action(self.module, f"action_{i}", a, False, log)
+            for i, a in enumerate(instance.actions)
+        ]
         tests = [(f"property_{i}", p) for i, p in enumerate(instance.properties)]
-        tests += [("terminal", Property("terminal", "terminal", instance.terminal))] if not log else []
-        tests += [("bound", Property("bound", "bound", instance.bound))] if instance.bound is not None else []
+        tests += (
+            [("terminal", Property("terminal", "terminal", instance.terminal))] if not log else []
+        )
+        tests += (
+            [("bound", Property("bound", "bound", instance.bound))]
+            if instance.bound is not None
+            else []
+        )
         self.skipped: list[tuple[Property, DomainTooLarge]] = []
         written = {n: w for n, p in tests if (w := self._write_property(n, p)) is not None}
         space = self.module.execute()
-        self.steps = [CompiledAction(a, space[f"action_{i}"], *made[i]) for i, a in enumerate(instance.actions)]
+        self.steps = [
+            CompiledAction(a, space[f"action_{i}"], *made[i])
+            for i, a in enumerate(instance.actions)
+        ]
         self.by_name: dict[str, list[CompiledAction]] = {}
         for step in self.steps:
             self.by_name.setdefault(step.action.name, []).append(step)
         found = {
-            n: CompiledProperty(p, space[n], frozenset(k.rstrip("'") for k in written[n].vars), frozenset(written[n].asked))
+            n: CompiledProperty(
+                p,
+                space[n],
+                frozenset(k.rstrip("'") for k in written[n].vars),
+                frozenset(written[n].asked),
+            )
             for n, p in tests
             if n in written
         }
         self.predicates = [found[n] for n in found if n.startswith("property_")]
-        self.terminal, self.bound = found.get("terminal"), found.get("bound")
+        self.terminal = found.get("terminal")
+        self.bound = found.get("bound")
         self._values_by_type: dict[Type, list[Value]] = {}
         self._cached_assignments: dict[int, list[Assignment]] = {}  # by the id of the action
-        # Not shared between instances: True == 1, so equal messages of two specs may be written differently.
+        # Not shared between instances: True == 1, so equal messages of two specs may be written
+        # differently.
         self._rendered = lru_cache(maxsize=MAX_COMBINATIONS)(render)
 
     def _write_property(self, name: str, p: Property) -> StatementWriter | None:
-        """Adds the function of a property.  With a log: None if the property lists all values of a huge type."""
+        """Adds the function of a property.
+
+        With a log: None if the property lists all values of a huge type.
+        """
         try:
             return write_expression(self.module, name, p.expr, self.log)
         except DomainTooLarge as why:
@@ -224,11 +285,21 @@ class CompiledInstance:
     # steps
 
     def successors(
-        self, action: Transition | str, state: State, known: Mapping[str, Value] | None = None, received: Rec | None = None
+        self,
+        action: Transition | str,
+        state: State,
+        known: Mapping[str, Value] | None = None,
+        received: Rec | None = None,
     ) -> Iterator[ActionOutcome]:
-        """All outcomes of an action (or of all handlers with that name) in a state, as in `meaning.successors`.  `known`: given
-        parameters, message fields and choices, by their names in the spec.  `received`: the given message."""
-        steps = self.by_name[action] if isinstance(action, str) else [s for s in self.steps if s.action is action]
+        """All outcomes of an action (or of all handlers with that name) in a state, as in
+        `meaning.successors`.  `known`: given parameters, message fields and choices, by their names
+        in the spec.  `received`: the given message.
+        """
+        steps = (
+            self.by_name[action]
+            if isinstance(action, str)
+            else [s for s in self.steps if s.action is action]
+        )
         for step in steps:
             for choices, message, result in self._ways(step, state, known or {}, received):
                 if isinstance(result, EvaluationError):
@@ -237,24 +308,43 @@ class CompiledInstance:
                     yield ActionOutcome(result[0], choices, message, tuple(result[1]))
 
     def blocked(
-        self, action: Transition | str, state: State, known: Mapping[str, Value] | None = None, received: Rec | None = None
+        self,
+        action: Transition | str,
+        state: State,
+        known: Mapping[str, Value] | None = None,
+        received: Rec | None = None,
     ) -> Iterator[tuple[tuple[tuple[str, Value], ...], Node]]:
-        """Why an action is not enabled: for each sequence of choices the `require` or `choose` that stops it."""
-        steps = self.by_name[action] if isinstance(action, str) else [s for s in self.steps if s.action is action]
+        """Why an action is not enabled: for each sequence of choices the `require` or `choose` that
+        stops it.
+        """
+        steps = (
+            self.by_name[action]
+            if isinstance(action, str)
+            else [s for s in self.steps if s.action is action]
+        )
         for step in steps:
             for choices, _, result in self._ways(step, state, known or {}, received):
                 if isinstance(result, int):
                     yield choices, self.place(result)
 
-    def _ways(self, step: CompiledAction, state: State, known: Mapping[str, Value], received: Rec | None) -> Iterator[Any]:
-        """Runs an action in every possible way.  Yields the named parameters and choices, the received message, and what
-        `Step.run` returns or raises."""
+    def _ways(
+        self, step: CompiledAction, state: State, known: Mapping[str, Value], received: Rec | None
+    ) -> Iterator[Any]:
+        """Runs an action in every possible way.  Yields the named parameters and choices, the
+        received message, and what `Step.run` returns or raises.
+        """
         a = step.action
         for params, env, me in self._assignments(a, known):
-            for message in (None,) if a.receive is None else self._messages(a, state, me, known, received):
-                before, fields, sender = (state, (), None) if message is None else self._receive(a, state, message)
+            for message in (
+                (None,) if a.receive is None else self._messages(a, state, me, known, received)
+            ):
+                before, fields, sender = (
+                    (state, (), None) if message is None else self._receive(a, state, message)
+                )
                 if step.chooses:
-                    yield from self._paths(step, known, env, message, (before, params, fields, sender))
+                    yield from self._paths(
+                        step, known, env, message, (before, params, fields, sender)
+                    )
                     continue
                 try:
                     result = step.run(before, params, fields, sender, None)
@@ -263,19 +353,30 @@ class CompiledInstance:
                 yield env, message, result
 
     def _assignments(self, a: Transition, known: Mapping[str, Value]) -> Iterable[Assignment]:
-        """The combinations of parameters.  They are cached if no value is given and there are few."""
+        """The combinations of parameters.
+
+        They are cached if no value is given and there are few.
+        """
         if not known and (found := self._cached_assignments.get(id(a))) is not None:
             return found
         names = [n for n, _ in a.params]
         candidates = [self._candidates(n, t, known) for n, t in a.params]
         me = names.index("self") if "self" in names else None
-        every = ((xs, tuple(zip(names, xs, strict=True)), None if me is None else xs[me]) for xs in product(*candidates))
+        every = (
+            (xs, tuple(zip(names, xs, strict=True)), None if me is None else xs[me])
+            for xs in product(*candidates)
+        )
         if known or prod(map(len, candidates)) > MAX_COMBINATIONS:
             return every
         return self._cached_assignments.setdefault(id(a), list(every))
 
     def _paths(
-        self, step: CompiledAction, known: Mapping[str, Value], env: Any, message: Rec | None, given: Any
+        self,
+        step: CompiledAction,
+        known: Mapping[str, Value],
+        env: Any,
+        message: Rec | None,
+        given: Any,
     ) -> Iterator[Any]:
         sites = {i: known[n] for i, n in self._sites(step) if n in known} if known else None
         for choices, result in ChoiceEnumerator(lambda pick: step.run(*given, pick), sites):
@@ -283,7 +384,9 @@ class CompiledInstance:
             yield (*env, *named), message, result
 
     def _sites(self, step: CompiledAction) -> Iterator[tuple[int, str]]:
-        return ((i, base_name(s.name)) for i, s in enumerate(self.module.sites) if isinstance(s, Choose))
+        return (
+            (i, base_name(s.name)) for i, s in enumerate(self.module.sites) if isinstance(s, Choose)
+        )
 
     def _candidates(self, name: str, t: Type, known: Mapping[str, Value]) -> Sequence[Value]:
         """The possible values of a parameter."""
@@ -294,7 +397,12 @@ class CompiledInstance:
         return self._values_by_type[t]
 
     def _messages(
-        self, a: Transition, state: State, me: Value, known: Mapping[str, Value], received: Rec | None
+        self,
+        a: Transition,
+        state: State,
+        me: Value,
+        known: Mapping[str, Value],
+        received: Rec | None,
     ) -> Iterable[Any]:
         """The messages that a handler can receive."""
         assert a.receive is not None
@@ -313,7 +421,9 @@ class CompiledInstance:
         """The same as `meaning.deliverable`, in any order."""
         if self.instance.network == "fifo":
             return deliverable_messages(EvaluationScope(self.instance, state), m, me)
-        at, name, anyone = len(m.payload.fields), m.name, not m.to or me is None
+        at = len(m.payload.fields)
+        name = m.name
+        anyone = not m.to or me is None
         return [x for x in state[m.var] if x.name == name and (anyone or x.values[at] == me)]
 
     def _is_deliverable(self, m: MessageType, state: State, me: Value, message: Rec) -> bool:
@@ -325,28 +435,47 @@ class CompiledInstance:
         mine = not m.to or me is None or message.values[len(m.payload.fields)] == me
         return mine and message in state[m.var]
 
-    def _receive(self, a: Transition, state: State, message: Rec | None) -> tuple[State, tuple[Value, ...], Value]:
+    def _receive(
+        self, a: Transition, state: State, message: Rec | None
+    ) -> tuple[State, tuple[Value, ...], Value]:
         """The state without the received message, its fields and its sender."""
         if a.receive is None or message is None:
             return state, (), None
         m = self.instance.messages[a.receive.message]
-        before = state if self.log else consume_message(EvaluationScope(self.instance, state), m, message)
-        return before, message.values[: len(a.receive.fields)], message.values[-1] if a.receive.sender else None
+        before = (
+            state
+            if self.log
+            else consume_message(EvaluationScope(self.instance, state), m, message)
+        )
+        return (
+            before,
+            message.values[: len(a.receive.fields)],
+            message.values[-1] if a.receive.sender else None,
+        )
 
     # properties
 
-    def violated(self, state: State, changed: Iterable[str] | None = None, log: Any = None) -> Iterator[Property]:
-        """The invariants and lemmas that are false.  `changed`: test only those that depend on these variables (or with a log,
-        messages).  Raises EvaluationError."""
+    def violated(
+        self, state: State, changed: Iterable[str] | None = None, log: Any = None
+    ) -> Iterator[Property]:
+        """The invariants and lemmas that are false.  `changed`: test only those that depend on
+        these variables (or with a log, messages).  Raises EvaluationError.
+        """
         for p in self.predicates:
             if p.property.kind not in ("invariant", "lemma"):
                 continue
-            if (changed is None or p.depends(changed) or not p.asks.isdisjoint(changed)) and not p.holds(state, state, log):
+            if (
+                changed is None or p.depends(changed) or not p.asks.isdisjoint(changed)
+            ) and not p.holds(state, state, log):
                 yield p.property
 
     def broken(self, state: State, after: State, log: Any = None) -> Iterator[Property]:
         """The step properties that a step violates.  Raises EvaluationError."""
-        return (p.property for p in self.predicates if p.property.kind == "step" and not p.holds(state, after, log))
+        return (
+            p.property
+            for p in self.predicates
+            if p.property.kind == "step" and not p.holds(state, after, log)
+        )
 
 
 __all__ = ["ChoiceEnumerator", "CompiledAction", "CompiledInstance", "CompiledProperty", "Disabled"]

@@ -1,7 +1,8 @@
 """The reference for `check`: breadth-first exploration with `meaning`.
 
-It is slow and simple.  Tests compare the native engine with it: states, transitions, verdicts and lengths of counterexamples.
-After a violation the search still finishes the level, so the numbers do not depend on the order of states.
+It is slow and simple.  Tests compare the native engine with it: states, transitions, verdicts and
+lengths of counterexamples.  After a violation the search still finishes the level, so the numbers
+do not depend on the order of states.
 """
 
 from __future__ import annotations
@@ -10,10 +11,22 @@ import time
 from collections import Counter
 from typing import Any
 
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+)
 from spectrace.core.semantics.bounds import is_within_bound
 from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
+from spectrace.core.semantics.interpreter import (
+    ActionOutcome,
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+    successors,
+)
 from spectrace.core.typed import view
 from spectrace.core.typed.instance import Instance, Transition
 from spectrace.core.typed.ranks import STEP_RANK
@@ -29,13 +42,24 @@ def state_key(state: State) -> Key:
 
 
 class ReferenceSearch:
-    """One exploration.  `states` has every state found, with its parent and the first step that led to it."""
+    """One exploration.
 
-    def __init__(self, instance: Instance, limits: Limits | None = None, deadlock: bool = True, viewed: bool = False) -> None:
+    `states` has every state found, with its parent and the first step that led to it.
+    """
+
+    def __init__(
+        self,
+        instance: Instance,
+        limits: Limits | None = None,
+        deadlock: bool = True,
+        viewed: bool = False,
+    ) -> None:
         """`viewed`: identify states by the view of the instance, if it has one."""
         self.view_parts = view.view_expressions(instance) if viewed and instance.view else []
         instance = view.with_view_check(instance) if self.view_parts else instance
-        self.instance, self.limits, self.deadlock = instance, limits or Limits(), deadlock
+        self.instance = instance
+        self.limits = limits or Limits()
+        self.deadlock = deadlock
         self.states: dict[Key, tuple[Key | None, Step | None, State]] = {}
         self.findings: list[Finding] = []
         self.witnesses: dict[str, tuple[int, Key]] = {}
@@ -47,24 +71,30 @@ class ReferenceSearch:
         self.reachable = [p for p in instance.properties if p.kind == "reachable"]
 
     def key(self, state: State) -> Key:
-        """The key that identifies a state.  All states with an undefined view share one key; the first of them reports the
-        fault."""
+        """The key that identifies a state.  All states with an undefined view share one key; the
+        first of them reports the fault.
+        """
         if not self.view_parts:
             return state_key(state)
         try:
             return frozenset(
-                (str(i), evaluate(e, {}, EvaluationScope(self.instance, state))) for i, e in enumerate(self.view_parts)
+                (str(i), evaluate(e, {}, EvaluationScope(self.instance, state)))
+                for i, e in enumerate(self.view_parts)
             )
         except EvaluationError:
             return frozenset()
 
     def run(self) -> Result:
-        """Explores level by level until there are no new states, a property fails, or a limit is reached."""
+        """Explores level by level until there are no new states, a property fails, or a limit is
+        reached.
+        """
         started = time.perf_counter()
         seconds = self.limits.time_limit
         stopped: str | None = None
         try:
-            with enforce_limits(None if seconds is None else started + seconds, memory_limit(self.limits.max_memory)):
+            with enforce_limits(
+                None if seconds is None else started + seconds, memory_limit(self.limits.max_memory)
+            ):
                 stopped = self._levels()
         except TimeLimitExceeded:
             stopped = "time"
@@ -72,7 +102,9 @@ class ReferenceSearch:
             stopped = "memory"
         except KeyboardInterrupt:
             stopped = "interrupt"
-        return self._result("event" if self.findings else stopped, self.exhausted, time.perf_counter() - started)
+        return self._result(
+            "event" if self.findings else stopped, self.exhausted, time.perf_counter() - started
+        )
 
     def _levels(self) -> str | None:
         """Explores all levels.  Returns the limit that was reached, if any."""
@@ -111,13 +143,21 @@ class ReferenceSearch:
     def _expand(self, state: State) -> list[State]:
         """The new successors of a state."""
         new: list[State] = []
-        stuck, source = True, self.key(state)
+        stuck = True
+        source = self.key(state)
         for action in self.instance.actions:
             for outcome in successors(self.instance, action, state):
                 stuck = False
                 if outcome.state is None:
                     assert outcome.fault
-                    self._add_finding("fault", 0, self.depth, (state, action, outcome), outcome.fault.text, outcome.fault)
+                    self._add_finding(
+                        "fault",
+                        0,
+                        self.depth,
+                        (state, action, outcome),
+                        outcome.fault.text,
+                        outcome.fault,
+                    )
                     continue
                 self.transitions += 1
                 self.fired[action.name] += 1
@@ -132,7 +172,13 @@ class ReferenceSearch:
             self._add_finding("deadlock", 0, self.depth, state)
         return new
 
-    def _visit(self, state: State, parent: Key | None, step: tuple[Transition, ActionOutcome] | None, depth: int) -> bool:
+    def _visit(
+        self,
+        state: State,
+        parent: Key | None,
+        step: tuple[Transition, ActionOutcome] | None,
+        depth: int,
+    ) -> bool:
         """Adds a state and checks its properties, if it is new.  Returns whether it is."""
         k = self.key(state)
         if k in self.states:
@@ -158,21 +204,48 @@ class ReferenceSearch:
                 if not evaluate(p.expr, {}, world):
                     self._add_finding("step", i, self.depth + 1, (state, action, outcome))
             except EvaluationError as fault:
-                self._add_finding("fault", STEP_RANK + i, self.depth, (state, action, outcome), f"{p.name}: {fault.text}", fault)
+                self._add_finding(
+                    "fault",
+                    STEP_RANK + i,
+                    self.depth,
+                    (state, action, outcome),
+                    f"{p.name}: {fault.text}",
+                    fault,
+                )
 
     def _add_finding(
-        self, kind: str, index: int, steps: int, state: Any, text: str = "", fault: EvaluationError | None = None
+        self,
+        kind: str,
+        index: int,
+        steps: int,
+        state: Any,
+        text: str = "",
+        fault: EvaluationError | None = None,
     ) -> None:
         place = self.instance.model.place(fault.node) if fault else None
-        self.findings.append(Finding(steps, Finding.RANKS[kind], index, state, text, place, fault.kind if fault else None))
+        self.findings.append(
+            Finding(
+                steps, Finding.RANKS[kind], index, state, text, place, fault.kind if fault else None
+            )
+        )
 
     # the result
 
     def _result(self, stopped: str | None, exhaustive: bool, seconds: float) -> Result:
-        result = Result(Verdict.HOLDS, engine="python", stopped_by=stopped, depth=self.depth, excluded=self.excluded)
+        result = Result(
+            Verdict.HOLDS,
+            engine="python",
+            stopped_by=stopped,
+            depth=self.depth,
+            excluded=self.excluded,
+        )
         result.viewed = bool(self.view_parts)
-        result.exhaustive = exhaustive and not self.cut and not self.excluded and not self.view_parts
-        result.distinct_states, result.transitions, result.cut = len(self.states), self.transitions, self.cut
+        result.exhaustive = (
+            exhaustive and not self.cut and not self.excluded and not self.view_parts
+        )
+        result.distinct_states = len(self.states)
+        result.transitions = self.transitions
+        result.cut = self.cut
         result.fired = {a.name: self.fired[a.name] for a in self.instance.actions}
         result.witnesses = {n: d for n, (d, _) in self.witnesses.items()}
         result.witness_traces = {n: self.trace(k) for n, (_, k) in self.witnesses.items()}
@@ -185,13 +258,19 @@ class ReferenceSearch:
         if f.rank == Finding.RANKS["deadlock"]:
             return result.with_(verdict=Verdict.DEADLOCK, trace=self.trace(self.key(f.state)))
         if f.rank == Finding.RANKS["invariant"]:
-            return result.with_(verdict=Verdict.VIOLATED, property=self.asked[f.index].name, trace=self.trace(self.key(f.state)))
+            return result.with_(
+                verdict=Verdict.VIOLATED,
+                property=self.asked[f.index].name,
+                trace=self.trace(self.key(f.state)),
+            )
         before = f.state if isinstance(f.state, dict) else f.state[0]
         trace = self.trace(self.key(before))
         if f.rank == Finding.RANKS["step"]:
             _, action, outcome = f.state
             trace = Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
-            return result.with_(verdict=Verdict.VIOLATED, property=self.step_properties[f.index].name, trace=trace)
+            return result.with_(
+                verdict=Verdict.VIOLATED, property=self.step_properties[f.index].name, trace=trace
+            )
         return result.with_error(LocatedError(f.text, f.place, f.error_kind), trace)
 
     def trace(self, k: Key) -> Trace:

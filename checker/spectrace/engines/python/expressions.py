@@ -1,4 +1,7 @@
-"""Expressions as Python text.  The text itself cannot fault: lines before it check partial operators and run loops."""
+"""Expressions as Python text.
+
+The text itself cannot fault: lines before it check partial operators and run loops.
+"""
 
 from __future__ import annotations
 
@@ -19,21 +22,27 @@ def both(a: ir.Expr, b: ir.Expr) -> ir.Expr:
 
 
 class Expressions(Loops):
-    """Writes expressions.  `cells`: write the code of one process, in which a variable holds the value of this process
-    alone, not a map over all processes.  `log`: the network is not a variable but a separate log, which only properties read."""
+    """Writes expressions.  `cells`: write the code of one process, in which a variable holds the
+    value of this process
+    alone, not a map over all processes.  `log`: the network is not a variable but a separate log,
+    which only properties read.
+    """
 
     def __init__(self, module: GeneratedModule, cells: bool = False, log: bool = False) -> None:
         super().__init__(module)
-        self.cells, self.log = cells, log
+        self.cells = cells
+        self.log = log
         self.asked: set[str] = set()  # messages that `sent` asks for
-        self.called: list[str] = []  # in the body of a recursive definition: the names that stand for definitions
+        # in the body of a recursive definition: the names that stand for definitions
+        self.called: list[str] = []
 
     def expr(self, e: ir.Expr) -> str:
         """The text of an expression; writes the lines that must run before it."""
         at = self._hoisting_level(e) if self.loops and type(e) not in LEAVES and costly(e) else None
         if at is None:
             return self._expr(e)
-        names = tuple(sorted(self.env[n] for n in free_names(e) if n))  # the same local may have another Python name elsewhere
+        # the same local may have another Python name elsewhere
+        names = tuple(sorted(self.env[n] for n in free_names(e) if n))
         return self._hoisted((e, names), self._loops_of(e), at, lambda: self._expr(e))
 
     def _expr(self, e: ir.Expr) -> str:
@@ -43,7 +52,11 @@ class Expressions(Loops):
             case ir.Local():
                 return self.env[e.name]
             case ir.Const():
-                return self._called(e.value) if isinstance(e.value, LazyFunction) else self.constant(e.value, e.type)
+                return (
+                    self._called(e.value)
+                    if isinstance(e.value, LazyFunction)
+                    else self.constant(e.value, e.type)
+                )
             case ir.Read():
                 return self._read(e)
             case ir.If():
@@ -56,7 +69,9 @@ class Expressions(Loops):
                 return self._fold(e)
             case ir.Let():
                 value = self.atom(self.expr(e.value))
-                return str(self._bound(e.name, value, self._loops_of(e.value), lambda: self.expr(e.body)))
+                return str(
+                    self._bound(e.name, value, self._loops_of(e.value), lambda: self.expr(e.body))
+                )
             case ir.Fit():
                 return self._fit(e)
             case ir.Sent():
@@ -64,7 +79,10 @@ class Expressions(Loops):
         raise AssertionError(f"not an instance-level expression: {e}")
 
     def _called(self, f: LazyFunction) -> str:
-        """The Python name of a recursive definition.  If its bodies cannot be compiled, they are interpreted."""
+        """The Python name of a recursive definition.
+
+        If its bodies cannot be compiled, they are interpreted.
+        """
         names: dict[str, str] = {}
         called = self.module.keep(CompiledFunction(f, names, self.module.space), "K", ("called", f))
         if getattr(self.module.space[called], "names", None) is not names:  # already compiled
@@ -78,10 +96,15 @@ class Expressions(Loops):
         return called
 
     def define(self, name: str, called: list[str], params: tuple[str, ...], body: ir.Expr) -> None:
-        """Adds a function for a body, with the signature that `CompiledFunction` expects.  called: the definitions that it may call."""
+        """Adds a function for a body, with the signature that `CompiledFunction` expects.
+
+        called: the definitions that it may call.
+        """
         self.called, self.env = called, {n: self.name(n) for n in (*called, *params)}
         text = self.expr(body)
-        lines = [f"{self.env[n]} = KNOWN[{n!r}]" for n in called] + [f"{local} = S[{v!r}]" for v, local in self.vars.items()]
+        lines = [f"{self.env[n]} = KNOWN[{n!r}]" for n in called] + [
+            f"{local} = S[{v!r}]" for v, local in self.vars.items()
+        ]
         head = f"def {name}({', '.join(['S', 'KNOWN', *(self.env[n] for n in params)])}):"
         self.module.add([head, *(INDENT + line for line in (*lines, *self.out, f"return {text}"))])
 
@@ -106,14 +129,21 @@ class Expressions(Loops):
         return r
 
     def _quant(self, e: ir.Quant) -> str:
-        where = e.body.cond if isinstance(e.body, ir.If) and e.kind == "forall" and e.body.orelse == TRUE else e.body
+        where = (
+            e.body.cond
+            if isinstance(e.body, ir.If) and e.kind == "forall" and e.body.orelse == TRUE
+            else e.body
+        )
         where = where if e.kind == "exists" or where is not e.body else TRUE
         fields = find_source_fields(e.name, e.body, e.kind == "exists") if self.log else None
-        x, over, lines, body, faulty = self._loop(e.name, e.domain, where, lambda: self.expr(e.body), fields=fields)
+        x, over, lines, body, faulty = self._loop(
+            e.name, e.domain, where, lambda: self.expr(e.body), fields=fields
+        )
         r = self.temp(str(e.kind == "forall"))
         self.out.append(f"for {x} in {over}:")
         hit = f"if not {body}:" if e.kind == "forall" else f"if {body}:"
-        stop = [] if faulty else [f"{INDENT}break"]  # if the body can fault, it is evaluated for every element
+        # if the body can fault, it is evaluated for every element
+        stop = [] if faulty else [f"{INDENT}break"]
         self.nest([*lines, hit, f"{INDENT}{r} = {e.kind != 'forall'}", *stop])
         return r
 
@@ -125,7 +155,8 @@ class Expressions(Loops):
             domain: ir.Expr = ir.Apply(types.Set(e.type.key), "all", (), e.type.key)
             where: ir.Expr = TRUE
         else:
-            domain, where = e.domain, e.where
+            domain = e.domain
+            where = e.where
         keyed = isinstance(e, ir.Mapping)
 
         def body() -> tuple[str, list[str], str]:
@@ -154,7 +185,9 @@ class Expressions(Loops):
             lines, value = self.inside(lambda: self.expr(e.body))
             return test, lines, value
 
-        x, over, lines, (test, inner, value), _ = self._loop(e.name, e.domain, e.where, body, repeats=False)
+        x, over, lines, (test, inner, value), _ = self._loop(
+            e.name, e.domain, e.where, body, repeats=False
+        )
         if e.kind in ("union", "concat"):
             return self._joined(e, x, over, lines, test, inner, value)
         total = e.kind == "sum"
@@ -172,25 +205,44 @@ class Expressions(Loops):
             return r
         return self.temp(f"extreme({self.node(e)}, {r})")
 
-    def _joined(self, e: ir.Fold, x: str, over: str, lines: list[str], test: str, inner: list[str], value: str) -> str:
+    def _joined(
+        self,
+        e: ir.Fold,
+        x: str,
+        over: str,
+        lines: list[str],
+        test: str,
+        inner: list[str],
+        value: str,
+    ) -> str:
         """A fold that unites sets or concatenates sequences."""
         wrap = "frozenset" if e.kind == "union" else "tuple"
         if e.kind == "concat" and not over.startswith("range("):
             over = f"sorted({over})"
         if not lines and not inner:
-            one = e.body.args[0] if isinstance(e.body, ir.Apply) and e.body.op == "seq" and len(e.body.args) == 1 else None
+            one = (
+                e.body.args[0]
+                if isinstance(e.body, ir.Apply) and e.body.op == "seq" and len(e.body.args) == 1
+                else None
+            )
             item, more = (value[1:-2], "") if one is not None else ("item", f" for item in {value}")
-            return f"{wrap}([{item} for {x} in {over}{'' if test == 'True' else f' if {test}'}{more}])"
+            return (
+                f"{wrap}([{item} for {x} in {over}{'' if test == 'True' else f' if {test}'}{more}])"
+            )
         r = self.temp("[]")
         self.out.append(f"for {x} in {over}:")
         self.nest([*lines, f"if {test}:", *(INDENT + line for line in [*inner, f"{r} += {value}"])])
         return f"{wrap}({r})"
 
     def _fit(self, e: ir.Fit) -> str:
-        value, a, t = self.expr(e.value), e.value.type, e.type
+        value = self.expr(e.value)
+        a = e.value.type
+        t = e.type
         if isinstance(t, types.BagOf):  # the empty set is also the empty bag
             self.faults += 1
-            return self.temp(f"fit({self.node(e)}, {value}, {self.module.keep(t, 'T', ('type', t))})")
+            return self.temp(
+                f"fit({self.node(e)}, {value}, {self.module.keep(t, 'T', ('type', t))})"
+            )
         if is_subtype(a, t):
             return value
         x = self.atom(value)
@@ -213,8 +265,23 @@ class Expressions(Loops):
             and known[0] == e.args[0]
         ):
             return f"{known[1]}[{self.env[e.args[1].name]}]"
-        if op == "len" and isinstance(x := e.args[0], ir.SetOf) and isinstance(x.body, ir.Local) and x.body.name == x.name:
-            return self._fold(ir.Fold(e.type, "sum", x.name, x.domain, x.where, ir.Const(types.Int(1, 1), 1), span=e.span))
+        if (
+            op == "len"
+            and isinstance(x := e.args[0], ir.SetOf)
+            and isinstance(x.body, ir.Local)
+            and x.body.name == x.name
+        ):
+            return self._fold(
+                ir.Fold(
+                    e.type,
+                    "sum",
+                    x.name,
+                    x.domain,
+                    x.where,
+                    ir.Const(types.Int(1, 1), 1),
+                    span=e.span,
+                )
+            )
         if op == "all":
             self._check_size(e, e.attr, False)
             return self.module.keep(frozenset(types.values(e.attr)), "K", ("set", e.attr))
@@ -222,7 +289,11 @@ class Expressions(Loops):
         return self.operator(e, args)
 
     def _is_called(self, e: ir.Expr) -> bool:
-        return e.name in self.called if isinstance(e, ir.Local) else isinstance(e, ir.Const) and isinstance(e.value, LazyFunction)
+        return (
+            e.name in self.called
+            if isinstance(e, ir.Local)
+            else isinstance(e, ir.Const) and isinstance(e.value, LazyFunction)
+        )
 
     def _own(self, args: tuple[ir.Expr, ...]) -> bool:
         """Are the arguments a process variable and `self`?"""
@@ -234,7 +305,8 @@ class Expressions(Loops):
         )
 
     def _member(self, e: ir.Apply) -> str:
-        x, c = e.args[0], as_range(e.args[1])
+        x = e.args[0]
+        c = as_range(e.args[1])
         match c:
             case ir.Apply(op="all", attr=t):
                 return condition(self.atom(self.expr(x)), x.type, t, self.module)
@@ -244,8 +316,17 @@ class Expressions(Loops):
             case ir.Apply(op="indices", args=(s,)):
                 text = self.atom(self.expr(x))
                 return f"(0 <= {text} < len({self.expr(s)}))"
-        if isinstance(c, ir.SetOf) and self._hoisting_level(c) is None:  # the set would be used only once
-            return self._quant(ir.Quant(e.type, "exists", c.name, c.domain, both(c.where, ir.Apply(e.type, "eq", (c.body, x)))))
+        # the set would be used only once
+        if isinstance(c, ir.SetOf) and self._hoisting_level(c) is None:
+            return self._quant(
+                ir.Quant(
+                    e.type,
+                    "exists",
+                    c.name,
+                    c.domain,
+                    both(c.where, ir.Apply(e.type, "eq", (c.body, x))),
+                )
+            )
         text = self.expr(x)
         return f"({text} in {self.expr(c)})"
 
@@ -262,7 +343,9 @@ class Expressions(Loops):
         content = self.var(m.var, e.primed)
         if self.instance.network != "fifo" and len(given) == len(texts):
             return f"(Rec({m.name!r}, {self._op_seq(e, *given)}) in {content})"  # type: ignore[arg-type]
-        tests = [f"{x}.values[{i}] == {t}" for x in ("m",) for i, t in enumerate(texts) if t is not None]
+        tests = [
+            f"{x}.values[{i}] == {t}" for x in ("m",) for i, t in enumerate(texts) if t is not None
+        ]
         every = f"m in {content}"
         if self.instance.network == "fifo":
             every = f"row in {content}.values() for q in row.values() for m in q"

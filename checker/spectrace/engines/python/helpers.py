@@ -51,18 +51,24 @@ def places(s: tuple[Any, ...]) -> dict[Any, list[int]]:
 
 MIN_CACHED = 32  # the set of items is cached only for sequences of at least this length
 MAX_CACHED = 16  # the most sets in the cache
-SETS: dict[int, tuple[tuple[Any, ...], frozenset[Any]]] = {}  # the cache, by the identity of the sequence, which it keeps alive
+# the cache, by the identity of the sequence, which it keeps alive
+SETS: dict[int, tuple[tuple[Any, ...], frozenset[Any]]] = {}
 _SETS_LOCK = threading.Lock()  # for writers
 
 
 def elements(s: tuple[Any, ...]) -> frozenset[Any]:
-    """The set of items of a sequence.  If the sequence extends a cached one, only the new items are added."""
+    """The set of items of a sequence.
+
+    If the sequence extends a cached one, only the new items are added.
+    """
     if len(s) < MIN_CACHED:
         return frozenset(s)
     if cached := SETS.get(id(s)):
         return cached[1]
     with _SETS_LOCK:
-        known = [(t, found) for t, found in SETS.values() if len(t) <= len(s) and t[-1] is s[len(t) - 1]]
+        known = [
+            (t, found) for t, found in SETS.values() if len(t) <= len(s) and t[-1] is s[len(t) - 1]
+        ]
         t, found = max(known, key=lambda one: len(one[0]), default=((), frozenset()))
         found = found.union(s[len(t) :]) if s[: len(t)] == t else frozenset(s)
         if len(SETS) >= MAX_CACHED:

@@ -16,14 +16,16 @@ class Lines:
     """The lines of one function.  `env`: the Python names of the binders in scope."""
 
     def __init__(self, module: GeneratedModule) -> None:
-        self.module, self.instance = module, module.instance
+        self.module = module
+        self.instance = module.instance
         self.out: list[str] = []
         self.env: dict[str, str] = {}
         self.used: set[str] = set()  # variables that are read
         self.written: set[str] = set()
         self.faults = 0  # checks written so far
         self.fresh = 0  # names made so far
-        self.names: dict[str, int] = {}  # every local Python name, with the value of `fresh` when it was made; 0 for variables
+        # every local Python name, with the value of `fresh` when it was made; 0 for variables
+        self.names: dict[str, int] = {}
         self.vars: dict[str, str] = {}  # the Python names of the variables
 
     def expr(self, e: ir.Expr) -> str:
@@ -48,9 +50,11 @@ class Lines:
 
     def inside(self, write: Callable[[], Any]) -> tuple[list[str], Any]:
         """The lines that `write` writes, and its result.  The lines are not added."""
-        outer, self.out = self.out, []
+        outer = self.out
+        self.out = []
         result = write()
-        lines, self.out = self.out, outer
+        lines = self.out
+        self.out = outer
         return lines, result
 
     def nest(self, lines: list[str]) -> None:
@@ -71,6 +75,8 @@ class Lines:
             self.used.add(name)
         key = name + ("'" if primed else "")
         if key not in self.vars:
-            self.vars[key] = f"{'w' if primed else 'v'}{len(self.vars)}_{re.sub(r'[^A-Za-z0-9]', '_', name)}"
+            self.vars[key] = (
+                f"{'w' if primed else 'v'}{len(self.vars)}_{re.sub(r'[^A-Za-z0-9]', '_', name)}"
+            )
             self.names[self.vars[key]] = 0
         return self.vars[key]

@@ -4,9 +4,20 @@ from __future__ import annotations
 
 import time
 
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+)
 from spectrace.core.semantics import liveness
-from spectrace.core.semantics.lasso import CycleSearch, Lasso, find_shortest_lasso, find_stems, shortest_paths
+from spectrace.core.semantics.lasso import (
+    CycleSearch,
+    Lasso,
+    find_shortest_lasso,
+    find_stems,
+    shortest_paths,
+)
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.model import Temporal
 from spectrace.engines.liveness import (
@@ -42,18 +53,32 @@ def _judge(instance: Instance, result: Result) -> Result:
             lost = set(liveness.find_unrecoverable_states(instance, graph, t))
             if lost:
                 way = next(
-                    shortest_paths(graph.initial, lambda n: [x for x, _, _ in graph.steps[n] if x is not None], lost.__contains__)
+                    shortest_paths(
+                        graph.initial,
+                        lambda n: [x for x, _, _ in graph.steps[n] if x is not None],
+                        lost.__contains__,
+                    )
                 )
-                return report_liveness_violation(result, t, replayed(instance, [graph.states[n] for n in way]))
+                return report_liveness_violation(
+                    result, t, replayed(instance, [graph.states[n] for n in way])
+                )
             continue
-        found = [x for env in liveness.quantifier_cases(t) if (x := find_counterexample(instance, graph, t, env))]
+        found = [
+            x
+            for env in liveness.quantifier_cases(t)
+            if (x := find_counterexample(instance, graph, t, env))
+        ]
         if found:
             shortest = min(found, key=lambda x: len(x.stem) + len(x.cycle))
-            return report_liveness_violation(result, t, replay_lasso(instance, shortest, graph.states.__getitem__))
+            return report_liveness_violation(
+                result, t, replay_lasso(instance, shortest, graph.states.__getitem__)
+            )
     return conclude_liveness(result)
 
 
-def find_counterexample(instance: Instance, graph: liveness.ReferenceGraph, t: Temporal, env: liveness.Env) -> Lasso | None:
+def find_counterexample(
+    instance: Instance, graph: liveness.ReferenceGraph, t: Temporal, env: liveness.Env
+) -> Lasso | None:
     """A counterexample for one combination of values of the outer `forall`."""
     found = liveness.find_violation(instance, graph, t, env)
     if found is None:
@@ -73,4 +98,9 @@ def find_counterexample(instance: Instance, graph: liveness.ReferenceGraph, t: T
     ends = set[int]().union(*parts)
     early_ends = ends if liveness.SHAPES[t.kind].may_begin_in_cycle else set()
     early_stems = shortest_paths(graph.initial, targets, early_ends.__contains__)
-    return find_shortest_lasso(find_stems(graph.initial, begins, stays, ends, steps), cycle, early_stems, begins.__contains__)
+    return find_shortest_lasso(
+        find_stems(graph.initial, begins, stays, ends, steps),
+        cycle,
+        early_stems,
+        begins.__contains__,
+    )

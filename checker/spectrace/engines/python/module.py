@@ -1,4 +1,6 @@
-"""The generated Python module of an instance, and the errors for specs that cannot become Python code."""
+"""The generated Python module of an instance, and the errors for specs that cannot become Python
+code.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +21,9 @@ class DomainTooLarge(Exception):
 
     def __init__(self, node: ir.Node, size: int) -> None:
         super().__init__(
-            f"this goes through {size:,} values" if size < 1 << 64 else "this goes through more values than can be counted"
+            f"this goes through {size:,} values"
+            if size < 1 << 64
+            else "this goes through more values than can be counted"
         )
         self.node = node
 

@@ -5,8 +5,8 @@
     state = acceptor.start.first(None, me)                 # its own variables, by name
     step = acceptor.handlers["Prepare"][0].first(state, me, fields=(3,), sender=None)
 
-A step takes the node's own variables and returns the new ones and the messages sent.  There is no network, no ghost and no other
-process.  The values are those of `meaning`.
+A step takes the node's own variables and returns the new ones and the messages sent.  There is no
+network, no ghost and no other process.  The values are those of `meaning`.
 """
 
 from __future__ import annotations
@@ -53,7 +53,9 @@ class SentMessage:
 
 @dataclass(frozen=True)
 class LocalStep:
-    """A step of a process: its variables after it, the messages sent, and the choices by their names in the spec."""
+    """A step of a process: its variables after it, the messages sent, and the choices by their
+    names in the spec.
+    """
 
     action: Transition
     state: State
@@ -78,8 +80,10 @@ def _refuse_to_choose(*_: object) -> Value:
 
 @dataclass(frozen=True)
 class LocalAction:
-    """An action or handler of a process.  `durable`: the variables it may write that survive a crash.  `discards`: the `require`
-    of a handler with `discard`; if it blocks, the message will never be of use."""
+    """An action or handler of a process.  `durable`: the variables it may write that survive a
+    crash.  `discards`: the `require` of a handler with `discard`; if it blocks, the message will
+    never be of use.
+    """
 
     action: Transition
     run: Callable[..., Any]
@@ -104,45 +108,78 @@ class LocalAction:
         known: Mapping[str, Value] | None = None,
         pick: Callable[[int, Iterable[Value], Any], Value] | None = None,
     ) -> Iterator[LocalStep | BlockedStep]:
-        """Generates the outcome for each combination of choices, Blocked if the step is not enabled.  `known`: given choices, by
-        name.  `pick`: a function that makes the choices instead, for a single outcome.  Raises EvaluationError."""
-        mine = (me, *params) if self.action.params and self.action.params[0][0] == "self" else params
+        """Generates the outcome for each combination of choices, Blocked if the step is not
+        enabled.  `known`: given choices, by name.  `pick`: a function that makes the choices
+        instead, for a single outcome.  Raises EvaluationError.
+        """
+        mine = (
+            (me, *params) if self.action.params and self.action.params[0][0] == "self" else params
+        )
         given = (state if state is not None else UnstartedState(), mine, fields, sender)
         if not self.chooses or pick is not None:
             yield self._outcome(self.run(*given, pick), ())
             return
         sites = (
-            {i: known[n] for i, s in enumerate(self.sites) if isinstance(s, Choose) and (n := base_name(s.name)) in known}
+            {
+                i: known[n]
+                for i, s in enumerate(self.sites)
+                if isinstance(s, Choose) and (n := base_name(s.name)) in known
+            }
             if known
             else None
         )
         for choices, result in ChoiceEnumerator(lambda pick: self.run(*given, pick), sites):
             if isinstance(result, EvaluationError):
                 raise result
-            yield self._outcome(result, tuple((base_name(self.sites[i].name), x) for i, x in choices))  # type: ignore[attr-defined]
+            yield self._outcome(
+                result, tuple((base_name(self.sites[i].name), x) for i, x in choices)
+            )  # type: ignore[attr-defined]
 
     def only(
-        self, state: State | None, me: Value, params: tuple[Value, ...], fields: tuple[Value, ...], sender: Value
+        self,
+        state: State | None,
+        me: Value,
+        params: tuple[Value, ...],
+        fields: tuple[Value, ...],
+        sender: Value,
     ) -> LocalStep | None:
-        """The outcome of an action without choices; None if it is not enabled.  Raises EvaluationError."""
-        mine = (me, *params) if self.action.params and self.action.params[0][0] == "self" else params
-        result = self.run(state if state is not None else UnstartedState(), mine, fields, sender, None)
-        return None if type(result) is int else LocalStep(self.action, result[0], tuple(SentMessage(*s) for s in result[1]))
+        """The outcome of an action without choices; None if it is not enabled.
+
+        Raises EvaluationError.
+        """
+        mine = (
+            (me, *params) if self.action.params and self.action.params[0][0] == "self" else params
+        )
+        result = self.run(
+            state if state is not None else UnstartedState(), mine, fields, sender, None
+        )
+        return (
+            None
+            if type(result) is int
+            else LocalStep(self.action, result[0], tuple(SentMessage(*s) for s in result[1]))
+        )
 
     def is_blocked_at_once(self, state: State, me: Value, params: tuple[Value, ...]) -> bool:
-        """Does a `require` stop this spontaneous action before its first choice?  Cheaper than `ways`."""
+        """Does a `require` stop this spontaneous action before its first choice?
+
+        Cheaper than `ways`.
+        """
         mine = (me, *params) if len(self.action.params) > len(params) else params
         try:
             return type(self.run(state, mine, (), None, _refuse_to_choose)) is int
         except (_ReachedChoice, EvaluationError):
             return False
 
-    def _outcome(self, result: Any, choices: tuple[tuple[str, Value], ...]) -> LocalStep | BlockedStep:
+    def _outcome(
+        self, result: Any, choices: tuple[tuple[str, Value], ...]
+    ) -> LocalStep | BlockedStep:
         if isinstance(result, int):
             return BlockedStep(self.sites[result])
         return LocalStep(self.action, result[0], tuple(SentMessage(*s) for s in result[1]), choices)
 
-    def first(self, state: State | None, me: Value, *args: Any, **more: Any) -> LocalStep | BlockedStep:
+    def first(
+        self, state: State | None, me: Value, *args: Any, **more: Any
+    ) -> LocalStep | BlockedStep:
         """The first outcome that is a step, else the first Blocked."""
         blocked: LocalStep | BlockedStep | None = None
         for way in self.ways(state, me, *args, **more):
@@ -153,13 +190,20 @@ class LocalAction:
         return blocked
 
     def assignments(
-        self, rng: random.Random, known: Mapping[str, Value], ideas: Callable[[Type], Iterable[Value]]
+        self,
+        rng: random.Random,
+        known: Mapping[str, Value],
+        ideas: Callable[[Type], Iterable[Value]],
     ) -> Iterator[Any]:
-        """Combinations of values for the parameters, in random order.  `known`: given values, by name.  Of a large type only
-        the values from `ideas` are tried, and also its first values unless it is a range of numbers or a sort."""
+        """Combinations of values for the parameters, in random order.  `known`: given values, by
+        name.  Of a large type only the values from `ideas` are tried, and also its first values
+        unless it is a range of numbers or a sort.
+        """
         return product(*(self._candidates(n, t, rng, known, ideas) for n, t in self.params))
 
-    def _candidates(self, name: str, t: Type, rng: random.Random, known: Mapping[str, Value], ideas: Any) -> list[Value]:
+    def _candidates(
+        self, name: str, t: Type, rng: random.Random, known: Mapping[str, Value], ideas: Any
+    ) -> list[Value]:
         if name in known:
             return [known[name]] if is_member(known[name], t) else []
         if card(t) <= MAX_TRIED:
@@ -192,19 +236,26 @@ class CompiledProcesses:
     """The process types of a local instance (see `bind_local`).  Raises NotLocal, TooLarge."""
 
     def __init__(self, instance: Instance) -> None:
-        self.instance, self.module = instance, GeneratedModule(instance)
-        made = [write_action(self.module, f"local_{i}", a, True, False) for i, a in enumerate(instance.actions)]
+        self.instance = instance
+        self.module = GeneratedModule(instance)
+        made = [
+            write_action(self.module, f"local_{i}", a, True, False)
+            for i, a in enumerate(instance.actions)
+        ]
         space = self.module.execute()
         kept = frozenset(v.name for v in instance.vars.values() if v.durable)
         self.actions = [
-            LocalAction(a, space[f"local_{i}"], *made[i], self.module.sites, made[i][0] & kept, _discards(a))
+            LocalAction(
+                a, space[f"local_{i}"], *made[i], self.module.sites, made[i][0] & kept, _discards(a)
+            )
             for i, a in enumerate(instance.actions)
         ]
         self.processes = {p: self._process(p) for p in instance.model.processes}
 
     def definition(self, found: Def, anybody: bool = False) -> Callable[[State, Value], Value]:
-        """A parameterless definition of a process, as a function of a node's variables and identity.  anybody: refuse a
-        definition that depends on the identity.  Raises NotLocal."""
+        """A parameterless definition of a process, as a function of a node's variables and
+        identity.  anybody: refuse a definition that depends on the identity.  Raises NotLocal.
+        """
         module = GeneratedModule(self.instance)
         w = StatementWriter(module, cells=True)
         w.env["self"] = "SELF"
@@ -213,8 +264,13 @@ class CompiledProcesses:
         if ghost := next((v for v in w.vars if self.instance.vars[v].ghost), None):
             raise NotLocal(found, f"`{found.name}` reads `{ghost}`, a ghost, which no node has")
         if anybody and any("SELF" in line for line in (*w.out, value)):
-            raise NotLocal(found, f"`{found.name}` depends on `self`: it has to tell from the variables alone")
-        lines = ["def definition(S, SELF):", *(f"    {local} = S[{v!r}]" for v, local in w.vars.items())]
+            raise NotLocal(
+                found, f"`{found.name}` depends on `self`: it has to tell from the variables alone"
+            )
+        lines = [
+            "def definition(S, SELF):",
+            *(f"    {local} = S[{v!r}]" for v, local in w.vars.items()),
+        ]
         module.add([*lines, *(f"    {line}" for line in w.out), f"    return {value}"])
         made: Callable[[State, Value], Value] = module.execute()["definition"]
         return made
@@ -254,4 +310,12 @@ def _discards(a: Transition) -> Node | None:
     return a.body[0] if a.receive and a.receive.discard is not None else None
 
 
-__all__ = ["BlockedStep", "CompiledProcess", "CompiledProcesses", "LocalAction", "LocalStep", "SentMessage", "State"]
+__all__ = [
+    "BlockedStep",
+    "CompiledProcess",
+    "CompiledProcesses",
+    "LocalAction",
+    "LocalStep",
+    "SentMessage",
+    "State",
+]

@@ -55,7 +55,11 @@ class Operators(Lines):
     """Writes operators, given the texts of their arguments."""
 
     def constant(self, v: Any, t: types.Type) -> str:
-        if v is None or isinstance(v, bool | int) or (isinstance(v, str) and isinstance(t, types.Enum | types.Option)):
+        if (
+            v is None
+            or isinstance(v, bool | int)
+            or (isinstance(v, str) and isinstance(t, types.Enum | types.Option))
+        ):
             return repr(v) if not isinstance(v, int) or v >= 0 else f"({v})"
         return self.module.keep(v, "K", ("const", type(v), v))
 
@@ -79,7 +83,8 @@ class Operators(Lines):
 
     def _order(self, e: ir.Apply, a: str, b: str, sign: str) -> str:
         """`a sign b` in the order of the language."""
-        x, y = e.args[0].type, e.args[1].type
+        x = e.args[0].type
+        y = e.args[1].type
         t = join(x, y)
         if has_python_order(t):
             return f"({a} {sign} {b})"
@@ -88,9 +93,14 @@ class Operators(Lines):
             return f"({rank}[{a}] {sign} {rank}[{b}])"
         if isinstance(t, types.Option) and has_python_order(t.elem) and sign in "<>":
             low, high, below, above = (a, b, x, y) if sign == "<" else (b, a, y, x)
-            low, high = self.atom(low), self.atom(high)
+            low = self.atom(low)
+            high = self.atom(high)
             some = f"{high} is not None and " if isinstance(above, types.Option) else ""
-            none = f"({low} is None or {low} < {high})" if isinstance(below, types.Option) else f"{low} < {high}"
+            none = (
+                f"({low} is None or {low} < {high})"
+                if isinstance(below, types.Option)
+                else f"{low} < {high}"
+            )
             return f"({some}{none})"
         if isinstance(t, types.Option) and has_python_order(t.elem):
             return f"(not {self._order(e, a, b, '>' if sign == '<=' else '<')})"
@@ -111,7 +121,12 @@ class Operators(Lines):
     def _divide(self, e: ir.Apply, a: str, b: str, sign: str) -> str:
         t = e.args[1].type
         b = self.atom(b)
-        if not (isinstance(t, types.Int) and isinstance(t.lo, int) and isinstance(t.hi, int) and (t.lo > 0 or t.hi < 0)):
+        if not (
+            isinstance(t, types.Int)
+            and isinstance(t.lo, int)
+            and isinstance(t.hi, int)
+            and (t.lo > 0 or t.hi < 0)
+        ):
             self._undefined(f"{b} != 0", e, a, b)
         return f"({a} {sign} {b})"
 
@@ -139,7 +154,10 @@ class Operators(Lines):
         t = e.args[0].type
         assert isinstance(t, types.Record)
         r, at = self.atom(r), t.index(e.attr)
-        return f"Rec({t.name!r}, ({', '.join(v if i == at else f'{r}.values[{i}]' for i in range(len(t.fields)))},))"
+        return (
+            f"Rec({t.name!r}, "
+            f"({', '.join(v if i == at else f'{r}.values[{i}]' for i in range(len(t.fields)))},))"
+        )
 
     def _op_item(self, e: ir.Apply, t: str) -> str:
         return f"{t}[{e.attr}]"
@@ -168,14 +186,16 @@ class Operators(Lines):
 
     def _op_index(self, e: ir.Apply, c: str, i: str) -> str:
         if not isinstance(e.args[0].type, types.MapOf):
-            c, i = self.atom(c), self.atom(i)
+            c = self.atom(c)
+            i = self.atom(i)
             self._undefined(f"0 <= {i} < len({c})", e, c, i)
         return f"{c}[{i}]"
 
     def _op_with_index(self, e: ir.Apply, c: str, i: str, v: str) -> str:
         if isinstance(e.args[0].type, types.MapOf):
             return f"{c}.set({i}, {v})"
-        c, i = self.atom(c), self.atom(i)
+        c = self.atom(c)
+        i = self.atom(i)
         self._undefined(f"0 <= {i} < len({c})", e, c, i, v)
         return f"(*{c}[:{i}], {v}, *{c}[{i} + 1:])"
 
@@ -185,12 +205,15 @@ class Operators(Lines):
         return f"{s}[-1]"
 
     def _op_slice(self, e: ir.Apply, s: str, a: str, b: str) -> str:
-        s, a, b = self.atom(s), self.atom(a), self.atom(b)
+        s = self.atom(s)
+        a = self.atom(a)
+        b = self.atom(b)
         self._undefined(f"0 <= {a} <= {b} <= len({s})", e, s, a, b)
         return f"{s}[{a}:{b}]"
 
     def _op_bag_remove(self, e: ir.Apply, b: str, x: str) -> str:
-        b, x = self.atom(b), self.atom(x)
+        b = self.atom(b)
+        x = self.atom(x)
         self._undefined(f"{x} in {b}", e, b, x)
         return f"{b}.add({x}, -1)"
 

@@ -1,7 +1,9 @@
-"""Random walks with `meaning`, for instances that are too large to explore, and to generate behaviours.
+"""Random walks with `meaning`, for instances that are too large to explore, and to generate
+behaviours.
 
-A walk checks all properties on its way.  It can find violations but never prove that there are none.  First an action is chosen
-among those that can change something, by weight, then one of its steps.  The same seed gives the same walks.
+A walk checks all properties on its way.  It can find violations but never prove that there are
+none.  First an action is chosen among those that can change something, by weight, then one of its
+steps.  The same seed gives the same walks.
 """
 
 from __future__ import annotations
@@ -12,25 +14,48 @@ from itertools import islice
 
 from spectrace.core.semantics.bounds import is_within_bound
 from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationError, EvaluationScope, State, evaluate, successors
+from spectrace.core.semantics.interpreter import (
+    ActionOutcome,
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+    successors,
+)
 from spectrace.core.typed.instance import Instance, Transition, Var
 from spectrace.core.typed.values import Value
 from spectrace.engines.python.explore import as_step
 from spectrace.engines.results import Result, Step, Trace, Verdict
 
 Move = tuple[Transition, ActionOutcome]
-MAX_LISTED = 10_000  # the most initial states that are listed; if there are more, each walk builds one from random choices
+# the most initial states that are listed; if there are more, each walk builds one from random
+# choices
+MAX_LISTED = 10_000
 
 
 class ReferenceWalker:
     """Random walks through one instance."""
 
-    def __init__(self, instance: Instance, seed: int, deadlock: bool, weights: Mapping[str, float] | None = None) -> None:
-        self.instance, self.deadlock, self.weights = instance, deadlock, weights or {}
+    def __init__(
+        self,
+        instance: Instance,
+        seed: int,
+        deadlock: bool,
+        weights: Mapping[str, float] | None = None,
+    ) -> None:
+        self.instance = instance
+        self.deadlock = deadlock
+        self.weights = weights or {}
         self.random = random.Random(seed)
         listed = list(islice(initial_states(instance), MAX_LISTED + 1))
-        self.initial = [s for s in listed if is_within_bound(self.instance, s)] if len(listed) <= MAX_LISTED else None
-        if self.initial is None and not any(is_within_bound(self.instance, s) for s in initial_states(instance)):
+        self.initial = (
+            [s for s in listed if is_within_bound(self.instance, s)]
+            if len(listed) <= MAX_LISTED
+            else None
+        )
+        if self.initial is None and not any(
+            is_within_bound(self.instance, s) for s in initial_states(instance)
+        ):
             self.initial = []  # drawing states at random would never find one
         self.asked = [p for p, _ in instance.asked()]
         self.fired = {a.name: 0 for a in instance.actions}
@@ -39,8 +64,13 @@ class ReferenceWalker:
 
     def walk(self, depth: int) -> tuple[Trace, Result | None]:
         """A walk of at most `depth` steps, and the violation at its end, if any."""
-        state = self.random.choice(self.initial) if self.initial else next(self._random_initial_states())
-        start, steps = state, list[Step]()
+        state = (
+            self.random.choice(self.initial)
+            if self.initial
+            else next(self._random_initial_states())
+        )
+        start = state
+        steps = list[Step]()
         found = self._check_state(state, 0)
         while not found and len(steps) < depth:
             moves = self._moves(state)
@@ -59,7 +89,9 @@ class ReferenceWalker:
             self._taken[action.name] += 1
             self.fired[action.name] = self._taken[action.name]
             steps.append(as_step(action, outcome))
-            found = self._check_step(state, outcome.state) or self._check_state(outcome.state, len(steps))
+            found = self._check_step(state, outcome.state) or self._check_state(
+                outcome.state, len(steps)
+            )
             state = outcome.state
         trace = Trace(start, tuple(steps))
         return trace, found.with_(trace=remove_cycles(trace)) if found else None
@@ -71,7 +103,11 @@ class ReferenceWalker:
 
     def some_initial(self, number: int) -> list[State]:
         """Up to `number` initial states: the first ones if all are listed, else random ones."""
-        return self.initial[:number] if self.initial is not None else list(islice(self._random_initial_states(), number))
+        return (
+            self.initial[:number]
+            if self.initial is not None
+            else list(islice(self._random_initial_states(), number))
+        )
 
     def _random_initial_states(self) -> Iterator[State]:
         """Generates random initial states within the bound."""
@@ -80,17 +116,27 @@ class ReferenceWalker:
             return [self.random.choice(found)] if found else []
 
         while True:
-            yield from (s for s in initial_states(self.instance, pick) if is_within_bound(self.instance, s))
+            yield from (
+                s for s in initial_states(self.instance, pick) if is_within_bound(self.instance, s)
+            )
 
     def _moves(self, state: State) -> list[Move] | Result:
-        """All steps from a state.  A Result instead if any step faults, or if there is a deadlock."""
+        """All steps from a state.
+
+        A Result instead if any step faults, or if there is a deadlock.
+        """
         moves = [(a, o) for a in self.instance.actions for o in successors(self.instance, a, state)]
         for a in {a.name for a, o in moves if o.state == state}:
-            self.fired[a] = self.fired[a] or 1  # a stuttering step counts as fired, but is never chosen
+            # a stuttering step counts as fired, but is never chosen
+            self.fired[a] = self.fired[a] or 1
         fault = next((o.fault for _, o in moves if o.fault), None)
         if fault:
             return self._fault_result(fault)
-        if not moves and self.deadlock and not evaluate(self.instance.terminal, {}, EvaluationScope(self.instance, state)):
+        if (
+            not moves
+            and self.deadlock
+            and not evaluate(self.instance.terminal, {}, EvaluationScope(self.instance, state))
+        ):
             return Result(Verdict.DEADLOCK)
         return moves
 
@@ -140,7 +186,10 @@ class ReferenceWalker:
 
     def _fault_result(self, fault: EvaluationError, where: str = "") -> Result:
         return Result(
-            Verdict.SPEC_FAULT, message=where + fault.text, place=self.instance.model.place(fault.node), error_kind=fault.kind
+            Verdict.SPEC_FAULT,
+            message=where + fault.text,
+            place=self.instance.model.place(fault.node),
+            error_kind=fault.kind,
         )
 
 
@@ -155,14 +204,19 @@ def remove_cycles(trace: Trace) -> Trace:
 
 
 def run_walks(walker: ReferenceWalker, number: int, depth: int, result: Result) -> list[Trace]:
-    """Runs `number` walks, stopping at the first violation.  `result` is updated after each walk, so it is valid if
-    interrupted."""
+    """Runs `number` walks, stopping at the first violation.  `result` is updated after each walk,
+    so it is valid if interrupted.
+    """
     found: list[Trace] = []
-    result.fired, result.witnesses = walker.fired, walker.witnesses
+    result.fired = walker.fired
+    result.witnesses = walker.witnesses
     while walker.initial != [] and len(found) < number and result.verdict is Verdict.UNKNOWN:
         trace, wrong = walker.walk(depth)
         found.append(trace)
-        result.transitions, result.depth = result.transitions + len(trace), max(result.depth, len(trace))
+        result.transitions, result.depth = (
+            result.transitions + len(trace),
+            max(result.depth, len(trace)),
+        )
         if wrong:
             for name in ("verdict", "property", "message", "place", "trace"):
                 setattr(result, name, getattr(wrong, name))

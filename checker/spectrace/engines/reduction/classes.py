@@ -1,8 +1,8 @@
 """Bisimulation classes of local states, and the messages that each class can still use.
 
-Two local states are in one class if they look the same from outside and allow the same steps, with the same messages and with
-targets in the same classes.  A step within a class that sends nothing new is a stuttering step and is ignored: it leaves the
-representative unchanged.
+Two local states are in one class if they look the same from outside and allow the same steps, with
+the same messages and with targets in the same classes.  A step within a class that sends nothing
+new is a stuttering step and is ignored: it leaves the representative unchanged.
 """
 
 from __future__ import annotations
@@ -17,26 +17,37 @@ from spectrace.engines.reduction.renaming import exchange
 from spectrace.engines.reduction.residue import residue, roles, wholly_read
 
 Messages = int  # a set of messages of one graph: bit i stands for message i
-Step = tuple[int, Messages, Messages, int]  # index of its label, messages received and sent, next state (-1: a spec fault)
+# index of its label, messages received and sent, next state (-1: a spec fault)
+Step = tuple[int, Messages, Messages, int]
 
 
 class BisimulationClasses:
-    """The current partition of one graph's states.  `of`: the class of each state; `useful`: the messages that each class can
-    still use.  `strict`: stuttering steps count too.  `lasting`: kinds of messages that are never removed from the network."""
+    """The current partition of one graph's states.  `of`: the class of each state; `useful`: the
+    messages that each class can still use.  `strict`: stuttering steps count too.  `lasting`: kinds
+    of messages that are never removed from the network.
+    """
 
     def __init__(self, graph: LocalGraph, strict: bool, lasting: frozenset[str]) -> None:
-        self.graph, self.strict = graph, strict
+        self.graph = graph
+        self.strict = strict
         self.bits: dict[Rec, Messages] = {}
         names: dict[Hashable, int] = {}
         self.steps: list[list[Step]] = [
             [
-                (names.setdefault(e.label, len(names)), self._mask((e.received,)), self._mask(e.sent), e.target)
+                (
+                    names.setdefault(e.label, len(names)),
+                    self._mask((e.received,)),
+                    self._mask(e.sent),
+                    e.target,
+                )
                 for e in edges
                 if strict or e.sent or e.target != n
             ]
             for n, edges in enumerate(graph.edges)
         ]
-        self.known = self._sent_on_all_paths(self._mask(m for m in [*self.bits] if m.name in lasting))
+        self.known = self._sent_on_all_paths(
+            self._mask(m for m in [*self.bits] if m.name in lasting)
+        )
         self.of = _numbers(observations(graph))
         self.useful: list[frozenset[Rec]] = [frozenset()] * (max(self.of) + 1)
 
@@ -68,15 +79,20 @@ class BisimulationClasses:
         return mine.union(*(map(exchange(me, x), mine) for x in others))
 
     def split(self, seen: Iterable[Hashable], dead: frozenset[Rec]) -> bool:
-        """Partition refinement: splits the classes until they are stable.  `seen`: an observation for each state, which must
-        be equal within a class; `dead`: messages that no process can use.  Returns whether any class was split."""
-        before, useless = max(self.of), self._mask(dead)
+        """Partition refinement: splits the classes until they are stable.  `seen`: an observation
+        for each state, which must be equal within a class; `dead`: messages that no process can
+        use.  Returns whether any class was split.
+        """
+        before = max(self.of)
+        useless = self._mask(dead)
         self.of = _numbers(zip(self.of, seen, strict=True))
         while True:
             old = [-1] * (max(self.of) + 1)  # what has been sent in all states of a class
             for n, c in enumerate(self.of):
                 old[c] &= self.known[n]
-            steps = [frozenset(self._non_stuttering(n, old[c] | useless)) for n, c in enumerate(self.of)]
+            steps = [
+                frozenset(self._non_stuttering(n, old[c] | useless)) for n, c in enumerate(self.of)
+            ]
             finer = _numbers(zip(self.of, steps, strict=True))
             if max(finer) == max(self.of):
                 break
@@ -87,15 +103,20 @@ class BisimulationClasses:
         return max(self.of) > before
 
     def _non_stuttering(self, n: int, old: Messages) -> Iterator[Step]:
-        """The non-stuttering steps from state n (all if strict), with classes as targets.  `old`: sends to ignore."""
+        """The non-stuttering steps from state n (all if strict), with classes as targets.
+
+        `old`: sends to ignore.
+        """
         for name, received, sent, target in self.steps[n]:
-            new, to = sent & ~old, self.of[target] if target >= 0 else -1
+            new = sent & ~old
+            to = self.of[target] if target >= 0 else -1
             if new or to != self.of[n] or self.strict:
                 yield name, received, new, to
 
     def _receivable(self, after: list[set[int]], now: list[Messages]) -> list[frozenset[Rec]]:
-        """For each class, the messages that it or a class reachable from it receives.  `after`: the successors of each class.
-        `now`: the messages that each class receives itself."""
+        """For each class, the messages that it or a class reachable from it receives.  `after`: the
+        successors of each class.  `now`: the messages that each class receives itself.
+        """
         before: list[list[int]] = [[] for _ in after]
         for n, targets in enumerate(after):
             for t in targets:
@@ -125,7 +146,8 @@ def _numbers(keys: Iterable[Hashable]) -> list[int]:
 
 def observations(graph: LocalGraph) -> list[Hashable]:
     """What other processes and properties can observe of each local state."""
-    p, me = graph.process, graph.me
+    p = graph.process
+    me = graph.me
     mine = frozenset(p.variables)
     visible = set(p.visible)
     asked: list[tuple[str | None, ir.Expr]] = []
@@ -136,14 +158,19 @@ def observations(graph: LocalGraph) -> list[Hashable]:
         else:
             asked.append((None, e))
     read = {v for _, e in asked for v in reads(e)} & mine
-    fixed, other = ([i for i, v in enumerate(p.variables) if v in some] for some in (visible, read | visible))
+    fixed, other = (
+        [i for i, v in enumerate(p.variables) if v in some] for some in (visible, read | visible)
+    )
     left: dict[tuple[Value, ...], Hashable] = {}
 
     def seen(s: tuple[Value, ...]) -> Hashable:
         key = tuple(s[i] for i in other)
         if key not in left:
             values = {p.variables[i]: s[i] for i in other}
-            left[key] = tuple(s[i] for i in fixed), tuple(residue(e, role, me, values) for role, e in asked)
+            left[key] = (
+                tuple(s[i] for i in fixed),
+                tuple(residue(e, role, me, values) for role, e in asked),
+            )
         return left[key]
 
     return [seen(s) for s in graph.states]

@@ -6,7 +6,13 @@ import time
 from collections.abc import Callable
 from dataclasses import replace
 
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_limits, memory_limit, seconds_left
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+    seconds_left,
+)
 from spectrace.base.limits import Limits, Progress
 from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.run import Exploration
@@ -20,7 +26,8 @@ SAMPLE = 100_000  # states merged to estimate the gain
 
 def estimate_gain(exploration: Exploration) -> str:
     """What `reduce` would save; empty if that is little."""
-    instance, search = exploration.instance, exploration.search
+    instance = exploration.instance
+    search = exploration.search
     if search is None or instance.temporal or instance.refinements:
         return ""
     try:
@@ -32,7 +39,11 @@ def estimate_gain(exploration: Exploration) -> str:
     except (TimeLimitExceeded, MemoryLimitExceeded):
         return ""
     times = len(rows) / max(1, left)
-    return f"--reduce would look at {times:.0f} times fewer states, or still fewer" if times >= 2 else ""
+    return (
+        f"--reduce would look at {times:.0f} times fewer states, or still fewer"
+        if times >= 2
+        else ""
+    )
 
 
 def explore_reduced(
@@ -44,10 +55,11 @@ def explore_reduced(
     progress: Callable[[Progress], None] | None,
     disk: Callable[[], SearchFolder] | None = None,
 ) -> tuple[Exploration, Result]:
-    """The exploration, which the caller must close, and its result.  disk: as for `Exploration.run`.  Raises TimeLimitExceeded, MemoryLimitExceeded.
+    """The exploration, which the caller must close, and its result.  disk: as for
+    `Exploration.run`.  Raises TimeLimitExceeded, MemoryLimitExceeded.
 
-    Liveness and refinement need the full state space, so they are not reduced.  The first search also drops stuttering steps.  If
-    those could affect the result, a second search keeps them.
+    Liveness and refinement need the full state space, so they are not reduced.  The first search
+    also drops stuttering steps.  If those could affect the result, a second search keeps them.
     """
     if instance.temporal or instance.refinements:
         exploration = Exploration(instance, symmetry, deadlock)

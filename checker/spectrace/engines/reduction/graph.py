@@ -1,7 +1,8 @@
 """The local states that each process can reach, and the steps between them.
 
-The processes are explored together: each may receive any message that some process can send, in any order and any number of
-times.  This over-approximates the protocol, but leaves out messages that are never sent.
+The processes are explored together: each may receive any message that some process can send, in any
+order and any number of times.  This over-approximates the protocol, but leaves out messages that
+are never sent.
 """
 
 from __future__ import annotations
@@ -26,12 +27,16 @@ from spectrace.engines.reduction.local import IsolatedProcess
 from spectrace.engines.reduction.renaming import exchange
 
 Found = tuple[tuple[Any, ...], Rec | None, Sequence[Rec], State | None]
-MAX_LOCAL, MAX_CONTENTS, MAX_STEPS = 20_000, 4096, 150_000
+MAX_LOCAL = 20_000
+MAX_CONTENTS = 4096
+MAX_STEPS = 150_000
 
 
 @dataclass(frozen=True)
 class LocalStep:
-    """A step.  `what`: the action and its choices; `sent`: the messages, including notes for ghost updates (see local.py)."""
+    """A step.  `what`: the action and its choices; `sent`: the messages, including notes for ghost
+    updates (see local.py).
+    """
 
     what: tuple[Any, ...]
     received: Rec | None
@@ -41,13 +46,17 @@ class LocalStep:
 
     @property
     def label(self) -> Hashable:
-        """What must be equal for the steps of two merged states, besides `sent` and the class of the target."""
+        """What must be equal for the steps of two merged states, besides `sent` and the class of
+        the target.
+        """
         return self.what, self.received, self.effect
 
 
 @dataclass
 class LocalGraph:
-    """`discarded`: for each state, the messages that its handlers discard (True) or whose discard condition faults (False)."""
+    """`discarded`: for each state, the messages that its handlers discard (True) or whose discard
+    condition faults (False).
+    """
 
     process: IsolatedProcess
     identities: list[Value]  # of the process and its symmetric copies
@@ -75,8 +84,13 @@ class TooManyLocalStates(Exception):
         self.process = process
 
 
-def explore_processes(instance: Instance, processes: list[IsolatedProcess], unknown: set[str]) -> list[LocalGraph]:
-    """The graphs of these processes.  `unknown`: kinds of messages that may arrive with any content.  Raises TooManyLocalStates."""
+def explore_processes(
+    instance: Instance, processes: list[IsolatedProcess], unknown: set[str]
+) -> list[LocalGraph]:
+    """The graphs of these processes.
+
+    `unknown`: kinds of messages that may arrive with any content.  Raises TooManyLocalStates.
+    """
     first = next(initial_states(instance), None)
     if first is None:
         return []
@@ -102,7 +116,11 @@ def explore_processes(instance: Instance, processes: list[IsolatedProcess], unkn
 
 def _without_faults(instance: Instance, s: State) -> State:
     """The state without faulty processes."""
-    sets = [v.name for v in instance.vars.values() if v.hidden == "fault" and isinstance(s[v.name], frozenset)]
+    sets = [
+        v.name
+        for v in instance.vars.values()
+        if v.hidden == "fault" and isinstance(s[v.name], frozenset)
+    ]
     return {**s, **dict.fromkeys(sets, frozenset())}
 
 
@@ -110,7 +128,9 @@ def _contents(instance: Instance, kind: str, receiver: str) -> Iterator[Rec]:
     """All messages of a kind.  Raises TooManyLocalStates."""
     full = instance.messages[kind].full
     if card(full) > MAX_CONTENTS:
-        raise TooManyLocalStates(receiver, f"{receiver} can receive {kind} with any of {card(full):,} contents")
+        raise TooManyLocalStates(
+            receiver, f"{receiver} can receive {kind} with any of {card(full):,} contents"
+        )
     return (Rec(kind, x) for x in product(*(list(values(t)) for _, t in full.fields)))
 
 
@@ -119,7 +139,10 @@ def _explorers(instance: Instance, p: IsolatedProcess, base: State) -> Iterator[
     messages = {**instance.messages, **p.notes}
     actions = (*p.actions, *p.discards)
     compiled = CompiledInstance(
-        replace(instance, actions=actions, properties=(), temporal=(), bound=None, messages=messages), log=True
+        replace(
+            instance, actions=actions, properties=(), temporal=(), bound=None, messages=messages
+        ),
+        log=True,
     )
     starts = _starts(instance, p)
     if p.identity is None:
@@ -132,8 +155,10 @@ def _explorers(instance: Instance, p: IsolatedProcess, base: State) -> Iterator[
 
 def _starts(instance: Instance, p: IsolatedProcess) -> list[State]:
     """The initial values of the variables of a process.  Raises TooManyLocalStates."""
-    instance = with_free_parameters(instance)  # one process stands for all, and any may be a parameter
-    names, todo = set[str](), list(p.variables)
+    # one process stands for all, and any may be a parameter
+    instance = with_free_parameters(instance)
+    names = set[str]()
+    todo = list(p.variables)
     while todo:
         if (v := todo.pop()) not in names:
             names.add(v)
@@ -146,15 +171,18 @@ def _starts(instance: Instance, p: IsolatedProcess) -> list[State]:
 
 
 def _grows(t: Type) -> bool:
-    """Does the type contain a collection whose size the spec leaves out?  In isolation it may grow without end, as only the other
-    processes keep it small, and steps cost more as it grows."""
+    """Does the type contain a collection whose size the spec leaves out?  In isolation it may grow
+    without end, as only the other processes keep it small, and steps cost more as it grows.
+    """
     return isinstance(getattr(t, "cap", None), Capacity) or any(map(_grows, children(t)))
 
 
 def _elements(v: Value) -> int:
     """The number of elements in the longest collection of a value."""
     if isinstance(v, Rec | Map):
-        inside = v.values if isinstance(v, Rec) else v.image() if isinstance(v, Sparse) else v.values()
+        inside = (
+            v.values if isinstance(v, Rec) else v.image() if isinstance(v, Sparse) else v.values()
+        )
         return max(map(_elements, inside), default=0)
     return max([len(v), *map(_elements, v)]) if isinstance(v, tuple | frozenset | Bag) else 0
 
@@ -163,25 +191,38 @@ class _ProcessExplorer:
     """One process while it is explored."""
 
     def __init__(
-        self, instance: Instance, graph: LocalGraph, compiled: CompiledInstance, base: State, starts: list[State]
+        self,
+        instance: Instance,
+        graph: LocalGraph,
+        compiled: CompiledInstance,
+        base: State,
+        starts: list[State],
     ) -> None:
-        self.instance, self.graph, self.compiled, self.base = instance, graph, compiled, base
+        self.instance = instance
+        self.graph = graph
+        self.compiled = compiled
+        self.base = base
         self.own = () if graph.me is None else (graph.me,)
         self.handled = {a.receive.message for a in graph.process.actions if a.receive}
         self.others = [exchange(graph.me, x) for x in graph.identities[1:]]
-        self.steps, tests = compiled.steps[: len(graph.process.actions)], compiled.steps[len(graph.process.actions) :]
+        self.steps = compiled.steps[: len(graph.process.actions)]
+        tests = compiled.steps[len(graph.process.actions) :]
         self.tests = {s.action.receive.message: s for s in tests if s.action.receive}
         self.inbox: list[Rec] = []
         self.number: dict[Local, int] = {}
-        self.received: list[int] = []  # for each state, how many inbox messages were tried; -1: not expanded yet
-        self.count, self.weight = 0, 1  # weighted steps so far; the weight of a step from the current state
+        # for each state, how many inbox messages were tried; -1: not expanded yet
+        self.received: list[int] = []
+        # weighted steps so far; the weight of a step from the current state
+        self.count = 0
+        self.weight = 1
         self.growing = [v for v in graph.process.variables if _grows(instance.vars[v].type)]
         for s in starts:
             self._add(self._local(s))
         graph.starts = len(graph.states)
 
     def _local(self, s: State) -> Local:
-        p, me = self.graph.process, self.graph.me
+        p = self.graph.process
+        me = self.graph.me
         if p.keyed:
             return tuple([s[v][me] for v in p.variables])
         return tuple([s[v] for v in p.variables])
@@ -191,7 +232,9 @@ class _ProcessExplorer:
         at = self.number.setdefault(x, len(g.states))
         if at == len(g.states):
             if at == MAX_LOCAL:
-                raise TooManyLocalStates(g.process.name, f"{g.process.name} has more than {MAX_LOCAL:,} local states")
+                raise TooManyLocalStates(
+                    g.process.name, f"{g.process.name} has more than {MAX_LOCAL:,} local states"
+                )
             g.states.append(x)
             g.edges.append([])
             g.discarded.append({})
@@ -199,24 +242,36 @@ class _ProcessExplorer:
         return at
 
     def offer(self, x: Rec) -> None:
-        """Adds a message that some process can send to the inbox, if this process can receive it."""
+        """Adds a message that some process can send to the inbox, if this process can receive
+        it.
+        """
         if x.name in self.handled:
             m = self.instance.messages[x.name]
             if not m.to or not self.own or x.values[len(m.payload.fields)] == self.graph.me:
                 self.inbox.append(x)
 
     def advance(self, send: Callable[[Iterable[Rec]], None]) -> bool:
-        """Expands each state with the steps and messages not yet tried there.  Returns whether there were any."""
-        g, new = self.graph, False
+        """Expands each state with the steps and messages not yet tried there.
+
+        Returns whether there were any.
+        """
+        g = self.graph
+        new = False
         for n, state in enumerate(g.states):  # `_add` appends to this list
-            first, last = self.received[n], len(self.inbox)
+            first = self.received[n]
+            last = len(self.inbox)
             if first == last:
                 continue
-            new, self.received[n] = True, last
+            new = True
+            self.received[n] = last
             s = dict(self.base)
             for v, x in zip(g.process.variables, state, strict=True):
                 s[v] = s[v].set(g.me, x) if self.own else x
-            elements = sum(_elements(x) for v, x in zip(g.process.variables, state, strict=True) if v in self.growing)
+            elements = sum(
+                _elements(x)
+                for v, x in zip(g.process.variables, state, strict=True)
+                if v in self.growing
+            )
             self.weight = 1 + elements * elements // 4
             received = self.inbox[max(first, 0) : last]
             for x in received:
@@ -225,7 +280,9 @@ class _ProcessExplorer:
             found = dict[LocalStep, None]()
             for what, message, sent, after in self._steps(s, received, first < 0):
                 target = -1 if after is None else self._add(self._local(after))
-                found[LocalStep(what, message, frozenset(sent), effect(self.instance, sent), target)] = None
+                found[
+                    LocalStep(what, message, frozenset(sent), effect(self.instance, sent), target)
+                ] = None
             g.edges[n] += found
             fresh = {m for e in found for m in e.sent if m.name in self.instance.messages}
             send(fresh)
@@ -240,7 +297,9 @@ class _ProcessExplorer:
             if self.weight > 1:
                 names = ", ".join(f"`{v}`" for v in self.growing)
                 raise TooManyLocalStates(
-                    name, f"too much can get into {names} if {name} receives messages in any order and again"
+                    name,
+                    f"too much can get into {names} if {name} receives messages in any order and "
+                    "again",
                 )
             raise TooManyLocalStates(name, f"{name} has more than {MAX_STEPS:,} steps")
 
@@ -255,15 +314,27 @@ class _ProcessExplorer:
         receive = step.action.receive
         if receive is None or x is None:
             return step.run(s, self.own, (), None, None)
-        return step.run(s, self.own, x.values[: len(receive.fields)], x.values[-1] if receive.sender else None, None)
+        return step.run(
+            s,
+            self.own,
+            x.values[: len(receive.fields)],
+            x.values[-1] if receive.sender else None,
+            None,
+        )
 
     def _steps(self, s: State, messages: list[Rec], first: bool) -> Iterator[Found]:
-        """Yields for each step: the action with its choices, the received message, what is sent, and the next state (None: a spec
-        fault).  `first`: include the actions that receive nothing."""
+        """Yields for each step: the action with its choices, the received message, what is sent,
+        and the next state (None: a spec fault).  `first`: include the actions that receive
+        nothing.
+        """
         given = {} if self.graph.me is None else {"self": self.graph.me}
         for step in self.steps:
             a = step.action
-            received = [x for x in messages if x.name == a.receive.message] if a.receive else [None] * first
+            received = (
+                [x for x in messages if x.name == a.receive.message]
+                if a.receive
+                else [None] * first
+            )
             self._count_steps(len(received))
             for x in received:
                 if step.chooses or len(a.params) > len(self.own):

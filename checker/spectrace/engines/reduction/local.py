@@ -1,8 +1,10 @@
-"""One process in isolation: its variables and actions, and what the rest of the system can observe of them.
+"""One process in isolation: its variables and actions, and what the rest of the system can observe
+of them.
 
-A process reads only its own variables, its parameters and the received message, so its steps can be enumerated without the other
-processes, for every message that may arrive.  An assignment to a ghost becomes a pseudo-message (a "note") with the values that
-it reads, which keeps those values observable.
+A process reads only its own variables, its parameters and the received message, so its steps can be
+enumerated without the other processes, for every message that may arrive.  An assignment to a ghost
+becomes a pseudo-message (a "note") with the values that it reads, which keeps those values
+observable.
 """
 
 from __future__ import annotations
@@ -24,8 +26,10 @@ OWN_KINDS = ("action", "handler", "crash")
 
 @dataclass(frozen=True)
 class IsolatedProcess:
-    """A process that can be analysed in isolation.  `discards`: the discard conditions of its handlers, as guarded actions.
-    `visible`: its variables that are fully observable.  `conditions`: the state predicates that read its variables."""
+    """A process that can be analysed in isolation.  `discards`: the discard conditions of its
+    handlers, as guarded actions.  `visible`: its variables that are fully observable.
+    `conditions`: the state predicates that read its variables.
+    """
 
     name: str
     variables: tuple[str, ...]
@@ -53,7 +57,9 @@ def expressions(s: ir.Stmt) -> Iterator[ir.Expr]:
     for name in ("cond", "value", "domain", "where", "to", "sender"):
         if isinstance(e := getattr(s, name, None), ir.Expr):
             yield e
-    yield from (e for e in (*getattr(s, "path", ()), *getattr(s, "args", ())) if isinstance(e, ir.Expr))
+    yield from (
+        e for e in (*getattr(s, "path", ()), *getattr(s, "args", ())) if isinstance(e, ir.Expr)
+    )
 
 
 def subexpressions(e: ir.Expr) -> Iterator[ir.Expr]:
@@ -72,21 +78,30 @@ class ReadClassifier:
     """Separates reads of a process's own variables from reads of other variables."""
 
     def __init__(self, instance: Instance, process: str | None) -> None:
-        self.instance, self.process = instance, process
+        self.instance = instance
+        self.process = process
 
     def own(self, e: ir.Expr) -> str | None:
-        """The name of the process's own variable that this expression reads, if it is such a read."""
+        """The name of the process's own variable that this expression reads, if it is such a
+        read.
+        """
         match e:
             case ir.Apply(op="index", args=(ir.Read(var=var, primed=False), ir.Local(name="self"))):
                 v = self.instance.vars[var]
                 return var if v.keyed and v.process == self.process and not v.ghost else None
             case ir.Read(var=var, primed=False):
                 v = self.instance.vars[var]
-                return var if self.process and not v.keyed and v.process == self.process and not v.ghost else None
+                return (
+                    var
+                    if self.process and not v.keyed and v.process == self.process and not v.ghost
+                    else None
+                )
         return None
 
     def owned(self, e: ir.Expr) -> Iterator[ir.Expr]:
-        """Expressions for what `e` reads of the process's own variables, also as part of those of all processes."""
+        """Expressions for what `e` reads of the process's own variables, also as part of those of
+        all processes.
+        """
         if self.own(e):
             yield e
         elif isinstance(e, ir.Read) and isinstance(e.type, types.MapOf):
@@ -108,8 +123,10 @@ class ReadClassifier:
 
 @dataclass(frozen=True)
 class Surroundings:
-    """What properties and other processes observe.  `visible`: fully observable variables; `conditions`: the state predicates;
-    `queried_messages`: kinds of messages queried with `sent`."""
+    """What properties and other processes observe.  `visible`: fully observable variables;
+    `conditions`: the state predicates; `queried_messages`: kinds of messages queried with
+    `sent`.
+    """
 
     visible: frozenset[str]
     conditions: tuple[ir.Expr, ...]
@@ -117,19 +134,25 @@ class Surroundings:
 
 
 def surroundings(instance: Instance, forged: bool) -> Surroundings:
-    """What is observed of the processes.  `forged`: include the `sent` queries of Byzantine actions, which forge only messages
-    that were not sent yet."""
+    """What is observed of the processes.  `forged`: include the `sent` queries of Byzantine
+    actions, which forge only messages that were not sent yet.
+    """
     steps = [p.expr for p in instance.properties if p.kind == "step"]
     conditions = tuple(inline_lets(p.expr) for p, _ in instance.asked())
     visible = {v for e in steps for v in reads(e)}
-    visible |= {v for e in conditions for v in reads(e) if instance.vars[v].hidden == "network"}  # `in_flight`
+    # `in_flight`
+    visible |= {v for e in conditions for v in reads(e) if instance.vars[v].hidden == "network"}
     wanted = {m for e in (*steps, *conditions) for m in queried_messages(e)}
     for a in instance.actions:
         reader = ReadClassifier(instance, a.process)
         if (useless := discard_condition(instance, a)) is not None:
             visible |= reader.others(useless)
         for s in statements(a.body):
-            if isinstance(s, ir.Assign) and instance.network == "set" and instance.vars[s.var].hidden == "network":
+            if (
+                isinstance(s, ir.Assign)
+                and instance.network == "set"
+                and instance.vars[s.var].hidden == "network"
+            ):
                 continue  # removes what handlers discard
             for e in expressions(s):
                 visible |= reader.others(e)
@@ -138,11 +161,20 @@ def surroundings(instance: Instance, forged: bool) -> Surroundings:
 
 
 def discard_condition(instance: Instance, a: Transition) -> ir.Expr | None:
-    """The condition under which messages are removed because this handler discards them (see core/instantiate/discard.py)."""
-    if not a.receive or a.receive.discard is None or len(instance.model.handlers[a.receive.message]) > 1:
+    """The condition under which messages are removed because this handler discards them (see
+    core/instantiate/discard.py).
+    """
+    if (
+        not a.receive
+        or a.receive.discard is None
+        or len(instance.model.handlers[a.receive.message]) > 1
+    ):
         return None
     m = instance.messages[a.receive.message]
-    env = {**dict(a.params), **{local: t for local, (_, t) in zip(a.receive.fields, m.payload.fields, strict=True)}}
+    env = {
+        **dict(a.params),
+        **{local: t for local, (_, t) in zip(a.receive.fields, m.payload.fields, strict=True)},
+    }
     if a.receive.sender and m.sender:
         env[a.receive.sender] = m.sender
     return bind_expression(instance, a.receive.discard, env)
@@ -150,24 +182,31 @@ def discard_condition(instance: Instance, a: Transition) -> ir.Expr | None:
 
 def isolate_process(instance: Instance, name: str, around: Surroundings) -> IsolatedProcess:
     """A process of an instance.  Raises NotIsolated."""
-    reader, notes = ReadClassifier(instance, name), dict[str, MessageType]()
+    reader = ReadClassifier(instance, name)
+    notes = dict[str, MessageType]()
     mine = [v for v in instance.vars.values() if v.process == name and not v.ghost and not v.hidden]
     for a in instance.actions:
         if a.process != name and any(v.name in assigned_variables(a.body) for v in mine):
             raise NotIsolated(f"{a.name} changes variables of {name}")
     own = [a for a in instance.actions if a.process == name and a.kind in OWN_KINDS]
     actions = tuple(replace(a, body=_Body(reader, a, notes).block(a.body)) for a in own)
-    tests = [(a, e) for a in actions if (e := discard_condition(instance, a)) is not None and e != FALSE]
+    tests = [
+        (a, e) for a in actions if (e := discard_condition(instance, a)) is not None and e != FALSE
+    ]
     discards = tuple(replace(a, body=(ir.Require(e),)) for a, e in tests)
     names = frozenset(v.name for v in mine)
     conditions = tuple(e for e in around.conditions if reads(e) & names)
     visible = names & around.visible
     identity = _identity_type(mine, own)
-    return IsolatedProcess(name, tuple(v.name for v in mine), identity, actions, discards, notes, visible, conditions)
+    return IsolatedProcess(
+        name, tuple(v.name for v in mine), identity, actions, discards, notes, visible, conditions
+    )
 
 
 def _identity_type(variables: list[Var], actions: list[Transition]) -> types.Type | None:
-    """The type of `self`; None for a single process, and for one with neither variables nor actions."""
+    """The type of `self`; None for a single process, and for one with neither variables nor
+    actions.
+    """
     for v in variables:
         if v.keyed and isinstance(v.type, types.MapOf):
             return v.type.key
@@ -175,11 +214,19 @@ def _identity_type(variables: list[Var], actions: list[Transition]) -> types.Typ
 
 
 class _Body:
-    """Rewrites an action's body without network updates, and with notes in place of updates that the process cannot see."""
+    """Rewrites an action's body without network updates, and with notes in place of updates that
+    the process cannot see.
+    """
 
-    def __init__(self, reader: ReadClassifier, action: Transition, notes: dict[str, MessageType]) -> None:
-        self.reader, self.action, self.notes, self.total = reader, action, notes, TotalExpressions(reader.instance)
-        self.may_have_faulted = ""  # an earlier statement whose fault the process in isolation would not see
+    def __init__(
+        self, reader: ReadClassifier, action: Transition, notes: dict[str, MessageType]
+    ) -> None:
+        self.reader = reader
+        self.action = action
+        self.notes = notes
+        self.total = TotalExpressions(reader.instance)
+        # an earlier statement whose fault the process in isolation would not see
+        self.may_have_faulted = ""
         conditions = [s.cond for s in statements(action.body) if isinstance(s, ir.IfStmt)]
         self.branches_on_network = any(_reads_network(reader.instance, e) for e in conditions)
 
@@ -187,10 +234,13 @@ class _Body:
         return tuple(x for s in body for x in self.statement(s))
 
     def statement(self, s: ir.Stmt) -> Iterator[ir.Stmt]:
-        name, variables = self.action.name, self.reader.instance.vars
+        name = self.action.name
+        variables = self.reader.instance.vars
         if isinstance(s, ir.Assign) and variables[s.var].hidden == "network":
             return
-        if isinstance(s, ir.Assign) and (variables[s.var].ghost or variables[s.var].hidden == "bound"):
+        if isinstance(s, ir.Assign) and (
+            variables[s.var].ghost or variables[s.var].hidden == "bound"
+        ):
             yield self._note(s)
             return
         self._check_guard(s)
@@ -198,7 +248,8 @@ class _Body:
         if isinstance(s, ir.IfStmt) and seen:
             yield from self._both_branches(s)
             return
-        if isinstance(s, ir.Require | ir.Assign):  # the guards and counters of faults: no step is lost without faults so far
+        # the guards and counters of faults: no step is lost without faults so far
+        if isinstance(s, ir.Require | ir.Assign):
             seen = {v for v in seen if variables[v].hidden != "fault"}
         if seen:
             raise NotIsolated(f"{name} reads `{min(seen)}`")
@@ -213,7 +264,8 @@ class _Body:
                     self._check_guard(again)
             case ir.Send():
                 yield s
-                if self.branches_on_network:  # it matters which messages are sent before the condition
+                # it matters which messages are sent before the condition
+                if self.branches_on_network:
                     yield self._note(s)
                 if self.reader.instance.model.limited:
                     self.may_have_faulted = "a `send` that may exceed a capacity"
@@ -221,9 +273,11 @@ class _Body:
                 yield s
 
     def _both_branches(self, s: ir.IfStmt) -> Iterator[ir.Stmt]:
-        """An `if` whose condition depends on the rest of the system, such as a bound: either branch may be taken.
+        """An `if` whose condition depends on the rest of the system, such as a bound: either branch
+        may be taken.
 
-        The local values that the condition reads become choices, because a step that faults keeps its choices but not its notes.
+        The local values that the condition reads become choices, because a step that faults keeps
+        its choices but not its notes.
         """
         note = self._note(s)
         yield note
@@ -234,10 +288,13 @@ class _Body:
         yield ir.IfStmt(either, self.block(s.then), self.block(s.orelse), span=s.span)
 
     def _check_guard(self, s: ir.Stmt) -> None:
-        """Refuses a guard after a statement that may fault unseen: the real action would fault before the guard can disable
-        it."""
+        """Refuses a guard after a statement that may fault unseen: the real action would fault
+        before the guard can disable it.
+        """
         if self.may_have_faulted and isinstance(s, ir.Require | ir.Choose):
-            raise NotIsolated(f"{self.action.name} has a `require` or `choose` after {self.may_have_faulted}")
+            raise NotIsolated(
+                f"{self.action.name} has a `require` or `choose` after {self.may_have_faulted}"
+            )
 
     def _note(self, s: ir.Stmt) -> ir.Send:
         """A note with the local values that the statement reads, not counting nested statements."""
@@ -246,7 +303,9 @@ class _Body:
         found = dict.fromkeys(x for e in expressions(s) for x in self.reader.owned(e))
         for e in expressions(s):
             names = free_names(e) - {"", "self"}
-            found |= dict.fromkeys(x for x in subexpressions(e) if isinstance(x, ir.Local) and x.name in names)
+            found |= dict.fromkeys(
+                x for x in subexpressions(e) if isinstance(x, ir.Local) and x.name in names
+            )
         values = tuple(found)
         name = f"ghost {len(self.notes)}"
         record = types.Record(name, tuple((str(i), e.type) for i, e in enumerate(values)))

@@ -15,7 +15,8 @@ class Renaming:
     """Applies one permutation of identities, with a cache."""
 
     def __init__(self, to: Permutation) -> None:
-        self.to, self.known = to, dict[Value, Value]()
+        self.to = to
+        self.known = dict[Value, Value]()
 
     def __call__(self, v: Value) -> Value:
         if isinstance(v, bool | int | str | None):
@@ -41,7 +42,9 @@ def all_renamings(sorts: dict[str, int], fixed: Value) -> list[Renaming]:
     for s, n in sorts.items():
         ids = list(_others(s, n, fixed))
         groups.append([dict(zip(ids, p, strict=True)) for p in permutations(ids)])
-    return [Renaming({a: b for part in parts for a, b in part.items()}) for parts in product(*groups)]
+    return [
+        Renaming({a: b for part in parts for a, b in part.items()}) for parts in product(*groups)
+    ]
 
 
 def _others(sort: str, n: int, fixed: Value) -> Iterator[Id]:

@@ -1,7 +1,8 @@
 """Chooses a representative for each class of local states.
 
-Every permutation of identities that maps the class to itself must fix the representative.  Then choosing representatives commutes
-with renaming, so symmetric states stay symmetric.  A class without such a state cannot be merged.
+Every permutation of identities that maps the class to itself must fix the representative.  Then
+choosing representatives commutes with renaming, so symmetric states stay symmetric.  A class
+without such a state cannot be merged.
 """
 
 from __future__ import annotations
@@ -15,8 +16,13 @@ from spectrace.engines.reduction.renaming import all_renamings, transpositions
 MAX_RENAMED = 200_000  # above this many renamed states, only transpositions are tried
 
 
-def representatives(states: list[Local], of: list[int], sorts: dict[str, int], me: Value) -> dict[int, Local]:
-    """The representative of each class that has one.  `of`: the class of each state.  `me`: the identity of the process."""
+def representatives(
+    states: list[Local], of: list[int], sorts: dict[str, int], me: Value
+) -> dict[int, Local]:
+    """The representative of each class that has one.
+
+    `of`: the class of each state.  `me`: the identity of the process.
+    """
     members: dict[int, list[Local]] = {}
     for s, c in zip(states, of, strict=True):
         members.setdefault(c, []).append(s)
@@ -26,7 +32,9 @@ def representatives(states: list[Local], of: list[int], sorts: dict[str, int], m
     found = {c: mine[0] for c, mine in members.items() if len(mine) == 1}
     for c, mine in members.items():
         if c not in found:
-            fixed = (s for s in mine if all(number.get(x := r(s)) != c or x == s for r in renamings))
+            fixed = (
+                s for s in mine if all(number.get(x := r(s)) != c or x == s for r in renamings)
+            )
             if (best := next(fixed, None)) is not None:
                 found[c] = best
                 for x in (r(best) for r in renamings):

@@ -1,8 +1,9 @@
 """Partial evaluation of a property for the local state of one process.
 
-If two local states leave the same residue, the property cannot distinguish them, whatever the other processes do.  A quantifier
-over processes gives a process a role: in `forall s: Server. …` each server has the role `s`.  Roles are evaluated separately.
-This also covers a process with several roles at once, because the residues for one role are equal whoever has the others.
+If two local states leave the same residue, the property cannot distinguish them, whatever the other
+processes do.  A quantifier over processes gives a process a role: in `forall s: Server. …` each
+server has the role `s`.  Roles are evaluated separately.  This also covers a process with several
+roles at once, because the residues for one role are equal whoever has the others.
 """
 
 from __future__ import annotations
@@ -36,8 +37,12 @@ def inline_lets(e: ir.Expr) -> ir.Expr:
     return rewrite(e, inlined)
 
 
-def wholly_read(e: ir.Expr, mine: frozenset[str], bound: frozenset[str] = frozenset()) -> Iterator[str]:
-    """The variables in `mine` that are read other than as `variable[name]` with a quantified name."""
+def wholly_read(
+    e: ir.Expr, mine: frozenset[str], bound: frozenset[str] = frozenset()
+) -> Iterator[str]:
+    """The variables in `mine` that are read other than as `variable[name]` with a quantified
+    name.
+    """
     found = cell(e)
     if found and found[1] in bound:
         return
@@ -49,7 +54,9 @@ def wholly_read(e: ir.Expr, mine: frozenset[str], bound: frozenset[str] = frozen
 
 
 def roles(e: ir.Expr, mine: frozenset[str]) -> Iterator[tuple[str, ir.Expr]]:
-    """The quantified names that index a variable in `mine`, each with the expression that is its scope."""
+    """The quantified names that index a variable in `mine`, each with the expression that is its
+    scope.
+    """
     if isinstance(e, BINDERS):
         inner = [x for x in (getattr(e, "where", None), e.body) if x is not None]
         for x in inner:
@@ -67,7 +74,9 @@ def cells(e: ir.Expr) -> Iterator[tuple[str, str]]:
 
 
 def residue(e: ir.Expr, role: str | None, me: Value, values: dict[str, Value]) -> ir.Expr:
-    """Partially evaluates the expression with process `me` in `role` and these values of its variables."""
+    """Partially evaluates the expression with process `me` in `role` and these values of its
+    variables.
+    """
 
     def known(x: ir.Expr) -> ir.Expr:
         found = cell(x)
@@ -90,8 +99,12 @@ def fold_constants(e: ir.Expr) -> ir.Expr:
     if isinstance(e, ir.If) and isinstance(e.cond, ir.Const):
         return e.then if e.cond.value else e.orelse
     if isinstance(e, ir.Let) and isinstance(e.value, ir.Const):
-        name, value = e.name, e.value
-        return rewrite(rewrite(e.body, lambda x: value if isinstance(x, ir.Local) and x.name == name else x), fold_constants)
+        name = e.name
+        value = e.value
+        return rewrite(
+            rewrite(e.body, lambda x: value if isinstance(x, ir.Local) and x.name == name else x),
+            fold_constants,
+        )
     if free_names(e):
         return e
     try:

@@ -1,5 +1,6 @@
-"""Invariants that every instance has by construction: variables that no action writes keep their initial value, a message is in
-the channel from its sender to its receiver, and no more processes have stopped than the faults allow.
+"""Invariants that every instance has by construction: variables that no action writes keep their
+initial value, a message is in the channel from its sender to its receiver, and no more processes
+have stopped than the faults allow.
 
 They are part of the hypothesis of every induction, as a spec cannot state them as lemmas.
 """
@@ -16,7 +17,17 @@ from spectrace.core.typed.traversal import free_names, reads, statements
 from spectrace.core.typed.types import MapOf
 from spectrace.engines.smt.bits import Bit, both, either, negation
 from spectrace.engines.smt.rules import initial
-from spectrace.engines.smt.terms import FiniteMap, FiniteSequence, FiniteUnion, Mask, Product, Sym, at_most, equal, is_value
+from spectrace.engines.smt.terms import (
+    FiniteMap,
+    FiniteSequence,
+    FiniteUnion,
+    Mask,
+    Product,
+    Sym,
+    at_most,
+    equal,
+    is_value,
+)
 
 
 def always(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
@@ -27,7 +38,9 @@ def always(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
 
 
 def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
-    """Variables that no action writes keep their initial value; so a channel into which nobody sends is empty."""
+    """Variables that no action writes keep their initial value; so a channel into which nobody
+    sends is empty.
+    """
     done = [s for a in program.instance.actions for s in statements(a.body)]
     written = {s.var for s in done if isinstance(s, Assign)}
     written |= {program.instance.messages[s.message].var for s in done if isinstance(s, Send)}
@@ -45,8 +58,16 @@ def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
 def _variable_of(s: object) -> str:
     """The variable that an initial statement is about."""
     if isinstance(s, Require | Check):  # a condition on its chosen initial value
-        return next((name.partition("#")[0] for name in sorted(free_names(s.cond)) if "#init" in name), "")
-    return s.var if isinstance(s, Assign) else s.name.partition("#")[0] if isinstance(s, Choose) else ""
+        return next(
+            (name.partition("#")[0] for name in sorted(free_names(s.cond)) if "#init" in name), ""
+        )
+    return (
+        s.var
+        if isinstance(s, Assign)
+        else s.name.partition("#")[0]
+        if isinstance(s, Choose)
+        else ""
+    )
 
 
 def _channels(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
@@ -75,7 +96,12 @@ def _is_addressed(item: tuple[Bit, Sym], sender: object, receiver: object) -> Bi
     for tag, m in variants:
         assert isinstance(m, Product)
         to, origin = m.parts[-2:]
-        out = both(out, either(negation(both(there, tag)), both(is_value(to, receiver), is_value(origin, sender))))
+        out = both(
+            out,
+            either(
+                negation(both(there, tag)), both(is_value(to, receiver), is_value(origin, sender))
+            ),
+        )
     return out
 
 
@@ -85,7 +111,9 @@ def _budgets(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
     for f in decl.faults if decl else ():
         gone = state.get(f"stopped {f.target}")
         if f.kind == "stop" and isinstance(gone, Mask):
-            yield at_most(Binder(instance.model, instance.sizes).closed(f.budget), gone.bits.values())
+            yield at_most(
+                Binder(instance.model, instance.sizes).closed(f.budget), gone.bits.values()
+            )
 
 
 __all__ = ["always"]

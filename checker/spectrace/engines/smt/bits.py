@@ -71,7 +71,8 @@ def same(a: Bit, b: Bit) -> Bit:
         return b if a else negation(b)
     if isinstance(b, bool):
         return a if b else negation(a)
-    x, y = a.ast.value, b.ast.value
+    x = a.ast.value
+    y = b.ast.value
     return True if x == y else boolean(direct.make_equal(CONTEXT_ADDRESS, x, y))
 
 
@@ -83,7 +84,8 @@ def chosen(c: Bit, a: Bit, b: Bit) -> Bit:
         return either(c, b) if a else both(negation(c), b)
     if isinstance(b, bool):
         return either(negation(c), a) if b else both(c, a)
-    x, y = a.ast.value, b.ast.value
+    x = a.ast.value
+    y = b.ast.value
     return a if x == y else boolean(direct.make_if(CONTEXT_ADDRESS, c.ast.value, x, y))
 
 

@@ -1,8 +1,8 @@
 """Bounded model checking: are there counterexamples of 0, 1, 2, … steps?
 
-The queries come in the order of a breadth-first search, so the first violation is the one that a search reports.  All steps
-but the last must change the state, as in every shortest counterexample.  If no behaviour of this kind has more steps, all have
-been checked, and the properties hold.
+The queries come in the order of a breadth-first search, so the first violation is the one that a
+search reports.  All steps but the last must change the state, as in every shortest counterexample.
+If no behaviour of this kind has more steps, all have been checked, and the properties hold.
 """
 
 from __future__ import annotations
@@ -12,11 +12,23 @@ from collections.abc import Callable
 
 import z3
 
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, cap_timeout, enforce_deadline, seconds_left
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    cap_timeout,
+    enforce_deadline,
+    seconds_left,
+)
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.lower.lowering import lower
 from spectrace.core.typed.instance import Instance
-from spectrace.engines.replay import Disagreement, evaluate_property, find_errors, is_deadlock, replay_trace
+from spectrace.engines.replay import (
+    Disagreement,
+    evaluate_property,
+    find_errors,
+    is_deadlock,
+    replay_trace,
+)
 from spectrace.engines.results import Finding, Progress, Result, State, Trace, Verdict
 from spectrace.engines.smt.bits import all_of, both, negation
 from spectrace.engines.smt.cti import named
@@ -45,11 +57,16 @@ class BmcFinding:
 class Bmc:
     """Paths of one instance, of increasing length."""
 
-    def __init__(self, instance: Instance, deadlock: bool = True, time_limit: float | None = None) -> None:
+    def __init__(
+        self, instance: Instance, deadlock: bool = True, time_limit: float | None = None
+    ) -> None:
         self.started = time.perf_counter()
-        self.instance, self.end = instance, None if time_limit is None else self.started + time_limit
+        self.instance = instance
+        self.end = None if time_limit is None else self.started + time_limit
         self.template = t = Template(lower(instance))
-        self.bad_states = [b for b in t.bad_states if b.when is not False and (deadlock or b.rank != "deadlock")]
+        self.bad_states = [
+            b for b in t.bad_states if b.when is not False and (deadlock or b.rank != "deadlock")
+        ]
         self.bad_steps = [b for b in t.bad_steps if b.when is not False]
         self.solver = z3.SolverFor("QF_FD")
         self.witnesses: dict[str, Trace] = {}
@@ -61,8 +78,14 @@ class Bmc:
         self.compiled = time.perf_counter() - self.started
 
     def run(self, depth: int, progress: Callable[[Progress], None] | None = None) -> Result:
-        """Checks behaviours of up to `depth` steps.  Verdict.HOLDS only if no behaviour has more steps."""
-        done, stopped, found, complete = -1, None, None, False
+        """Checks behaviours of up to `depth` steps.
+
+        Verdict.HOLDS only if no behaviour has more steps.
+        """
+        done = -1
+        stopped = None
+        found = None
+        complete = False
         try:
             with enforce_deadline(self.end):
                 if not check_initial_values(self.template.program, cap_timeout(self.end, None)):
@@ -88,28 +111,39 @@ class Bmc:
     # one level
 
     def _level(self, n: int) -> BmcFinding | None:
-        """The first violation after n steps.  If there is none, asserts that state n is within the bound and differs from the one
-        before."""
+        """The first violation after n steps.  If there is none, asserts that state n is within the
+        bound and differs from the one before.
+        """
         t = self.template
         if n == INDUCTIVE_AT:
             self._drop_inductive()
         goes = z3.And(t.at(t.inside, n), t.at(t.changes, n - 1) if self._extend(n - 1) else True)
-        self.cut = self.cut or (t.inside is not True and self._sat(self._literal_for(t.at(negation(t.inside), n))))
+        self.cut = self.cut or (
+            t.inside is not True and self._sat(self._literal_for(t.at(negation(t.inside), n)))
+        )
         asked = [(b, z3.And(goes, t.at(b.when, n))) for b in self.bad_states]
         if n:
-            asked += [(b, t.at(both(b.when, t.moves), n - 1)) for b in self.bad_steps if b.rank == "step"]
+            asked += [
+                (b, t.at(both(b.when, t.moves), n - 1)) for b in self.bad_steps if b.rank == "step"
+            ]
         asked += [
-            (b, z3.And(goes, t.at(both(b.when, t.moves), n))) for b in self.bad_steps if b.rank != "step" and self._extend(n)
+            (b, z3.And(goes, t.at(both(b.when, t.moves), n)))
+            for b in self.bad_steps
+            if b.rank != "step" and self._extend(n)
         ]
         found = self._first(asked, n)
         self.solver.add(goes)
         return found
 
     def _drop_inductive(self) -> None:
-        """Drops violations that no step from a good state reaches: they need not be checked at greater lengths.
+        """Drops violations that no step from a good state reaches: they need not be checked at
+        greater lengths.
 
-        All violations are candidates at first.  Those that occur in a model are taken off the list, until there is no model."""
-        t, solver = self.template, z3.SolverFor("QF_FD")
+        All violations are candidates at first.  Those that occur in a model are taken off the list,
+        until there is no model.
+        """
+        t = self.template
+        solver = z3.SolverFor("QF_FD")
         solver.set("max_conflicts", MAX_CONFLICTS)
         if self.end is not None:
             solver.set("timeout", max(1, int(seconds_left(self.end) * 1000)))
@@ -126,19 +160,27 @@ class Bmc:
             if answer == z3.unknown:
                 return
             model = solver.model()
-            bad = {b: x for b, x in bad.items() if not z3.is_true(model.eval(x, model_completion=True))}
+            bad = {
+                b: x for b, x in bad.items() if not z3.is_true(model.eval(x, model_completion=True))
+            }
         self.bad_states = [b for b in self.bad_states if b not in bad]
         self.bad_steps = [b for b in self.bad_steps if b not in bad]
 
     def _extend(self, n: int) -> bool:
-        """Adds step n to the path unless it is there already.  Returns whether there is such a step: n >= 0."""
+        """Adds step n to the path unless it is there already.
+
+        Returns whether there is such a step: n >= 0.
+        """
         if n >= self.length:
             self.solver.add(self.template.at(self.relation, n), self.order.at(n))
             self.length = n + 1
         return n >= 0
 
     def _first(self, asked: list[tuple[Bad, z3.BoolRef]], n: int) -> BmcFinding | None:
-        """The violation to report.  If there is none, their negations are asserted, which helps with the next level."""
+        """The violation to report.
+
+        If there is none, their negations are asserted, which helps with the next level.
+        """
         if not asked:
             return None
         some = self._literal_for(z3.Or([x for _, x in asked]))
@@ -152,7 +194,11 @@ class Bmc:
 
     def _look_for_witnesses(self, n: int) -> None:
         for name, bit in self.template.reachable.items():
-            if name not in self.witnesses and bit is not False and self._sat(self._literal_for(self.template.at(bit, n))):
+            if (
+                name not in self.witnesses
+                and bit is not False
+                and self._sat(self._literal_for(self.template.at(bit, n)))
+            ):
                 self.witnesses[name] = replay_trace(self.instance, *self._path(n))
 
     # the solver
@@ -176,10 +222,13 @@ class Bmc:
 
     def _path(self, n: int) -> tuple[list[State], list[int]]:
         """The states of the path in the model, and the actions taken."""
-        t, model = self.template, self.solver.model()
+        t = self.template
+        model = self.solver.model()
         actions = []
         for i in range(n):
-            chosen = (r for r, s in zip(t.rules, t.selected(i), strict=True) if z3.is_true(model.eval(s)))
+            chosen = (
+                r for r, s in zip(t.rules, t.selected(i), strict=True) if z3.is_true(model.eval(s))
+            )
             actions.append(next(chosen).action)
         return [t.state(model, i) for i in range(n + 1)], actions
 
@@ -189,7 +238,11 @@ class Bmc:
         total = time.perf_counter() - self.started
         result = Result(Verdict.UNKNOWN, engine="smt", depth=depth, stopped_by=stopped)
         result.exhaustive = stopped is None and not self.cut
-        result.seconds = {"compile": self.compiled, "explore": total - self.compiled, "total": total}
+        result.seconds = {
+            "compile": self.compiled,
+            "explore": total - self.compiled,
+            "total": total,
+        }
         result.witnesses = {n: len(t) for n, t in self.witnesses.items()}
         result.witness_traces = self.witnesses
         if found:
@@ -197,12 +250,17 @@ class Bmc:
         if stopped is not None:
             return result
         missing = [n for n in self.template.reachable if n not in self.witnesses]
-        if self.cut and (missing or depth < 0):  # a witness may lie beyond the bound, or no state is within it
+        # a witness may lie beyond the bound, or no state is within it
+        if self.cut and (missing or depth < 0):
             return result.with_(stopped_by="bound")
         if depth < 0:
             return result.with_(message=NO_START)
         if missing:
-            return result.with_(verdict=Verdict.VIOLATED, property=missing[0], message="no reachable state is a witness")
+            return result.with_(
+                verdict=Verdict.VIOLATED,
+                property=missing[0],
+                message="no reachable state is a witness",
+            )
         return result.with_(verdict=Verdict.HOLDS)
 
     def _report(self, result: Result, f: BmcFinding) -> Result:
@@ -216,7 +274,9 @@ class Bmc:
         elif f.bad.rank == "fault":
             found = find_errors(self.instance, last, prop)
             agreed = bool(found)
-            place = self.instance.model.place(f.bad.site) if f.bad.site and f.bad.site.span else None  # type: ignore[arg-type]
+            place = (
+                self.instance.model.place(f.bad.site) if f.bad.site and f.bad.site.span else None
+            )  # type: ignore[arg-type]
             same_place = [error for error in found if error.place == place]
             if found:
                 result = result.with_error((same_place or found)[0], trace)
@@ -226,7 +286,9 @@ class Bmc:
             agreed = evaluate_property(self.instance, prop, *states) is False
             result = result.with_(verdict=Verdict.VIOLATED, property=prop.name, trace=trace)
         if not agreed:
-            raise Disagreement(f"the solver says that {f.bad.rank} {f.bad.property or ''} is so, but it is not")
+            raise Disagreement(
+                f"the solver says that {f.bad.rank} {f.bad.property or ''} is so, but it is not"
+            )
         return result
 
 
@@ -248,5 +310,12 @@ def check(
         spent = time.perf_counter() - started
         seconds = {"compile": spent, "explore": 0.0, "total": spent}
         why = "memory" if isinstance(over, MemoryLimitExceeded) else "time"
-        return Result(Verdict.UNKNOWN, engine="smt", depth=-1, stopped_by=why, exhaustive=False, seconds=seconds)
+        return Result(
+            Verdict.UNKNOWN,
+            engine="smt",
+            depth=-1,
+            stopped_by=why,
+            exhaustive=False,
+            seconds=seconds,
+        )
     return search.run(depth, progress)

@@ -1,7 +1,8 @@
 """States as rows of Booleans: encodes symbolic values of any type as bits, and decodes them.
 
-Invariants: unused bits are false (the payload of none, items beyond the length of a sequence, empty slots); a row satisfies the
-`rules` exactly if it encodes a value.  So equal rows are equal values, and equal values have equal rows up to the order of slots.
+Invariants: unused bits are false (the payload of none, items beyond the length of a sequence, empty
+slots); a row satisfies the `rules` exactly if it encodes a value.  So equal rows are equal values,
+and equal values have equal rows up to the order of slots.
 """
 
 from __future__ import annotations
@@ -36,17 +37,23 @@ from spectrace.engines.smt.terms import (
 
 MAX_CASES = 512  # the most values of a type that is encoded one-hot: a number, an enum or a sort
 MAX_BITS = 1 << 14  # the most bits of a state
-FACT, CASE = "fact", "case"  # kinds of bits: independent, or one case of a one-hot
+# kinds of bits: independent, or one case of a one-hot
+FACT = "fact"
+CASE = "case"
 
 
 @dataclass
 class CellReader:
-    """Decodes symbolic values from the next bits, and collects the rules that valid bits satisfy."""
+    """Decodes symbolic values from the next bits, and collects the rules that valid bits
+    satisfy.
+    """
 
     bits: Iterator[Bit]
     rules: list[Bit] = field(default_factory=list)
-    order: list[Bit] = field(default_factory=list)  # symmetry breaking: sorted slots give each set one encoding
-    origin: dict[int, tuple[Sym, list[Bit]]] = field(default_factory=dict)  # id of a decoded value → the value and its bits
+    # symmetry breaking: sorted slots give each set one encoding
+    order: list[Bit] = field(default_factory=list)
+    # id of a decoded value → the value and its bits
+    origin: dict[int, tuple[Sym, list[Bit]]] = field(default_factory=dict)
     used: list[Bit] = field(default_factory=list)
 
     def read(self, t: types.Type, on: Bit = True) -> Sym:
@@ -74,10 +81,14 @@ class CellReader:
                 return Product(None, tuple(self.read(e, on) for e in es))
             case types.Union(vs):
                 tags = self._cases([v.name for v in vs], on)
-                return FiniteUnion({v.name: (tag := tags.cases[v.name], self.read(v, both(on, tag))) for v in vs})
+                return FiniteUnion(
+                    {v.name: (tag := tags.cases[v.name], self.read(v, both(on, tag))) for v in vs}
+                )
             case types.Set(e, cap) if is_flat(t):
                 mask = Mask({v: self._next(on) for v in types.values(e)})
-                self.rules.append(at_most(cap, mask.bits.values()) if isinstance(cap, int) else True)
+                self.rules.append(
+                    at_most(cap, mask.bits.values()) if isinstance(cap, int) else True
+                )
                 return mask
             case types.Set(e, int(cap)) | types.BagOf(e, int(cap)) | types.Seq(e, int(cap)):
                 return self._items(t, e, cap, on)
@@ -130,8 +141,9 @@ def _length(there: list[Bit]) -> OneHot:
 
 @dataclass
 class Row:
-    """Bits for some variables, their kinds, and the state that they encode.  spans: the positions of each variable's bits.
-    rules, order, origin: as collected by `CellReader`."""
+    """Bits for some variables, their kinds, and the state that they encode.  spans: the positions
+    of each variable's bits.  rules, order, origin: as collected by `CellReader`.
+    """
 
     bits: list[Any]
     kinds: list[str]
@@ -146,7 +158,10 @@ class Row:
         return list(_bits(t, v, True, self.origin))
 
     def changes(self, var: str, t: types.Type, v: Sym) -> Iterator[tuple[int, Bit]]:
-        """(position, new bit) for the bits of a variable that differ in another value.  Skips parts that are the same object."""
+        """(position, new bit) for the bits of a variable that differ in another value.
+
+        Skips parts that are the same object.
+        """
         return _changes(t, self.state[var], v, self.spans[var], self)
 
 
@@ -225,7 +240,9 @@ def _names(t: types.Type) -> Iterator[tuple[str, str]]:
                 yield f".{i}!", FACT
                 yield from inner(i, e)
         case types.MapOf(k, e):
-            yield from ((f"[{_text(x)}]{n}", kind) for x in types.values(k) for n, kind in _names(e))
+            yield from (
+                (f"[{_text(x)}]{n}", kind) for x in types.values(k) for n, kind in _names(e)
+            )
         case _ if t == types.BOOL:
             yield "", FACT
         case _ if types.card(t) > MAX_CASES:
@@ -235,7 +252,10 @@ def _names(t: types.Type) -> Iterator[tuple[str, str]]:
 
 
 def _case_names(keys: list[Any]) -> Iterator[tuple[str, str]]:
-    yield from ((f"={_text(k)}", CASE) for k in (keys[1:] if len(keys) == 2 else keys if len(keys) > 2 else []))
+    yield from (
+        (f"={_text(k)}", CASE)
+        for k in (keys[1:] if len(keys) == 2 else keys if len(keys) > 2 else [])
+    )
 
 
 def _text(v: Value) -> str:
@@ -244,10 +264,12 @@ def _text(v: Value) -> str:
     return render(v)
 
 
-# ── any value of the type, into bits ─────────────────────────────────────────────────────────────────────────────────
+# any value of the type, into bits
 
 
-def _bits(t: types.Type, v: Any, on: Bit, origin: dict[int, tuple[Sym, list[Bit]]]) -> Iterator[Bit]:
+def _bits(
+    t: types.Type, v: Any, on: Bit, origin: dict[int, tuple[Sym, list[Bit]]]
+) -> Iterator[Bit]:
     known = origin.get(id(v))
     if known is not None and known[0] is v:
         yield from (both(on, bit) for bit in known[1])
@@ -304,7 +326,9 @@ def _blank(t: types.Type) -> list[Bit]:
     return [False for _ in _names(t)]
 
 
-def compacted(e: types.Type, items: list[tuple[Bit, Sym]], origin: Any) -> list[tuple[Bit, list[Bit]]]:
+def compacted(
+    e: types.Type, items: list[tuple[Bit, Sym]], origin: Any
+) -> list[tuple[Bit, list[Bit]]]:
     """The bits of the items that are present, moved to the front."""
     rows = [(g, list(_bits(e, x, True, origin))) for g, x in items if g is not False]
     rank: list[Bit] = [True]  # rank[n]: n of the items before this one are present
@@ -318,5 +342,9 @@ def compacted(e: types.Type, items: list[tuple[Bit, Sym]], origin: Any) -> list[
         rank = [either(a, b) for a, b in zip([*stays, False], [False, *moved], strict=True)]
     width = len(rows[0][1]) if rows else 0
     return [
-        (any_of(g for g, _ in found), [any_of(both(g, bits[i]) for g, bits in found) for i in range(width)]) for found in places
+        (
+            any_of(g for g, _ in found),
+            [any_of(both(g, bits[i]) for g, bits in found) for i in range(width)],
+        )
+        for found in places
     ]

@@ -1,8 +1,9 @@
 """The smallest counterexample to induction (CTI), as states of the spec, replayed by `meaning`.
 
-Smallest means the fewest facts in the first state (elements of sets, options that are not none, true booleans); ties go to the
-earliest values of enums and numbers.  Invariant: by `meaning`, the last step or state shows the failure, and the states that the
-query assumes to be good satisfy all lemmas and invariants.
+Smallest means the fewest facts in the first state (elements of sets, options that are not none,
+true booleans); ties go to the earliest values of enums and numbers.  Invariant: by `meaning`, the
+last step or state shows the failure, and the states that the query assumes to be good satisfy all
+lemmas and invariants.
 """
 
 from __future__ import annotations
@@ -15,7 +16,13 @@ from spectrace.base.fast_dataclass import dataclass, replace
 from spectrace.core.typed.instance import Instance
 from spectrace.core.typed.ir import Let
 from spectrace.core.typed.model import Property
-from spectrace.engines.replay import Disagreement, evaluate_property, find_errors, is_deadlock, replay_steps
+from spectrace.engines.replay import (
+    Disagreement,
+    evaluate_property,
+    find_errors,
+    is_deadlock,
+    replay_steps,
+)
 from spectrace.engines.results import LocatedError, Trace
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.cells import FACT
@@ -25,7 +32,10 @@ from spectrace.engines.smt.plan import Query
 
 @dataclass(frozen=True)
 class Cti:
-    """trace: starts in a state that satisfies the query's hypothesis.  minimal: no counterexample has fewer facts."""
+    """trace: starts in a state that satisfies the query's hypothesis.
+
+    minimal: no counterexample has fewer facts.
+    """
 
     query: Query
     trace: Trace
@@ -37,7 +47,8 @@ class Minimiser:
     """Looks for the smallest model of one refuted query."""
 
     def __init__(self, induction: Induction, query: Query, seconds: float) -> None:
-        self.induction, self.query = induction, query
+        self.induction = induction
+        self.query = query
         self.end = time.perf_counter() + seconds
         self.solver = induction.fresh()
         self.solver.add(induction.condition(query))
@@ -48,11 +59,19 @@ class Minimiser:
         self.model: z3.ModelRef | None = None
 
     def smallest(self) -> tuple[z3.ModelRef | None, bool]:
-        """(a model, is it known to be the smallest?)  The model is None if the solver found none in time."""
+        """(a model, is it known to be the smallest?)  The model is None if the solver found none in
+        time.
+        """
         if not self._sat():
             return None, False
-        minimal = self._minimise_facts() and self._prefer_false(self.facts) and self._prefer_false(self.others)
-        minimal = minimal and self._prefer_false(self.induction.template.selected(self.induction.k - 1))
+        minimal = (
+            self._minimise_facts()
+            and self._prefer_false(self.facts)
+            and self._prefer_false(self.others)
+        )
+        minimal = minimal and self._prefer_false(
+            self.induction.template.selected(self.induction.k - 1)
+        )
         return self.model, minimal
 
     def _sat(self, *more: z3.BoolRef) -> bool | None:
@@ -100,20 +119,31 @@ def find(induction: Induction, query: Query, seconds: float = 10.0) -> Cti | Non
     model, minimal = Minimiser(induction, query, seconds).smallest()
     if model is None:
         return None
-    t, k = induction.template, induction.k
+    t = induction.template
+    k = induction.k
     last = {p.INITIALLY: 0, p.IMPLIED: 0, p.PRESERVED: k, p.STEP: k}.get(query.kind, k - 1)
     states = [t.state(model, i) for i in range(last + 1)]
-    chosen = [[r.action for r, s in zip(t.rules, t.selected(i), strict=True) if z3.is_true(model.eval(s))] for i in range(last)]
+    chosen = [
+        [r.action for r, s in zip(t.rules, t.selected(i), strict=True) if z3.is_true(model.eval(s))]
+        for i in range(last)
+    ]
     trace = replay_steps(induction.instance, states, [c[0] for c in chosen])
     return _replayed(induction, Cti(query, trace, minimal))
 
 
 def _replayed(induction: Induction, cti: Cti) -> Cti:
     """The counterexample with its fault, if the definition confirms it.  Raises Disagreement."""
-    instance, q = induction.instance, cti.query
+    instance = induction.instance
+    q = cti.query
     states = [cti.trace.initial, *(s.state for s in cti.trace.steps)]
     prop = named(instance, q.target)
-    good = states[:-1] if q.kind in (p.PRESERVED, p.STEP) else [] if q.kind in (p.INITIALLY, p.IMPLIED) else states
+    good = (
+        states[:-1]
+        if q.kind in (p.PRESERVED, p.STEP)
+        else []
+        if q.kind in (p.INITIALLY, p.IMPLIED)
+        else states
+    )
     for s in good:
         for held in _hypothesis(instance):
             if evaluate_property(instance, held, s) is not True:
@@ -125,9 +155,14 @@ def _replayed(induction: Induction, cti: Cti) -> Cti:
         case p.DEADLOCK:
             agreed = is_deadlock(instance, states[-1])
         case p.STEP:
-            agreed = prop is not None and evaluate_property(instance, prop, states[-2], states[-1]) is not True
+            agreed = (
+                prop is not None
+                and evaluate_property(instance, prop, states[-2], states[-1]) is not True
+            )
         case p.DEFINED:
-            agreed = prop is not None and not isinstance(evaluate_property(instance, prop, states[-1]), bool)
+            agreed = prop is not None and not isinstance(
+                evaluate_property(instance, prop, states[-1]), bool
+            )
         case _:
             agreed = prop is not None and evaluate_property(instance, prop, states[-1]) is not True
     if not agreed:

@@ -1,7 +1,7 @@
 """Functions of Z3's C interface that take and return addresses as numbers.
 
-z3py converts and checks every argument and result in Python, which takes ten times as long as Z3 needs for a small term.  These
-functions check nothing, and work only in the main context.
+z3py converts and checks every argument and result in Python, which takes ten times as long as Z3
+needs for a small term.  These functions check nothing, and work only in the main context.
 """
 
 from __future__ import annotations
@@ -45,9 +45,13 @@ _BOOL = z3.BoolSort()
 
 
 class Boolean(z3.BoolRef):  # type: ignore[misc]
-    """A Boolean term that is released without the checks of z3py, which take longer than making it."""
+    """A Boolean term that is released without the checks of z3py, which take longer than making
+    it.
+    """
 
-    def __del__(self, release: Any = _c_function("Z3_dec_ref", None, c_void_p), here: int = CONTEXT_ADDRESS) -> None:
+    def __del__(
+        self, release: Any = _c_function("Z3_dec_ref", None, c_void_p), here: int = CONTEXT_ADDRESS
+    ) -> None:
         if self.ctx.ctx is not None:  # when Python exits, the context and the globals may go first
             release(here, self.ast)
 
@@ -60,9 +64,12 @@ def operator(address: int) -> int:
 def held(kind: Any, address: int | None) -> Any:
     """The term at an address, as an object of this class of z3py."""
     if address is None:
-        raise z3.Z3Exception(z3core.Z3_get_error_msg(CONTEXT.ref(), z3core.Z3_get_error_code(CONTEXT.ref())))
+        raise z3.Z3Exception(
+            z3core.Z3_get_error_msg(CONTEXT.ref(), z3core.Z3_get_error_code(CONTEXT.ref()))
+        )
     _hold(CONTEXT_ADDRESS, address)
-    ast, term = z3.Ast.__new__(z3.Ast), object.__new__(kind)
+    ast = z3.Ast.__new__(z3.Ast)
+    term = object.__new__(kind)
     ast.value, term.ast, term.ctx = address, ast, CONTEXT
     return term
 
@@ -77,7 +84,12 @@ def variable(name: str) -> z3.BoolRef:
 
 def formula(address: int) -> z3.BoolRef:
     """Like `boolean`, for a term that may be a quantifier."""
-    return held(z3.QuantifierRef if node_kind(CONTEXT_ADDRESS, address) == z3.Z3_QUANTIFIER_AST else Boolean, address)
+    return held(
+        z3.QuantifierRef
+        if node_kind(CONTEXT_ADDRESS, address) == z3.Z3_QUANTIFIER_AST
+        else Boolean,
+        address,
+    )
 
 
 def connected(make: Any, addresses: Collection[int]) -> z3.BoolRef:

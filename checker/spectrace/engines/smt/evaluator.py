@@ -1,4 +1,6 @@
-"""Evaluates single states with the solver terms that proofs use (template.py), to compare them with another engine."""
+"""Evaluates single states with the solver terms that proofs use (template.py), to compare them with
+another engine.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +20,10 @@ from spectrace.engines.smt.template import Template, term
 
 @dataclass(frozen=True)
 class Judged:
-    """hits: is each encoded predicate true?  enabled: has each action a step?  faulty: does some action run into a spec fault?"""
+    """hits: is each encoded predicate true?
+
+    enabled: has each action a step?  faulty: does some action run into a spec fault?
+    """
 
     hits: list[bool]
     enabled: list[bool]
@@ -30,8 +35,9 @@ class NotAState(Exception):
 
 
 class SymbolicEvaluator:
-    """Evaluates the terms of one instance.  Encoding stops at the deadline `end`, leaving out some properties or all actions.
-    Raises TooLarge if the terms are too large."""
+    """Evaluates the terms of one instance.  Encoding stops at the deadline `end`, leaving out some
+    properties or all actions.  Raises TooLarge if the terms are too large.
+    """
 
     def __init__(self, instance: Instance, end: float | None = None) -> None:
         self.template = t = Template(lower(instance))
@@ -42,7 +48,10 @@ class SymbolicEvaluator:
                 for p in t.program.predicates:
                     asked.append(t.predicate(p))
                     self.predicates = len(asked)
-                guards = [any_of(r.guard for r in t.rules if r.action == i) for i in range(len(t.program.actions))]
+                guards = [
+                    any_of(r.guard for r in t.rules if r.action == i)
+                    for i in range(len(t.program.actions))
+                ]
                 asked += [*guards, any_of(f.guard for f in t.faults)]
         except TimeLimitExceeded:
             del asked[self.predicates :]
@@ -50,7 +59,9 @@ class SymbolicEvaluator:
         self.names = [variable(f"asked {i}") for i in range(len(asked))]
         self.negated = [z3.Not(b) for b in t.pre.bits]
         self.solver = z3.SolverFor("QF_FD")
-        self.solver.add(term(t.is_state), *(n == term(a) for n, a in zip(self.names, asked, strict=True)))
+        self.solver.add(
+            term(t.is_state), *(n == term(a) for n, a in zip(self.names, asked, strict=True))
+        )
 
     def __call__(self, state: State, end: float | None = None) -> Judged:
         """Raises NotAState, and Late if there is no answer by `end`."""
@@ -66,9 +77,16 @@ class SymbolicEvaluator:
             raise NotAState
         model = self.solver.model()
         said = [bool(z3.is_true(model.eval(n))) for n in self.names]
-        return Judged(said[: self.predicates], said[self.predicates : -1], any(said[self.predicates :][-1:]))
+        return Judged(
+            said[: self.predicates], said[self.predicates : -1], any(said[self.predicates :][-1:])
+        )
 
     def bits(self, state: State) -> list[Bit]:
         """The bits of a state in the template."""
-        here, t = FiniteExpressions({}), self.template
-        return [b for v, kind in t.program.vars.items() for b in t.pre.write(v, kind, here.value(Const(kind, state[v]), {}))]
+        here = FiniteExpressions({})
+        t = self.template
+        return [
+            b
+            for v, kind in t.program.vars.items()
+            for b in t.pre.write(v, kind, here.value(Const(kind, state[v]), {}))
+        ]

@@ -1,8 +1,8 @@
-"""Total core expressions → symbolic values.  Quantifiers are expanded over the possible elements of their domain, and constants
-are folded.
+"""Total core expressions → symbolic values.  Quantifiers are expanded over the possible elements of
+their domain, and constants are folded.
 
-The rules of operators are in the operator table.  Where an expression is undefined, its value is arbitrary: core/lower/lowering.py has put
-a Check before it.
+The rules of operators are in the operator table.  Where an expression is undefined, its value is
+arbitrary: core/lower/lowering.py has put a Check before it.
 """
 
 from __future__ import annotations
@@ -23,7 +23,8 @@ class FiniteExpressions(SymbolicOperations):
     """Expressions over the variables of a state, and for step properties of the state after."""
 
     def __init__(self, state: dict[str, Sym], after: dict[str, Sym] | None = None) -> None:
-        self.state, self.after = state, after or {}
+        self.state = state
+        self.after = after or {}
 
     def value(self, e: ir.Expr, env: Env) -> Any:
         """The value of a total expression, its free names in `env`."""
@@ -49,7 +50,12 @@ class FiniteExpressions(SymbolicOperations):
             case ir.Mapping():
                 assert isinstance(e.type, MapOf)
                 key = e.type.key
-                return FiniteMap({k: self.value(e.body, {**env, e.name: self.constant(key, k)}) for k in values(key)})
+                return FiniteMap(
+                    {
+                        k: self.value(e.body, {**env, e.name: self.constant(key, k)})
+                        for k in values(key)
+                    }
+                )
             case ir.Let():
                 return self.value(e.body, {**env, e.name: self.value(e.value, env)})
             case ir.Fit():
@@ -88,7 +94,10 @@ class FiniteExpressions(SymbolicOperations):
                 return self._sum(e, env)
             case "union":
                 found = self._guarded_bodies(e, env)
-                return self.set_of(e.type, ((both(g, h), x) for g, s in found for h, x in self.each(e.body.type, s)))
+                return self.set_of(
+                    e.type,
+                    ((both(g, h), x) for g, s in found for h, x in self.each(e.body.type, s)),
+                )
             case "concat":
                 assert isinstance(e.type, Seq)
                 found = self._guarded_bodies(e, env)
@@ -111,7 +120,9 @@ class FiniteExpressions(SymbolicOperations):
         t: Type = e.type
         best, some = junk(t), False  # type: tuple[Sym, Bit]
         for g, x in self._guarded_bodies(e, env):
-            better = e.kind == "only" or (self.less(t, x, best) if e.kind == "min" else self.less(t, best, x))
+            better = e.kind == "only" or (
+                self.less(t, x, best) if e.kind == "min" else self.less(t, best, x)
+            )
             best = self.choose(both(g, either(negation(some), better)), x, best)
             some = either(some, g)
         return best

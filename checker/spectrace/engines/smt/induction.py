@@ -1,7 +1,8 @@
-"""Queries of a plan, encoded for a finite instance: terms over a path of k + 1 states, answered by one incremental solver.
+"""Queries of a plan, encoded for a finite instance: terms over a path of k + 1 states, answered by
+one incremental solver.
 
-All lemmas and invariants hold in the first k states, which differ from each other.  A query is about the last of them, or the
-step from it.  It is proved if no path satisfies it.
+All lemmas and invariants hold in the first k states, which differ from each other.  A query is
+about the last of them, or the step from it.  It is proved if no path satisfies it.
 """
 
 from __future__ import annotations
@@ -30,12 +31,23 @@ from spectrace.engines.smt.timeouts import check
 class Induction:
     """The induction queries about one instance.
 
-    k: the induction depth (1: plain induction).  full: count a send into a full network as a spec fault (proofs for any size do
-    not).  roomy: assume that the sizes which the spec leaves out are large enough; otherwise exceeding one is a fault.
+    k: the induction depth (1: plain induction).  full: count a send into a full network as a spec
+    fault (proofs for any size do not).  roomy: assume that the sizes which the spec leaves out are
+    large enough; otherwise exceeding one is a fault.
     """
 
-    def __init__(self, instance: Instance, k: int = 1, deadlock: bool = True, full: bool = True, roomy: bool = True) -> None:
-        self.instance, self.k, self.full, self.roomy = instance, k, full, roomy
+    def __init__(
+        self,
+        instance: Instance,
+        k: int = 1,
+        deadlock: bool = True,
+        full: bool = True,
+        roomy: bool = True,
+    ) -> None:
+        self.instance = instance
+        self.k = k
+        self.full = full
+        self.roomy = roomy
         self.template = Template(lower(instance))
         self.plan: ProofPlan = p.plan(self.template.program, deadlock)
         t = self.template
@@ -60,7 +72,9 @@ class Induction:
         return self.template.at(self.good((name,)), 0)
 
     def bare(self, q: Query) -> z3.BoolRef:
-        """The condition that must be unsatisfiable, without the lemmas and invariants as hypotheses (k = 1)."""
+        """The condition that must be unsatisfiable, without the lemmas and invariants as hypotheses
+        (k = 1).
+        """
         t = self.template
         return self._condition(replace(q, given=()), t.at(t.inside, 0))
 
@@ -69,14 +83,17 @@ class Induction:
         return self._condition(q, self.hypothesis())
 
     def _condition(self, q: Query, hypothesis: z3.BoolRef) -> z3.BoolRef:
-        t, last = self.template, self.k - 1
+        t = self.template
+        last = self.k - 1
         match q.kind:
             case p.START:
                 return term(any_of(path.guard for path in initial_faults(t.program)))
             case p.INITIALLY:
                 return z3.And(t.at(t.is_initial, 0), t.at(t.inside, 0), t.at(self._violation(q), 0))
             case p.IMPLIED:
-                return z3.And(t.at(self.good(q.given), 0), t.at(t.inside, 0), t.at(self._violation(q), 0))
+                return z3.And(
+                    t.at(self.good(q.given), 0), t.at(t.inside, 0), t.at(self._violation(q), 0)
+                )
             case p.PRESERVED:
                 after = z3.And(t.at(t.inside, self.k), t.at(self._violation(q), self.k))
                 return z3.And(hypothesis, self.takes(q), after)
@@ -90,7 +107,11 @@ class Induction:
                 return z3.And(hypothesis, t.at(t.stuck, last))
             case p.POSSIBLE:
                 guards = any_of(r.guard for r in t.rules if r.action == q.action)
-                return z3.And(t.at(t.inside, 0), t.at(self.good((*self.plan.lemmas, *self.plan.invariants)), 0), t.at(guards, 0))
+                return z3.And(
+                    t.at(t.inside, 0),
+                    t.at(self.good((*self.plan.lemmas, *self.plan.invariants)), 0),
+                    t.at(guards, 0),
+                )
         raise AssertionError(q)
 
     def _violation(self, q: Query) -> Bit:
@@ -107,8 +128,11 @@ class Induction:
         t = self.template
         good = both(t.inside, self.good((*self.plan.lemmas, *self.plan.invariants)))
         moved = [t.at(t.moves, i) for i in range(self.k - 1)]
-        ordered = [t.at(all_of(t.pre.order), 0)]  # symmetry breaking: the slots of the first state are sorted
-        return z3.And(ordered + [t.at(good, i) for i in range(self.k)] + moved + list(self._distinct_states()))
+        # symmetry breaking: the slots of the first state are sorted
+        ordered = [t.at(all_of(t.pre.order), 0)]
+        return z3.And(
+            ordered + [t.at(good, i) for i in range(self.k)] + moved + list(self._distinct_states())
+        )
 
     def _distinct_states(self) -> Iterator[z3.BoolRef]:
         for i, j in combinations(range(self.k), 2):
@@ -133,7 +157,9 @@ class Induction:
     def faults(self, q: Query) -> Iterator[FaultRule]:
         """The ways in which an action runs into a spec fault."""
         faults = (
-            f for f in self.template.faults if f.action == q.action and not (self.roomy and f.site.kind is ErrorKind.OVERFLOW)
+            f
+            for f in self.template.faults
+            if f.action == q.action and not (self.roomy and f.site.kind is ErrorKind.OVERFLOW)
         )
         return (f for f in faults if self.full or f.site.kind is not ErrorKind.NETWORK_FULL)
 
@@ -141,27 +167,36 @@ class Induction:
         """Is the query proved without the solver?"""
         if q.kind == p.FAULT:
             return not any(True for _ in self.faults(q))
-        return q.kind in (p.INITIALLY, p.IMPLIED, p.PRESERVED, p.STEP) and self._violation(q) is False
+        return (
+            q.kind in (p.INITIALLY, p.IMPLIED, p.PRESERVED, p.STEP) and self._violation(q) is False
+        )
 
     # answers
 
     def may_start(self, timeout: float) -> bool:
         """False if the solver proves that there is no initial state."""
-        return not any(v.choice for v in self.instance.vars.values()) or self._may_start(True, timeout)
+        return not any(v.choice for v in self.instance.vars.values()) or self._may_start(
+            True, timeout
+        )
 
     def may_start_in_bound(self, timeout: float | None) -> bool:
         """False if the solver proves that no initial state is within the bound."""
         return self.template.inside is True or self._may_start(self.template.inside, timeout)
 
     def _may_start(self, condition: Bit, timeout: float | None) -> bool:
-        t, solver = self.template, z3.SolverFor("QF_FD")
+        t = self.template
+        solver = z3.SolverFor("QF_FD")
         solver.add(t.at(all_of([t.is_state, t.is_initial, condition]), 0))
         return bool(check(solver, timeout or None) != z3.unsat)
 
     def has_room(self, timeout: float | None = None) -> bool:
-        """Do the lemmas and invariants imply that no step exceeds a size that the spec leaves out?"""
+        """Do the lemmas and invariants imply that no step exceeds a size that the spec leaves
+        out?
+        """
         t = self.template
-        beyond = t.at(any_of(f.guard for f in t.faults if f.site.kind is ErrorKind.OVERFLOW), self.k - 1)
+        beyond = t.at(
+            any_of(f.guard for f in t.faults if f.site.kind is ErrorKind.OVERFLOW), self.k - 1
+        )
         solver = self.fresh()
         solver.add(self.hypothesis(), beyond)
         return bool(check(solver, timeout or None) == z3.unsat)
@@ -174,7 +209,8 @@ class Induction:
     def ask(self, q: Query, timeout: float | None = None) -> Answered:
         """Answers one query, within `timeout` seconds.  Raises BindError if START is refuted."""
         started = time.perf_counter()
-        if q.kind == p.START:  # without the background, which assumes that there is an initial state
+        # without the background, which assumes that there is an initial state
+        if q.kind == p.START:
             defined = check_initial_values(self.template.program, timeout)
             return Answered(q, "proved" if defined else "unknown", time.perf_counter() - started)
         if self.trivial(q):

@@ -1,6 +1,7 @@
 """Lets one thread at a time use Z3.
 
-All terms live in Z3's main context, which is not thread-safe.  Some modules make terms when they are
+All terms live in Z3's main context, which is not thread-safe.  Some modules make terms when they
+are
 imported, so they are imported under the lock, too.
 """
 
@@ -20,7 +21,10 @@ _LOCK = threading.RLock()
 
 @contextmanager
 def using_z3(end: float | None = None) -> Iterator[None]:
-    """Waits until no other thread uses Z3.  Raises Late at the time `end` (of time.perf_counter)."""
+    """Waits until no other thread uses Z3.
+
+    Raises Late at the time `end` (of time.perf_counter).
+    """
     acquired = _LOCK.acquire(blocking=False)
     try:
         while not acquired:
@@ -34,7 +38,9 @@ def using_z3(end: float | None = None) -> Iterator[None]:
 
 @cache
 def _allow_release_by_any_thread() -> None:
-    """Python frees terms in whichever thread collects garbage, and that one may not hold the lock."""
+    """Python frees terms in whichever thread collects garbage, and that one may not hold the
+    lock.
+    """
     import z3
 
     z3.Z3_enable_concurrent_dec_ref(z3.main_ctx().ref())

@@ -1,7 +1,7 @@
 """The queries of a proof by induction: one for each action and lemma.
 
-A query names what must be impossible, without an encoding.  Its hypothesis is all lemmas and invariants together, except for the
-kinds START and INITIALLY (none) and IMPLIED (those in `given`).
+A query names what must be impossible, without an encoding.  Its hypothesis is all lemmas and
+invariants together, except for the kinds START and INITIALLY (none) and IMPLIED (those in `given`).
 """
 
 from __future__ import annotations
@@ -26,12 +26,17 @@ INITIALLY, IMPLIED, PRESERVED, STEP, FAULT, DEFINED, DEADLOCK, POSSIBLE = (
 )
 START = "start"  # can an initial value have an evaluation error?
 STEP_BOUND = "the bound of steps"  # the name of a bound with primes, which is no property
-NO_START, NO_START_IN_BOUND = "there is no initial state", "the bound excludes every initial state"  # as `check` says it
+# as `check` says it
+NO_START = "there is no initial state"
+NO_START_IN_BOUND = "the bound excludes every initial state"
 
 
 @dataclass(frozen=True)
 class Query:
-    """target: a property.  action: an index in the program.  given: the hypotheses, if not all lemmas and invariants."""
+    """target: a property.
+
+    action: an index in the program.  given: the hypotheses, if not all lemmas and invariants.
+    """
 
     kind: str
     target: str | None = None
@@ -50,8 +55,10 @@ class Answered:
 
 @dataclass(frozen=True)
 class ProofPlan:
-    """The queries of one program.  lemmas, invariants, steps: the names of the properties of each kind.  partial: the names of
-    other predicates that can fault.  actions: indices in the program.  deadlock: whether to ask for deadlocks."""
+    """The queries of one program.  lemmas, invariants, steps: the names of the properties of each
+    kind.  partial: the names of other predicates that can fault.  actions: indices in the program.
+    deadlock: whether to ask for deadlocks.
+    """
 
     lemmas: tuple[str, ...]
     invariants: tuple[str, ...]
@@ -62,12 +69,15 @@ class ProofPlan:
     start: bool = False  # whether an initial value has a partial operation
 
     def implied(self, invariant: str, before: frozenset[str]) -> Query:
-        """The query whether the other lemmas and invariants, without those in `before`, imply this invariant.  If so, it needs no
-        further queries.
+        """The query whether the other lemmas and invariants, without those in `before`, imply this
+        invariant.  If so, it needs no further queries.
 
-        This is not circular: taken in reverse order, each implied invariant follows from those that remain.
+        This is not circular: taken in reverse order, each implied invariant follows from those that
+        remain.
         """
-        given = tuple(n for n in (*self.lemmas, *self.invariants) if n != invariant and n not in before)
+        given = tuple(
+            n for n in (*self.lemmas, *self.invariants) if n != invariant and n not in before
+        )
         return Query(IMPLIED, invariant, None, given)
 
     def rest(self, implied: frozenset[str]) -> list[Query]:
@@ -95,8 +105,11 @@ class Named(Protocol):
 def distinct(actions: Sequence[Named]) -> list[str]:
     """A unique name for each action: several handlers of a message have the same name."""
     taken = Counter(a.name for a in actions)
-    names = [f"{a.process}: {a.name}" if taken[a.name] > 1 and a.process else a.name for a in actions]
-    taken, seen = Counter(names), Counter[str]()
+    names = [
+        f"{a.process}: {a.name}" if taken[a.name] > 1 and a.process else a.name for a in actions
+    ]
+    taken = Counter(names)
+    seen = Counter[str]()
     for i, n in enumerate(names):
         if taken[n] > 1:
             seen[n] += 1
@@ -115,4 +128,6 @@ def plan(program: Program, deadlock: bool) -> ProofPlan:
     partial = tuple(dict.fromkeys(faulting))  # a refinement has a predicate for each variable
     actions = tuple(range(len(program.actions)))
     start = any(isinstance(s, Check) for s in program.initial)
-    return ProofPlan(names("lemma"), names("invariant"), names("step"), partial, actions, deadlock, start)
+    return ProofPlan(
+        names("lemma"), names("invariant"), names("step"), partial, actions, deadlock, start
+    )

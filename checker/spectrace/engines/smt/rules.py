@@ -1,7 +1,8 @@
-"""Actions → rules, by symbolic execution.  Each combination of choices (parameters, the message, `choose`) gives a rule: a guard,
-and new values for the variables that it writes.
+"""Actions → rules, by symbolic execution.  Each combination of choices (parameters, the message,
+`choose`) gives a rule: a guard, and new values for the variables that it writes.
 
-The program must be total (core/lower/lowering.py): a failing Check gives a fault, with the condition under which it is reached.
+The program must be total (core/lower/lowering.py): a failing Check gives a fault, with the
+condition under which it is reached.
 """
 
 from __future__ import annotations
@@ -11,7 +12,17 @@ from dataclasses import field, replace
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.lower.program import ErrorSite, Program
-from spectrace.core.typed.ir import Assign, Check, Choose, Expr, ForAll, IfStmt, LetStmt, Require, Stmt
+from spectrace.core.typed.ir import (
+    Assign,
+    Check,
+    Choose,
+    Expr,
+    ForAll,
+    IfStmt,
+    LetStmt,
+    Require,
+    Stmt,
+)
 from spectrace.core.typed.types import MapOf, Record, Seq, Type
 from spectrace.core.typed.values import Id, Rec, Value
 from spectrace.engines.smt.bits import Bit, all_of, both, either, negation
@@ -23,7 +34,10 @@ MAX_RULES = 1 << 13
 
 @dataclass(frozen=True)
 class Rule:
-    """One path through an action.  after: the new values of written variables.  chosen: the identities among the choices."""
+    """One path through an action.
+
+    after: the new values of written variables.  chosen: the identities among the choices.
+    """
 
     action: int
     guard: Bit
@@ -53,7 +67,10 @@ class ExecutionPath:
 
 @dataclass
 class RuleBuilder:
-    """Runs statements over a symbolic state.  `faults`: collects the faults of all runs, with their conditions."""
+    """Runs statements over a symbolic state.
+
+    `faults`: collects the faults of all runs, with their conditions.
+    """
 
     vars: dict[str, Type]
     faults: list[tuple[Bit, ErrorSite]] = field(default_factory=list)
@@ -90,12 +107,16 @@ class RuleBuilder:
             case _:
                 raise AssertionError(s)
 
-    def _choose(self, s: Choose, path: ExecutionPath, here: FiniteExpressions) -> Iterator[ExecutionPath]:
+    def _choose(
+        self, s: Choose, path: ExecutionPath, here: FiniteExpressions
+    ) -> Iterator[ExecutionPath]:
         domain = here.value(s.domain, path.env)
         flat = isinstance(domain, Mask) and is_flat(s.domain.type)  # then each choice is a constant
         for g, x in here.each(s.domain.type, domain):
             chosen = (*path.chosen, *identities(known(x))) if flat else path.chosen
-            yield replace(path, guard=both(path.guard, g), env={**path.env, s.name: x}, chosen=chosen)
+            yield replace(
+                path, guard=both(path.guard, g), env={**path.env, s.name: x}, chosen=chosen
+            )
 
     def _fault(self, guard: Bit, s: Check) -> None:
         if guard is not False:
@@ -114,18 +135,27 @@ class RuleBuilder:
                 return here.with_part(old, i, put(here.part(old, i), t.fields[i][1], rest[1:]))
             assert isinstance(t, MapOf | Seq)
             key = here.value(at, path.env)
-            return here.with_index(old, key, put(here.index(old, key), t.val if isinstance(t, MapOf) else t.elem, rest[1:]))
+            return here.with_index(
+                old,
+                key,
+                put(here.index(old, key), t.val if isinstance(t, MapOf) else t.elem, rest[1:]),
+            )
 
         new = put(path.state[s.var], self.vars[s.var], s.path)
         return replace(path, state={**path.state, s.var: new}, written=path.written | {s.var})
 
-    def _if(self, s: IfStmt, path: ExecutionPath, here: FiniteExpressions) -> Iterator[ExecutionPath]:
-        """Branches without `choose` or `require` are merged into one path; otherwise each becomes a path of its own."""
+    def _if(
+        self, s: IfStmt, path: ExecutionPath, here: FiniteExpressions
+    ) -> Iterator[ExecutionPath]:
+        """Branches without `choose` or `require` are merged into one path; otherwise each becomes a
+        path of its own.
+        """
         c: Bit = here.value(s.cond, path.env)
         if isinstance(c, bool):
             yield from self.run(s.then if c else s.orelse, path)
             return
-        yes, no = replace(path, guard=both(path.guard, c)), replace(path, guard=both(path.guard, negation(c)))
+        yes = replace(path, guard=both(path.guard, c))
+        no = replace(path, guard=both(path.guard, negation(c)))
         if not (_has_single_path(s.then) and _has_single_path(s.orelse)):
             yield from self.run(s.then, yes)
             yield from self.run(s.orelse, no)
@@ -151,13 +181,19 @@ class RuleBuilder:
                 path = replace(path, guard=out)
                 continue
             (end,) = ends
-            state = {v: _merged(g, end.state[v], x) if v in end.written else x for v, x in path.state.items()}
+            state = {
+                v: _merged(g, end.state[v], x) if v in end.written else x
+                for v, x in path.state.items()
+            }
             path = ExecutionPath(either(end.guard, out), state, path.env, end.written, path.chosen)
         return path
 
 
 def identities(v: Value) -> Iterator[Id]:
-    """The identities in a value by position, so that the order does not depend on their names.  Skips sets and maps."""
+    """The identities in a value by position, so that the order does not depend on their names.
+
+    Skips sets and maps.
+    """
     if isinstance(v, Id):
         yield v
     elif isinstance(v, Rec | tuple):
@@ -194,8 +230,9 @@ def rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[Fau
 
 
 class _InitialRunner(RuleBuilder):
-    """Runs the initial statements.  A choice becomes a solver variable instead of a fork, since processes choose
-    independently."""
+    """Runs the initial statements.  A choice becomes a solver variable instead of a fork, since
+    processes choose independently.
+    """
 
     def __init__(self, vars: dict[str, Type], prefix: str = "start") -> None:
         super().__init__(vars)
@@ -216,11 +253,19 @@ class _InitialRunner(RuleBuilder):
         yield replace(path, env={**path.env, s.name: unknown})
 
 
-def initial(program: Program, body: Sequence[Stmt] | None = None) -> tuple[dict[str, Sym], list[Bit]]:
-    """The initial state (or the state after `body`, a part of the initial statements), and the constraints on its variables."""
+def initial(
+    program: Program, body: Sequence[Stmt] | None = None
+) -> tuple[dict[str, Sym], list[Bit]]:
+    """The initial state (or the state after `body`, a part of the initial statements), and the
+    constraints on its variables.
+    """
     starter = _InitialRunner(program.vars)
     nothing = {v: junk(t) for v, t in program.vars.items()}
-    ends = list(starter.run(program.initial if body is None else tuple(body), ExecutionPath(True, nothing, {})))
+    ends = list(
+        starter.run(
+            program.initial if body is None else tuple(body), ExecutionPath(True, nothing, {})
+        )
+    )
     if not ends:
         return nothing, [False]
     (end,) = ends

@@ -1,7 +1,7 @@
 """Answers queries in several processes, each query with a time-out.
 
-Children are forked after the queries have been encoded, and call `ask(query, timeout)`.  A child that exceeds its time is killed
-and replaced; the answer to its query is "unknown".
+Children are forked after the queries have been encoded, and call `ask(query, timeout)`.  A child
+that exceeds its time is killed and replaced; the answer to its query is "unknown".
 """
 
 from __future__ import annotations
@@ -34,7 +34,8 @@ class _Child:
     since: float = 0.0
 
     def send(self, q: Query) -> None:
-        self.query, self.since = q, time.perf_counter()
+        self.query = q
+        self.since = time.perf_counter()
         self.pipe.send(q)
 
     def kill(self) -> None:
@@ -51,8 +52,9 @@ def answers(
     end: float | None = None,
     memory: int | None = None,
 ) -> Iterator[Answered]:
-    """Yields the answers as they arrive.  timeout: seconds per query.  end: the overall deadline (time.perf_counter).  memory:
-    additional bytes for all children together."""
+    """Yields the answers as they arrive.  timeout: seconds per query.  end: the overall deadline
+    (time.perf_counter).  memory: additional bytes for all children together.
+    """
     jobs = min(jobs, len(queries) // 4)  # starting a child takes longer than a few queries
     if jobs < 2 or "fork" not in multiprocessing.get_all_start_methods():
         yield from (ask(q, timeout) for q in queries)
@@ -75,7 +77,10 @@ def answers(
 def _collect(
     children: list[_Child], ask: Ask, timeout: float | None, end: float | None, memory: int | None
 ) -> Iterator[Answered]:
-    """Waits briefly, and yields the answers that have arrived.  Children that are late or dead are replaced."""
+    """Waits briefly, and yields the answers that have arrived.
+
+    Children that are late or dead are replaced.
+    """
     busy = [c for c in children if c.query]
     latest = float("inf") if end is None else end + GRACE / 2
     wait([c.pipe for c in busy], 0.5)
@@ -104,7 +109,9 @@ def _collect(
 def _start(ask: Ask, timeout: float | None, memory: int | None) -> _Child:
     context = multiprocessing.get_context("fork")
     ours, theirs = context.Pipe()
-    process = context.Process(target=_serve, args=(theirs, ask, timeout, os.getpid(), memory), daemon=True)
+    process = context.Process(
+        target=_serve, args=(theirs, ask, timeout, os.getpid(), memory), daemon=True
+    )
     process.start()
     theirs.close()
     return _Child(process, ours)
@@ -112,9 +119,11 @@ def _start(ask: Ask, timeout: float | None, memory: int | None) -> _Child:
 
 @contextmanager
 def interrupted_beyond(memory: int | None) -> Iterator[None]:
-    """In the block, interrupts the solver when the process has taken `memory` more bytes: signals do not reach a running
-    solver."""
-    most, over = memory_limit(memory), threading.Event()
+    """In the block, interrupts the solver when the process has taken `memory` more bytes: signals
+    do not reach a running solver.
+    """
+    most = memory_limit(memory)
+    over = threading.Event()
 
     def watch() -> None:
         while not over.wait(POLL_SECONDS):
@@ -134,8 +143,9 @@ def interrupted_beyond(memory: int | None) -> Iterator[None]:
 
 
 def ends_with(parent: int, memory: int | None = None) -> None:
-    """Ends this process when its parent ends, or when it has grown by `memory` bytes.  A killed parent cannot end its
-    children."""
+    """Ends this process when its parent ends, or when it has grown by `memory` bytes.  A killed
+    parent cannot end its children.
+    """
     most = memory_limit(memory)
 
     def watch() -> None:
@@ -146,7 +156,9 @@ def ends_with(parent: int, memory: int | None = None) -> None:
     threading.Thread(target=watch, daemon=True).start()
 
 
-def _serve(pipe: Connection, ask: Ask, timeout: float | None, parent: int, memory: int | None) -> None:
+def _serve(
+    pipe: Connection, ask: Ask, timeout: float | None, parent: int, memory: int | None
+) -> None:
     """The loop of a child.  Exceptions of `ask` are raised again in the parent."""
     ends_with(parent, memory)
     try:

@@ -1,7 +1,8 @@
 """The terms of all queries about a program: states, steps, and violations of properties.
 
-They are built once, over the bits of a state before and after a step, and a selector for each rule; `at` renames them for a step
-of a path.  Invariant: if no selector is true, the step changes nothing; so the relation never constrains the state before.
+They are built once, over the bits of a state before and after a step, and a selector for each rule;
+`at` renames them for a step of a path.  Invariant: if no selector is true, the step changes
+nothing; so the relation never constrains the state before.
 """
 
 from __future__ import annotations
@@ -34,16 +35,24 @@ class SymbolRenaming:
     """Substitutes terms.  Uses the C interface, as the checks of z3py take most of the time."""
 
     def __init__(self, old: list[z3.BoolRef], new: list[z3.BoolRef]) -> None:
-        self.old, self.new = old, new  # keeps them alive: the arrays below do not own their terms
+        # keeps them alive: the arrays below do not own their terms
+        self.old = old
+        self.new = new
         self._arrays = [(z3.Ast * len(xs))(*(x.ast for x in xs)) for xs in (old, new)]
 
     def __call__(self, b: z3.BoolRef) -> z3.BoolRef:
-        return z3.BoolRef(Z3_substitute(CONTEXT.ref(), b.ast, len(self.old), *self._arrays), CONTEXT)
+        return z3.BoolRef(
+            Z3_substitute(CONTEXT.ref(), b.ast, len(self.old), *self._arrays), CONTEXT
+        )
 
 
 @dataclass(frozen=True)
 class Bad:
-    """A violation.  rank, index: decide which of several is reported (verdict.Finding).  when: the condition for it to occur."""
+    """A violation.
+
+    rank, index: decide which of several is reported (verdict.Finding).  when: the condition for it
+    to occur.
+    """
 
     rank: str
     index: int
@@ -63,7 +72,10 @@ class Template:
 
     def __post_init__(self) -> None:
         self.pre, self.post = unknown(self.program.vars), unknown(self.program.vars, "next ")
-        self._here, self._step = FiniteExpressions(self.pre.state), FiniteExpressions(self.pre.state, self.post.state)
+        self._here, self._step = (
+            FiniteExpressions(self.pre.state),
+            FiniteExpressions(self.pre.state, self.post.state),
+        )
 
     # rules, built on demand
 
@@ -153,12 +165,16 @@ class Template:
         found: list[Bad] = []
         for i, s in enumerate(self.program.steps):
             defined, faults = self._checked(s)
-            found.append(Bad("step", i, both(defined, negation(self._step.value(s.expr, {}))), s.name))
+            found.append(
+                Bad("step", i, both(defined, negation(self._step.value(s.expr, {}))), s.name)
+            )
             found += [Bad("fault", STEP_RANK + i, bit, s.name, site) for bit, site in faults]
         return found
 
     def _checked(self, s: StepCheck) -> tuple[Bit, list[tuple[Bit, ErrorSite]]]:
-        """The condition under which a step property is defined, and its faults with their conditions."""
+        """The condition under which a step property is defined, and its faults with their
+        conditions.
+        """
         defined: Bit = True
         faults = []
         for c in s.checks:
@@ -171,7 +187,9 @@ class Template:
 
     @cached_property
     def relation(self) -> list[Bit]:
-        """At most one rule is selected; its guard is true, and only the bits that it writes change."""
+        """At most one rule is selected; its guard is true, and only the bits that it writes
+        change.
+        """
         writers: list[list[z3.BoolRef]] = [[] for _ in self.pre.bits]
         out = _at_most_one(self.selectors, self.ladder)
         for r, s in zip(self.rules, self.selectors, strict=True):
@@ -179,12 +197,19 @@ class Template:
             for i, new in self.writes(r):
                 writers[i].append(s)
                 out.append(either(negation(s), same(self.post.bits[i], new)))
-        frame = (either(same(old, new), any_of(w)) for old, new, w in zip(self.pre.bits, self.post.bits, writers, strict=True))
+        frame = (
+            either(same(old, new), any_of(w))
+            for old, new, w in zip(self.pre.bits, self.post.bits, writers, strict=True)
+        )
         return [b for b in (*out, *frame) if b is not True]
 
     def writes(self, r: Rule) -> list[tuple[int, Bit]]:
         """(position, new value) of each bit that a rule changes."""
-        return [change for v, value in r.after.items() for change in self.pre.changes(v, self.program.vars[v], value)]
+        return [
+            change
+            for v, value in r.after.items()
+            for change in self.pre.changes(v, self.program.vars[v], value)
+        ]
 
     @cached_property
     def moves(self) -> Bit:
@@ -198,17 +223,23 @@ class Template:
     @cached_property
     def changes(self) -> Bit:
         """The step leads to another state."""
-        return any_of(negation(same(a, b)) for a, b in zip(self.pre.bits, self.post.bits, strict=True))
+        return any_of(
+            negation(same(a, b)) for a, b in zip(self.pre.bits, self.post.bits, strict=True)
+        )
 
     # paths
 
     def at(self, b: Bit, step: int) -> z3.BoolRef:
-        """A term of the template, renamed for step `step` of a path (0: from the first state to the second)."""
+        """A term of the template, renamed for step `step` of a path (0: from the first state to the
+        second).
+        """
         return term(b) if isinstance(b, bool) else self._renaming(step)(b)
 
     def _renaming(self, step: int) -> SymbolRenaming:
         if step not in self._steps:
-            chosen = [variable(f"{step} {s.decl().name()}") for s in (*self.selectors, *self.ladder)]
+            chosen = [
+                variable(f"{step} {s.decl().name()}") for s in (*self.selectors, *self.ladder)
+            ]
             new = [*self.row(step), *self.row(step + 1), *chosen]
             self._steps[step] = SymbolRenaming(self._names, new)
         return self._steps[step]
@@ -240,7 +271,9 @@ class Template:
     def state(self, model: z3.ModelRef, n: int) -> State:
         """State n of a path in a model of Z3."""
         bits = zip(self._bit_names, self.row(n), strict=True)
-        return self.plain({name: z3.is_true(model.eval(x, model_completion=True)) for name, x in bits})
+        return self.plain(
+            {name: z3.is_true(model.eval(x, model_completion=True)) for name, x in bits}
+        )
 
     def plain(self, on: dict[str, bool]) -> State:
         """The state that some bits encode.  on: the value of each bit, by its name."""

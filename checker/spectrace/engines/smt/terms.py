@@ -1,7 +1,8 @@
 """Symbolic values, and operations on them that do not depend on their type.
 
-A Sym is a Bit or one of the classes here.  Missing cases and elements are false bits: a constant one-hot has one case, and a set
-only its possible elements.  At most one bit of a one-hot is true, and at most one tag of a `FiniteUnion`.
+A Sym is a Bit or one of the classes here.  Missing cases and elements are false bits: a constant
+one-hot has one case, and a set only its possible elements.  At most one bit of a one-hot is true,
+and at most one tag of a `FiniteUnion`.
 """
 
 from __future__ import annotations
@@ -67,7 +68,10 @@ class Mask:
 
 @dataclass(frozen=True)
 class SlotList:
-    """A set over a large domain, or a bag: possible elements with guards.  In a set, no two present elements are equal."""
+    """A set over a large domain, or a bag: possible elements with guards.
+
+    In a set, no two present elements are equal.
+    """
 
     items: tuple[tuple[Bit, Any], ...]
     bag: bool = False
@@ -155,7 +159,7 @@ def count(bits: Iterable[Bit]) -> OneHot:
     return OneHot({n + sure: x for n, x in out.items()})
 
 
-# ── choosing ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+# choosing
 
 
 def chosen_of(c: Bit, a: Sym, b: Sym) -> Sym:
@@ -168,7 +172,9 @@ def chosen_of(c: Bit, a: Sym, b: Sym) -> Sym:
 
 
 def pick(found: list[tuple[Bit, Sym]], among: FiniteMap | FiniteSequence) -> Sym:
-    """The value whose guard is true; if there is none, an arbitrary value of the element type of `among`."""
+    """The value whose guard is true; if there is none, an arbitrary value of the element type of
+    `among`.
+    """
     found = [(g, x) for g, x in found if g is not False]
     sure = [x for g, x in found if g is True]
     if sure:
@@ -186,22 +192,38 @@ def _mux(found: list[tuple[Bit, Any]]) -> Any:
         case OneHot():
             return one_hot((k, both(g, bit)) for g, x in found for k, bit in x.cases.items())
         case Maybe():
-            return Maybe(_mux([(g, x.present) for g, x in found]), _mux([(g, x.payload) for g, x in found]))
+            return Maybe(
+                _mux([(g, x.present) for g, x in found]), _mux([(g, x.payload) for g, x in found])
+            )
         case Product():
-            return Product(first.name, tuple(_mux([(g, x.parts[i]) for g, x in found]) for i in range(len(first.parts))))
+            return Product(
+                first.name,
+                tuple(_mux([(g, x.parts[i]) for g, x in found]) for i in range(len(first.parts))),
+            )
         case FiniteUnion():
-            return FiniteUnion({n: _mux_variant(n, found) for n in dict.fromkeys(n for _, x in found for n in x.variants)})
+            return FiniteUnion(
+                {
+                    n: _mux_variant(n, found)
+                    for n in dict.fromkeys(n for _, x in found for n in x.variants)
+                }
+            )
         case Mask():
             keys = dict.fromkeys(k for _, x in found for k in x.bits)
             return Mask({k: any_of(both(g, x.bits.get(k, False)) for g, x in found) for k in keys})
         case SlotList():
-            return SlotList(tuple(_mux_slot(i, found) for i in range(max(len(x.items) for _, x in found))), first.bag)
+            return SlotList(
+                tuple(_mux_slot(i, found) for i in range(max(len(x.items) for _, x in found))),
+                first.bag,
+            )
         case FiniteMap():
             return FiniteMap({k: _mux([(g, x.cells[k]) for g, x in found]) for k in first.cells})
         case FiniteSequence():
             length = _mux([(g, x.length) for g, x in found])
             longest = max(len(x.items) for _, x in found)
-            items = tuple(_mux([(g, x.items[i]) for g, x in found if i < len(x.items)]) for i in range(longest))
+            items = tuple(
+                _mux([(g, x.items[i]) for g, x in found if i < len(x.items)])
+                for i in range(longest)
+            )
             return FiniteSequence(length, items, first.elem)
     return any_of(both(g, x) for g, x in found)
 
@@ -216,11 +238,13 @@ def _mux_slot(i: int, found: list[tuple[Bit, Any]]) -> tuple[Bit, Any]:
     return any_of(both(g, there) for g, there, _ in have), _mux([(g, x) for g, _, x in have])
 
 
-# ── equality ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+# equality
 
 
 def _is_bit(v: Sym) -> bool:
-    return not isinstance(v, OneHot | Maybe | Product | FiniteUnion | Mask | SlotList | FiniteMap | FiniteSequence)
+    return not isinstance(
+        v, OneHot | Maybe | Product | FiniteUnion | Mask | SlotList | FiniteMap | FiniteSequence
+    )
 
 
 def equal(a: Any, b: Any) -> Bit:
@@ -229,12 +253,17 @@ def equal(a: Any, b: Any) -> Bit:
         case OneHot():
             return _equal_cases(a.cases, b.cases)
         case Maybe():
-            return both(same(a.present, b.present), either(negation(a.present), equal(a.payload, b.payload)))
+            return both(
+                same(a.present, b.present), either(negation(a.present), equal(a.payload, b.payload))
+            )
         case Product():
             return all_of(equal(x, y) for x, y in zip(a.parts, b.parts, strict=True))
         case FiniteUnion():
             pairs = [(*a.variants[n], *b.variants[n]) for n in a.variants if n in b.variants]
-            return any_of(all_of((p, q, equal(x, y))) if p is not False and q is not False else False for p, x, q, y in pairs)
+            return any_of(
+                all_of((p, q, equal(x, y))) if p is not False and q is not False else False
+                for p, x, q, y in pairs
+            )
         case Mask():
             return _all_same(a.bits, b.bits)
         case SlotList():
@@ -242,7 +271,10 @@ def equal(a: Any, b: Any) -> Bit:
         case FiniteMap():
             return all_of(equal(x, b.cells[k]) for k, x in a.cells.items())
         case FiniteSequence():
-            items = (either(negation(a.longer(i)), equal(x, y)) for i, (x, y) in enumerate(zip(a.items, b.items, strict=False)))
+            items = (
+                either(negation(a.longer(i)), equal(x, y))
+                for i, (x, y) in enumerate(zip(a.items, b.items, strict=False))
+            )
             return both(equal(a.length, b.length), all_of(items))
     return same(a, b)
 
@@ -266,9 +298,20 @@ def occurs(x: Sym, items: Iterable[tuple[Bit, Sym]]) -> Bit:
 
 def _equal_slots(a: SlotList, b: SlotList) -> Bit:
     if not a.bag:
-        return both(*(all_of(either(negation(g), occurs(x, q.items)) for g, x in p.items) for p, q in ((a, b), (b, a))))
-    numbers = ([count(both(g, equal(e, x)) for g, e in v.items).cases for v in (a, b)] for _, x in (*a.items, *b.items))
-    return all_of(either(negation(g), _all_same(*ns)) for (g, _), ns in zip((*a.items, *b.items), numbers, strict=True))
+        return both(
+            *(
+                all_of(either(negation(g), occurs(x, q.items)) for g, x in p.items)
+                for p, q in ((a, b), (b, a))
+            )
+        )
+    numbers = (
+        [count(both(g, equal(e, x)) for g, e in v.items).cases for v in (a, b)]
+        for _, x in (*a.items, *b.items)
+    )
+    return all_of(
+        either(negation(g), _all_same(*ns))
+        for (g, _), ns in zip((*a.items, *b.items), numbers, strict=True)
+    )
 
 
 def is_value(v: Any, x: Value) -> Bit:
@@ -279,18 +322,25 @@ def is_value(v: Any, x: Value) -> Bit:
         case Maybe():
             return negation(v.present) if x is None else both(v.present, is_value(v.payload, x))
         case Product():
-            return all_of(is_value(p, y) for p, y in zip(v.parts, x.values if v.name else x, strict=True))
+            return all_of(
+                is_value(p, y) for p, y in zip(v.parts, x.values if v.name else x, strict=True)
+            )
         case FiniteUnion():
             tag, record = v.variants.get(x.name, (False, None))
             return False if tag is False else both(tag, is_value(record, x))
         case Mask():
-            return all_of(same(v.bits.get(k, False), k in x) for k in {**v.bits, **dict.fromkeys(x)})
+            return all_of(
+                same(v.bits.get(k, False), k in x) for k in {**v.bits, **dict.fromkeys(x)}
+            )
         case SlotList():
             return any_of(bit for y, bit in cases(v) if y == x)
         case FiniteMap():
             return all_of(is_value(cell, x[k]) for k, cell in v.cells.items())
         case FiniteSequence():
-            return both(v.length.cases.get(len(x), False), all_of(is_value(e, y) for e, y in zip(v.items, x, strict=False)))
+            return both(
+                v.length.cases.get(len(x), False),
+                all_of(is_value(e, y) for e, y in zip(v.items, x, strict=False)),
+            )
     return same(v, bool(x))
 
 
@@ -302,7 +352,7 @@ def within_mask(x: Sym, s: Mask) -> Bit:
         return any_of(both(bit, is_value(x, k)) for k, bit in s.bits.items())
 
 
-# ── plain values ─────────────────────────────────────────────────────────────────────────────────────────────────────
+# plain values
 
 
 def cases(v: Any) -> list[tuple[Value, Bit]]:
@@ -311,20 +361,38 @@ def cases(v: Any) -> list[tuple[Value, Bit]]:
         case OneHot():
             return list(v.cases.items())
         case Maybe():
-            some = [] if v.present is False else [(x, both(v.present, bit)) for x, bit in cases(v.payload)]
+            some = (
+                []
+                if v.present is False
+                else [(x, both(v.present, bit)) for x, bit in cases(v.payload)]
+            )
             return [(x, bit) for x, bit in [(None, negation(v.present)), *some] if bit is not False]
         case Product():
             return [(Rec(v.name, xs) if v.name else xs, bit) for xs, bit in _cross(v.parts)]
         case FiniteUnion():
-            return [(x, both(tag, bit)) for tag, record in v.variants.values() if tag is not False for x, bit in cases(record)]
+            return [
+                (x, both(tag, bit))
+                for tag, record in v.variants.values()
+                if tag is not False
+                for x, bit in cases(record)
+            ]
         case Mask():
-            return [(frozenset(k for k, x in zip(v.bits, xs, strict=True) if x), bit) for xs, bit in _cross(v.bits.values())]
+            return [
+                (frozenset(k for k, x in zip(v.bits, xs, strict=True) if x), bit)
+                for xs, bit in _cross(v.bits.values())
+            ]
         case SlotList():
             return _slot_cases(v)
         case FiniteMap():
-            return [(Map(zip(v.cells, xs, strict=True)), bit) for xs, bit in _cross(v.cells.values())]
+            return [
+                (Map(zip(v.cells, xs, strict=True)), bit) for xs, bit in _cross(v.cells.values())
+            ]
         case FiniteSequence():
-            return [(xs, both(here, bit)) for n, here in v.length.cases.items() for xs, bit in _cross(v.items[:n])]
+            return [
+                (xs, both(here, bit))
+                for n, here in v.length.cases.items()
+                for xs, bit in _cross(v.items[:n])
+            ]
     return [(x, bit) for x in (False, True) if (bit := same(v, x)) is not False]
 
 
@@ -340,7 +408,9 @@ def _cross(parts: Iterable[Any]) -> list[tuple[tuple[Value, ...], Bit]]:
 def _slot_cases(v: SlotList) -> list[tuple[Value, Bit]]:
     every: dict[Value, list[Bit]] = {}
     for slots, bit in _cross(Maybe(g, Product(None, (x,))) for g, x in v.items):
-        every.setdefault(_gathered(v, [slot[0] for slot in slots if slot is not None]), []).append(bit)
+        every.setdefault(_gathered(v, [slot[0] for slot in slots if slot is not None]), []).append(
+            bit
+        )
     return [(x, any_of(bits)) for x, bits in every.items()]
 
 
@@ -358,7 +428,10 @@ def _gathered(v: SlotList, xs: list[Value]) -> Value:
 
 
 def plain(holds: Callable[[Bit], bool], v: Any) -> Value:
-    """The plain value of v.  holds: tells whether a bit is true.  Raises ValueError if no case is true."""
+    """The plain value of v.
+
+    holds: tells whether a bit is true.  Raises ValueError if no case is true.
+    """
     match v:
         case OneHot():
             return _only(k for k, bit in v.cases.items() if _true(holds, bit))
@@ -368,7 +441,9 @@ def plain(holds: Callable[[Bit], bool], v: Any) -> Value:
             xs = tuple(plain(holds, p) for p in v.parts)
             return Rec(v.name, xs) if v.name else xs
         case FiniteUnion():
-            return plain(holds, _only(record for tag, record in v.variants.values() if _true(holds, tag)))
+            return plain(
+                holds, _only(record for tag, record in v.variants.values() if _true(holds, tag))
+            )
         case Mask():
             return frozenset(k for k, bit in v.bits.items() if _true(holds, bit))
         case SlotList():

@@ -1,7 +1,7 @@
 """Time-outs of a solver in processor time.
 
-Solvers measure elapsed time.  On a busy machine a query could time out after little processor time; it is then repeated with a
-longer time-out.
+Solvers measure elapsed time.  On a busy machine a query could time out after little processor time;
+it is then repeated with a longer time-out.
 """
 
 from __future__ import annotations
@@ -11,13 +11,19 @@ from typing import Any
 
 import z3
 
-MIN_SHARE = 0.7  # a query that got less than this share of its time-out as processor time is repeated
+# a query that got less than this share of its time-out as processor time is repeated
+MIN_SHARE = 0.7
 MAX_FACTOR = 4.0  # the elapsed time of both attempts is at most this multiple of the time-out
 NO_TIMEOUT = 4294967295  # milliseconds
 
 
-def check(solver: z3.Solver, seconds: float | None, *assumed: Any, end: float | None = None) -> z3.CheckSatResult:
-    """The answer within `seconds` of processor time, and before `end` (of time.perf_counter).  Raises KeyboardInterrupt."""
+def check(
+    solver: z3.Solver, seconds: float | None, *assumed: Any, end: float | None = None
+) -> z3.CheckSatResult:
+    """The answer within `seconds` of processor time, and before `end` (of time.perf_counter).
+
+    Raises KeyboardInterrupt.
+    """
     answer, spent = _once(solver, seconds, assumed)
     if answer != z3.unknown or seconds is None or spent >= MIN_SHARE * seconds:
         return answer
@@ -26,7 +32,9 @@ def check(solver: z3.Solver, seconds: float | None, *assumed: Any, end: float | 
     return _once(solver, left, assumed)[0] if left > seconds / 2 else answer
 
 
-def _once(solver: z3.Solver, seconds: float | None, assumed: tuple[Any, ...]) -> tuple[z3.CheckSatResult, float]:
+def _once(
+    solver: z3.Solver, seconds: float | None, assumed: tuple[Any, ...]
+) -> tuple[z3.CheckSatResult, float]:
     """The answer, and the processor time that it took."""
     solver.set("timeout", NO_TIMEOUT if seconds is None else max(1, int(1000 * seconds)))
     started = time.process_time()

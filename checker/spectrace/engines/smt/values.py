@@ -1,7 +1,9 @@
-"""Operations on symbolic values.  The `smt` column of the operator table calls the methods of `SymbolicOperations`.
+"""Operations on symbolic values.  The `smt` column of the operator table calls the methods of
+`SymbolicOperations`.
 
-Numbers, enum members and identities are one-hot; other values consist of parts; constants are folded.  The operator table does
-not use this structure.  Operators are total: where one is undefined, its result is arbitrary, and is not used.
+Numbers, enum members and identities are one-hot; other values consist of parts; constants are
+folded.  The operator table does not use this structure.  Operators are total: where one is
+undefined, its result is arbitrary, and is not used.
 """
 
 from __future__ import annotations
@@ -68,7 +70,8 @@ class SymbolicOperations:
 
     def arith(self, op: str, a: OneHot, b: OneHot) -> OneHot:
         """Combines each pair of cases; a division by zero gives no case."""
-        f, partial = ARITH[op], op in ("div", "mod")
+        f = ARITH[op]
+        partial = op in ("div", "mod")
         check_cases(len(a.cases) * len(b.cases), "pairs of numbers to compute with")
         pairs = ((x, y) for x in a.cases for y in b.cases if y or not partial)
         return one_hot((f(x, y), both(a.cases[x], b.cases[y])) for x, y in pairs)
@@ -128,22 +131,39 @@ class SymbolicOperations:
         return within_mask(x, s) if isinstance(s, Mask) else occurs(x, s.items)
 
     def set_merge(self, op: str, t: types.Type, a: Sym, b: Sym) -> Sym:
-        """The union (op "or"), intersection ("and") or difference ("andnot") of two sets, as a set of type t."""
+        """The union (op "or"), intersection ("and") or difference ("andnot") of two sets, as a set
+        of type t.
+        """
         x, y = self.convert(a, t), self.convert(b, t)
         if isinstance(x, Mask):
             assert isinstance(y, Mask)
             if op == "and":
                 x = Mask({k: bit for k, bit in x.bits.items() if k in y.bits})
-            changed = {k: _merged(op, x.bits.get(k, False), bit) for k, bit in y.bits.items() if op == "or" or k in x.bits}
+            changed = {
+                k: _merged(op, x.bits.get(k, False), bit)
+                for k, bit in y.bits.items()
+                if op == "or" or k in x.bits
+            }
             gone = {k for k, bit in changed.items() if bit is False}
             every = {**x.bits, **changed}
             return Mask({k: bit for k, bit in every.items() if k not in gone} if gone else every)
         assert isinstance(x, SlotList) and isinstance(y, SlotList)
         if op == "or":
             return SlotList(
-                (*x.items, *((g, e) for h, e in y.items if (g := both(h, negation(occurs(e, x.items)))) is not False))
+                (
+                    *x.items,
+                    *(
+                        (g, e)
+                        for h, e in y.items
+                        if (g := both(h, negation(occurs(e, x.items)))) is not False
+                    ),
+                )
             )
-        return SlotList(tuple((g, e) for h, e in x.items if (g := _merged(op, h, occurs(e, y.items))) is not False))
+        return SlotList(
+            tuple(
+                (g, e) for h, e in x.items if (g := _merged(op, h, occurs(e, y.items))) is not False
+            )
+        )
 
     def set_literal(self, t: types.Type, xs: tuple[Sym, ...]) -> Sym:
         return self.set_of(t, ((True, x) for x in xs))
@@ -193,14 +213,19 @@ class SymbolicOperations:
             new = {k: chosen_of(bit, x, c.cells[k]) for k, bit in cases(i) if k in c.cells}
             return FiniteMap({**c.cells, **new})
         assert isinstance(i, OneHot)
-        return FiniteSequence(c.length, tuple(chosen_of(i.cases.get(k, False), x, v) for k, v in enumerate(c.items)), c.elem)
+        return FiniteSequence(
+            c.length,
+            tuple(chosen_of(i.cases.get(k, False), x, v) for k, v in enumerate(c.items)),
+            c.elem,
+        )
 
     def seq_literal(self, t: types.Seq, xs: tuple[Sym, ...]) -> FiniteSequence:
         return FiniteSequence(OneHot({len(xs): True}), tuple(xs), t.elem)
 
     def seq_of(self, t: types.Seq, found: list[tuple[Bit, Sym]]) -> FiniteSequence:
         """The items whose guard is true, in this order."""
-        before, places = OneHot({0: True}), dict[int, list[tuple[Bit, Sym]]]()
+        before = OneHot({0: True})
+        places = dict[int, list[tuple[Bit, Sym]]]()
         for g, x in found:
             for n, bit in before.cases.items():
                 places.setdefault(n, []).append((both(g, bit), x))
@@ -222,7 +247,14 @@ class SymbolicOperations:
         length = OneHot({k: bit for k, bit in n.cases.items() if 0 <= k <= len(s.items)})
 
         def at(i: int) -> Sym:
-            return pick([(bit, s.items[k + i]) for k, bit in a.cases.items() if k >= 0 and k + i < len(s.items)], s)
+            return pick(
+                [
+                    (bit, s.items[k + i])
+                    for k, bit in a.cases.items()
+                    if k >= 0 and k + i < len(s.items)
+                ],
+                s,
+            )
 
         return FiniteSequence(length, tuple(map(at, range(max(length.cases, default=0)))), t.elem)
 
@@ -236,7 +268,8 @@ class SymbolicOperations:
 
     def bag_remove(self, _: types.Type, b: SlotList, x: Sym) -> SlotList:
         """The bag without one occurrence of the element."""
-        out, gone = [], False
+        out = []
+        gone = False
         for g, e in b.items:
             here = both(g, equal(e, x))
             out.append((both(g, either(negation(here), gone)), e))
@@ -256,18 +289,27 @@ class SymbolicOperations:
                 return both(v.present, self.fits(v.payload, t))
             case _, types.Option(e):
                 return self.fits(v, e)
-            case Product(str(name)), types.Union() | types.Record() if name not in [r.name for r in variants(t)]:
+            case Product(str(name)), types.Union() | types.Record() if name not in [
+                r.name for r in variants(t)
+            ]:
                 return False
             case Product(str(name)), types.Union(vs):
                 return self.fits(v, vs[t.index(name)])
             case FiniteUnion(), _:
                 into = {r.name: r for r in variants(t)}
-                return any_of(both(tag, self.fits(x, into[n])) for n, (tag, x) in v.variants.items() if n in into)
+                return any_of(
+                    both(tag, self.fits(x, into[n]))
+                    for n, (tag, x) in v.variants.items()
+                    if n in into
+                )
             case Product(), _:
                 return all_of(self.fits(x, e) for x, e in zip(v.parts, _parts(t), strict=True))
             case FiniteMap(), types.MapOf(_, e):
                 return all_of(self.fits(x, e) for x in v.cells.values())
-            case ((Mask() | SlotList() | FiniteSequence()), (types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap))):
+            case (
+                (Mask() | SlotList() | FiniteSequence()),
+                (types.Set(e, cap) | types.Seq(e, cap) | types.BagOf(e, cap)),
+            ):
                 return both(self._within_capacity(v, cap), self._all_fit(v, e))
         return True
 
@@ -292,7 +334,9 @@ class SymbolicOperations:
             case OneHot(), types.Int(int(lo), int(hi)):
                 return OneHot({n: bit for n, bit in v.cases.items() if lo <= n <= hi})
             case Maybe(), types.Option(e):
-                return Maybe(v.present, junk(e) if v.present is False else self.convert(v.payload, e))
+                return Maybe(
+                    v.present, junk(e) if v.present is False else self.convert(v.payload, e)
+                )
             case Maybe(), _:
                 return self.convert(v.payload, t)
             case _, types.Option(e):
@@ -301,11 +345,20 @@ class SymbolicOperations:
                 return FiniteUnion({name: (True, self.convert(v, vs[t.index(name)]))})
             case FiniteUnion(), types.Union():
                 into = {r.name: r for r in variants(t)}
-                return FiniteUnion({n: (tag, self.convert(x, into[n])) for n, (tag, x) in v.variants.items() if n in into})
+                return FiniteUnion(
+                    {
+                        n: (tag, self.convert(x, into[n]))
+                        for n, (tag, x) in v.variants.items()
+                        if n in into
+                    }
+                )
             case FiniteUnion(), types.Record(name):
                 return self.convert(v.variants[name][1], t) if name in v.variants else junk(t)
             case Product(), _:
-                return Product(v.name, tuple(self.convert(x, e) for x, e in zip(v.parts, _parts(t), strict=True)))
+                return Product(
+                    v.name,
+                    tuple(self.convert(x, e) for x, e in zip(v.parts, _parts(t), strict=True)),
+                )
             case FiniteMap(), types.MapOf(_, e):
                 return FiniteMap({k: self.convert(x, e) for k, x in v.cells.items()})
             case FiniteSequence(), types.Seq(e, int(cap)):
@@ -316,12 +369,17 @@ class SymbolicOperations:
         return v
 
     def _convert_set(self, v: Mask | SlotList, t: types.Type, e: types.Type) -> Mask | SlotList:
-        flat, bag = is_flat(t), isinstance(t, types.BagOf)
+        flat = is_flat(t)
+        bag = isinstance(t, types.BagOf)
         if isinstance(v, Mask):
             if flat and isinstance(e, types.Bool | types.Enum | types.Sort):
                 return v
             bits = {k: bit for k, bit in v.bits.items() if types.is_member(k, e)}
-            return Mask(bits) if flat else SlotList(tuple((bit, self.constant(e, k)) for k, bit in bits.items()), bag)
+            return (
+                Mask(bits)
+                if flat
+                else SlotList(tuple((bit, self.constant(e, k)) for k, bit in bits.items()), bag)
+            )
         items = tuple((g, self.convert(x, e)) for g, x in v.items)
         out = self.set_of(t, items) if flat else SlotList(items, bag)
         assert isinstance(out, Mask | SlotList)
@@ -341,17 +399,27 @@ class SymbolicOperations:
             case types.Tuple(es):
                 return Product(None, tuple(map(self.constant, es, v)))
             case types.Set(e):
-                return Mask(dict.fromkeys(v, True)) if is_flat(t) else SlotList(tuple((True, self.constant(e, x)) for x in v))
+                return (
+                    Mask(dict.fromkeys(v, True))
+                    if is_flat(t)
+                    else SlotList(tuple((True, self.constant(e, x)) for x in v))
+                )
             case types.BagOf(e):
-                return SlotList(tuple((True, self.constant(e, x)) for x in v for _ in range(v[x])), True)
+                return SlotList(
+                    tuple((True, self.constant(e, x)) for x in v for _ in range(v[x])), True
+                )
             case types.MapOf(k, e):
                 return FiniteMap({x: self.constant(e, v[x]) for x in types.values(k)})
             case types.Seq(e):
-                return FiniteSequence(OneHot({len(v): True}), tuple(self.constant(e, x) for x in v), e)
+                return FiniteSequence(
+                    OneHot({len(v): True}), tuple(self.constant(e, x) for x in v), e
+                )
         return v if isinstance(v, bool) else OneHot({v: True})
 
     def declare(self, t: types.Type, name: str) -> tuple[Any, Bit]:
-        """An arbitrary value of a finite type, made of new variables, and the condition that they encode a valid value."""
+        """An arbitrary value of a finite type, made of new variables, and the condition that they
+        encode a valid value.
+        """
         rules: list[Bit] = []
         out = self._declare(t, name, rules)
         return out, all_of(rules)
@@ -385,7 +453,9 @@ class SymbolicOperations:
             return variable(name)
         return self._one_of(name, list(types.values(t)), rules)
 
-    def _declare_slots(self, t: types.Type, items: list[Any], name: str, rules: list[Bit]) -> SlotList:
+    def _declare_slots(
+        self, t: types.Type, items: list[Any], name: str, rules: list[Bit]
+    ) -> SlotList:
         """Slots of which a prefix is in use; the items of a set are distinct."""
         there = [variable(f"{name}.{i}!") for i in range(len(items))]
         rules += [either(a, negation(b)) for a, b in pairwise(there)]
@@ -395,7 +465,10 @@ class SymbolicOperations:
         return SlotList(tuple(zip(there, items, strict=True)), isinstance(t, types.BagOf))
 
     def _one_of(self, name: str, keys: list[Any], rules: list[Bit]) -> OneHot:
-        """A one-hot choice among `keys`.  Two keys need only one variable, and a single key none."""
+        """A one-hot choice among `keys`.
+
+        Two keys need only one variable, and a single key none.
+        """
         if len(keys) == 1:
             return OneHot({keys[0]: True})
         if len(keys) == 2:

@@ -1,7 +1,8 @@
-"""Builds the syntax tree: one method per grammar rule or `->` alias, called by the parser as it reduces.
+"""Builds the syntax tree: one method per grammar rule or `->` alias, called by the parser as it
+reduces.
 
-`c` is everything the rule matched, tokens included.  Errors that the grammar cannot express (reserved words, chained comparisons)
-are collected in `problems`.
+`c` is everything the rule matched, tokens included.  Errors that the grammar cannot express
+(reserved words, chained comparisons) are collected in `problems`.
 """
 
 from spectrace.language.building.declarations import Declarations

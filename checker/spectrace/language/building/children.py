@@ -40,12 +40,26 @@ def nodes(c: list[Any]) -> list[Any]:
 
 def after(c: list[Any], word: str) -> Any:
     """The child after the token `word`, or None."""
-    return next((c[i + 1] for i, x in enumerate(c) if isinstance(x, Token) and x == word and x.type != "NAME"), None)
+    return next(
+        (
+            c[i + 1]
+            for i, x in enumerate(c)
+            if isinstance(x, Token) and x == word and x.type != "NAME"
+        ),
+        None,
+    )
 
 
 def all_after(c: list[Any], word: str) -> list[Any]:
     """All children after the token `word`; empty if it is absent."""
-    return next((c[i + 1 :] for i, x in enumerate(c) if isinstance(x, Token) and x == word and x.type != "NAME"), [])
+    return next(
+        (
+            c[i + 1 :]
+            for i, x in enumerate(c)
+            if isinstance(x, Token) and x == word and x.type != "NAME"
+        ),
+        [],
+    )
 
 
 def start_of(x: Any) -> tuple[int, int]:
@@ -63,11 +77,20 @@ class Children:
 
     def __init__(self) -> None:
         self.problems: list[Problem] = []
-        self.notes: list[tuple[str, Span, str]] = []  # warnings about precedence: message, span, hint
+        # warnings about precedence: message, span, hint
+        self.notes: list[tuple[str, Span, str]] = []
 
     def ident(self, t: Token) -> s.Ident:
         if t in s.RESERVED:
-            self.problems.append(("E107", f"`{t}` is a reserved word", span_of(t), "a name", f"write `{t}_`, for example"))
+            self.problems.append(
+                (
+                    "E107",
+                    f"`{t}` is a reserved word",
+                    span_of(t),
+                    "a name",
+                    f"write `{t}_`, for example",
+                )
+            )
         return s.Ident(span_of(t), str(t))
 
     def idents(self, c: list[Any]) -> list[s.Ident]:
@@ -77,4 +100,6 @@ class Children:
         return s.Ident(span_of(t), str(t))
 
     def generator_outside_call(self, g: s.Generator) -> None:
-        self.problems.append(("E103", "`for` cannot stand here", g.span, "the fields of a message", None))
+        self.problems.append(
+            ("E103", "`for` cannot stand here", g.span, "the fields of a message", None)
+        )

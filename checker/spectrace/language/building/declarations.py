@@ -40,7 +40,11 @@ class Declarations(Children):
         return s.File(s.NOWHERE, nodes(c))
 
     def protocol(self, c: list[Any]) -> s.Decl:
-        return s.Protocol(span_over(c[:2]), self.ident(c[1]), [s.DocLine(span_of(t), t[1:-1]) for t in c if t.type == "STRING"])
+        return s.Protocol(
+            span_over(c[:2]),
+            self.ident(c[1]),
+            [s.DocLine(span_of(t), t[1:-1]) for t in c if t.type == "STRING"],
+        )
 
     def sort(self, c: list[Any]) -> s.Decl:
         return s.SortDecl(head_span(c), self.idents(c))
@@ -61,7 +65,14 @@ class Declarations(Children):
     def quorum(self, c: list[Any]) -> s.Decl:
         binder = self.ident(c[3]) if c[2] == "(" else None
         meets = self.idents(all_after(c, "meets"))
-        return s.QuorumDecl(span_over(c[:2]), self.ident(c[1]), binder, self.ident(after(c, "of")), after(c, "where"), meets)
+        return s.QuorumDecl(
+            span_over(c[:2]),
+            self.ident(c[1]),
+            binder,
+            self.ident(after(c, "of")),
+            after(c, "where"),
+            meets,
+        )
 
     def network(self, c: list[Any]) -> s.Decl:
         return s.NetworkDecl(head_span(c), self.ident_of_any_word(c[1]), after(c, "capacity"))
@@ -76,7 +87,13 @@ class Declarations(Children):
     def variable(self, c: list[Any]) -> s.Decl:
         init = c[5] if len(c) > 5 else None
         return s.VarDecl(
-            head_span(c), str(c[0]), self.ident(c[1]), c[3], init, init is not None and c[4] == "in", after(c, "where")
+            head_span(c),
+            str(c[0]),
+            self.ident(c[1]),
+            c[3],
+            init,
+            init is not None and c[4] == "in",
+            after(c, "where"),
         )
 
     def define(self, c: list[Any]) -> s.Decl:
@@ -87,7 +104,9 @@ class Declarations(Children):
 
     def action(self, c: list[Any]) -> s.Decl:
         fair, c = _fairness(c)
-        return s.ActionDecl(span_over(c[:2]), self.ident(c[1]), c[2] if len(c) > 3 else None, c[-1], fair)
+        return s.ActionDecl(
+            span_over(c[:2]), self.ident(c[1]), c[2] if len(c) > 3 else None, c[-1], fair
+        )
 
     def fairness(self, c: list[Any]) -> s.Fairness:
         return s.Fairness(span_over(c), "strongly" in c, "jointly" in c)
@@ -96,7 +115,9 @@ class Declarations(Children):
         fair, c = _fairness(c)
         durable = c[0] == "durable"
         params = c[-2] if isinstance(c[-2], list) else None
-        return s.StepsDecl(span_over(c[: 2 + durable]), self.ident(c[1 + durable]), params, c[-1], durable, fair)
+        return s.StepsDecl(
+            span_over(c[: 2 + durable]), self.ident(c[1 + durable]), params, c[-1], durable, fair
+        )
 
     def stages(self, c: list[Any]) -> list[s.Stage]:
         return nodes(c)
@@ -109,7 +130,9 @@ class Declarations(Children):
         return s.StepWhile(span_over(c[:2]), c[1], c[2])
 
     def step_either(self, c: list[Any]) -> s.StepEither:
-        return s.StepEither(span_of(c[0]), nodes(c), [span_of(x) for x in c if isinstance(x, Token) and x == "or"])
+        return s.StepEither(
+            span_of(c[0]), nodes(c), [span_of(x) for x in c if isinstance(x, Token) and x == "or"]
+        )
 
     def step_await(self, c: list[Any]) -> s.StepAwait:
         return s.StepAwait(head_span(c), c[1])
@@ -119,7 +142,9 @@ class Declarations(Children):
 
     def process(self, c: list[Any]) -> s.Decl:
         single = c[0] == "single"
-        return s.ProcessDecl(span_over(c[: 2 + single]), self.ident(c[1 + single]), single, nodes(c))
+        return s.ProcessDecl(
+            span_over(c[: 2 + single]), self.ident(c[1 + single]), single, nodes(c)
+        )
 
     def handler(self, c: list[Any]) -> s.Decl:
         fair, c = _fairness(c)
@@ -133,7 +158,9 @@ class Declarations(Children):
 
     def property_(self, c: list[Any]) -> s.Decl:
         named = c[0] != "terminal"
-        return s.PropertyDecl(span_over(c[: 1 + named]), str(c[0]), self.ident(c[1]) if named else None, c[-2])
+        return s.PropertyDecl(
+            span_over(c[: 1 + named]), str(c[0]), self.ident(c[1]) if named else None, c[-2]
+        )
 
     def liveness(self, c: list[Any]) -> s.Decl:
         binders, kind, first, then = c[3]
@@ -143,7 +170,12 @@ class Declarations(Children):
         t = c[1]
         spec = s.DocLine(span_of(t), t[1:-1]) if t.type == "STRING" else self.ident(t)
         alias = after(c, "as")
-        return s.ImportDecl(span_over(c[: 4 if alias else 2]), spec, self.ident(alias) if alias else None, _mapped(c))
+        return s.ImportDecl(
+            span_over(c[: 4 if alias else 2]),
+            spec,
+            self.ident(alias) if alias else None,
+            _mapped(c),
+        )
 
     def refines(self, c: list[Any]) -> s.Decl:
         t = c[1]
@@ -172,7 +204,9 @@ class Declarations(Children):
         return s.Setting(span_over(c), self.ident(c[0]), c[2])
 
     def fault(self, c: list[Any]) -> s.Item:
-        return s.FaultItem(span_over(c), self.ident(c[1]), self.ident(c[3]) if c[2] == "(" else None, c[-1])
+        return s.FaultItem(
+            span_over(c), self.ident(c[1]), self.ident(c[3]) if c[2] == "(" else None, c[-1]
+        )
 
     def reset(self, c: list[Any]) -> s.Item:
         names = self.idents(c)
@@ -185,7 +219,9 @@ class Declarations(Children):
         return s.ViewItem(span_over(c), nodes(c))
 
     def count(self, c: list[Any]) -> s.Item:
-        return s.CountItem(span_over(c), self.ident(c[0]), int(c[1]), c[3][1:-1] if len(c) > 2 else None)
+        return s.CountItem(
+            span_over(c), self.ident(c[0]), int(c[1]), c[3][1:-1] if len(c) > 2 else None
+        )
 
     def slow(self, c: list[Any]) -> s.Item:
         return s.SlowItem(span_over(c))
@@ -201,7 +237,9 @@ class Declarations(Children):
         return s.FairItem(span_over(c), how, len(c) > 2, self.ident_of_any_word(c[-1]))
 
     def expectation(self, c: list[Any]) -> s.Item:
-        return s.ExpectItem(span_over(c), self.ident(c[1]), self.ident(c[2]) if len(c) > 2 else None)
+        return s.ExpectItem(
+            span_over(c), self.ident(c[1]), self.ident(c[2]) if len(c) > 2 else None
+        )
 
     # ── scenarios ──
 
@@ -210,7 +248,11 @@ class Declarations(Children):
         head = c[: 2 + (not possible)]
         instances = self.idents(all_after(c, "in"))
         return s.ScenarioDecl(
-            span_over(head), self.ident(head[-1]), possible, instances, [x for x in c if isinstance(x, s.Event)]
+            span_over(head),
+            self.ident(head[-1]),
+            possible,
+            instances,
+            [x for x in c if isinstance(x, s.Event)],
         )
 
     def anything(self, c: list[Any]) -> s.Event:
@@ -284,11 +326,17 @@ class Declarations(Children):
     def choose(self, c: list[Any]) -> s.Stmt:
         names = [i for i, x in enumerate(c) if isinstance(x, Token) and x.type == "NAME"]
         return s.Choose(
-            head_span(c), [s.Choice(span_over(c[i : i + 3]), self.ident(c[i]), c[i + 2]) for i in names], after(c, "where")
+            head_span(c),
+            [s.Choice(span_over(c[i : i + 3]), self.ident(c[i]), c[i + 2]) for i in names],
+            after(c, "where"),
         )
 
     def branch(self, c: list[Any]) -> s.If:
-        arms = [(c[i + 1], c[i + 2]) for i, x in enumerate(c) if isinstance(x, Token) and x in ("if", "elif")]
+        arms = [
+            (c[i + 1], c[i + 2])
+            for i, x in enumerate(c)
+            if isinstance(x, Token) and x in ("if", "elif")
+        ]
         else_at = next((span_of(x) for x in c if isinstance(x, Token) and x == "else"), None)
         return s.If(span_over(c[:2]), arms, after(c, "else"), else_at)
 

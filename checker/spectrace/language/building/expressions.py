@@ -1,4 +1,7 @@
-"""The rules of grammar/expressions.lark.  Operators arrive as a flat list and are put in order by PRECEDENCE here."""
+"""The rules of grammar/expressions.lark.
+
+Operators arrive as a flat list and are put in order by PRECEDENCE here.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,15 @@ from lark import Token
 
 from spectrace.base.source import Span
 from spectrace.language import syntax as s
-from spectrace.language.building.children import Children, after, end_of, nodes, span_of, span_over, start_of
+from spectrace.language.building.children import (
+    Children,
+    after,
+    end_of,
+    nodes,
+    span_of,
+    span_over,
+    start_of,
+)
 from spectrace.language.wording import no_method
 
 MAX_DIGITS = 4000  # maximum length of a number literal; Python's int() accepts 4,300 digits
@@ -67,11 +78,15 @@ class ExpressionRules(Children):
     low = high = flat
 
     def quantified(self, c: list[Any]) -> s.Expr:
-        return s.Quantified(span_over(c), str(c[0]), [x for x in c if isinstance(x, s.Binder)], c[-1])
+        return s.Quantified(
+            span_over(c), str(c[0]), [x for x in c if isinstance(x, s.Binder)], c[-1]
+        )
 
     def binder(self, c: list[Any]) -> s.Binder:
         kind = isinstance(c[-1], s.TypeExpr)
-        return s.Binder(span_over(c), self.idents(c[:-1]), c[-1] if kind else None, None if kind else c[-1])
+        return s.Binder(
+            span_over(c), self.idents(c[:-1]), c[-1] if kind else None, None if kind else c[-1]
+        )
 
     def with_(self, c: list[Any]) -> s.Expr:
         return s.With(span_over(c), c[0], [x for x in c if isinstance(x, s.Update)])
@@ -96,13 +111,29 @@ class ExpressionRules(Children):
     def name(self, c: list[Any]) -> s.Expr:
         t = c[0]
         if t in s.RESERVED and t not in ("bool", "int"):
-            self.problems.append(("E103", f"`{t}` cannot stand here", span_of(t), "an expression", reserved_word_hint(t)))
+            self.problems.append(
+                (
+                    "E103",
+                    f"`{t}` cannot stand here",
+                    span_of(t),
+                    "an expression",
+                    reserved_word_hint(t),
+                )
+            )
         return s.Name(span_of(t), str(t))
 
     def number(self, c: list[Any]) -> s.Expr:
         if len(c[0]) > MAX_DIGITS:
             at = span_of(c[0])
-            self.problems.append(("E103", f"a number of {len(c[0]):,} digits", at, f"at most {MAX_DIGITS:,} digits", None))
+            self.problems.append(
+                (
+                    "E103",
+                    f"a number of {len(c[0]):,} digits",
+                    at,
+                    f"at most {MAX_DIGITS:,} digits",
+                    None,
+                )
+            )
             return s.Number(at, 0)
         return s.Number(span_of(c[0]), int(c[0]))
 
@@ -111,15 +142,21 @@ class ExpressionRules(Children):
 
     def call(self, c: list[Any]) -> s.Expr:
         args, generators, end = c[1]
-        return s.Call(Span(*start_of(c[0]), *end_of(end)), self.ident_of_any_word(c[0]), args, generators)
+        return s.Call(
+            Span(*start_of(c[0]), *end_of(end)), self.ident_of_any_word(c[0]), args, generators
+        )
 
     def invoked(self, c: list[Any]) -> s.Expr:
         member, (args, generators, end) = c
         name = ".".join(s.chain(member))
         if not name:
             name = member.name.name
-            self.problems.append(("E103", "collections have no methods", member.name.span, None, no_method(name)))
-        return s.Call(Span(*start_of(member), *end_of(end)), s.Ident(member.name.span, name), args, generators)
+            self.problems.append(
+                ("E103", "collections have no methods", member.name.span, None, no_method(name))
+            )
+        return s.Call(
+            Span(*start_of(member), *end_of(end)), s.Ident(member.name.span, name), args, generators
+        )
 
     def arguments(self, c: list[Any]) -> tuple[list[s.Expr], s.Listed[s.Generator] | None, Token]:
         if isinstance(c[-2], s.Generator):
@@ -128,7 +165,9 @@ class ExpressionRules(Children):
 
     def generator(self, c: list[Any]) -> s.Generator:
         at = next(i for i, x in enumerate(c) if isinstance(x, Token) and x == "in")
-        return s.Generator(span_over(c), self.idents(c[1:at]), c[at + 1], c[at + 3] if len(c) > at + 2 else None)
+        return s.Generator(
+            span_over(c), self.idents(c[1:at]), c[at + 1], c[at + 3] if len(c) > at + 2 else None
+        )
 
     def keyword(self, c: list[Any]) -> s.Expr:
         return s.Keyword(span_over(c), self.ident(c[0]), c[2])
@@ -144,10 +183,18 @@ class ExpressionRules(Children):
     group = paren
 
     def set_of(self, c: list[Any]) -> s.Expr:
-        return s.Comprehension(span_over(c), c[1], c[2:-1]) if isinstance(c[-2], s.Generator) else s.SetOf(span_over(c), nodes(c))
+        return (
+            s.Comprehension(span_over(c), c[1], c[2:-1])
+            if isinstance(c[-2], s.Generator)
+            else s.SetOf(span_over(c), nodes(c))
+        )
 
     def list_of(self, c: list[Any]) -> s.Expr:
-        return s.Selection(span_over(c), c[1], c[2:-1]) if isinstance(c[-2], s.Generator) else s.ListOf(span_over(c), nodes(c))
+        return (
+            s.Selection(span_over(c), c[1], c[2:-1])
+            if isinstance(c[-2], s.Generator)
+            else s.ListOf(span_over(c), nodes(c))
+        )
 
     def mapping(self, c: list[Any]) -> s.Expr:
         if isinstance(c[-2], s.Generator):
@@ -160,17 +207,26 @@ class ExpressionRules(Children):
         return s.Enabled(span_over([c[0], action]), action)
 
     def sent(self, c: list[Any]) -> s.Expr:
-        args, end = None, c[-1]
+        args = None
+        end = c[-1]
         if len(c) > 2 and isinstance(c[2], tuple):
-            args, end = c[2][0], end if c[-1] is not c[2] else c[2][2]
+            args = c[2][0]
+            end = end if c[-1] is not c[2] else c[2][2]
             if c[2][1]:
                 self.generator_outside_call(c[2][1])
-        return s.Sent(Span(*start_of(c[0]), *end_of(end)), self.ident(c[1]), args, after(c, "to"), after(c, "from"))
+        return s.Sent(
+            Span(*start_of(c[0]), *end_of(end)),
+            self.ident(c[1]),
+            args,
+            after(c, "to"),
+            after(c, "from"),
+        )
 
 
 def precedence_warnings(items: list[Any]) -> list[tuple[str, Span, str]]:
-    """A warning for the first pair of set operators that Python groups differently, if there is one.  In Python, `-` and `+`
-    bind tighter than `&`, and `|` binds loosest."""
+    """A warning for the first pair of set operators that Python groups differently, if there is
+    one.  In Python, `-` and `+` bind tighter than `&`, and `|` binds loosest.
+    """
     found = []
     seen: dict[str, Token] = {}  # operators since the last one of lower precedence
     for i, x in enumerate(items):
@@ -199,7 +255,9 @@ class _PrecedenceClimber:
     """Precedence climbing over a flat list of operands and operator tokens."""
 
     def __init__(self, builder: ExpressionRules, items: list[Any]) -> None:
-        self.builder, self.items, self.at = builder, items, 0
+        self.builder = builder
+        self.items = items
+        self.at = 0
 
     def operator(self) -> tuple[str, int]:
         """The operator here and how many tokens it takes; "" at the end."""
@@ -216,14 +274,23 @@ class _PrecedenceClimber:
         if x == "not" and min_precedence > s.PRECEDENCE["not"]:
             hint = "put `not …` in brackets"
             self.builder.problems.append(
-                ("E103", "`not` binds looser than the operator before it", span_of(x), "an operand", hint)
+                (
+                    "E103",
+                    "`not` binds looser than the operator before it",
+                    span_of(x),
+                    "an operand",
+                    hint,
+                )
             )
         inner = self.expression(s.PRECEDENCE["not" if x == "not" else "unary -"])
         return s.Unary(Span(*start_of(x), *end_of(inner)), str(x), inner)
 
     def expression(self, min_precedence: int) -> s.Expr:
-        """Parses the longest expression whose operators have precedence `min_precedence` or higher."""
-        left, compared = self.operand(min_precedence), None
+        """Parses the longest expression whose operators have precedence `min_precedence` or
+        higher.
+        """
+        left = self.operand(min_precedence)
+        compared = None
         while (op := self.operator())[0] and (level := s.PRECEDENCE[op[0]]) >= min_precedence:
             at = span_over(self.items[self.at : self.at + op[1]])
             self.at += op[1]
@@ -238,8 +305,16 @@ class _PrecedenceClimber:
 
     def chained(self, at: Span) -> None:
         """`a < b < c` is an error; for the rest of the checks it is `a < b and b < c`."""
-        if not any(code == "E108" and span.line == at.line for code, _, span, _, _ in self.builder.problems):
+        if not any(
+            code == "E108" and span.line == at.line for code, _, span, _, _ in self.builder.problems
+        ):
             hint = "write `a < b and b < c`"
             self.builder.problems.append(
-                ("E108", "comparisons do not chain", at, "`and`, `or`, or the end of the expression", hint)
+                (
+                    "E108",
+                    "comparisons do not chain",
+                    at,
+                    "`and`, `or`, or the end of the expression",
+                    hint,
+                )
             )

@@ -15,8 +15,10 @@ from spectrace.language.syntax.statements import Pass, Stmt
 
 # The keywords that begin a declaration, and those that begin a member of a process.
 DECLARATIONS = words(
-    "protocol sort param type enum record quorum network message import assume var ghost def action steps process single"
-    " invariant lemma step reachable recoverable liveness refines terminal instance scenario impossible jointly strongly fair"
+    "protocol sort param type enum record quorum network message import assume var ghost def "
+    "action steps process single"
+    " invariant lemma step reachable recoverable liveness refines terminal instance scenario "
+    "impossible jointly strongly fair"
 )
 MEMBERS = words("import var durable ghost def action steps on jointly strongly fair")
 
@@ -57,7 +59,9 @@ class TypeDecl(Decl):
 
 @dataclass(slots=True)
 class EnumDecl(Decl):
-    """steps: the enum is generated for the labels of a `steps`, so its members' names need not be unique"""
+    """steps: the enum is generated for the labels of a `steps`, so its members' names need not be
+    unique
+    """
 
     name: Ident
     members: list[Ident]
@@ -109,8 +113,10 @@ class AssumeDecl(Decl):
 
 @dataclass(slots=True)
 class VarDecl(Decl):
-    """kind: "var", "durable", "ghost", or "param" for a parameter whose type is a sort.  choice: the initial value is chosen from
-    a set (`in` instead of `=`), perhaps under the condition `where`."""
+    """kind: "var", "durable", "ghost", or "param" for a parameter whose type is a sort.  choice:
+    the initial value is chosen from a set (`in` instead of `=`), perhaps under the condition
+    `where`.
+    """
 
     kind: str
     name: Ident
@@ -216,7 +222,9 @@ class StepJump(Node):
     word: str
 
 
-Stage: TypeAlias = "ActionDecl | Handler | Pass | StepIf | StepWhile | StepEither | StepAwait | StepJump"
+Stage: TypeAlias = (
+    "ActionDecl | Handler | Pass | StepIf | StepWhile | StepEither | StepAwait | StepJump"
+)
 
 
 @dataclass(slots=True)
@@ -228,7 +236,9 @@ class ProcessDecl(Decl):
 
 @dataclass(slots=True)
 class PropertyDecl(Decl):
-    """kind: "invariant" | "lemma" | "step" | "reachable" | "recoverable" | "terminal" (the last without a name)"""
+    """kind: "invariant" | "lemma" | "step" | "reachable" | "recoverable" | "terminal" (the last
+    without a name)
+    """
 
     kind: str
     name: Ident | None
@@ -237,8 +247,10 @@ class PropertyDecl(Decl):
 
 @dataclass(slots=True)
 class LivenessDecl(Decl):
-    """A property for each value of the binders.  kind: "eventually", "eventually always" or "always eventually", which apply to
-    `first`; or "leads_to" or "leads_to always", which lead from `first` to `then`."""
+    """A property for each value of the binders.  kind: "eventually", "eventually always" or "always
+    eventually", which apply to `first`; or "leads_to" or "leads_to always", which lead from `first`
+    to `then`.
+    """
 
     name: Ident
     binders: list[Binder]
@@ -249,7 +261,9 @@ class LivenessDecl(Decl):
 
 @dataclass(slots=True)
 class Mapped(Node):
-    """`name = value` below `refines` or `import`: maps a sort, parameter or variable of the other spec."""
+    """`name = value` below `refines` or `import`: maps a sort, parameter or variable of the other
+    spec.
+    """
 
     name: Ident
     value: Expr
@@ -277,7 +291,9 @@ class RefinesDecl(Decl):
 
 @dataclass(slots=True)
 class ImportDecl(Decl):
-    """spec: the name of a module, or a quoted path; items: the values of its sorts and parameters"""
+    """spec: the name of a module, or a quoted path; items: the values of its sorts and
+    parameters
+    """
 
     spec: Ident | DocLine
     alias: Ident | None
@@ -294,7 +310,9 @@ class ImportDecl(Decl):
 
 
 def stem(path: str) -> str:
-    """The name of a spec: its file name without the ending, and with `_` for each character that a name cannot have."""
+    """The name of a spec: its file name without the ending, and with `_` for each character that a
+    name cannot have.
+    """
     return re.sub(r"\W", "_", PurePosixPath(path.replace("\\", "/")).stem)
 
 

@@ -8,7 +8,8 @@ from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Span
 from spectrace.language.syntax.base import NOWHERE, Ident, Node, words
 
-# Loosest first.  Comparisons do not chain; `implies` associates to the right, all others to the left.
+# Loosest first.  Comparisons do not chain; `implies` associates to the right, all others to the
+# left.
 PRECEDENCE: dict[str, int] = {
     op: level
     for level, ops in enumerate(
@@ -32,13 +33,17 @@ COMPARISONS = frozenset(op for op, level in PRECEDENCE.items() if level == PRECE
 
 # The keywords of expressions and types.
 WORDS = words(
-    "and or not in implies if elif else for forall exists true false none self sent with subset set seq bag map bool int"
+    "and or not in implies if elif else for forall exists true false none self sent with subset "
+    "set seq bag map bool int"
 )
 
 
 @dataclass(slots=True)
 class Expr(Node):
-    """Base of expressions.  `span` includes enclosing brackets; if there are any, `inside` is the span without them."""
+    """Base of expressions.
+
+    `span` includes enclosing brackets; if there are any, `inside` is the span without them.
+    """
 
     inside: Span | None = field(compare=False, repr=False, default=None, kw_only=True)
 

@@ -63,7 +63,9 @@ class SlowItem(Item):
 
 @dataclass(slots=True)
 class AsksItem(Item):
-    """`asks NAME`: a liveness, recoverable or refines property that is checked only in the instances that ask for it."""
+    """`asks NAME`: a liveness, recoverable or refines property that is checked only in the
+    instances that ask for it.
+    """
 
     name: Ident
 
@@ -77,7 +79,10 @@ class NetworkItem(Item):
 
 @dataclass(slots=True)
 class FairItem(Item):
-    """Overrides the fairness of an action, a handler (`on`) or a whole process.  `fair` None: unfair."""
+    """Overrides the fairness of an action, a handler (`on`) or a whole process.
+
+    `fair` None: unfair.
+    """
 
     fair: Fairness | None
     handler: bool

@@ -22,8 +22,10 @@ class Who(Node):
 class Event(Node):
     """A line of a scenario: a step as a trace prints it, `...` or `expect`.
 
-    kind: "anything" (`...`), "expect" (`cond`), or what happens: "action", "handler", "crash", "stop", "byzantine", "loss" or
-    "duplication".  name: of the action or message.  args: None without brackets.  forged: a Byzantine process sends it."""
+    kind: "anything" (`...`), "expect" (`cond`), or what happens: "action", "handler", "crash",
+    "stop", "byzantine", "loss" or "duplication".  name: of the action or message.  args: None
+    without brackets.  forged: a Byzantine process sends it.
+    """
 
     kind: str
     who: Who | None = None

@@ -9,7 +9,8 @@ from spectrace.base.source import Span
 from spectrace.language.syntax.base import Ident, Node, words
 from spectrace.language.syntax.expressions import Call, Expr
 
-STATEMENTS = words("require discard let choose if elif else for pass send")  # the keywords that begin a statement
+# the keywords that begin a statement
+STATEMENTS = words("require discard let choose if elif else for pass send")
 
 
 @dataclass(slots=True)

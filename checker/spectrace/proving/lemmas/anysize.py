@@ -1,7 +1,9 @@
-"""Queries for any size, with clauses as hypotheses.  A counterexample is a model of the solver, given as truth tables of atoms.
+"""Queries for any size, with clauses as hypotheses.  A counterexample is a model of the solver,
+given as truth tables of atoms.
 
-Lemmas that suffice at each fixed size may not suffice for all sizes at once: an argument that follows a ring grows with the ring.
-So further lemmas are derived from models for any size.  Small models are tried first, with one to three elements of a sort.
+Lemmas that suffice at each fixed size may not suffice for all sizes at once: an argument that
+follows a ring grows with the ring.  So further lemmas are derived from models for any size.  Small
+models are tried first, with one to three elements of a sort.
 """
 
 from __future__ import annotations
@@ -21,7 +23,16 @@ from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.plan import Query
 from spectrace.engines.smt.timeouts import check
 from spectrace.engines.smt.unbounded.expr import Env, UnboundedExpressions
-from spectrace.engines.smt.unbounded.formula import F, any_of, constants, deepen, implies, negation, skolem, unknown
+from spectrace.engines.smt.unbounded.formula import (
+    F,
+    any_of,
+    constants,
+    deepen,
+    implies,
+    negation,
+    skolem,
+    unknown,
+)
 from spectrace.engines.smt.unbounded.induction import Unbounded
 from spectrace.engines.smt.unbounded.shapes import NeedsNumbers, NotEncodable
 from spectrace.proving.lemmas.atoms import Atom, Atoms, Clause
@@ -29,35 +40,44 @@ from spectrace.proving.lemmas.backward import INITIALLY, Asked, Needed, Target, 
 from spectrace.proving.lemmas.samples import Bits, Tables
 
 SIZES = (1, 2, 3)  # elements of each sort in a model
-TIMEOUT, LONG_TIMEOUT = 3.0, 10.0  # seconds for an attempt; for an IMPLIED query, which saves many others
+# seconds for an attempt; for an IMPLIED query, which saves many others
+TIMEOUT = 3.0
+LONG_TIMEOUT = 10.0
 
 
 class AnySize:
     """An oracle (backward.py) for any size."""
 
     def __init__(self, encoded: Unbounded, words: Atoms, end: float, start: Needed) -> None:
-        self.encoded, self.words, self.end = encoded, words, end
+        self.encoded = encoded
+        self.words = words
+        self.end = end
         self.actions = {n: i for i, n in enumerate(p.distinct(encoded.steps))}
         self._clause_formulas: dict[Clause, F] = {}
         self._model: Any = None
         self.implied = self._implied(start)
 
     def _implied(self, start: Needed) -> dict[str, Query]:
-        """The invariants that follow from each other and from the clauses that sufficed at fixed sizes.  They need no further
-        queries."""
+        """The invariants that follow from each other and from the clauses that sufficed at fixed
+        sizes.  They need no further queries.
+        """
         found: dict[str, Query] = {}
         for name in self.encoded.plan.invariants:
             core = start.get((p.IMPLIED, name, None, ""))
             q = self.encoded.plan.implied(name, frozenset(found))
             if core is not None and all(
-                self._proved(*self._formulas(c, list(core)), LONG_TIMEOUT) is not None for c in self.encoded.cases(q)
+                self._proved(*self._formulas(c, list(core)), LONG_TIMEOUT) is not None
+                for c in self.encoded.cases(q)
             ):
                 found[name] = q
         return found
 
     def goals(self) -> list[Query]:
         rest = self.encoded.plan.rest(frozenset(self.implied))
-        return [*self.implied.values(), *(q for q in rest if q.kind not in (p.POSSIBLE, p.START, p.INITIALLY))]
+        return [
+            *self.implied.values(),
+            *(q for q in rest if q.kind not in (p.POSSIBLE, p.START, p.INITIALLY)),
+        ]
 
     def parts(self, t: Target) -> list[str]:
         return [""] if t.query else [INITIALLY, *self.actions]
@@ -83,9 +103,13 @@ class AnySize:
             where, rules = self.encoded.initially
             return [[*rules, negation(self.formula(t.clause, where))]]
         e = self.encoded
-        good, here = list(e.good.values()), self.formula(t.clause, e.here)
+        good = list(e.good.values())
+        here = self.formula(t.clause, e.here)
         ways = e.ways[self.actions[part]][0]
-        after = ((w, negation(self.formula(t.clause, UnboundedExpressions(e.w, w.state, w.net)))) for w in ways)
+        after = (
+            (w, negation(self.formula(t.clause, UnboundedExpressions(e.w, w.state, w.net))))
+            for w in ways
+        )
         return [[*good, here, *w.guards, broken] for w, broken in after]
 
     # the solver
@@ -96,19 +120,32 @@ class AnySize:
         asserted[-1:] = [deepen(f, constants(asserted)) for f in asserted[-1:]]
         names = {z3.Bool(f"given {i}"): c for i, c in enumerate(given)}
         extra = [z3.Implies(n, skolem(self._here(c).pos)) for n, c in names.items()]
-        return [*asserted, *extra, *self.encoded.local(asserted), *self.encoded.background([*asserted, *extra])], names
+        return [
+            *asserted,
+            *extra,
+            *self.encoded.local(asserted),
+            *self.encoded.background([*asserted, *extra]),
+        ], names
 
     def _case(self, case: list[F], given: list[Clause]) -> frozenset[Clause] | None:
-        """The clauses in the unsat core; None if there is a counterexample.  Raises Undecided if the solver finds neither."""
+        """The clauses in the unsat core; None if there is a counterexample.
+
+        Raises Undecided if the solver finds neither.
+        """
         assertions, names = self._formulas(case, given)
         core = self._proved(assertions, names)
         if core is None:
-            self._model = self._small_model([*assertions, *self.encoded.everywhere], list(names)) or self._model
+            self._model = (
+                self._small_model([*assertions, *self.encoded.everywhere], list(names))
+                or self._model
+            )
             if self._model is None:
                 raise Undecided
         return core
 
-    def _proved(self, assertions: list[Any], names: dict[Any, Clause], timeout: float = TIMEOUT) -> frozenset[Clause] | None:
+    def _proved(
+        self, assertions: list[Any], names: dict[Any, Clause], timeout: float = TIMEOUT
+    ) -> frozenset[Clause] | None:
         """The clauses in the unsatisfiable core; None if it is not proved."""
         self._model = None
         for formulas in (assertions, [*assertions, *self.encoded.everywhere]):
@@ -119,7 +156,9 @@ class AnySize:
             self._model = found if answer == z3.sat else self._model
         return None
 
-    def _check(self, formulas: list[Any], names: list[Any], timeout: float = TIMEOUT) -> tuple[Any, Any]:
+    def _check(
+        self, formulas: list[Any], names: list[Any], timeout: float = TIMEOUT
+    ) -> tuple[Any, Any]:
         """The answer, with the model or the core."""
         left = self.end - time.perf_counter()
         if left <= 0:
@@ -127,7 +166,14 @@ class AnySize:
         solver = z3.Solver()
         solver.add(formulas)
         answer = check(solver, min(left, timeout), *names, end=self.end)
-        return answer, solver.model() if answer == z3.sat else solver.unsat_core() if answer == z3.unsat else None
+        return (
+            answer,
+            solver.model()
+            if answer == z3.sat
+            else solver.unsat_core()
+            if answer == z3.unsat
+            else None,
+        )
 
     def _small_model(self, formulas: list[Any], names: list[Any]) -> Any:
         """A model in which no sort has more elements than one of SIZES; None if none is found."""
@@ -145,7 +191,8 @@ class AnySize:
         return [*own, *(s for _, s in w.ordered.values()), *(w.quorum(n)[0] for n in w.quorums)]
 
     def _at_most_elements(self, sort: Any, n: int) -> Any:
-        x, cs = unknown(sort), [unknown(sort, "few") for _ in range(n)]
+        x = unknown(sort)
+        cs = [unknown(sort, "few") for _ in range(n)]
         return z3.ForAll([x], z3.Or([x == c for c in cs]))
 
     # clauses
@@ -163,12 +210,23 @@ class AnySize:
                 kinds[v] = t
         return self._over(c, where, sorted(kinds.items()), {})
 
-    def _over(self, c: Clause, where: UnboundedExpressions, left: list[tuple[int, Type]], known: dict[int, Value]) -> F:
+    def _over(
+        self,
+        c: Clause,
+        where: UnboundedExpressions,
+        left: list[tuple[int, Type]],
+        known: dict[int, Value],
+    ) -> F:
         if not left:
-            return any_of(self._literal(a, [known[v] for v in vs], sign, where) for a, vs, sign in c.literals)
-        (v, t), rest = left[0], left[1:]
+            return any_of(
+                self._literal(a, [known[v] for v in vs], sign, where) for a, vs, sign in c.literals
+            )
+        (v, t) = left[0]
+        rest = left[1:]
         w = self.encoded.w
-        return w.for_all(t, lambda x: implies(w.fits(t, x), self._over(c, where, rest, {**known, v: x})))
+        return w.for_all(
+            t, lambda x: implies(w.fits(t, x), self._over(c, where, rest, {**known, v: x}))
+        )
 
     def _literal(self, a: int, xs: list[Value], sign: bool, where: UnboundedExpressions) -> F:
         atom = self.words.atoms[a]
@@ -179,8 +237,9 @@ class AnySize:
     # counterexamples
 
     def bad(self) -> tuple[Tables, list[Bits]]:
-        """The last counterexample, and the truth table of each atom in it.  Raises Undecided if the encoding uses integers, as
-        they cannot be listed."""
+        """The last counterexample, and the truth table of each atom in it.  Raises Undecided if the
+        encoding uses integers, as they cannot be listed.
+        """
         if self.encoded.numbers:
             raise Undecided
         structure = Structure(self)
@@ -188,19 +247,31 @@ class AnySize:
 
 
 def within_epr(encoded: Unbounded, a: Atom) -> Atom:
-    """The atom with the polarities in which it may occur in a lemma.  A forall-exists alternation within one sort leaves EPR, so
-    the solver may not terminate (and the lemma may hold only because instances are finite)."""
+    """The atom with the polarities in which it may occur in a lemma.  A forall-exists alternation
+    within one sort leaves EPR, so the solver may not terminate (and the lemma may hold only because
+    instances are finite).
+    """
     try:
         f, slots = generic(encoded, a)
     except (NotEncodable, NeedsNumbers):
         return replace(a, signs=(False, False))
     mine = {x.sort().name() for x in slots} - _alternating_sorts(encoded)
-    return replace(a, signs=(not mine & existential_sorts(f.neg, False), not mine & existential_sorts(f.pos, True)))
+    return replace(
+        a,
+        signs=(
+            not mine & existential_sorts(f.neg, False),
+            not mine & existential_sorts(f.pos, True),
+        ),
+    )
 
 
 def _alternating_sorts(encoded: Unbounded) -> set[str]:
-    """The sorts for which the spec already has a forall-exists alternation within the sort, so that lemmas may have one, too."""
-    return set().union(*(existential_sorts(f.pos, True, frozenset()) for f in encoded.good.values()))
+    """The sorts for which the spec already has a forall-exists alternation within the sort, so that
+    lemmas may have one, too.
+    """
+    return set().union(
+        *(existential_sorts(f.pos, True, frozenset()) for f in encoded.good.values())
+    )
 
 
 def generic(encoded: Unbounded, a: Atom) -> tuple[F, list[Any]]:
@@ -216,21 +287,28 @@ def generic(encoded: Unbounded, a: Atom) -> tuple[F, list[Any]]:
 
 
 def existential_sorts(f: Any, asserted: bool, over: frozenset[str] | None = None) -> set[str]:
-    """The sorts of the existential quantifiers of a formula in this polarity.  If `over` is given: only sorts that are in `over`
-    or have an enclosing universal quantifier."""
+    """The sorts of the existential quantifiers of a formula in this polarity.  If `over` is given:
+    only sorts that are in `over` or have an enclosing universal quantifier.
+    """
     if z3.is_quantifier(f):
         own = {f.var_sort(i).name() for i in range(f.num_vars())}
         if f.is_exists() == asserted:
-            return (own if over is None else own & over) | existential_sorts(f.body(), asserted, over)
+            return (own if over is None else own & over) | existential_sorts(
+                f.body(), asserted, over
+            )
         return existential_sorts(f.body(), asserted, None if over is None else over | own)
     if z3.is_not(f):
         return existential_sorts(f.arg(0), not asserted, over)
     if z3.is_implies(f):
-        return existential_sorts(f.arg(0), not asserted, over) | existential_sorts(f.arg(1), asserted, over)
+        return existential_sorts(f.arg(0), not asserted, over) | existential_sorts(
+            f.arg(1), asserted, over
+        )
     if z3.is_and(f) or z3.is_or(f):
         return set().union(*(existential_sorts(c, asserted, over) for c in f.children()))
     if z3.is_eq(f) and z3.is_bool(f.arg(0)):
-        return set().union(*(existential_sorts(c, sign, over) for c in f.children() for sign in (True, False)))
+        return set().union(
+            *(existential_sorts(c, sign, over) for c in f.children() for sign in (True, False))
+        )
     return set()
 
 
@@ -239,7 +317,8 @@ class Structure(Tables):
 
     def __init__(self, oracle: AnySize) -> None:
         super().__init__(oracle.words.atoms)
-        self.oracle, self.model = oracle, oracle._model
+        self.oracle = oracle
+        self.model = oracle._model
         self._elements: dict[str, list[Any]] = {}
         self.domains = [[self._domain(t) for _, t in a.slots] for a in self.atoms]
 
@@ -253,11 +332,15 @@ class Structure(Tables):
         """The elements of a sort."""
         if sort == z3.BoolSort():
             return [z3.BoolVal(False), z3.BoolVal(True)]
-        enum = next((list(ms.values()) for s, ms in self.oracle.encoded.w.enums.values() if s == sort), None)
+        enum = next(
+            (list(ms.values()) for s, ms in self.oracle.encoded.w.enums.values() if s == sort), None
+        )
         if enum is not None:
             return enum
         if sort.name() not in self._elements:
-            found = self.model.get_universe(sort) if sort.kind() == z3.Z3_UNINTERPRETED_SORT else None
+            found = (
+                self.model.get_universe(sort) if sort.kind() == z3.Z3_UNINTERPRETED_SORT else None
+            )
             self._elements[sort.name()] = list(found) if found else [unknown(sort)]
         return self._elements[sort.name()]
 
@@ -266,14 +349,19 @@ class Structure(Tables):
         said, slots = generic(self.oracle.encoded, self.atoms[i])
         formula = said.pos
         rows = product(*self.domains[i])
-        found = (z3.substitute(formula, *zip(slots, row, strict=True)) if slots else formula for row in rows)
+        found = (
+            z3.substitute(formula, *zip(slots, row, strict=True)) if slots else formula
+            for row in rows
+        )
         return np.array([[self.truth(f) for f in found]], dtype=np.bool_)
 
     def truth(self, f: Any) -> bool:
         """Is a closed formula true?  Quantifiers go over all elements."""
         if z3.is_quantifier(f):
             choices = [self.elements(f.var_sort(i)) for i in range(f.num_vars())]
-            found = (self.truth(z3.substitute_vars(f.body(), *reversed(xs))) for xs in product(*choices))
+            found = (
+                self.truth(z3.substitute_vars(f.body(), *reversed(xs))) for xs in product(*choices)
+            )
             return any(found) if f.is_exists() else all(found)
         if z3.is_and(f):
             return all(map(self.truth, f.children()))

@@ -1,7 +1,7 @@
 """Atoms, each a text with its typed expression, and clauses over them.
 
-A clause is a lemma: a universally quantified disjunction of atoms and negated atoms.  Clauses that differ only in the names of
-variables are equal.
+A clause is a lemma: a universally quantified disjunction of atoms and negated atoms.  Clauses that
+differ only in the names of variables are equal.
 """
 
 from __future__ import annotations
@@ -25,7 +25,10 @@ from spectrace.proving.lemmas.vocabulary import bound as bound_in
 
 @dataclass(frozen=True)
 class Atom:
-    """slots: the free names of `expr`, with their types.  signs: may it occur in a lemma (negatively, positively)?"""
+    """slots: the free names of `expr`, with their types.
+
+    signs: may it occur in a lemma (negatively, positively)?
+    """
 
     pattern: Pattern
     slots: tuple[tuple[str, Type], ...]
@@ -33,7 +36,8 @@ class Atom:
     signs: tuple[bool, bool] = (True, True)
 
 
-Literal = tuple[int, tuple[int, ...], bool]  # the index of an atom, the variables in its slots, and its polarity
+# the index of an atom, the variables in its slots, and its polarity
+Literal = tuple[int, tuple[int, ...], bool]
 
 
 @dataclass(frozen=True)
@@ -48,7 +52,10 @@ class Clause:
         """A normal form, independent of the names and order of variables."""
         used = sorted({v for _, vs, _ in self.literals for v in vs})
         order = sorted(used, key=lambda v: (self.types[v], v))
-        groups = [[v for v in order if self.types[v] == t] for t in dict.fromkeys(self.types[v] for v in order)]
+        groups = [
+            [v for v in order if self.types[v] == t]
+            for t in dict.fromkeys(self.types[v] for v in order)
+        ]
         best = min(
             tuple(sorted((a, tuple(names[v] for v in vs), sign) for a, vs, sign in self.literals))
             for row in product(*(permutations(g) for g in groups))
@@ -77,7 +84,9 @@ class Atoms:
         self.atoms = self._read([renamed(p, bound) for p in Vocabulary(model, byzantine).atoms()])
 
     def names(self, base: str) -> Iterator[str]:
-        """Unused names: the letters from `base` on, in cyclic order, then the same with a number."""
+        """Unused names: the letters from `base` on, in cyclic order, then the same with a
+        number.
+        """
         letters = "abcdefghijklmnopqrstuvwxyz"
         start = letters.index(base) if base in letters else 0
         for round_ in ["", *map(str, range(2, 100))]:
@@ -116,14 +125,18 @@ class Atoms:
         for t in c.types:
             base = t[0].lower() if t[0].isalpha() else "n"
             names.append(next(n for n in free.setdefault(t, self.names(base)) if n not in names))
-        heads = [f"{', '.join(n for n, u in zip(names, c.types, strict=True) if u == t)}: {t}" for t in dict.fromkeys(c.types)]
+        heads = [
+            f"{', '.join(n for n, u in zip(names, c.types, strict=True) if u == t)}: {t}"
+            for t in dict.fromkeys(c.types)
+        ]
         body = self._body(c, names)
         return f"forall {', '.join(heads)}. {body}" if heads else body
 
     def _body(self, c: Clause, names: list[str]) -> str:
         said = {sign: [self.atoms[a].pattern.filled(names[v] for v in vs) for a, vs, s in c.literals if s == sign]
                 for sign in (True, False)}  # fmt: skip
-        conclusion, premise = " or ".join(said[True]), " and ".join(said[False])
+        conclusion = " or ".join(said[True])
+        premise = " and ".join(said[False])
         if not said[False]:
             return conclusion
         return f"{premise} implies {conclusion}" if said[True] else f"not ({premise})"
@@ -133,7 +146,11 @@ def renamed(p: Pattern, names: dict[str, str]) -> Pattern:
     """A pattern with its bound variables renamed."""
     import re
 
-    return replace(p, text=re.sub(r"\b[xq]\b", lambda m: names[m[0]], p.text)) if "(exists q" in p.text else p
+    return (
+        replace(p, text=re.sub(r"\b[xq]\b", lambda m: names[m[0]], p.text))
+        if "(exists q" in p.text
+        else p
+    )
 
 
 def _quantified(p: Pattern, names: list[str]) -> str:
@@ -152,8 +169,9 @@ def _atom(p: Pattern, e: Expr) -> Atom:
 
 
 def prefixes(words: Atoms, most: int, wide: bool = False) -> list[tuple[str, ...]]:
-    """The quantifier prefixes of lemmas, as tuples of at most `most` types, the shortest first.  `wide`: allow enough variables
-    of each type for two atoms that share none."""
+    """The quantifier prefixes of lemmas, as tuples of at most `most` types, the shortest first.
+    `wide`: allow enough variables of each type for two atoms that share none.
+    """
     need = Counter[str]()
     for a in words.atoms:
         for t, n in Counter(a.pattern.slots).items():
@@ -168,7 +186,10 @@ def prefixes(words: Atoms, most: int, wide: bool = False) -> list[tuple[str, ...
 
 
 def literals(words: Atoms, types: tuple[str, ...]) -> list[tuple[int, tuple[int, ...]]]:
-    """The instances of atoms over variables of these types.  Of the two orders of a symmetric atom only one is kept."""
+    """The instances of atoms over variables of these types.
+
+    Of the two orders of a symmetric atom only one is kept.
+    """
     out = []
     for i, a in enumerate(words.atoms):
         choices = [[v for v, t in enumerate(types) if t == s] for s in a.pattern.slots]

@@ -1,9 +1,10 @@
 """Finds lemmas for a proof by induction, backward from the properties to prove.
 
-A counterexample to a query needs a lemma that excludes its first state: a short clause that is false there, and true in all
-reachable states.  The lemma must then be proved in the same way.  A clause that cannot be proved is banned, and the queries that
-used it are repeated.  Invariant: as long as the solver decides every query, no proof from the remaining clauses can use a banned
-one, so banning loses no proof.
+A counterexample to a query needs a lemma that excludes its first state: a short clause that is
+false there, and true in all reachable states.  The lemma must then be proved in the same way.  A
+clause that cannot be proved is banned, and the queries that used it are repeated.  Invariant: as
+long as the solver decides every query, no proof from the remaining clauses can use a banned one, so
+banning loses no proof.
 
 An Oracle answers the queries: for one instance (bounded.py), or for any size (anysize.py).
 """
@@ -48,20 +49,32 @@ class Target:
     clause: Clause | None = None
 
 
-Asked = tuple[str, str | None, Clause | None, str]  # the kind of query, the property or the clause, and the action, by name
+# the kind of query, the property or the clause, and the action, by name
+Asked = tuple[str, str | None, Clause | None, str]
 Needed = dict[Asked, frozenset[Clause]]
 
 
 def named(t: Target, part: str, actions: list[str]) -> Asked:
-    """The name-based key of a query, which is the same for all oracles.  `actions`: the names of the actions."""
+    """The name-based key of a query, which is the same for all oracles.
+
+    `actions`: the names of the actions.
+    """
     q = t.query
     if q is None:
-        return INITIALLY if part == INITIALLY else PRESERVED, None, t.clause, "" if part == INITIALLY else part
+        return (
+            INITIALLY if part == INITIALLY else PRESERVED,
+            None,
+            t.clause,
+            "" if part == INITIALLY else part,
+        )
     return q.kind, q.target, None, "" if q.action is None else actions[q.action]
 
 
 class Oracle(Protocol):
-    """Answers queries.  The proof of a clause is split into parts: one for each action, which has the action's name."""
+    """Answers queries.
+
+    The proof of a clause is split into parts: one for each action, which has the action's name.
+    """
 
     end: float
 
@@ -75,17 +88,23 @@ class Oracle(Protocol):
         """The name-based key of a query (see `named`)."""
 
     def ask(self, t: Target, part: str, given: list[Clause]) -> frozenset[Clause] | None:
-        """The clauses that the proof used; None: there is a counterexample.  Raises TimeLimitExceeded, Undecided."""
+        """The clauses that the proof used; None: there is a counterexample.
+
+        Raises TimeLimitExceeded, Undecided.
+        """
 
     def bad(self) -> tuple[Tables, list[Bits]]:
-        """The truth tables of the atoms in the first state of the last counterexample, and maybe in those of earlier
-        counterexamples to the same query; and the Tables that builds rows from them."""
+        """The truth tables of the atoms in the first state of the last counterexample, and maybe in
+        those of earlier counterexamples to the same query; and the Tables that builds rows from
+        them.
+        """
 
 
 @dataclass
 class Backward:
-    """One search.  `proved`: the unsat core of each target and part.  `start`: the clauses to begin with.  `hints`: the unsat
-    cores of an earlier search."""
+    """One search.  `proved`: the unsat core of each target and part.  `start`: the clauses to begin
+    with.  `hints`: the unsat cores of an earlier search.
+    """
 
     oracle: Oracle
     pool: ClausePool
@@ -99,7 +118,8 @@ class Backward:
         while True:
             needed, failed = self._closure(None)
             if failed is None:
-                return needed if self.start else self._fewest(needed)  # with `start`, the clauses are minimal already
+                # with `start`, the clauses are minimal already
+                return needed if self.start else self._fewest(needed)
             if failed.clause is None:
                 return None
             self.ban(failed.clause)
@@ -109,7 +129,9 @@ class Backward:
         self.pool.banned.add(c)
         self.tried.banned += 1
         self.start = [x for x in self.start if x != c]
-        self.proved = {k: needed for k, needed in self.proved.items() if c not in needed and k[0].clause != c}
+        self.proved = {
+            k: needed for k, needed in self.proved.items() if c not in needed and k[0].clause != c
+        }
 
     def _fewest(self, found: list[Clause]) -> list[Clause]:
         """A subset that suffices; tries to leave out the longest first."""
@@ -121,8 +143,9 @@ class Backward:
         return found
 
     def _closure(self, allowed: list[Clause] | None) -> tuple[list[Clause], Target | None]:
-        """The transitive closure of the clauses that the goals need, or the first target that cannot be proved.  `allowed`: if
-        given, the only clauses that may be used."""
+        """The transitive closure of the clauses that the goals need, or the first target that
+        cannot be proved.  `allowed`: if given, the only clauses that may be used.
+        """
         todo = [Target(query=q) for q in self.oracle.goals()]
         seen = dict.fromkeys(todo)
         while todo:
@@ -137,7 +160,9 @@ class Backward:
                     seen[todo[-1]] = None
         return [t.clause for t in seen if t.clause], None
 
-    def _discharge(self, t: Target, part: str, known: list[Clause], allowed: list[Clause] | None) -> frozenset[Clause] | None:
+    def _discharge(
+        self, t: Target, part: str, known: list[Clause], allowed: list[Clause] | None
+    ) -> frozenset[Clause] | None:
         """The clauses that prove one query, preferably from `known`; None if none are found."""
         old = self.proved.get((t, part))
         if old is not None and (allowed is None or old <= set(allowed)):

@@ -28,9 +28,17 @@ class InstanceQueries:
     """An oracle (backward.py) for one instance."""
 
     def __init__(
-        self, instance: Instance, words: Atoms, judge: AtomEvaluator, deadlock: bool, end: float, full: bool = True
+        self,
+        instance: Instance,
+        words: Atoms,
+        judge: AtomEvaluator,
+        deadlock: bool,
+        end: float,
+        full: bool = True,
     ) -> None:
-        self.words, self.judge, self.end = words, judge, end
+        self.words = words
+        self.judge = judge
+        self.end = end
         self.induction = Induction(instance, 1, deadlock, full)
         self.actions = {n: i for i, n in enumerate(p.distinct(instance.actions))}
         self._here = FiniteExpressions(self.induction.template.pre.state)
@@ -42,7 +50,11 @@ class InstanceQueries:
 
     def goals(self) -> list[Query]:
         rest = self.induction.plan.rest(frozenset())
-        return [q for q in rest if q.kind not in (p.POSSIBLE, p.START, p.INITIALLY) and not self.induction.trivial(q)]
+        return [
+            q
+            for q in rest
+            if q.kind not in (p.POSSIBLE, p.START, p.INITIALLY) and not self.induction.trivial(q)
+        ]
 
     def parts(self, t: Target) -> list[str]:
         return [""] if t.query else list(self.actions)
@@ -70,10 +82,14 @@ class InstanceQueries:
         return frozenset(c for i, c in names.items() if i in core)
 
     def implied(self, clauses: list[Clause]) -> Needed:
-        """The invariants that follow from these clauses and each other in one state, each with the clauses that it needs."""
+        """The invariants that follow from these clauses and each other in one state, each with the
+        clauses that it needs.
+        """
         found: Needed = {}
         for name in self.induction.plan.invariants:
-            t = Target(query=self.induction.plan.implied(name, frozenset(q or "" for _, q, _, _ in found)))
+            t = Target(
+                query=self.induction.plan.implied(name, frozenset(q or "" for _, q, _, _ in found))
+            )
             core = self.ask(t, "", clauses)
             if core is not None:
                 found[self.asked(t, "")] = self._minimal_core(t, core)
@@ -106,29 +122,40 @@ class InstanceQueries:
         """An assumption literal that implies the negation of the goal."""
         if (t, part) not in self._asked:
             name = self._asked[t, part] = z3.Bool(f"goal {len(self._asked)}")
-            self._solver.add(z3.Implies(name, self.induction.condition(t.query) if t.query else self._broken(t, part)))
+            self._solver.add(
+                z3.Implies(
+                    name, self.induction.condition(t.query) if t.query else self._broken(t, part)
+                )
+            )
         return self._asked[t, part]
 
     def _broken(self, t: Target, action: str) -> z3.BoolRef:
         """The action makes the clause false."""
         assert t.clause
-        template, bit = self.induction.template, self.bit(t.clause)
+        template = self.induction.template
+        bit = self.bit(t.clause)
         step = Query(p.PRESERVED, None, self.actions[action])
         after = z3.And(template.at(template.inside, 1), template.at(negation(bit), 1))
-        return z3.And(self.induction.hypothesis(), template.at(bit, 0), self.induction.takes(step), after)
+        return z3.And(
+            self.induction.hypothesis(), template.at(bit, 0), self.induction.takes(step), after
+        )
 
     def bit(self, c: Clause) -> Bit:
         """The clause as a term over the pre-state."""
         domains = self.judge.domains_of(c.types)
         return all_of(
-            any_of(self._literal(a, tuple(xs[v] for v in vs), sign) for a, vs, sign in c.literals) for xs in product(*domains)
+            any_of(self._literal(a, tuple(xs[v] for v in vs), sign) for a, vs, sign in c.literals)
+            for xs in product(*domains)
         )
 
     def _literal(self, a: int, xs: tuple[Value, ...], sign: bool) -> Bit:
         if (a, xs) not in self._atoms:
-            e, types = self.judge.exprs[a], self.judge.types[a]
+            e = self.judge.exprs[a]
+            types = self.judge.types[a]
             assert e is not None
-            env = {n: self._here.constant(t, x) for (n, t), x in zip(types.items(), xs, strict=True)}
+            env = {
+                n: self._here.constant(t, x) for (n, t), x in zip(types.items(), xs, strict=True)
+            }
             self._atoms[a, xs] = self._here.value(self.judge.low.total(e), env)
         bit = self._atoms[a, xs]
         return bit if sign else negation(bit)

@@ -1,8 +1,9 @@
 """Small hitting sets: sets of columns in which one row differs from each of many others.
 
-One row has the literals of a bad state, the others those of reachable states.  A set of columns is a cover if every reachable row
-differs from the bad row in at least one of them.  The negation of the bad row's literals in a cover is then a lemma that excludes
-the bad state.  The search branches on the row that differs in the fewest columns.
+One row has the literals of a bad state, the others those of reachable states.  A set of columns is
+a cover if every reachable row differs from the bad row in at least one of them.  The negation of
+the bad row's literals in a cover is then a lemma that excludes the bad state.  The search branches
+on the row that differs in the fewest columns.
 """
 
 from __future__ import annotations
@@ -26,7 +27,8 @@ class Rows:
         self._set_rows(np.concatenate([self.rows, more]))
 
     def _set_rows(self, rows: Bits) -> None:
-        self.rows, self.packed = rows, packed(rows)
+        self.rows = rows
+        self.packed = packed(rows)
         self.all = (1 << len(rows)) - 1
         self._columns: list[int] | None = None
 
@@ -57,16 +59,22 @@ class Covers:
     """Covers for one bad row.  `weights`: what each column costs."""
 
     def __init__(self, reached: Rows, bad: Bits, weights: list[int]) -> None:
-        self.reached, self.bad, self.weights = reached, bad, weights
+        self.reached = reached
+        self.bad = bad
+        self.weights = weights
         self.counts = ONES[reached.packed ^ packed(bad[None, :])].sum(axis=1, dtype=np.int64)
-        self.levels = np.flatnonzero(np.bincount(self.counts)).tolist()  # the Hamming distances that occur, ascending
+        # the Hamming distances that occur, ascending
+        self.levels = np.flatnonzero(np.bincount(self.counts)).tolist()
         self.possible = 0 not in self.levels
         self._masks: list[int] = []
 
     @cached_property
     def columns(self) -> list[int]:
         """For each column the rows that differ from the bad one there."""
-        return [self.reached.all ^ c if b else c for c, b in zip(self.reached.columns, self.bad.tolist(), strict=True)]
+        return [
+            self.reached.all ^ c if b else c
+            for c, b in zip(self.reached.columns, self.bad.tolist(), strict=True)
+        ]
 
     def _mask(self, k: int) -> int:
         """The mask of the rows at Hamming distance `levels[k]` from the bad row."""
@@ -80,7 +88,12 @@ class Covers:
             yield from self._grow(self.reached.all, (), max_columns, budget, frozenset())
 
     def _grow(
-        self, uncovered: int, chosen: tuple[int, ...], max_columns: int, budget: int, excluded: frozenset[int]
+        self,
+        uncovered: int,
+        chosen: tuple[int, ...],
+        max_columns: int,
+        budget: int,
+        excluded: frozenset[int],
     ) -> Iterator[tuple[int, ...]]:
         if not uncovered:
             yield chosen
@@ -91,7 +104,9 @@ class Covers:
             if c not in excluded and self.weights[c] <= budget:
                 rest = uncovered & ~self.columns[c]
                 if not rest or max_columns > 1:
-                    yield from self._grow(rest, (*chosen, c), max_columns - 1, budget - self.weights[c], excluded)
+                    yield from self._grow(
+                        rest, (*chosen, c), max_columns - 1, budget - self.weights[c], excluded
+                    )
                 excluded = excluded | {c}
 
     def _hardest(self, uncovered: int) -> int:

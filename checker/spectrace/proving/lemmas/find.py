@@ -1,8 +1,8 @@
-"""Finds lemmas for a proof.  Explores small instances, searches backward for clauses that hold in all reachable states and
-complete the proof, then adds them to the spec as text and proves that.
+"""Finds lemmas for a proof.  Explores small instances, searches backward for clauses that hold in
+all reachable states and complete the proof, then adds them to the spec as text and proves that.
 
-The result is sound, as the final proof is about the spec with the lemmas.  If a lemma fails there, it is excluded, and the search
-continues until there is a proof, no further clause, or no time.
+The result is sound, as the final proof is about the spec with the lemmas.  If a lemma fails there,
+it is excluded, and the search continues until there is a proof, no further clause, or no time.
 """
 
 from __future__ import annotations
@@ -13,7 +13,12 @@ from dataclasses import dataclass, field, replace
 from itertools import product
 from typing import Any
 
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline, seconds_left
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_deadline,
+    seconds_left,
+)
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
 from spectrace.core.instantiate.bind import bind
@@ -37,16 +42,25 @@ from spectrace.proving.lemmas.pool import ClausePool
 from spectrace.proving.lemmas.samples import AtomEvaluator
 
 SECONDS = 120.0  # for everything, by default
-MAX_STATES, MAX_OTHER_STATES = 20_000, 2_000  # of the main instance; of each other instance
-MAX_IDENTITIES, MAX_NUMBER = 3, 3  # the largest sort and integer parameter in the lemma search
+# of the main instance; of each other instance
+MAX_STATES = 20_000
+MAX_OTHER_STATES = 2_000
+# the largest sort and integer parameter in the lemma search
+MAX_IDENTITIES = 3
+MAX_NUMBER = 3
 EXPLORE_SECONDS = 10.0  # seconds for the exploration of each instance
 QUORUM_IDENTITIES = 5  # the size of a quorum's sort in an additional sample
-MAX_VARIABLES, MAX_LITERALS = 4, 4  # the most variables and literals of a lemma
+# the most variables and literals of a lemma
+MAX_VARIABLES = 4
+MAX_LITERALS = 4
 
 
 @dataclass
 class FoundLemmas:
-    """The result of a search.  lemmas: lines for the spec.  proof: of the spec with them, if there is one."""
+    """The result of a search.
+
+    lemmas: lines for the spec.  proof: of the spec with them, if there is one.
+    """
 
     lemmas: list[str] = field(default_factory=list)
     proof: Proof | None = None
@@ -108,22 +122,31 @@ class Finder:
         return why
 
     def _byzantine(self) -> list[str]:
-        faults = self.model.instances[self.instance.name].faults if self.instance.name in self.model.instances else ()
+        faults = (
+            self.model.instances[self.instance.name].faults
+            if self.instance.name in self.model.instances
+            else ()
+        )
         return [f.target for f in faults if f.kind == "byzantine" and f.target]
 
     def _search_at(self, where: Instance) -> str | None:
-        """Finds lemmas that prove this instance; for an unbounded proof, then adds those that other sizes need.  Returns the
-        reason why there is no proof, or None."""
+        """Finds lemmas that prove this instance; for an unbounded proof, then adds those that other
+        sizes need.  Returns the reason why there is no proof, or None.
+        """
         judges = [(self._judge(i), states) for i, states in self.samples]
         tried = self.found.tried
         tried.atoms = len(self.words.atoms)
-        tried.variables, tried.literals = MAX_VARIABLES, MAX_LITERALS
-        self.found.sizes = ", ".join(f"{n} = {v}" for n, v in where.sizes.items() if n in self._open_sizes())
+        tried.variables = MAX_VARIABLES
+        tried.literals = MAX_LITERALS
+        self.found.sizes = ", ".join(
+            f"{n} = {v}" for n, v in where.sizes.items() if n in self._open_sizes()
+        )
         judge = next(j for j, _ in judges if j.instance is where)
         deadlock = self.settings.deadlock and not self.unbounded
         seconds_left(self.end)
         oracle = InstanceQueries(where, self.words, judge, deadlock, self.end, not self.unbounded)
-        for wide in (False, True):  # with more variables only if necessary, as there are many more clauses
+        # with more variables only if necessary, as there are many more clauses
+        for wide in (False, True):
             pool = ClausePool(self.words, judges, MAX_VARIABLES + wide, MAX_LITERALS, wide)
             pool.banned |= self.wrong
             search: Backward = Backward(oracle, pool, tried)
@@ -136,7 +159,9 @@ class Finder:
         if self.unbounded:
             assert self.encoded
             hints = search.needed() | oracle.implied(clauses)
-            search = Backward(AnySize(self.encoded, self.words, self.end, hints), pool, tried, clauses, hints)
+            search = Backward(
+                AnySize(self.encoded, self.words, self.end, hints), pool, tried, clauses, hints
+            )
             clauses = search.run()
             self.wrong |= pool.banned
             if clauses is None:
@@ -157,8 +182,10 @@ class Finder:
     # instances
 
     def _main_instance(self) -> Instance | None:
-        """The instance in which lemmas are searched for: the first of `_descending` that can be explored completely.  Adds its
-        states to the samples.  None if there is none, or if a property is violated."""
+        """The instance in which lemmas are searched for: the first of `_descending` that can be
+        explored completely.  Adds its states to the samples.  None if there is none, or if a
+        property is violated.
+        """
         for small in self._descending():
             if self._sample(small, MAX_STATES):
                 return small
@@ -167,26 +194,36 @@ class Finder:
         return None
 
     def _sample_other_sizes(self, where: Instance) -> None:
-        """Adds states of other sizes, to exclude clauses that hold only at the sizes of the main instance."""
+        """Adds states of other sizes, to exclude clauses that hold only at the sizes of the main
+        instance.
+        """
         if self.unbounded:
             for other in self._other_sizes(where):
                 self._sample(other, MAX_OTHER_STATES)
 
     def _larger(self, where: Instance) -> Instance | None:
-        """A larger instance that can be explored completely: as many sizes as possible are increased by one."""
+        """A larger instance that can be explored completely: as many sizes as possible are
+        increased by one.
+        """
         sizes = {n: where.sizes[n] for n in self._open_sizes()}
         rows = sorted(product((1, 0), repeat=len(sizes)), key=lambda r: (-sum(r), r))[:-1]
         for row in rows:
-            other = self._instance_at({n: v + d for (n, v), d in zip(sizes.items(), row, strict=True)})
+            other = self._instance_at(
+                {n: v + d for (n, v), d in zip(sizes.items(), row, strict=True)}
+            )
             if other is not None and self._sample(other, MAX_STATES):
                 return other
         return None
 
     def _sample(self, instance: Instance, most: int) -> bool:
-        """Explores up to `most` states of an instance.  True if these are all its states and none violates a property; then they
-        are added to the samples.  With the limit MAX_OTHER_STATES, an incomplete set without violations is added too."""
+        """Explores up to `most` states of an instance.  True if these are all its states and none
+        violates a property; then they are added to the samples.  With the limit MAX_OTHER_STATES,
+        an incomplete set without violations is added too.
+        """
         seconds_left(self.end)
-        states, no_violation, whole = explored(instance, self.settings, most, min(EXPLORE_SECONDS, seconds_left(self.end)))
+        states, no_violation, whole = explored(
+            instance, self.settings, most, min(EXPLORE_SECONDS, seconds_left(self.end))
+        )
         self.no_violation = self.no_violation and no_violation
         if no_violation and states and (whole or most == MAX_OTHER_STATES):
             self.samples.append((instance, states))
@@ -195,11 +232,16 @@ class Finder:
 
     def _open_sizes(self) -> list[str]:
         """The names of the sorts and integer parameters."""
-        return [*self.model.sorts, *(n for n, d in self.model.params.items() if isinstance(d.type, Int))]
+        return [
+            *self.model.sorts,
+            *(n for n, d in self.model.params.items() if isinstance(d.type, Int)),
+        ]
 
     def _descending(self) -> Iterator[Instance]:
         """This instance (capped, for an unbounded proof), then smaller ones."""
-        most = {n: MAX_IDENTITIES if n in self.model.sorts else MAX_NUMBER for n in self._open_sizes()}
+        most = {
+            n: MAX_IDENTITIES if n in self.model.sorts else MAX_NUMBER for n in self._open_sizes()
+        }
         sizes = {n: self.instance.sizes[n] for n in most}
         if self.unbounded:
             sizes = {n: min(v, most[n]) for n, v in sizes.items()}
@@ -212,8 +254,9 @@ class Finder:
             sizes = {**sizes, large: sizes[large] - 1}
 
     def _other_sizes(self, where: Instance) -> Iterator[Instance]:
-        """The smallest instance; those with one size changed, to any smaller value or to one more; a large one for each
-        quorum."""
+        """The smallest instance; those with one size changed, to any smaller value or to one more;
+        a large one for each quorum.
+        """
         sizes = {n: where.sizes[n] for n in self._open_sizes()}
         tried = [{**sizes, n: k} for n, v in sizes.items() for k in range(1, v + 2) if k != v]
         least = dict.fromkeys(sizes, 1)
@@ -225,7 +268,9 @@ class Finder:
     def _instance_at(self, sizes: dict[str, Any]) -> Instance | None:
         if all(self.instance.sizes[n] == v for n, v in sizes.items()):
             return self.instance
-        fixed = {n: v for n, v in self.instance.sizes.items() if isinstance(self._type(n), Bool | Enum)}
+        fixed = {
+            n: v for n, v in self.instance.sizes.items() if isinstance(self._type(n), Bool | Enum)
+        }
         try:
             return bind(self.model, self.instance.name, {**fixed, **sizes})
         except (BindError, TypeMismatch, Infinite):
@@ -236,7 +281,9 @@ class Finder:
         return d.type if d else None
 
     def _encodable(self, words: Atoms) -> list[Atom]:
-        """The atoms that can be encoded for any size, restricted to the polarities that stay within EPR."""
+        """The atoms that can be encoded for any size, restricted to the polarities that stay within
+        EPR.
+        """
         from spectrace.proving.any_size import prepare
 
         _, self.encoded = prepare(self.instance, self.settings)
@@ -246,7 +293,9 @@ class Finder:
     # the proof
 
     def _lemma_names(self) -> Iterator[str]:
-        taken = {x.name for x in self.model.properties} | set(self.model.defs) | set(self.model.vars)
+        taken = (
+            {x.name for x in self.model.properties} | set(self.model.defs) | set(self.model.vars)
+        )
         yield from (n for i in range(1, 1000) if (n := f"Found{i}") not in taken)
 
     def _proof(self, search: Backward) -> Proof:
@@ -264,17 +313,24 @@ class Finder:
         text = "\n".join([source.text.rstrip("\n"), *self.found.lemmas, ""])
         loaded = load_model(Source(source.name, text))
         lemmas = [x for x in loaded.properties if x.name in self.names]
-        return replace(self.model, source=loaded.source, properties=(*self.model.properties, *lemmas))
+        return replace(
+            self.model, source=loaded.source, properties=(*self.model.properties, *lemmas)
+        )
 
     def _proof_for_any_size(self, instance: Instance, search: Backward) -> Proof:
-        """The proof for any size.  Each query is first tried with only the lemmas that it needed during the search."""
+        """The proof for any size.
+
+        Each query is first tried with only the lemmas that it needed during the search.
+        """
         from spectrace.proving.any_size import prepare
 
         started = time.perf_counter()
         proof, encoded = prepare(instance, self.settings)
         names = {c: n for n, c in self.names.items()}
         hints = {
-            (kind, names[clause] if clause else target, action): [names[c] for c in core if c in names]
+            (kind, names[clause] if clause else target, action): [
+                names[c] for c in core if c in names
+            ]
             for (kind, target, clause, action), core in search.needed().items()
             if clause is None or clause in names
         }
@@ -300,9 +356,12 @@ class Finder:
         return proof
 
 
-def _with_fewer_lemmas(q: Query, proof: Proof, found: dict[str, Clause], wanted: list[str] | None) -> Query | None:
-    """The query with only the `wanted` ones of the found lemmas as hypotheses.  This is sound: the hypotheses are a subset of
-    those of the original query."""
+def _with_fewer_lemmas(
+    q: Query, proof: Proof, found: dict[str, Clause], wanted: list[str] | None
+) -> Query | None:
+    """The query with only the `wanted` ones of the found lemmas as hypotheses.  This is sound: the
+    hypotheses are a subset of those of the original query.
+    """
     allowed = q.given if q.kind == p.IMPLIED else (*proof.plan.lemmas, *proof.plan.invariants)
     if wanted is None or q.kind in (p.START, p.INITIALLY):
         return None
@@ -310,7 +369,9 @@ def _with_fewer_lemmas(q: Query, proof: Proof, found: dict[str, Clause], wanted:
     return replace(q, given=given) if given else None
 
 
-def explored(instance: Instance, settings: Settings, most: int, seconds: float) -> tuple[list[State], bool, bool]:
+def explored(
+    instance: Instance, settings: Settings, most: int, seconds: float
+) -> tuple[list[State], bool, bool]:
     """(states of an instance, are they free of violations?, was the search complete?)"""
     from spectrace.base.errors import UnsupportedError
     from spectrace.sizing.exploring import explore_with
@@ -319,7 +380,9 @@ def explored(instance: Instance, settings: Settings, most: int, seconds: float) 
         precompile(instance, settings)
         limits = Limits(max_states=most, time_limit=seconds)
         with explore_with(instance, limits, settings.deadlock) as (search, result):
-            no_violation = result.verdict in (Verdict.HOLDS, Verdict.UNKNOWN) or result.trace is None
+            no_violation = (
+                result.verdict in (Verdict.HOLDS, Verdict.UNKNOWN) or result.trace is None
+            )
             return list(search.states()), no_violation, result.stopped_by is None
     except UnsupportedError:
         return [], True, False

@@ -1,7 +1,8 @@
 """Clauses that hold in all reachable states and exclude a given bad state.
 
-There are too many clauses to list.  A bad state gives a row of literals for each assignment of the variables.  The search finds
-the smallest sets of these literals that no reachable state satisfies; the negation of each set is a clause.
+There are too many clauses to list.  A bad state gives a row of literals for each assignment of the
+variables.  The search finds the smallest sets of these literals that no reachable state satisfies;
+the negation of each set is a clause.
 """
 
 from __future__ import annotations
@@ -15,7 +16,14 @@ import numpy as np
 from spectrace.core.semantics.interpreter import State
 from spectrace.proving.lemmas.atoms import Atoms, Clause, literals, prefixes
 from spectrace.proving.lemmas.covers import Covers, Rows
-from spectrace.proving.lemmas.samples import MAX_CHOICES, AtomEvaluator, Bits, Grid, Tables, distinct
+from spectrace.proving.lemmas.samples import (
+    MAX_CHOICES,
+    AtomEvaluator,
+    Bits,
+    Grid,
+    Tables,
+    distinct,
+)
 
 FIRST_STATES = 100  # states of each instance whose rows are stored from the start
 MAX_FOUND = 60  # clauses of one size that are compared
@@ -24,17 +32,34 @@ MAX_FOUND = 60  # clauses of one size that are compared
 class ClausePool:
     """The clauses that hold in all reachable states.
 
-    Only some rows of reachable states are stored.  A clause that they satisfy is then checked in all states, and rows that
-    violate it are added.  `variables`, `size`: the most variables and literals that a clause may have."""
+    Only some rows of reachable states are stored.  A clause that they satisfy is then checked in
+    all states, and rows that violate it are added.  `variables`, `size`: the most variables and
+    literals that a clause may have.
+    """
 
     def __init__(
-        self, words: Atoms, samples: list[tuple[AtomEvaluator, list[State]]], variables: int, size: int, wide: bool = False
+        self,
+        words: Atoms,
+        samples: list[tuple[AtomEvaluator, list[State]]],
+        variables: int,
+        size: int,
+        wide: bool = False,
     ) -> None:
-        self.words, self.size = words, size
+        self.words = words
+        self.size = size
         self.samples = [(j, j.tables(states)) for j, states in samples]
-        usable = {i for i in range(len(words.atoms)) if all(j.exprs[i] is not None for j, _ in samples)}
-        grids = (Grid(t, tuple(x for x in literals(words, t) if x[0] in usable)) for t in prefixes(words, variables, wide))
-        self.grids = [g for g in grids if g.wanted and all(j.choices(g.types) <= MAX_CHOICES for j, _ in samples)]
+        usable = {
+            i for i in range(len(words.atoms)) if all(j.exprs[i] is not None for j, _ in samples)
+        }
+        grids = (
+            Grid(t, tuple(x for x in literals(words, t) if x[0] in usable))
+            for t in prefixes(words, variables, wide)
+        )
+        self.grids = [
+            g
+            for g in grids
+            if g.wanted and all(j.choices(g.types) <= MAX_CHOICES for j, _ in samples)
+        ]
         self._rows: dict[Grid, Rows] = {}
         self.banned: set[Clause] = set()
         self._holds: set[Clause] = set()
@@ -43,13 +68,17 @@ class ClausePool:
     def rows(self, grid: Grid) -> Rows:
         """The stored rows of reachable states."""
         if grid not in self._rows:
-            some = [(j, [t[:: max(1, len(t) // FIRST_STATES)] for t in tables]) for j, tables in self.samples]
+            some = [
+                (j, [t[:: max(1, len(t) // FIRST_STATES)] for t in tables])
+                for j, tables in self.samples
+            ]
             self._rows[grid] = Rows(distinct(np.concatenate([j.rows(t, grid) for j, t in some])))
         return self._rows[grid]
 
     def holds(self, c: Clause, grid: Grid, columns: list[int], bad: Bits) -> bool:
-        """Does the clause hold in all sampled states, so that no row has the values `bad` in these columns?  If not, violating
-        rows are stored."""
+        """Does the clause hold in all sampled states, so that no row has the values `bad` in these
+        columns?  If not, violating rows are stored.
+        """
         if c in self._holds:
             return True
         found = np.concatenate([j.broken(tables, grid, columns, bad) for j, tables in self.samples])
@@ -59,9 +88,12 @@ class ClausePool:
             self._holds.add(c)
         return not len(found)
 
-    def against(self, judge: Tables, tables: list[Bits], check_time: Callable[[], None]) -> Clause | None:
-        """The cheapest clause that holds in the reachable states and excludes the first state of the tables.  Ties go to the
-        clause that excludes most of the other states."""
+    def against(
+        self, judge: Tables, tables: list[Bits], check_time: Callable[[], None]
+    ) -> Clause | None:
+        """The cheapest clause that holds in the reachable states and excludes the first state of
+        the tables.  Ties go to the clause that excludes most of the other states.
+        """
         searches = [ClauseSearch(self, judge, tables, grid) for grid in self.grids]
         for cost in range(1, self.max_cost + 1):
             found: dict[Clause, int] = {}
@@ -78,7 +110,10 @@ class ClausePool:
         return sum(self.words.atoms[a].pattern.cost for a, _, _ in c.literals)
 
     def literal_cost(self, atom: int, sign: bool) -> int:
-        """The cost of a literal.  If its polarity is forbidden, it costs more than any clause may."""
+        """The cost of a literal.
+
+        If its polarity is forbidden, it costs more than any clause may.
+        """
         a = self.words.atoms[atom]
         return max(1, a.pattern.cost) if a.signs[sign] else self.max_cost + 1
 
@@ -87,7 +122,10 @@ class ClauseSearch:
     """Searches a grid for clauses that exclude a bad state, the first state of the tables."""
 
     def __init__(self, pool: ClausePool, judge: Tables, tables: list[Bits], grid: Grid) -> None:
-        self.pool, self.judge, self.tables, self.grid = pool, judge, tables, grid
+        self.pool = pool
+        self.judge = judge
+        self.tables = tables
+        self.grid = grid
         self.covers: dict[int, Covers] = {}
 
     @cached_property
@@ -97,26 +135,38 @@ class ClauseSearch:
     @cached_property
     def others(self) -> list[Bits]:
         """The rows of the other bad states."""
-        return [self.judge.rows([t[k : k + 1] for t in self.tables], self.grid) for k in range(1, len(self.tables[0]))]
+        return [
+            self.judge.rows([t[k : k + 1] for t in self.tables], self.grid)
+            for k in range(1, len(self.tables[0]))
+        ]
 
     def within(self, budget: int, found: dict[Clause, int]) -> None:
-        """Adds to `found` the clauses within the budget, each with the number of other bad states that it also excludes."""
+        """Adds to `found` the clauses within the budget, each with the number of other bad states
+        that it also excludes.
+        """
         for k in range(len(self.bad)):
             while not self._row(k, budget, found):
                 self.covers.clear()
 
     def _row(self, number: int, budget: int, found: dict[Clause, int]) -> bool:
-        """Adds the clauses that exclude one bad row.  False if new reachable rows were stored, so that the search must be
-        repeated."""
+        """Adds the clauses that exclude one bad row.  False if new reachable rows were stored, so
+        that the search must be repeated.
+        """
         row = self.bad[number]
         if number not in self.covers:
-            weights = [self.pool.literal_cost(a, not value) for (a, _), value in zip(self.grid.wanted, row.tolist(), strict=True)]
+            weights = [
+                self.pool.literal_cost(a, not value)
+                for (a, _), value in zip(self.grid.wanted, row.tolist(), strict=True)
+            ]
             self.covers[number] = Covers(self.pool.rows(self.grid), row, weights)
         for k, columns in enumerate(self.covers[number].within(self.pool.size, budget)):
             if k == MAX_FOUND:
                 break
-            at, values = list(columns), row[list(columns)]
-            c = Clause(self.grid.types, tuple((*self.grid.wanted[i], not row[i]) for i in columns)).canonical
+            at = list(columns)
+            values = row[list(columns)]
+            c = Clause(
+                self.grid.types, tuple((*self.grid.wanted[i], not row[i]) for i in columns)
+            ).canonical
             if len(c.types) < len(self.grid.types) or c in found or c in self.pool.banned:
                 continue
             if not self.pool.holds(c, self.grid, at, values):

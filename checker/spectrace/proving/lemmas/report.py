@@ -17,21 +17,38 @@ if TYPE_CHECKING:  # importing it makes Z3 terms, and a report is written withou
 def lines(found: FoundLemmas) -> report.Lines:
     """The lemmas, or why there are none."""
     if found.proof is None:
-        return [Text(""), Text.assemble(("no proof found", report.BOLD), f": {found.why}"), Text("  tried: " + tried(found))]
+        return [
+            Text(""),
+            Text.assemble(("no proof found", report.BOLD), f": {found.why}"),
+            Text("  tried: " + tried(found)),
+        ]
     n = len(found.lemmas)
     if not n:
         return [Text(""), Text("no further lemma is needed")]
-    head = f"{report.format_count(n, 'lemma')} found in {report.format_seconds(found.seconds)} ({tried(found)}); in the spec"
-    return [Text(""), Text.assemble((head, report.BOLD), ":"), Text(""), *map(Text, formatted(found))]
+    head = (
+        f"{report.format_count(n, 'lemma')} found in {report.format_seconds(found.seconds)} "
+        f"({tried(found)}); in the spec"
+    )
+    return [
+        Text(""),
+        Text.assemble((head, report.BOLD), ":"),
+        Text(""),
+        *map(Text, formatted(found)),
+    ]
 
 
 def tried(found: FoundLemmas) -> str:
     """Statistics of the search."""
     t = found.tried
     where = f" of instances about {found.sizes}" if found.sizes else ""
-    parts = [f"{report.format_count(t.states, 'reachable state')}{where}", report.format_count(t.atoms, "atom")]
+    parts = [
+        f"{report.format_count(t.states, 'reachable state')}{where}",
+        report.format_count(t.atoms, "atom"),
+    ]
     parts.append(report.format_count(t.bad, "counterexample"))
-    return ", ".join(parts) + (f", {report.format_count(t.banned, 'lemma')} given up" if t.banned else "")
+    return ", ".join(parts) + (
+        f", {report.format_count(t.banned, 'lemma')} given up" if t.banned else ""
+    )
 
 
 def formatted(found: FoundLemmas) -> list[str]:

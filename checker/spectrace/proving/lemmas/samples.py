@@ -1,8 +1,8 @@
 """The truth of atoms in sampled states, as tables, and rows of literals built from them.
 
-Most atoms read one or two variables, which have far fewer values than there are states; so an atom is evaluated once for each
-combination of these values.  A row belongs to a state and a choice of values for the quantified variables.  Equal rows are stored
-once.
+Most atoms read one or two variables, which have far fewer values than there are states; so an atom
+is evaluated once for each combination of these values.  A row belongs to a state and a choice of
+values for the quantified variables.  Equal rows are stored once.
 """
 
 from __future__ import annotations
@@ -35,8 +35,10 @@ MAX_VIOLATING = 16  # violating rows that are collected for a false clause
 
 @dataclass(frozen=True)
 class Grid:
-    """The literals over variables of these types.  `wanted`: each literal as an atom and the variables in its slots.  `ordered`:
-    variables of one type take only ascending values; other assignments are the same up to renaming."""
+    """The literals over variables of these types.  `wanted`: each literal as an atom and the
+    variables in its slots.  `ordered`: variables of one type take only ascending values; other
+    assignments are the same up to renaming.
+    """
 
     types: tuple[str, ...]
     wanted: tuple[tuple[int, tuple[int, ...]], ...]
@@ -44,8 +46,9 @@ class Grid:
 
 
 class Tables:
-    """Builds rows of literals from truth tables.  An atom's table has a row for each state and a column for each assignment of
-    its slots."""
+    """Builds rows of literals from truth tables.  An atom's table has a row for each state and a
+    column for each assignment of its slots.
+    """
 
     def __init__(self, atoms: list[Atom]) -> None:
         self.atoms = atoms
@@ -53,12 +56,20 @@ class Tables:
         self._indexes: dict[Grid, NDArray[np.int64]] = {}
 
     def rows(self, tables: list[Bits], grid: Grid) -> Bits:
-        """The distinct rows of a grid: one for each state and assignment of the variables, with a column for each literal."""
+        """The distinct rows of a grid: one for each state and assignment of the variables, with a
+        column for each literal.
+        """
         index = self._index(grid)
         n = len(tables[0]) if tables else 0
         step = max(1, MAX_CELLS // max(1, index.shape[1] * len(grid.wanted)))
-        found = [self._block([t[k : k + step] for t in tables], index, grid) for k in range(0, n, step)]
-        return distinct(np.concatenate(found)) if found else np.zeros((0, len(grid.wanted)), dtype=np.bool_)
+        found = [
+            self._block([t[k : k + step] for t in tables], index, grid) for k in range(0, n, step)
+        ]
+        return (
+            distinct(np.concatenate(found))
+            if found
+            else np.zeros((0, len(grid.wanted)), dtype=np.bool_)
+        )
 
     def _index(self, grid: Grid) -> NDArray[np.int64]:
         """For each literal and assignment, the column in the table of its atom."""
@@ -66,8 +77,16 @@ class Tables:
             domains = self.domains_of(grid.types)
             chosen = np.array(list(product(*(range(len(d)) for d in domains))), dtype=np.int64)
             if grid.ordered:
-                pairs = [(i, i + 1) for i in range(len(grid.types) - 1) if grid.types[i] == grid.types[i + 1]]
-                keep = np.all([chosen[:, i] <= chosen[:, j] for i, j in pairs], axis=0) if pairs else slice(None)
+                pairs = [
+                    (i, i + 1)
+                    for i in range(len(grid.types) - 1)
+                    if grid.types[i] == grid.types[i + 1]
+                ]
+                keep = (
+                    np.all([chosen[:, i] <= chosen[:, j] for i, j in pairs], axis=0)
+                    if pairs
+                    else slice(None)
+                )
                 chosen = chosen[keep]
             out = np.zeros((len(grid.wanted), len(chosen)), dtype=np.int64)
             for k, (a, vs) in enumerate(grid.wanted):
@@ -85,7 +104,9 @@ class Tables:
     def broken(self, tables: list[Bits], grid: Grid, columns: list[int], bad: Bits) -> Bits:
         """Up to MAX_VIOLATING complete rows that have the values `bad` in these columns."""
         index = self._index(grid)
-        parts = ((tables[grid.wanted[c][0]][:, index[c]], b) for c, b in zip(columns, bad, strict=True))
+        parts = (
+            (tables[grid.wanted[c][0]][:, index[c]], b) for c, b in zip(columns, bad, strict=True)
+        )
         alike = np.logical_and.reduce([t if b else ~t for t, b in parts])
         at = np.flatnonzero(alike.any(axis=1))[:MAX_VIOLATING]
         chosen = alike[at].argmax(axis=1)
@@ -96,7 +117,11 @@ class Tables:
 
     def domains_of(self, types: tuple[str, ...]) -> list[list[Value]]:
         """The values of variables of these types."""
-        known = {t: d for a, ds in zip(self.atoms, self.domains, strict=True) for t, d in zip(a.pattern.slots, ds, strict=True)}
+        known = {
+            t: d
+            for a, ds in zip(self.atoms, self.domains, strict=True)
+            for t, d in zip(a.pattern.slots, ds, strict=True)
+        }
         return [known[t] for t in types]
 
     def choices(self, types: tuple[str, ...]) -> int:
@@ -105,12 +130,15 @@ class Tables:
 
 
 class AtomEvaluator(Tables):
-    """The atoms as functions over the states of one instance.  `exprs[i]`: atom i in this instance; None if it may have
-    no value, or is too large."""
+    """The atoms as functions over the states of one instance.  `exprs[i]`: atom i in this instance;
+    None if it may have
+    no value, or is too large.
+    """
 
     def __init__(self, instance: Instance, atoms: list[Atom]) -> None:
         super().__init__(atoms)
-        self.instance, self.low = instance, Lowering(instance)
+        self.instance = instance
+        self.low = Lowering(instance)
         self.exprs: list[Expr | None] = []
         self.types: list[dict[str, Type]] = []
         module = GeneratedModule(instance)
@@ -127,16 +155,22 @@ class AtomEvaluator(Tables):
             self.types.append(types)
             self.domains.append([list(values(t)) for t in types.values()])
         space = module.execute()
-        self.functions: list[Callable[..., bool]] = [space.get(f"atom_{i}", _never) for i in range(len(atoms))]
+        self.functions: list[Callable[..., bool]] = [
+            space.get(f"atom_{i}", _never) for i in range(len(atoms))
+        ]
 
     def _total(self, a: Atom, types: dict[str, Type]) -> Expr | None:
-        """The atom in this instance; None if it may have no value, or its slots have more than MAX_CHOICES assignments."""
+        """The atom in this instance; None if it may have no value, or its slots have more than
+        MAX_CHOICES assignments.
+        """
         e = bind_expression(self.instance, a.expr, types)
         few = prod(card(t) for t in types.values()) <= MAX_CHOICES
         return e if few and not self.low.checks(e) else None
 
     def tables(self, states: list[State]) -> list[Bits]:
-        """The truth table of each atom: a row for each state, a column for each assignment of its slots."""
+        """The truth table of each atom: a row for each state, a column for each assignment of its
+        slots.
+        """
         ids = {v: _numbered([s[v] for s in states]) for v in self.instance.vars}
         return [self._table(i, states, ids) for i in range(len(self.atoms))]
 
@@ -165,7 +199,9 @@ def distinct(rows: Bits) -> Bits:
     if rows.shape[1] == 0:
         return rows[:1]
     packed = np.ascontiguousarray(np.packbits(rows, axis=1))
-    _, first = np.unique(packed.view([("", packed.dtype, packed.shape[1])]).reshape(-1), return_index=True)
+    _, first = np.unique(
+        packed.view([("", packed.dtype, packed.shape[1])]).reshape(-1), return_index=True
+    )
     return rows[first]
 
 
@@ -180,7 +216,10 @@ def _write(module: GeneratedModule, name: str, e: Expr, slots: list[str]) -> lis
     w = StatementWriter(module)
     params = [w.env.setdefault(n, w.name(n)) for n in slots]
     text = w.expr(e)
-    lines = [f"def {name}({', '.join(['S', *params])}):", *(f"{INDENT}{local} = S[{v!r}]" for v, local in w.vars.items())]
+    lines = [
+        f"def {name}({', '.join(['S', *params])}):",
+        *(f"{INDENT}{local} = S[{v!r}]" for v, local in w.vars.items()),
+    ]
     module.add([*lines, *(INDENT + line for line in w.out), f"{INDENT}return {text}"])
     return sorted(w.vars)
 

@@ -1,7 +1,7 @@
 """Candidate atoms for lemmas, as text with slots (`$0`, `$1`, …) for quantified names.
 
-Atoms are total: keys and arguments are slots or whole values, and an option is compared with a slot instead of using `the`.
-Atoms that do not type check are discarded later (atoms.py).
+Atoms are total: keys and arguments are slots or whole values, and an option is compared with a slot
+instead of using `the`.  Atoms that do not type check are discarded later (atoms.py).
 """
 
 from __future__ import annotations
@@ -55,7 +55,8 @@ def written(t: types.Type) -> str | None:
         case types.Int(_, _, str(name)):
             return name
         case types.Int(lo, hi, None) if lo is not None and hi is not None:
-            low, high = _bound_text(lo), _bound_text(hi)
+            low = _bound_text(lo)
+            high = _bound_text(hi)
             return f"{low}..{high}" if low and high else None
     return None
 
@@ -70,9 +71,14 @@ def _bound_text(b: int | Tree) -> str | None:
         case ir.Size(sort=sort):
             return f"len({sort})"
         case ir.Apply(op=("add" | "sub" | "mul") as op, args=(x, y)):
-            left, right = _bound_text(x), _bound_text(y)
+            left = _bound_text(x)
+            right = _bound_text(y)
             simple = op != "mul" and isinstance(y, ir.Const | ir.Param | ir.Size)
-            return f"{left} {'+' if op == 'add' else '-'} {right}" if simple and left and right else None
+            return (
+                f"{left} {'+' if op == 'add' else '-'} {right}"
+                if simple and left and right
+                else None
+            )
     return None
 
 
@@ -80,7 +86,8 @@ class Vocabulary:
     """The atoms of one model."""
 
     def __init__(self, model: Model, byzantine: Iterable[str] = ()) -> None:
-        self.model, self.byzantine = model, byzantine
+        self.model = model
+        self.byzantine = byzantine
 
     def atoms(self) -> list[Pattern]:
         """The atoms, the simplest first."""
@@ -116,7 +123,9 @@ class Vocabulary:
                     yield from self._parts(replace(t, text=f"{t.text}[{m}]", type=e))
             case types.MapOf(k, e):
                 if key := written(k):
-                    yield from self._parts(TermTemplate(f"{t.text}[${len(t.slots)}]", (*t.slots, key), t.cost, e))
+                    yield from self._parts(
+                        TermTemplate(f"{t.text}[${len(t.slots)}]", (*t.slots, key), t.cost, e)
+                    )
             case types.Record(_, fs):
                 for f, e in fs:
                     yield from self._parts(replace(t, text=f"{t.text}.{f}", type=e))
@@ -208,7 +217,9 @@ class Vocabulary:
         for i, a in enumerate(terms):
             for b in terms[i:]:
                 t, u = (x.type.elem if isinstance(x.type, types.Option) else x.type for x in (a, b))
-                if not (isinstance(t, types.Sort | types.Int) and type(t) is type(u)) or (a == b and not a.slots):
+                if not (isinstance(t, types.Sort | types.Int) and type(t) is type(u)) or (
+                    a == b and not a.slots
+                ):
                     continue
                 yield _joined(a, " == ", b, 2)
                 if isinstance(t, types.Int):
@@ -218,9 +229,18 @@ class Vocabulary:
 
     def _messages(self, terms: list[TermTemplate]) -> Iterator[Pattern]:
         for m in self.model.messages.values():
-            fields = [[*self._arguments(t, terms), Pattern("_", (), 0)] for _, t in m.payload.fields]
-            ends = [list(self._values(t)) for t in (m.to,) if t is not None], [list(self._values(t)) for t in (m.sender,) if t]
-            found = list(_product(f"sent {m.name}(", fields)) if fields else [Pattern(f"sent {m.name}", (), 0)]
+            fields = [
+                [*self._arguments(t, terms), Pattern("_", (), 0)] for _, t in m.payload.fields
+            ]
+            ends = (
+                [list(self._values(t)) for t in (m.to,) if t is not None],
+                [list(self._values(t)) for t in (m.sender,) if t],
+            )
+            found = (
+                list(_product(f"sent {m.name}(", fields))
+                if fields
+                else [Pattern(f"sent {m.name}", (), 0)]
+            )
             for word, choices in zip(("to", "from"), ends, strict=True):
                 found = [
                     replace(y, cost=x.cost)
@@ -228,7 +248,9 @@ class Vocabulary:
                     for c in [*(choices[0] if choices else []), None]
                     for y in [x if c is None else _joined(x, f" {word} ", c, 0)]
                 ]
-            yield from sorted((replace(x, cost=x.cost + 1) for x in found), key=lambda x: x.cost)[:MAX_PATTERNS]
+            yield from sorted((replace(x, cost=x.cost + 1) for x in found), key=lambda x: x.cost)[
+                :MAX_PATTERNS
+            ]
 
     def _arguments(self, t: types.Type, terms: list[TermTemplate]) -> Iterator[Pattern]:
         """The candidate arguments for a field in `sent`."""
@@ -242,7 +264,11 @@ class Vocabulary:
     def _definitions(self) -> Iterator[Pattern]:
         """Calls of the spec's Boolean definitions, with slots or a quorum as arguments."""
         for d in self.model.defs.values():
-            if d.process is not None or d.name in self.model.quorums or not isinstance(d.body.type, types.Bool):
+            if (
+                d.process is not None
+                or d.name in self.model.quorums
+                or not isinstance(d.body.type, types.Bool)
+            ):
                 continue
             slots: list[str] = []
             args: list[str] = []
@@ -292,7 +318,12 @@ def phrases(model: Model) -> Iterator[Pattern]:
 
 def bound(model: Model) -> set[str]:
     """The names that are bound in `phrases`; lemma variables must avoid them."""
-    return {x.name.partition("#")[0] for p in model.properties for e in _quantified(p.expr) for x in _binders(e)}
+    return {
+        x.name.partition("#")[0]
+        for p in model.properties
+        for e in _quantified(p.expr)
+        for x in _binders(e)
+    }
 
 
 def _quantified(e: ir.Expr) -> Iterator[ir.Quant]:
@@ -313,7 +344,11 @@ def _free(e: ir.Expr, inside: frozenset[str]) -> Iterator[ir.Local]:
     """The names that an expression does not bind itself."""
     if isinstance(e, ir.Local) and e.name not in inside:
         yield e
-    own = frozenset([e.name]) if isinstance(e, ir.Quant | ir.SetOf | ir.Fold | ir.Mapping | ir.Let) else frozenset()
+    own = (
+        frozenset([e.name])
+        if isinstance(e, ir.Quant | ir.SetOf | ir.Fold | ir.Mapping | ir.Let)
+        else frozenset()
+    )
     for x in parts(e):
         yield from _free(x, inside | own)
 
@@ -344,7 +379,9 @@ def _scalar_types(t: types.Type) -> Iterator[types.Type]:
 
 
 def _joined(a: Pattern, between: str, b: Pattern, cost: int) -> Pattern:
-    return Pattern(a.text + between + b.shifted(len(a.slots)), (*a.slots, *b.slots), a.cost + b.cost + cost)
+    return Pattern(
+        a.text + between + b.shifted(len(a.slots)), (*a.slots, *b.slots), a.cost + b.cost + cost
+    )
 
 
 def _product(head: str, fields: list[list[Pattern]]) -> Iterator[Pattern]:

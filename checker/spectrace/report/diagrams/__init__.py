@@ -1,1 +1,3 @@
-"""Behaviours, logs, histories and state graphs as pictures: HTML pages of one file, SVG, Mermaid and PlantUML."""
+"""Behaviours, logs, histories and state graphs as pictures: HTML pages of one file, SVG, Mermaid
+and PlantUML.
+"""

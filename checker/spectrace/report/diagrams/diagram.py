@@ -1,4 +1,7 @@
-"""A behaviour as a sequence diagram: a lane for each process, and the messages between them.  All formats draw this."""
+"""A behaviour as a sequence diagram: a lane for each process, and the messages between them.
+
+All formats draw this.
+"""
 
 from __future__ import annotations
 
@@ -18,13 +21,18 @@ from spectrace.report.trace.frames import Frame, read_frames
 from spectrace.report.trace.states import loop_of
 
 ALL_LANES = 8  # with more processes, only those that take part have lanes
-RECEIVES, ACTS = re.compile(r"([\w .-]+) receives (.+?)(?: from ([\w .-]+))?"), re.compile(r"([\w .-]+): (.+)")  # labels of steps
+# labels of steps
+RECEIVES = re.compile(r"([\w .-]+) receives (.+?)(?: from ([\w .-]+))?")
+ACTS = re.compile(r"([\w .-]+): (.+)")
 REMOVED = "(gone)"  # the new value of a location that has disappeared
 
 
 @dataclass(frozen=True)
 class DrawnStep:
-    """One step.  changes: the new values.  wrong: this step, or the state after it, is the violation."""
+    """One step.  changes: the new values.
+
+    wrong: this step, or the state after it, is the violation.
+    """
 
     label: str
     event: TraceEvent
@@ -35,8 +43,9 @@ class DrawnStep:
 
 @dataclass(frozen=True)
 class Arrow:
-    """A message.  start and end: the steps that send and receive it, None if there is none.  fate: "received", "lost", or "open":
-    it is still in the network."""
+    """A message.  start and end: the steps that send and receive it, None if there is none.  fate:
+    "received", "lost", or "open": it is still in the network.
+    """
 
     text: str
     sender: str | None
@@ -50,9 +59,10 @@ class Arrow:
 class Diagram:
     """The content of a picture.
 
-    title: the spec or file.  claim: the verdict in one line; facts: further lines about it.  owners: the process, or kind of
-    process, of each variable.  first: the initial values.  loop: the step after which the cycle starts.  why: the explanation of
-    the violation.  wrong: the picture shows a violation.  begin: the label of the first state.
+    title: the spec or file.  claim: the verdict in one line; facts: further lines about it.
+    owners: the process, or kind of process, of each variable.  first: the initial values.  loop:
+    the step after which the cycle starts.  why: the explanation of the violation.  wrong: the
+    picture shows a violation.  begin: the label of the first state.
     """
 
     title: str
@@ -71,10 +81,20 @@ class Diagram:
 
     def __post_init__(self) -> None:
         self.arrows = list(_arrows([s.event for s in self.steps]))
-        taking = {s.event.process for s in self.steps} | {x for a in self.arrows for x in (a.sender, a.receiver)}
-        known = dict.fromkeys([*self.processes, *(s.event.process for s in self.steps), *(a.sender for a in self.arrows)])
+        taking = {s.event.process for s in self.steps} | {
+            x for a in self.arrows for x in (a.sender, a.receiver)
+        }
+        known = dict.fromkeys(
+            [
+                *self.processes,
+                *(s.event.process for s in self.steps),
+                *(a.sender for a in self.arrows),
+            ]
+        )
         known |= dict.fromkeys(a.receiver for a in self.arrows)
-        self.lanes = [p for p in known if p is not None and (len(known) <= ALL_LANES or p in taking)]
+        self.lanes = [
+            p for p in known if p is not None and (len(known) <= ALL_LANES or p in taking)
+        ]
         if not self.processes:  # a trace file that does not list its processes
             self.lanes.sort(key=natural_sort_key)
 
@@ -84,14 +104,17 @@ class Diagram:
         return sum(p not in self.lanes for p in self.processes)
 
     def owner(self, path: str) -> tuple[str, str]:
-        """The lane of a state location ("" if none), and its name there: `x[RM1].y` is `x.y` of RM1."""
+        """The lane of a state location ("" if none), and its name there: `x[RM1].y` is `x.y` of
+        RM1.
+        """
         name, bracket, rest = path.partition("[")
         kind = self.owners.get(name, "")
         known = dict.fromkeys([*self.processes, *self.lanes])
         if not bracket:
             return (kind, path) if kind in known else ("", path)
         keys = {lane.removeprefix(f"{kind} ") if kind else lane: lane for lane in known}
-        key = max((k for k in keys if rest.startswith(f"{k}]")), key=len, default=None)  # a name can contain brackets
+        # a name can contain brackets
+        key = max((k for k in keys if rest.startswith(f"{k}]")), key=len, default=None)
         return ("", path) if key is None else (keys[key], name + rest[len(key) + 1 :])
 
     @property
@@ -99,7 +122,11 @@ class Diagram:
         """How an endless behaviour goes on."""
         if self.loop is None:
             return None
-        return "then nothing more happens" if self.loop == len(self.steps) else f"and again from step {self.loop + 1}, for ever"
+        return (
+            "then nothing more happens"
+            if self.loop == len(self.steps)
+            else f"and again from step {self.loop + 1}, for ever"
+        )
 
 
 def _arrows(steps: list[TraceEvent]) -> Iterable[Arrow]:
@@ -107,7 +134,9 @@ def _arrows(steps: list[TraceEvent]) -> Iterable[Arrow]:
     for n, e in enumerate(steps, 1):
         if (m := e.message) and e.kind != "duplication":
             taken.add((m.at, m.text))
-            yield Arrow(m.text, m.sender, m.receiver, m.at, n, "lost" if e.kind == "loss" else "received")
+            yield Arrow(
+                m.text, m.sender, m.receiver, m.at, n, "lost" if e.kind == "loss" else "received"
+            )
     for n, e in enumerate(steps, 1):
         for text, receiver in e.sent:
             if receiver and (n, text) not in taken:
@@ -117,12 +146,15 @@ def _arrows(steps: list[TraceEvent]) -> Iterable[Arrow]:
 def diagram_from_trace(instance: Instance, t: Trace, **fields: Any) -> Diagram:
     """The picture of a behaviour.  fields: other fields of the Behaviour."""
     t = strip_names(t)
-    display, states = Display(instance), t.states
+    display = Display(instance)
+    states = t.states
     steps = [
         DrawnStep(
             display.label(s, before),
             e,
-            tuple(display.changes(before, s.state)) if e.kind not in ("loss", "duplication") else (),
+            tuple(display.changes(before, s.state))
+            if e.kind not in ("loss", "duplication")
+            else (),
             tuple(display.sent(m) for m in s.sent) if e.sent else (),
         )
         for s, before, e in zip(t.steps, states, trace_events(instance, t), strict=False)
@@ -147,21 +179,31 @@ def mark_failure(steps: list[DrawnStep], fields: dict[str, Any]) -> list[DrawnSt
 
 def diagram_from_itf(data: dict[str, Any], name: str) -> Diagram:
     """The picture of an ITF object, also of those that other tools write.  Raises Mistake."""
-    loop, meta = loop_of(data), _dict(data.get("#meta"))
+    loop = loop_of(data)
+    meta = _dict(data.get("#meta"))
     hidden = {*_texts(meta.get("hidden"))}
     states = [{k: v for k, v in s.items() if k not in hidden} for s in data["states"]]
     if loop is not None and loop < len(states) - 1:  # the step that closes the cycle
         closing = _dict(meta.get("closing")) or {"label": "back to where the cycle begins"}
         states.append({**states[loop], "#meta": closing})
     found = read_frames({**data, "states": states})
-    steps, before = [], found[0].values if found else {}
+    steps = []
+    before = found[0].values if found else {}
     for n, f in enumerate(found[1:], 1):
         changes = tuple(_changes(before, f.values))
         steps.append(DrawnStep(f.label, _event(n, f, changes, states[n]), changes, f.sent))
         before = f.values
     why = _texts(meta.get("why"))
-    fields: dict[str, Any] = {"title": str(meta.get("description") or name), "wrong": bool(why), "why": why}
-    fields |= {"processes": _texts(meta.get("processes")), "loop": loop, "first": list(found[0].values.items()) if found else ()}
+    fields: dict[str, Any] = {
+        "title": str(meta.get("description") or name),
+        "wrong": bool(why),
+        "why": why,
+    }
+    fields |= {
+        "processes": _texts(meta.get("processes")),
+        "loop": loop,
+        "first": list(found[0].values.items()) if found else (),
+    }
     owners = {k: v for k, v in _dict(meta.get("owners")).items() if isinstance(v, str)}
     return Diagram(owners=owners, steps=mark_failure(steps, fields), **fields)
 
@@ -173,13 +215,22 @@ def _changes(old: dict[str, str], new: dict[str, str]) -> Iterable[StateChange]:
 
 
 def _event(n: int, f: Frame, changes: Sequence[StateChange], state: dict[str, Any]) -> TraceEvent:
-    """The event of step n from the file's metadata.  Without that, it is guessed from the label or the changed variables."""
+    """The event of step n from the file's metadata.
+
+    Without that, it is guessed from the label or the changed variables.
+    """
     try:
         event = msgspec.convert(_dict(state.get("#meta")).get("event"), TraceEvent)
     except msgspec.ValidationError:
-        return _labelled(f.label, {c.path.partition("[")[2].partition("]")[0] for c in changes} - {""})
+        return _labelled(
+            f.label, {c.path.partition("[")[2].partition("]")[0] for c in changes} - {""}
+        )
     m = event.message
-    return event if m is None or m.at is None or 0 < m.at < n else replace(event, message=replace(m, at=None))
+    return (
+        event
+        if m is None or m.at is None or 0 < m.at < n
+        else replace(event, message=replace(m, at=None))
+    )
 
 
 def _labelled(label: str, keys: set[str]) -> TraceEvent:
@@ -200,4 +251,12 @@ def _texts(x: Any) -> list[str]:
     return [t for t in x if isinstance(t, str)] if isinstance(x, list) else []
 
 
-__all__ = ["Arrow", "Diagram", "DrawnStep", "TakenMessage", "TraceEvent", "diagram_from_itf", "diagram_from_trace"]
+__all__ = [
+    "Arrow",
+    "Diagram",
+    "DrawnStep",
+    "TakenMessage",
+    "TraceEvent",
+    "diagram_from_itf",
+    "diagram_from_trace",
+]

@@ -1,4 +1,6 @@
-"""A history that is not linearizable: operations as bars over time, in the order that was found, up to where it gets stuck."""
+"""A history that is not linearizable: operations as bars over time, in the order that was found, up
+to where it gets stuck.
+"""
 
 from __future__ import annotations
 
@@ -8,17 +10,27 @@ from dataclasses import dataclass
 from spectrace.report.diagrams.layout import CELL, LANE_CELL, LINE
 from spectrace.report.diagrams.page import html_document, print_css, read_asset, render_header
 from spectrace.report.diagrams.svg import svg_document, svg_text
-from spectrace.report.diagrams.text import display_width, escape_invisible, escape_markup, truncate_middle
+from spectrace.report.diagrams.text import (
+    display_width,
+    escape_invisible,
+    escape_markup,
+    truncate_middle,
+)
 
-BAR, ROW, STEP = 20, 34, 12  # the height of a bar and of a row, and the width between two events
+# the height of a bar and of a row, and the width between two events
+BAR = 20
+ROW = 34
+STEP = 12
 MAX_CHARACTERS = 34  # characters in a bar
 LEFT = 16
 
 
 @dataclass(frozen=True)
 class OperationBar:
-    """A bar.  start, end: positions in the sequence of events; end is None without a response.  order: its position in the
-    partial linearization, or None.  state: the state after it.  lines: where the history has it, as text."""
+    """A bar.  start, end: positions in the sequence of events; end is None without a response.
+    order: its position in the partial linearization, or None.  state: the state after it.  lines:
+    where the history has it, as text.
+    """
 
     process: str
     text: str
@@ -43,12 +55,19 @@ class Timeline:
 
 
 class Chart:
-    """The layout of the bars.  Each is at least as wide as its text: the x axis shows only the order of events."""
+    """The layout of the bars.
+
+    Each is at least as wide as its text: the x axis shows only the order of events.
+    """
 
     def __init__(self, t: Timeline) -> None:
         self.timeline = t
         self.rows = {p: i for i, p in enumerate(dict.fromkeys(o.process for o in t.operations))}
-        self.left = LEFT + max([40, *(display_width(truncate_middle(p, 24)) * LANE_CELL for p in self.rows)]) + 14
+        self.left = (
+            LEFT
+            + max([40, *(display_width(truncate_middle(p, 24)) * LANE_CELL for p in self.rows)])
+            + 14
+        )
         ends = {o.end: o for o in t.operations if o.end is not None}
         self.x: dict[int, float] = {}
         last = float(self.left)
@@ -57,7 +76,15 @@ class Chart:
             if e in ends:
                 last = max(last, self.x[ends[e].start] + self._min_width(ends[e]))
             self.x[e] = last
-        self.right = max([last, *(self.x[o.start] + self._min_width(o) for o in t.operations if o.end is None)]) + 20
+        self.right = (
+            max(
+                [
+                    last,
+                    *(self.x[o.start] + self._min_width(o) for o in t.operations if o.end is None),
+                ]
+            )
+            + 20
+        )
         self.top = 30
         self.height = self.top + ROW * len(self.rows) + 12
 
@@ -67,14 +94,17 @@ class Chart:
     def effects(self) -> Iterator[tuple[OperationBar, float]]:
         """The x positions of the linearization points: inside the bars, in linearization order."""
         at = 0.0
-        for o in sorted((o for o in self.timeline.operations if o.order is not None), key=lambda o: o.order or 0):
+        for o in sorted(
+            (o for o in self.timeline.operations if o.order is not None), key=lambda o: o.order or 0
+        ):
             at = max(at + 2, self.x[o.start] + 5)
             yield o, min(at, self.right if o.end is None else self.x[o.end] - 3)
 
     def names(self) -> Iterator[str]:
         """The processes, left of their bars."""
         for process, i in self.rows.items():
-            name, y = escape_markup(truncate_middle(process, 24)), self.top + ROW * i + 14
+            name = escape_markup(truncate_middle(process, 24))
+            y = self.top + ROW * i + 14
             yield f'<text class="who" x="{self.left - 14:g}" y="{y}" style="text-anchor: end">{name}</text>'
 
     def elements(self) -> Iterator[str]:
@@ -85,11 +115,16 @@ class Chart:
         yield from self._order()
 
     def _bar(self, o: OperationBar) -> str:
-        x, y = self.x[o.start], self.top + ROW * self.rows[o.process]
+        x = self.x[o.start]
+        y = self.top + ROW * self.rows[o.process]
         end = self.right if o.end is None else self.x[o.end]
-        look = ("stuck" if o.stuck else "placed" if o.order is not None else "unplaced") + " unanswered" * (o.end is None)
+        look = (
+            "stuck" if o.stuck else "placed" if o.order is not None else "unplaced"
+        ) + " unanswered" * (o.end is None)
         tooltip = [o.text, f"{o.process}, {o.lines}", *([f"then {o.state}"] if o.state else [])]
-        mark = "" if o.order is None else f' data-n="{o.order}" data-state="{escape_markup(o.state)}"'
+        mark = (
+            "" if o.order is None else f' data-n="{o.order}" data-state="{escape_markup(o.state)}"'
+        )
         title = "\n".join(map(escape_markup, tooltip))
         box = f'<rect x="{x:g}" y="{y}" width="{end - x:g}" height="{BAR}" rx="4"/>'
         shown = f'<text x="{x + 13:g}" y="{y + 14}">{escape_markup(truncate_middle(o.text, MAX_CHARACTERS))}</text>'
@@ -97,12 +132,15 @@ class Chart:
 
     def _order(self) -> Iterator[str]:
         """A line through the points where operations take effect, and the state above them."""
-        points = [(x, self.top + ROW * self.rows[o.process] + BAR / 2, o) for o, x in self.effects()]
+        points = [
+            (x, self.top + ROW * self.rows[o.process] + BAR / 2, o) for o, x in self.effects()
+        ]
         if not points:
             return
         yield f'<path class="msg" d="M{"L".join(f"{x:g} {y:g}" for x, y, _ in points)}"/>'
         yield from (f'<circle class="dot" cx="{x:g}" cy="{y:g}" r="3"/>' for x, y, _ in points)
-        states, before = list[tuple[float, str]](), self.timeline.before
+        states = list[tuple[float, str]]()
+        before = self.timeline.before
         for x, _, o in points:
             states += [(x, o.state)] * (o.state not in ("", before))
             before = o.state or before
@@ -134,18 +172,34 @@ STYLE = """
 def render_timeline_html(t: Timeline) -> str:
     """The page."""
     chart = Chart(t)
-    left, wide = chart.left, chart.right + LEFT - chart.left
+    left = chart.left
+    wide = chart.right + LEFT - chart.left
     size = f'width="{wide:g}" height="{chart.height}" viewBox="{left:g} 0 {wide:g} {chart.height}"'
     body = [*render_header(t.title, t.claim, True, t.facts), '<main tabindex="0">']
-    body += [f'<div class="chart"><svg class="names" width="{left:g}" height="{chart.height}">', *chart.names(), "</svg>"]
-    body += ['<div class="bars">', f'<svg id="chart" {size} role="img" aria-label="operations over time">']
+    body += [
+        f'<div class="chart"><svg class="names" width="{left:g}" height="{chart.height}">',
+        *chart.names(),
+        "</svg>",
+    ]
+    body += [
+        '<div class="bars">',
+        f'<svg id="chart" {size} role="img" aria-label="operations over time">',
+    ]
     body += [*chart.elements(), "</svg></div></div>"]
     body += [f'<div class="why">{chr(10).join(map(escape_markup, t.why))}</div></main>']
-    body += ['<footer><nav><button id="back" title="back (←)">‹</button><button id="next" title="next (→)">›</button>']
-    body += ['<span id="now" aria-live="polite"></span><span id="keys">← → in the order that was found</span></nav></footer>']
+    body += [
+        '<footer><nav><button id="back" title="back (←)">‹</button><button id="next" title="next (→)">›</button>'
+    ]
+    body += [
+        '<span id="now" aria-live="polite"></span><span id="keys">← → in the order that was found</span></nav></footer>'
+    ]
     sizes = ":root{--foot:44px}" + print_css(1020)  # of a longer chart, the end is printed
     return html_document(
-        t.title, read_asset("colours.css") + read_asset("page.css") + STYLE + sizes, body, {}, read_asset("history.js")
+        t.title,
+        read_asset("colours.css") + read_asset("page.css") + STYLE + sizes,
+        body,
+        {},
+        read_asset("history.js"),
     )
 
 
@@ -159,7 +213,19 @@ def render_timeline_svg(t: Timeline) -> str:
     ]
     top = LINE * len(head) + 30
     why = [[("", escape_invisible(w))] for w in t.why]
-    inside = [*svg_text(LEFT, 28, head), f'<g transform="translate(0 {top})">', *chart.names(), *chart.elements(), "</g>"]
+    inside = [
+        *svg_text(LEFT, 28, head),
+        f'<g transform="translate(0 {top})">',
+        *chart.names(),
+        *chart.elements(),
+        "</g>",
+    ]
     inside += svg_text(LEFT, top + chart.height + 22, why)
     wide = max(chart.right, *(display_width(line[0][1]) * CELL + LEFT for line in (*head, *why)))
-    return svg_document(round(wide + LEFT), top + chart.height + 22 + LINE * len(why), t.title, "\n".join(inside), STYLE)
+    return svg_document(
+        round(wide + LEFT),
+        top + chart.height + 22 + LINE * len(why),
+        t.title,
+        "\n".join(inside),
+        STYLE,
+    )

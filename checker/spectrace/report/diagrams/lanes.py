@@ -1,5 +1,6 @@
-"""The lanes of a behaviour as SVG elements.  Each element has its vertical extent, so that rows can be drawn separately and
-printed pages break between steps."""
+"""The lanes of a behaviour as SVG elements.  Each element has its vertical extent, so that rows can
+be drawn separately and printed pages break between steps.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +44,10 @@ def draw_lane_names(layout: DiagramLayout, bottom: float) -> Iterator[str]:
     for lane, lines in zip(layout.behaviour.lanes, layout.names, strict=True):
         x = coord(layout.x(lane) or 0)
         first = bottom - 15 * (len(lines) - 1)
-        rows = "".join(f'<tspan x="{x}" y="{coord(first + 15 * i)}">{escape_markup(t)}</tspan>' for i, t in enumerate(lines))
+        rows = "".join(
+            f'<tspan x="{x}" y="{coord(first + 15 * i)}">{escape_markup(t)}</tspan>'
+            for i, t in enumerate(lines)
+        )
         yield f'<text class="who"><title>{escape_markup(lane)}</title>{rows}</text>'
 
 
@@ -55,12 +59,18 @@ def draw_shapes(layout: DiagramLayout) -> list[SvgElement]:
 
 
 def _mark(layout: DiagramLayout, i: int, s: DrawnStep) -> Iterator[SvgElement]:
-    row, kind = layout.rows[i], s.event.kind
-    x, y, side = layout.x(s.event.process), row.y, layout.side(i)
+    row = layout.rows[i]
+    kind = s.event.kind
+    x = layout.x(s.event.process)
+    y = row.y
+    side = layout.side(i)
     if x is None:
-        if kind not in ("loss", "duplication") and layout.behaviour.lanes:  # a step without a process
+        # a step without a process
+        if kind not in ("loss", "duplication") and layout.behaviour.lanes:
             yield SvgElement(
-                y, y, f'<path class="all" d="M{coord(layout.left - 12)} {coord(y)}H{coord(layout.width - layout.right + 12)}"/>'
+                y,
+                y,
+                f'<path class="all" d="M{coord(layout.left - 12)} {coord(y)}H{coord(layout.width - layout.right + 12)}"/>',
             )
         return
     look = {"crash": "crash", "stop": "crash", "byzantine": "byz"}.get(kind, "")
@@ -78,7 +88,9 @@ def _mark(layout: DiagramLayout, i: int, s: DrawnStep) -> Iterator[SvgElement]:
 
 def _arrow(layout: DiagramLayout, i: int, a: Arrow) -> Iterator[SvgElement]:
     """A message: from the step that sends it to the one that receives or loses it."""
-    rows, there, to = layout.rows, layout.x(a.sender), layout.x(a.receiver)
+    rows = layout.rows
+    there = layout.x(a.sender)
+    to = layout.x(a.receiver)
     start = None if a.start is None else rows[a.start].y
     end = None if a.end is None else rows[a.end].y
     if end is None:  # still in the network
@@ -91,7 +103,11 @@ def _arrow(layout: DiagramLayout, i: int, a: Arrow) -> Iterator[SvgElement]:
             x = (there + to) / 2 if to is not None and to != there else there + layout.gap * 0.4
             first = (there, start) if start is not None and not layout.far(a) else (there, end - 12)
             yield _line(i, "lost", first, (x, end), False)
-            yield SvgElement(end - 6, end + 6, f'<path class="cross" d="M{coord(x - 5)} {coord(end - 5)}l10 10m0 -10l-10 10"/>')
+            yield SvgElement(
+                end - 6,
+                end + 6,
+                f'<path class="cross" d="M{coord(x - 5)} {coord(end - 5)}l10 10m0 -10l-10 10"/>',
+            )
         return
     if to is None:
         return
@@ -101,7 +117,13 @@ def _arrow(layout: DiagramLayout, i: int, a: Arrow) -> Iterator[SvgElement]:
         yield _self_arrow(i, to, end if start is None or layout.far(a) else start, end)
     elif start is None or layout.far(a):  # a long arrow: draw only its two ends
         if start is not None:
-            yield _line(i, "msg far", (there, start), (there + math.copysign(layout.gap * 0.36, to - there), start + 13), False)
+            yield _line(
+                i,
+                "msg far",
+                (there, start),
+                (there + math.copysign(layout.gap * 0.36, to - there), start + 13),
+                False,
+            )
         yield _line(i, "msg far", (there, end), (to, end), True)
     else:
         yield _line(i, "msg", (there, start), (to, end), True)
@@ -110,18 +132,26 @@ def _arrow(layout: DiagramLayout, i: int, a: Arrow) -> Iterator[SvgElement]:
 def _self_arrow(i: int, x: float, start: float, end: float) -> SvgElement:
     """A message from a process to itself."""
     start = min(start, end - 14)
-    way = f"M{coord(x)} {coord(start)}C{coord(x + 30)} {coord(start + 4)} {coord(x + 30)} {coord(end - 4)} {coord(x + DOT + 1)} {coord(end)}"
+    way = (
+        f"M{coord(x)} {coord(start)}C{coord(x + 30)} {coord(start + 4)} {coord(x + 30)} "
+        f"{coord(end - 4)} {coord(x + DOT + 1)} {coord(end)}"
+    )
     return SvgElement(start, end, f'<path class="msg a{i}" d="{way}"/>')
 
 
-def _line(i: int, look: str, start: tuple[float, float], end: tuple[float, float], head: bool) -> SvgElement:
-    (x0, y0), (x1, y1) = start, end
+def _line(
+    i: int, look: str, start: tuple[float, float], end: tuple[float, float], head: bool
+) -> SvgElement:
+    (x0, y0) = start
+    (x1, y1) = end
     if not head:
         text = f'<path class="{look} a{i}" d="M{coord(x0)} {coord(y0)}L{coord(x1)} {coord(y1)}"/>'
         return SvgElement(min(y0, y1), max(y0, y1), text)
     way = math.hypot(x1 - x0, y1 - y0) or 1
-    dx, dy = (x1 - x0) / way, (y1 - y0) / way
-    tip, back = (x1 - dx * (DOT + 1.5), y1 - dy * (DOT + 1.5)), (x1 - dx * (DOT + 10), y1 - dy * (DOT + 10))
+    dx = (x1 - x0) / way
+    dy = (y1 - y0) / way
+    tip = (x1 - dx * (DOT + 1.5), y1 - dy * (DOT + 1.5))
+    back = (x1 - dx * (DOT + 10), y1 - dy * (DOT + 10))
     side = -dy * 4, dx * 4
     corners = [tip, (back[0] + side[0], back[1] + side[1]), (back[0] - side[0], back[1] - side[1])]
     points = "L".join(f"{coord(x)} {coord(y)}" for x, y in corners) + "Z"

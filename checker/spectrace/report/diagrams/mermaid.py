@@ -1,4 +1,6 @@
-"""A behaviour as a sequence diagram of Mermaid, which GitHub and GitLab draw in issues and pull requests."""
+"""A behaviour as a sequence diagram of Mermaid, which GitHub and GitLab draw in issues and pull
+requests.
+"""
 
 from __future__ import annotations
 
@@ -11,16 +13,26 @@ from spectrace.report.display import StateChange
 
 MAX_DIAGRAM = 50_000  # characters of a diagram that GitHub still draws
 MAX_LINE = 120  # characters of a line in a note
-UNSAFE = re.compile(r"[^\w\s.,:(){}\[\]=→…·—/×*+'|!?-]|(?<=wrap):|^:|\b[eE](?=nd\b)|_(?=_)|s(?=tyle)|c(?=lassDef)|^\s+|\*(?=\*)")
+UNSAFE = re.compile(
+    r"[^\w\s.,:(){}\[\]=→…·—/×*+'|!?-]|(?<=wrap):|^:|\b[eE](?=nd\b)|_(?=_)|s(?=tyle)|c(?=lassDef)|^\s+|\*(?=\*)"
+)
 
 
 def escape_mermaid(t: str) -> str:
     """Escapes text for Mermaid: characters that could be syntax become numeric entities."""
-    return UNSAFE.sub(lambda found: "".join(f"#{ord(c)};" for c in found[0]), isolate_rtl(escape_invisible(t))) or "#160;"
+    return (
+        UNSAFE.sub(
+            lambda found: "".join(f"#{ord(c)};" for c in found[0]), isolate_rtl(escape_invisible(t))
+        )
+        or "#160;"
+    )
 
 
 def render_mermaid(b: Diagram) -> str:
-    """The diagram, without the Markdown fences around it.  Of a long behaviour the middle is left out."""
+    """The diagram, without the Markdown fences around it.
+
+    Of a long behaviour the middle is left out.
+    """
     return render_within_limit(b, lambda steps: _diagram(b, steps), MAX_DIAGRAM)
 
 
@@ -28,7 +40,9 @@ def render_within_limit(b: Diagram, draw: Callable[[list[int]], str], limit: int
     """Draws as many steps as fit: the first few, and the last ones."""
     every = list(range(1, len(b.steps) + 1))
     found = draw(every)
-    low, high = 0, len(every)  # binary search for the number of steps to omit: `low` is too few
+    # binary search for the number of steps to omit: `low` is too few
+    low = 0
+    high = len(every)
     while len(found) > limit and high - low > 1:
         middle = (low + high) // 2
         if len(draw(_without(every, middle))) > limit:
@@ -50,19 +64,32 @@ def _diagram(b: Diagram, steps: list[int]) -> str:
     over = ends[0] if len(ends) == 1 else f"{ends[0]},{ends[-1]}"
     lines = [
         "sequenceDiagram",
-        *(f"    participant {p} as {escape_mermaid(truncate_middle(lane or b.title, 40))}" for lane, p in names.items()),
+        *(
+            f"    participant {p} as {escape_mermaid(truncate_middle(lane or b.title, 40))}"
+            for lane, p in names.items()
+        ),
     ]
-    lines.append(f"    Note over {over}: {note_lines([b.title, *([b.claim] if b.claim else []), *initial_lines(b)])}")
+    lines.append(
+        f"    Note over {over}: "
+        f"{note_lines([b.title, *([b.claim] if b.claim else []), *initial_lines(b)])}"
+    )
     before = 0
     for n in steps:
         if n != before + 1:
-            lines.append(f"    Note over {over}: {escape_mermaid(f'steps {before + 1} to {n - 1} are left out')}")
+            lines.append(
+                f"    Note over {over}: "
+                f"{escape_mermaid(f'steps {before + 1} to {n - 1} are left out')}"
+            )
         if b.loop is not None and before <= b.loop < n:
             lines.append("    loop again and again")
         lines += [f"    {line}" for line in _step(n, b.steps[n - 1], names, over)]
         before = n
     if b.loop is not None:
-        lines.append("    end" if b.loop < len(b.steps) and steps else f"    Note over {over}: {escape_mermaid(b.ending or '')}")
+        lines.append(
+            "    end"
+            if b.loop < len(b.steps) and steps
+            else f"    Note over {over}: {escape_mermaid(b.ending or '')}"
+        )
     if b.why:
         lines.append(f"    Note over {over}: {note_lines(b.why)}")
     return "\n".join(lines) + "\n"
@@ -70,11 +97,15 @@ def _diagram(b: Diagram, steps: list[int]) -> str:
 
 def _step(n: int, s: DrawnStep, names: dict[str | None, str], over: str) -> Iterable[str]:
     """A message that arrives is an arrow; everything else is a note."""
-    who, m = names.get(s.event.process), s.event.message
+    who = names.get(s.event.process)
+    m = s.event.message
     lines = list(map(format_change, s.changes))
     if m and m.sender in names and m.receiver in names and s.event.kind != "duplication":
         arrow = "-x" if s.event.kind == "loss" else "->>"
-        yield f"{names[m.sender]}{arrow}{names[m.receiver]}: {escape_mermaid(truncate_middle(f'{n} {m.text}', MAX_LINE))}"
+        yield (
+            f"{names[m.sender]}{arrow}{names[m.receiver]}: "
+            f"{escape_mermaid(truncate_middle(f'{n} {m.text}', MAX_LINE))}"
+        )
     else:
         lines = [f"{n} {s.label}", *lines]
     if lines:

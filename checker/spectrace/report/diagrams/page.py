@@ -18,7 +18,8 @@ from spectrace.report.diagrams.diagram import REMOVED, Diagram
 from spectrace.report.diagrams.layout import CELL, GUTTER, DiagramLayout, StepRow
 from spectrace.report.diagrams.text import Line, escape_invisible, escape_markup, truncate
 
-PAPERS = ((700, 1000, "portrait"), (1020, 660, "landscape"), (1500, 990, "A3 landscape"))  # width and height in pixels, name
+# width and height in pixels, name
+PAPERS = ((700, 1000, "portrait"), (1020, 660, "landscape"), (1500, 990, "A3 landscape"))
 MAX_VALUE = 2_000  # characters of a value in the state
 MIN_SCALE = 0.6  # below this scale, larger paper is used
 
@@ -45,22 +46,40 @@ def render_html(b: Diagram) -> str:
         *_footer(b),
     ]
     return html_document(
-        b.title, read_asset("colours.css") + read_asset("page.css") + style, body, script_data(b, layout), read_asset("page.js")
+        b.title,
+        read_asset("colours.css") + read_asset("page.css") + style,
+        body,
+        script_data(b, layout),
+        read_asset("page.js"),
     )
 
 
 def print_css(width: float, height: float = 0) -> str:
-    """The CSS for printing: the paper size, and the scale of the picture.  height: given if it must fit on one page."""
+    """The CSS for printing: the paper size, and the scale of the picture.
+
+    height: given if it must fit on one page.
+    """
     scales = [(min(1.0, w / width, h / height if height else 1.0), name) for w, h, name in PAPERS]
     scale, paper = next((s for s in scales if s[0] >= MIN_SCALE), max(scales))
     return f":root{{--zoom:{scale:.3f}}}@page{{size:{paper};margin:10mm}}"
 
 
-def html_document(title: str, style: str, body: list[str], content: dict[str, Any], script: str, asks: bool = False) -> str:
-    """An HTML page whose Content Security Policy blocks other scripts and all loading.  content: the data for the script.
-    asks: allow requests to its own server."""
+def html_document(
+    title: str,
+    style: str,
+    body: list[str],
+    content: dict[str, Any],
+    script: str,
+    asks: bool = False,
+) -> str:
+    """An HTML page whose Content Security Policy blocks other scripts and all loading.  content:
+    the data for the script.  asks: allow requests to its own server.
+    """
     digest = base64.b64encode(hashlib.sha256(script.encode()).digest()).decode()
-    policy = f"default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-{digest}'; base-uri 'none'; form-action 'none'"
+    policy = (
+        f"default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-{digest}'; "
+        "base-uri 'none'; form-action 'none'"
+    )
     policy += "; connect-src 'self'" * asks
     lines = [
         "<!doctype html>",
@@ -84,14 +103,22 @@ def html_document(title: str, style: str, body: list[str], content: dict[str, An
 
 def embed_json(content: dict[str, Any]) -> str:
     """JSON that is safe inside a <script> element."""
-    return msgspec.json.encode(content).decode().replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026")
+    return (
+        msgspec.json.encode(content)
+        .decode()
+        .replace("<", "\\u003c")
+        .replace(">", "\\u003e")
+        .replace("&", "\\u0026")
+    )
 
 
 def _foot(b: Diagram) -> int:
     """The height of the footer that shows the state of every process."""
     places = {*(p for p, _ in b.first), *(c.path for s in b.steps for c in s.changes)}
     lines = Counter(b.owner(path)[0] for path in places)
-    return 64 + 19 * max([2, *(n + (lane != "") for lane, n in lines.items())]) * (1 + (len(lines) > 5))
+    return 64 + 19 * max([2, *(n + (lane != "") for lane, n in lines.items())]) * (
+        1 + (len(lines) > 5)
+    )
 
 
 def render_header(title: str, claim: str, wrong: bool, facts: Iterable[str]) -> Iterator[str]:
@@ -105,7 +132,10 @@ def render_header(title: str, claim: str, wrong: bool, facts: Iterable[str]) -> 
 
 def render_line(line: Line, tag: str) -> str:
     """A line of text with its classes."""
-    return "".join(f'<{tag} class="{kind}">{escape_markup(t)}</{tag}>' if kind else escape_markup(t) for kind, t in line)
+    return "".join(
+        f'<{tag} class="{kind}">{escape_markup(t)}</{tag}>' if kind else escape_markup(t)
+        for kind, t in line
+    )
 
 
 def render_table(b: Diagram, layout: DiagramLayout) -> Iterator[str]:
@@ -119,7 +149,9 @@ def render_table(b: Diagram, layout: DiagramLayout) -> Iterator[str]:
     for n, row in enumerate(layout.rows):
         if b.loop is not None and n == b.loop + 1:
             yield _loop_row(layout, row.top, "again and again:")
-        look = "cycle" * (b.loop is not None and n > b.loop) + " wrong" * (n > 0 and b.steps[n - 1].wrong)
+        look = "cycle" * (b.loop is not None and n > b.loop) + " wrong" * (
+            n > 0 and b.steps[n - 1].wrong
+        )
         yield f'<tr data-n="{n}" class="{look.strip()}"><td class="no">{n or ""}</td><td>{_picture(layout, row, inside[n])}</td>'
         yield f'<td class="told">{chr(10).join(render_line(line, "span") for line in row.lines)}</td></tr>'
     if b.ending:
@@ -131,7 +163,9 @@ def _loop_row(layout: DiagramLayout, top: float, text: str) -> str:
     """A row between two steps."""
     box = f'width="{layout.width}" height="34" viewBox="0 {top:g} {layout.width} 34"'
     lines = f'<svg {box} aria-hidden="true">{lanes.draw_lifelines(layout, top, top + 34)}</svg>'
-    return f'<tr class="again"><td class="no"></td><td>{lines}</td><td class="told">{text}</td></tr>'
+    return (
+        f'<tr class="again"><td class="no"></td><td>{lines}</td><td class="told">{text}</td></tr>'
+    )
 
 
 def _by_row(layout: DiagramLayout) -> list[list[str]]:
@@ -139,7 +173,8 @@ def _by_row(layout: DiagramLayout) -> list[list[str]]:
     found: list[list[str]] = [[] for _ in layout.rows]
     starts = [r.top for r in layout.rows]
     for s in lanes.draw_shapes(layout):
-        first, last = max(0, bisect_right(starts, s.top) - 1), bisect_right(starts, s.bottom)
+        first = max(0, bisect_right(starts, s.top) - 1)
+        last = bisect_right(starts, s.bottom)
         for n in range(first, max(first + 1, last)):
             found[n].append(s.text)
     return found
@@ -164,9 +199,16 @@ def _footer(b: Diagram) -> Iterator[str]:
 
 
 def script_data(b: Diagram, layout: DiagramLayout) -> dict[str, Any]:
-    """What the script needs: the locations of the state by process, their first values, and the changes of each step."""
+    """What the script needs: the locations of the state by process, their first values, and the
+    changes of each step.
+    """
     first = dict(b.first)
-    places = {p: i for i, p in enumerate(dict.fromkeys([*first, *(c.path for s in b.steps for c in s.changes)]))}
+    places = {
+        p: i
+        for i, p in enumerate(
+            dict.fromkeys([*first, *(c.path for s in b.steps for c in s.changes)])
+        )
+    }
     groups: dict[str, list[tuple[int, str]]] = {"": [], **{p: [] for p in (*b.processes, *b.lanes)}}
     for path, i in places.items():
         lane, name = b.owner(path)
@@ -176,15 +218,30 @@ def script_data(b: Diagram, layout: DiagramLayout) -> dict[str, Any]:
         arrows.setdefault(a.start, []).append(i)
         if a.end != a.start:
             arrows.setdefault(a.end, []).append(i)
-    steps: list[dict[str, Any]] = [{"label": b.begin, "process": "", "x": None, "changes": [], "arrows": []}]
+    steps: list[dict[str, Any]] = [
+        {"label": b.begin, "process": "", "x": None, "changes": [], "arrows": []}
+    ]
     for n, s in enumerate(b.steps, 1):
         changes = [
-            (places[c.path], None if c.new == REMOVED else escape_invisible(truncate(c.new, MAX_VALUE))) for c in s.changes
+            (
+                places[c.path],
+                None if c.new == REMOVED else escape_invisible(truncate(c.new, MAX_VALUE)),
+            )
+            for c in s.changes
         ]
         who = {"process": escape_invisible(s.event.process or ""), "x": layout.x(s.event.process)}
-        steps.append({"label": escape_invisible(s.label), **who, "changes": changes, "arrows": arrows.get(n, [])})
+        steps.append(
+            {
+                "label": escape_invisible(s.label),
+                **who,
+                "changes": changes,
+                "arrows": arrows.get(n, []),
+            }
+        )
     return {
-        "first": [escape_invisible(truncate(first[p], MAX_VALUE)) if p in first else None for p in places],
+        "first": [
+            escape_invisible(truncate(first[p], MAX_VALUE)) if p in first else None for p in places
+        ],
         "groups": [(escape_invisible(name), found) for name, found in groups.items()],
         "steps": steps,
         "loop": b.loop,

@@ -17,7 +17,10 @@ UNSAFE = re.compile(
 
 def escape_plantuml(t: str) -> str:
     """Escapes text for PlantUML: characters that could be syntax become code points."""
-    return UNSAFE.sub(lambda found: "".join(f"<U+{ord(c):04X}>" for c in found[0]), isolate_rtl(escape_invisible(t)))
+    return UNSAFE.sub(
+        lambda found: "".join(f"<U+{ord(c):04X}>" for c in found[0]),
+        isolate_rtl(escape_invisible(t)),
+    )
 
 
 def render_plantuml(b: Diagram) -> str:
@@ -26,7 +29,10 @@ def render_plantuml(b: Diagram) -> str:
     ends = list(names.values())
     over = ends[0] if len(ends) == 1 else f"{ends[0]}, {ends[-1]}"
     lines = ["@startuml", "hide footbox", f"title {escape_plantuml(b.title)}"]
-    lines += [f'participant "{escape_plantuml(truncate_middle(lane or b.title, 40))}" as {p}' for lane, p in names.items()]
+    lines += [
+        f'participant "{escape_plantuml(truncate_middle(lane or b.title, 40))}" as {p}'
+        for lane, p in names.items()
+    ]
     lines += _note(over, [*([b.claim] if b.claim else []), *initial_lines(b)])
     for n, s in enumerate(b.steps, 1):
         lines += ["loop again and again"] if b.loop == n - 1 else []
@@ -37,11 +43,15 @@ def render_plantuml(b: Diagram) -> str:
 
 
 def _step(n: int, s: DrawnStep, names: dict[str | None, str], over: str) -> Iterable[str]:
-    who, m = names.get(s.event.process), s.event.message
+    who = names.get(s.event.process)
+    m = s.event.message
     lines = list(map(format_change, s.changes))
     if m and m.sender in names and m.receiver in names and s.event.kind != "duplication":
         arrow = "->x" if s.event.kind == "loss" else "->"
-        yield f"{names[m.sender]} {arrow} {names[m.receiver]} : {escape_plantuml(truncate_middle(f'{n} {m.text}', MAX_LINE))}"
+        yield (
+            f"{names[m.sender]} {arrow} {names[m.receiver]} : "
+            f"{escape_plantuml(truncate_middle(f'{n} {m.text}', MAX_LINE))}"
+        )
     else:
         lines = [f"{n} {s.label}", *lines]
     yield from _note(who or over, lines)

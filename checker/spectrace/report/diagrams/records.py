@@ -1,4 +1,7 @@
-"""Records of `spectrace run` as behaviours.  Their lines contain everything that is drawn, so no spec is needed."""
+"""Records of `spectrace run` as behaviours.
+
+Their lines contain everything that is drawn, so no spec is needed.
+"""
 
 from __future__ import annotations
 
@@ -19,10 +22,12 @@ class RecordDiagramBuilder:
 
     def __init__(self, most: int = MAX_STEPS) -> None:
         self.steps: deque[tuple[int, DrawnStep]] = deque()
-        self.most, self.count = most, 0
+        self.most = most
+        self.count = 0
         self.first: dict[str, str] = {}  # the values before the steps that are kept
         self.now: dict[str, str] = {}
-        self.sent: dict[str, tuple[int, str, str | None, str | None]] = {}  # id → step, text, sender, receiver
+        # id → step, text, sender, receiver
+        self.sent: dict[str, tuple[int, str, str | None, str | None]] = {}
         self.asked: dict[tuple[str, str], int] = {}  # client and number → step
         self.nodes: list[str] = []
 
@@ -41,15 +46,21 @@ class RecordDiagramBuilder:
     def _drawn_step(self, d: dict[str, Any], what: str, node: str | None) -> DrawnStep:
         match what:
             case "start" | "restart" | "resume":
-                return DrawnStep(f"{node} {what}s", TraceEvent(node, "action", what), self._changes(node, d))
+                return DrawnStep(
+                    f"{node} {what}s", TraceEvent(node, "action", what), self._changes(node, d)
+                )
             case "crash":
                 return DrawnStep(f"{node} crashes", TraceEvent(node, "crash", "crash"))
             case "lost" | "duplicated":
                 m = self._taken_message(_name(d.get("id")), node)
                 kind, verb = ("loss", "loses") if what == "lost" else ("duplication", "duplicates")
-                return DrawnStep(f"the network {verb} {m.text} to {node}", TraceEvent(None, kind, m.text, m))
+                return DrawnStep(
+                    f"the network {verb} {m.text} to {node}", TraceEvent(None, kind, m.text, m)
+                )
             case "partition":
-                sides = " | ".join(", ".join(map(str, s)) for s in _list(d.get("sides")) if isinstance(s, list))
+                sides = " | ".join(
+                    ", ".join(map(str, s)) for s in _list(d.get("sides")) if isinstance(s, list)
+                )
                 return DrawnStep(f"partition: {sides}", TraceEvent(None, "partition", "partition"))
             case "invoke" | "return":
                 return self._client(d, what, node)
@@ -58,7 +69,9 @@ class RecordDiagramBuilder:
         return DrawnStep(what, TraceEvent(node, "action", what))
 
     def _step(self, d: dict[str, Any], node: str | None) -> DrawnStep:
-        received, cause, action = _dict(d.get("received")), d.get("cause"), str(d.get("action"))
+        received = _dict(d.get("received"))
+        cause = d.get("cause")
+        action = str(d.get("action"))
         sent = [(_message(m), _name(m.get("to"))) for m in map(_dict, _list(d.get("sent")))]
         for (text, to), m in zip(sent, map(_dict, _list(d.get("sent"))), strict=True):
             self.sent[str(m.get("id"))] = self.count, text, node, to
@@ -67,14 +80,20 @@ class RecordDiagramBuilder:
         taken = None
         if received:
             taken = replace(
-                self._taken_message(str(received.get("id")), node), text=_message(received), sender=_name(received.get("from"))
+                self._taken_message(str(received.get("id")), node),
+                text=_message(received),
+                sender=_name(received.get("from")),
             )
             label = f"{node} receives {taken.text} from {taken.sender}"
         elif isinstance(cause, list) and len(cause) == 2:
             client, number = map(str, cause)
             taken = TakenMessage(action, client, node, self.asked.get((client, number)))
-        event = TraceEvent(node, "handler" if taken else "action", action.removeprefix("on "), taken, tuple(sent))
-        return DrawnStep(label, event, self._changes(node, d), tuple(f"{text} to {to}" for text, to in sent))
+        event = TraceEvent(
+            node, "handler" if taken else "action", action.removeprefix("on "), taken, tuple(sent)
+        )
+        return DrawnStep(
+            label, event, self._changes(node, d), tuple(f"{text} to {to}" for text, to in sent)
+        )
 
     def _taken_message(self, mid: str | None, node: str | None) -> TakenMessage:
         """The message with this id."""
@@ -82,7 +101,8 @@ class RecordDiagramBuilder:
         return TakenMessage(text, sender, node or to, at)
 
     def _client(self, d: dict[str, Any], what: str, node: str | None) -> DrawnStep:
-        client, number = _name(d.get("client")) or node, str(d.get("number"))
+        client = _name(d.get("client")) or node
+        number = str(d.get("number"))
         if what == "invoke":
             self.asked[str(client), number] = self.count
             op = f"{d.get('op')}({', '.join(map(format_json, _list(d.get('args'))))})"
@@ -94,7 +114,11 @@ class RecordDiagramBuilder:
     def _changes(self, node: str | None, d: dict[str, Any]) -> tuple[StateChange, ...]:
         """The variables whose values in this line differ from their previous ones."""
         values = {f"{name}[{node}]": format_json(v) for name, v in _dict(d.get("state")).items()}
-        found = tuple(StateChange(p, self.now.get(p, ""), v) for p, v in values.items() if self.now.get(p) != v)
+        found = tuple(
+            StateChange(p, self.now.get(p, ""), v)
+            for p, v in values.items()
+            if self.now.get(p) != v
+        )
         self.now |= values
         return found
 
@@ -105,11 +129,15 @@ class RecordDiagramBuilder:
         if fields.get("wrong") and steps:
             steps[-1] = replace(steps[-1], wrong=True)
         begin = f"after {before:,} steps" if before else "before the run"
-        return Diagram(processes=self.nodes, first=list(self.first.items()), steps=steps, begin=begin, **fields)
+        return Diagram(
+            processes=self.nodes, first=list(self.first.items()), steps=steps, begin=begin, **fields
+        )
 
 
 def _shifted(e: TraceEvent, before: int) -> TraceEvent:
-    """The event with its message's sending step renumbered, since the first `before` steps are not drawn."""
+    """The event with its message's sending step renumbered, since the first `before` steps are not
+    drawn.
+    """
     if e.message is None or e.message.at is None:
         return e
     at = e.message.at - before

@@ -1,7 +1,7 @@
 """State graphs as SVG and HTML, without other programs.
 
-A node's layer is its distance from the initial states, so no edge skips a layer downwards. Back edges are drawn as single curves,
-not split by dummy nodes as in general layered layouts.
+A node's layer is its distance from the initial states, so no edge skips a layer downwards. Back
+edges are drawn as single curves, not split by dummy nodes as in general layered layouts.
 """
 
 from __future__ import annotations
@@ -18,15 +18,27 @@ from spectrace.core.typed.instance import Instance
 from spectrace.report.diagrams.layout import CELL, LANE_CELL, LINE
 from spectrace.report.diagrams.page import html_document, print_css, read_asset, render_header
 from spectrace.report.diagrams.svg import svg_document, svg_text
-from spectrace.report.diagrams.text import display_width, escape_invisible, escape_markup, truncate, truncate_middle, wrap_pieces
+from spectrace.report.diagrams.text import (
+    display_width,
+    escape_invisible,
+    escape_markup,
+    truncate,
+    truncate_middle,
+    wrap_pieces,
+)
 from spectrace.report.graph import GraphDrawing, GraphEdge, InstanceGraph, node_lines
 
 MAX_NODES = 400  # a larger picture is unreadable
 MAX_LABELLED = 60  # with more forward edges, only those on the path to a violation are labelled
-MAX_NODE_LINE, MAX_EDGE_TEXT = 46, 34  # characters of a line in a node, and of the text of an edge
+# characters of a line in a node, and of the text of an edge
+MAX_NODE_LINE = 46
+MAX_EDGE_TEXT = 34
 MAX_ROWS = 8  # of a value in a node
 ROW = 14  # the height of a line
-NODE_GAP, LAYER_GAP, MARGIN = 26, 54, 24  # between two nodes, between two layers, and around the picture
+# between two nodes, between two layers, and around the picture
+NODE_GAP = 26
+LAYER_GAP = 54
+MARGIN = 24
 SWEEPS = 12
 
 
@@ -55,7 +67,9 @@ class Curve:
         """A point of the curve, from 0 to 1."""
         u = 1 - t
         weights = (u * u * u, 3 * u * u * t, 3 * u * t * t, t * t * t)
-        return sum(w * p[0] for w, p in zip(weights, self.points)), sum(w * p[1] for w, p in zip(weights, self.points))
+        return sum(w * p[0] for w, p in zip(weights, self.points)), sum(
+            w * p[1] for w, p in zip(weights, self.points)
+        )
 
 
 class GraphLayout:
@@ -63,8 +77,15 @@ class GraphLayout:
 
     def __init__(self, d: GraphDrawing) -> None:
         if len(d.nodes) > MAX_NODES:
-            hint = "take a smaller instance (-i) or smaller sizes (-D); --to dot writes it for Graphviz"
-            raise UsageError(f"{d.name} has {len(d.nodes):,} states to draw, and more than {MAX_NODES} cannot be read", hint)
+            hint = (
+                "take a smaller instance (-i) or smaller sizes (-D); "
+                "--to dot writes it for Graphviz"
+            )
+            raise UsageError(
+                f"{d.name} has {len(d.nodes):,} states to draw, "
+                f"and more than {MAX_NODES} cannot be read",
+                hint,
+            )
         self.drawing = d
         self.boxes = [self._box(node_lines(node)) for node in d.nodes]
         self.next: list[list[int]] = [[] for _ in d.nodes]
@@ -75,7 +96,9 @@ class GraphLayout:
         self._place_columns()
         self.curves = [Curve(e) for e in d.edges if e.source != e.target]
         self._place_rows()
-        self.width = max(b.x + b.width / 2 for b in self.boxes) + MARGIN + 40 if self.boxes else 100.0
+        self.width = (
+            max(b.x + b.width / 2 for b in self.boxes) + MARGIN + 40 if self.boxes else 100.0
+        )
 
     def _box(self, lines: Sequence[str]) -> Box:
         shown: list[str] = []
@@ -101,7 +124,9 @@ class GraphLayout:
         return layers
 
     def _order(self) -> None:
-        """Orders each layer by the barycentres of its neighbours in the adjacent layers, to reduce crossings."""
+        """Orders each layer by the barycentres of its neighbours in the adjacent layers, to reduce
+        crossings.
+        """
         beside: list[list[int]] = [[] for _ in self.boxes]
         for a, targets in enumerate(self.next):
             for b in targets:
@@ -113,12 +138,21 @@ class GraphLayout:
         for sweep in range(SWEEPS):
             step = 1 if sweep % 2 == 0 else -1
             for layer in self.layers[::step]:
-                near = {n: [place[m] for m in beside[n] if (self.boxes[n].layer - self.boxes[m].layer) == step] for n in layer}
+                near = {
+                    n: [
+                        place[m]
+                        for m in beside[n]
+                        if (self.boxes[n].layer - self.boxes[m].layer) == step
+                    ]
+                    for n in layer
+                }
                 layer.sort(key=lambda n: (sum(near[n]) / len(near[n])) if near[n] else place[n])
                 place.update((n, (i + 0.5) / len(layer)) for i, n in enumerate(layer))
 
     def _place_columns(self) -> None:
-        """Moves nodes towards the middle of their neighbours, in their order and without overlaps."""
+        """Moves nodes towards the middle of their neighbours, in their order and without
+        overlaps.
+        """
         for layer in self.layers:
             at = 0.0
             for n in layer:
@@ -128,24 +162,29 @@ class GraphLayout:
                 self.boxes[n].x -= at / 2
         for sweep in range(SWEEPS):
             for layer in self.layers[:: 1 if sweep % 2 == 0 else -1]:
-                wanted = [[self.boxes[m].x for m in self.beside[n]] or [self.boxes[n].x] for n in layer]
+                wanted = [
+                    [self.boxes[m].x for m in self.beside[n]] or [self.boxes[n].x] for n in layer
+                ]
                 self._place_layer(layer, [sum(xs) / len(xs) for xs in wanted])
         left = min((b.x - b.width / 2 for b in self.boxes), default=0.0) - MARGIN
         for b in self.boxes:
             b.x -= left
 
     def _place_layer(self, layer: list[int], wanted: list[float]) -> None:
-        """Places a layer at the least squared distance from `wanted`, by pooling: neighbours that would overlap move as one
-        block."""
+        """Places a layer at the least squared distance from `wanted`, by pooling: neighbours that
+        would overlap move as one block.
+        """
         room = [0.0]
         for a, b in pairwise(layer):
             room.append(room[-1] + (self.boxes[a].width + self.boxes[b].width) / 2 + NODE_GAP)
         blocks: list[tuple[float, int]] = []  # mean and count
         for w, r in zip(wanted, room, strict=True):
-            mean, count = w - r, 1
+            mean = w - r
+            count = 1
             while blocks and blocks[-1][0] > mean:
                 before, n = blocks.pop()
-                mean, count = (before * n + mean * count) / (n + count), n + count
+                mean = (before * n + mean * count) / (n + count)
+                count = n + count
             blocks.append((mean, count))
         means = [mean for mean, count in blocks for _ in range(count)]
         for n, mean, r in zip(layer, means, room, strict=True):
@@ -155,7 +194,9 @@ class GraphLayout:
 
     def _place_rows(self) -> None:
         """Places the layers below each other, with room for the texts of the edges between them."""
-        down = sum(self.boxes[c.edge.source].layer <= self.boxes[c.edge.target].layer for c in self.curves)
+        down = sum(
+            self.boxes[c.edge.source].layer <= self.boxes[c.edge.target].layer for c in self.curves
+        )
         every = down <= MAX_LABELLED
         gaps: dict[int, list[Curve]] = {}
         for c in self.curves:
@@ -163,8 +204,11 @@ class GraphLayout:
             if (every and down) or c.edge.wrong or c.edge.marked:
                 names = [*c.edge.labels, *([c.edge.wrong] if c.edge.wrong else [])]
                 short = names[0].partition(" from ")[0]  # an arrow has no room for the sender
-                c.label = truncate_middle(short, MAX_EDGE_TEXT) + (f" +{len(names) - 1}" if len(names) > 1 else "")
-            a, b = self.boxes[c.edge.source], self.boxes[c.edge.target]
+                c.label = truncate_middle(short, MAX_EDGE_TEXT) + (
+                    f" +{len(names) - 1}" if len(names) > 1 else ""
+                )
+            a = self.boxes[c.edge.source]
+            b = self.boxes[c.edge.target]
             gaps.setdefault(a.layer if b.layer >= a.layer else a.layer - 1, []).append(c)
         y = float(MARGIN)
         levels: dict[int, int] = {}
@@ -172,8 +216,18 @@ class GraphLayout:
             for n in layer:
                 self.boxes[n].y = y
             levels[i] = self._label_lines(gaps.get(i, []))
-            far = max((abs(self.boxes[c.edge.source].x - self.boxes[c.edge.target].x) for c in gaps.get(i, [])), default=0.0)
-            y += max(self.boxes[n].height for n in layer) + LAYER_GAP + max(levels[i] * (ROW + 2), min(far / 8, 110))
+            far = max(
+                (
+                    abs(self.boxes[c.edge.source].x - self.boxes[c.edge.target].x)
+                    for c in gaps.get(i, [])
+                ),
+                default=0.0,
+            )
+            y += (
+                max(self.boxes[n].height for n in layer)
+                + LAYER_GAP
+                + max(levels[i] * (ROW + 2), min(far / 8, 110))
+            )
         self.height = max(y - LAYER_GAP, 0) + MARGIN
         for c in self.curves:
             c.points = self._curve(c.edge)
@@ -186,7 +240,8 @@ class GraphLayout:
         return min(10, round(2.2 * room / wide + 0.5)) if room else 0
 
     def _curve(self, e: GraphEdge) -> tuple[tuple[float, float], ...]:
-        a, b = self.boxes[e.source], self.boxes[e.target]
+        a = self.boxes[e.source]
+        b = self.boxes[e.target]
         bottom = a.y + a.height
         if b.layer > a.layer:
             reach = (b.y - bottom) / 2
@@ -194,27 +249,37 @@ class GraphLayout:
         if b.layer == a.layer:
             low = max(bottom, b.y + b.height) + 34
             return (a.x, bottom), (a.x, low), (b.x, low), (b.x, b.y + b.height)
-        start, end = (a.x + a.width / 4, a.y), (b.x + b.width / 4, b.y + b.height)
+        start = (a.x + a.width / 4, a.y)
+        end = (b.x + b.width / 4, b.y + b.height)
         reach = max(30.0, (start[1] - end[1]) / 2)
-        side = 0.0 if a.layer - b.layer == 1 else 60.0 + abs(a.x - b.x) / 8  # around the layers between
+        # around the layers between
+        side = 0.0 if a.layer - b.layer == 1 else 60.0 + abs(a.x - b.x) / 8
         return start, (start[0] + side, start[1] - reach), (end[0] + side, end[1] + reach), end
 
     def _place_labels(self, curves: list[Curve]) -> None:
         """Puts each text on its curve, where no other text and no node is."""
         taken: list[tuple[float, float, float]] = []  # left, right, y
-        for c in sorted(curves, key=lambda c: (not c.edge.wrong, not c.edge.marked, c.points[0][0])):
+        for c in sorted(
+            curves, key=lambda c: (not c.edge.wrong, not c.edge.marked, c.points[0][0])
+        ):
             half = display_width(c.label) * LANE_CELL / 2 + 5
             for t in (0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.15, 0.85, 0.1, 0.9):
                 x, y = c.point(t)
                 x = max(x, half + 4)
-                free = all(x + half < left or x - half > right or abs(y - other) > ROW for left, right, other in taken)
+                free = all(
+                    x + half < left or x - half > right or abs(y - other) > ROW
+                    for left, right, other in taken
+                )
                 if free and not self._on_node(x, y, half):
                     c.at = x, y
                     taken.append((x - half, x + half, y))
                     break
 
     def _on_node(self, x: float, y: float, half: float) -> bool:
-        return any(abs(b.x - x) < b.width / 2 + half and b.y - 9 < y < b.y + b.height + 9 for b in self.boxes)
+        return any(
+            abs(b.x - x) < b.width / 2 + half and b.y - 9 < y < b.y + b.height + 9
+            for b in self.boxes
+        )
 
     # ── SVG ──
 
@@ -222,9 +287,15 @@ class GraphLayout:
         """The picture: edges, nodes, and the texts of edges."""
         for i, c in enumerate(self.curves):
             (x0, y0), *rest = c.points
-            look = "edge" + " bad" * bool(c.edge.wrong or c.edge.marked) + " back" * (rest[-1][1] <= y0)
+            look = (
+                "edge"
+                + " bad" * bool(c.edge.wrong or c.edge.marked)
+                + " back" * (rest[-1][1] <= y0)
+            )
             way = " ".join(f"{x:.1f} {y:.1f}" for x, y in rest)
-            names = "\n".join(map(escape_markup, [*c.edge.labels, *([c.edge.wrong] if c.edge.wrong else [])]))
+            names = "\n".join(
+                map(escape_markup, [*c.edge.labels, *([c.edge.wrong] if c.edge.wrong else [])])
+            )
             yield f'<g class="{look}" data-e="{i}"><title>{names}</title><path d="M{x0:.1f} {y0:.1f}C{way}"/>{_head(c)}</g>'
         for n, (node, b) in enumerate(zip(self.drawing.nodes, self.boxes, strict=True)):
             look = "node" + " first" * node.initial + " bad" * bool(node.wrong)
@@ -268,9 +339,17 @@ STYLE = """
 def render_graph_svg(d: GraphDrawing) -> str:
     """The image."""
     places = GraphLayout(d)
-    head = [[("b", escape_invisible(d.name))], *([("d", escape_invisible(note))] for note in d.notes)]
+    head = [
+        [("b", escape_invisible(d.name))],
+        *([("d", escape_invisible(note))] for note in d.notes),
+    ]
     top = LINE * len(head) + 14
-    inside = [*svg_text(MARGIN, 28, head), f'<g transform="translate(0 {top})">', *places.elements(), "</g>"]
+    inside = [
+        *svg_text(MARGIN, 28, head),
+        f'<g transform="translate(0 {top})">',
+        *places.elements(),
+        "</g>",
+    ]
     wide = max(places.width, *(display_width(line[0][1]) * CELL + 2 * MARGIN for line in head))
     return svg_document(round(wide), round(places.height + top), d.name, "\n".join(inside), STYLE)
 
@@ -280,10 +359,21 @@ def render_graph_html(d: GraphDrawing) -> str:
     places = GraphLayout(d)
     size = f'width="{places.width:.0f}" height="{places.height:.0f}"'
     body = [*render_header(d.name, "", False, d.notes), '<main tabindex="0">']
-    body += [f'<svg id="graph" {size} role="img" aria-label="states">', *places.elements(), "</svg></main>"]
-    body += ['<footer><nav><button id="back" title="back (←)">‹</button><span id="now" aria-live="polite"></span>']
-    body += ['<span id="keys">click a state, or choose the next step below; ← back</span></nav><div id="state"></div></footer>']
-    edges = [(e.source, e.target, [*map(escape_invisible, e.labels)], escape_invisible(e.wrong)) for e in d.edges]
+    body += [
+        f'<svg id="graph" {size} role="img" aria-label="states">',
+        *places.elements(),
+        "</svg></main>",
+    ]
+    body += [
+        '<footer><nav><button id="back" title="back (←)">‹</button><span id="now" aria-live="polite"></span>'
+    ]
+    body += [
+        '<span id="keys">click a state, or choose the next step below; ← back</span></nav><div id="state"></div></footer>'
+    ]
+    edges = [
+        (e.source, e.target, [*map(escape_invisible, e.labels)], escape_invisible(e.wrong))
+        for e in d.edges
+    ]
     drawn = {id(c.edge): i for i, c in enumerate(places.curves)}
     data = {
         "nodes": [[escape_invisible(line) for line in node_lines(node)] for node in d.nodes],
@@ -291,7 +381,11 @@ def render_graph_html(d: GraphDrawing) -> str:
     }
     sizes = ":root{--foot:190px}" + print_css(places.width, places.height)
     return html_document(
-        d.name, read_asset("colours.css") + read_asset("page.css") + STYLE + sizes, body, data, read_asset("graph.js")
+        d.name,
+        read_asset("colours.css") + read_asset("page.css") + STYLE + sizes,
+        body,
+        data,
+        read_asset("graph.js"),
     )
 
 
@@ -299,20 +393,28 @@ FORMATS = {"dot": GraphDrawing.dot, "html": render_graph_html, "svg": render_gra
 
 
 class StateGraph:
-    """The state graph of a small instance.  states: how many it has.  every: draw each state, without merging any."""
+    """The state graph of a small instance.
+
+    states: how many it has.  every: draw each state, without merging any.
+    """
 
     def __init__(self, instance: Instance, every: bool = False) -> None:
         found = InstanceGraph(instance)
-        self.states, self.drawing = len(found.states), found.drawing(every)
+        self.states = len(found.states)
+        self.drawing = found.drawing(every)
 
     def __repr__(self) -> str:
         return f"<StateGraph {self.drawing.name}: {self.states:,} states>"
 
     def draw(self, form: str = "html") -> str:
-        """The graph as text: "html" (a page), "svg", or "dot", the language of Graphviz.  Raises UsageError if it is too large."""
+        """The graph as text: "html" (a page), "svg", or "dot", the language of Graphviz.
+
+        Raises UsageError if it is too large.
+        """
         if form not in FORMATS:
             raise UsageError(
-                f"no state graph is called `{form}`", suggest_name(str(form), FORMATS) or f"there are {', '.join(FORMATS)}"
+                f"no state graph is called `{form}`",
+                suggest_name(str(form), FORMATS) or f"there are {', '.join(FORMATS)}",
             )
         return FORMATS[form](self.drawing)
 

@@ -1,4 +1,7 @@
-"""Text in pictures.  Names and values come from specs, logs and traces, and must stay text in every format."""
+"""Text in pictures.
+
+Names and values come from specs, logs and traces, and must stay text in every format.
+"""
 
 from __future__ import annotations
 
@@ -9,12 +12,15 @@ from html import escape
 
 from rich.cells import cell_len, chop_cells
 
-# Characters that cannot be seen, that XML does not allow, or that change the order of the text around them.
+# Characters that cannot be seen, that XML does not allow, or that change the order of the text
+# around them.
 UNSEEN = re.compile(
     "[\x00-\x1f\x7f-\x9f\u00ad\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb\ufffe\uffff\ud800-\udfff"
     "\U000e0000-\U000e007f]"
 )
-RIGHT_TO_LEFT = re.compile("[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\U00010800-\U00010fff\U0001e800-\U0001efff]")
+RIGHT_TO_LEFT = re.compile(
+    "[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\U00010800-\U00010fff\U0001e800-\U0001efff]"
+)
 
 Piece = tuple[str, str]  # a class of the style sheet, and text
 Line = list[Piece]
@@ -46,7 +52,10 @@ def truncate(text: str, most: int) -> str:
 
 
 def truncate_middle(text: str, cells: int) -> str:
-    """Shortens a text to at most `cells` columns.  The middle is cut, because names often differ at their ends."""
+    """Shortens a text to at most `cells` columns.
+
+    The middle is cut, because names often differ at their ends.
+    """
     if len(text) > 20 * cells:  # for speed: only the ends matter
         text = text[: 10 * cells] + text[-10 * cells :]
     text = escape_invisible(text)
@@ -56,11 +65,18 @@ def truncate_middle(text: str, cells: int) -> str:
     tail = text[-end:] if end else ""
     while tail and (display_width(tail) > end or unicodedata.combining(tail[0])):
         tail = tail[1:]
-    return (chop_cells(text[: 10 * cells], max(1, cells - 1 - display_width(tail))) or [""])[0] + "…" + tail
+    return (
+        (chop_cells(text[: 10 * cells], max(1, cells - 1 - display_width(tail))) or [""])[0]
+        + "…"
+        + tail
+    )
 
 
 def wrap_pieces(pieces: Iterable[Piece], cells: int, indent: int = 0) -> list[Line]:
-    """Breaks pieces of text into lines of at most `cells` columns.  Later lines are indented further."""
+    """Breaks pieces of text into lines of at most `cells` columns.
+
+    Later lines are indented further.
+    """
     lines: list[Line] = [[("", " " * indent)]] if indent else [[]]
     used = indent
     for kind, text in pieces:

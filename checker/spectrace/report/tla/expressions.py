@@ -71,13 +71,17 @@ class ExpressionTranslator:
         self.low = Lowering(instance, expand=False)
         self.names = Naming(instance)
         self.numbers = NumberChecker(instance.model.source)
-        self.enums: dict[str, tuple[str, types.Enum]] = {}  # enums that are compared by order, with their rank operator
+        # enums that are compared by order, with their rank operator
+        self.enums: dict[str, tuple[str, types.Enum]] = {}
         self.shapes = union_record_names(instance)
-        self.constants: dict[str, str] = {}  # sets of sets, such as quorums, as definitions: TLC evaluates those only once
+        # sets of sets, such as quorums, as definitions: TLC evaluates those only once
+        self.constants: dict[str, str] = {}
 
     def now(self) -> VariableNames:
         """The scope with plain and primed variables."""
-        return VariableNames(dict(self.names.vars), {n: v + "'" for n, v in self.names.vars.items()})
+        return VariableNames(
+            dict(self.names.vars), {n: v + "'" for n, v in self.names.vars.items()}
+        )
 
     def constant(self, value: str) -> str:
         """The name of a top-level definition with this value."""
@@ -100,7 +104,9 @@ class ExpressionTranslator:
             case types.Sort():
                 return self.names.identities[v]
             case types.Record(n, fs):
-                return self._record(n, [(f, self.value(x, ft)) for x, (f, ft) in zip(v.values, fs, strict=True)])
+                return self._record(
+                    n, [(f, self.value(x, ft)) for x, (f, ft) in zip(v.values, fs, strict=True)]
+                )
             case types.Union(vs):
                 return self.value(v, vs[t.index(v.name)])
             case types.Tuple(es):
@@ -110,14 +116,29 @@ class ExpressionTranslator:
             case types.Set(e, _):
                 return f"{{{', '.join(sorted(self.value(x, e) for x in v))}}}"
             case types.BagOf(e, _):
-                cells = " @@ ".join(f"({self.value(x, e)} :> {self.numbers.written(v[x])})" for x in v)
+                cells = " @@ ".join(
+                    f"({self.value(x, e)} :> {self.numbers.written(v[x])})" for x in v
+                )
                 return cells or "NoItems"
             case types.MapOf(k, x) if isinstance(v, Sparse):
                 key = self.names.fresh("k")
                 rest = f"[{key} \\in {self.type(k)} |-> {self.value(v.rest, x)}]"
-                return "(" + " @@ ".join([*(f"({self.value(y, k)} :> {self.value(z, x)})" for y, z in v.items()), rest]) + ")"
+                return (
+                    "("
+                    + " @@ ".join(
+                        [
+                            *(f"({self.value(y, k)} :> {self.value(z, x)})" for y, z in v.items()),
+                            rest,
+                        ]
+                    )
+                    + ")"
+                )
             case types.MapOf(k, x):
-                return "(" + " @@ ".join(f"({self.value(y, k)} :> {self.value(v[y], x)})" for y in v) + ")"
+                return (
+                    "("
+                    + " @@ ".join(f"({self.value(y, k)} :> {self.value(v[y], x)})" for y in v)
+                    + ")"
+                )
         raise AssertionError(t)
 
     def _record(self, name: str, fields: list[tuple[str, str]]) -> str:
@@ -143,7 +164,16 @@ class ExpressionTranslator:
             case types.Option(e):
                 return f"({self.type(e)} \\cup {{none}})"
             case types.Record(n, fs) if n in self.shapes:
-                return "[" + ", ".join([f'{SHAPE} : {{"{n}"}}', *(f"{identifier(f)} : {self.type(x)}" for f, x in fs)]) + "]"
+                return (
+                    "["
+                    + ", ".join(
+                        [
+                            f'{SHAPE} : {{"{n}"}}',
+                            *(f"{identifier(f)} : {self.type(x)}" for f, x in fs),
+                        ]
+                    )
+                    + "]"
+                )
             case types.Record(n, fs) if fs and n not in self.instance.messages:
                 return "[" + ", ".join(f"{identifier(f)} : {self.type(x)}" for f, x in fs) + "]"
             case types.Tuple(es):
@@ -157,7 +187,8 @@ class ExpressionTranslator:
                 return f"[{self.type(k)} -> {self.type(v)}]"
         if (size := types.card(t)) > MAX_LISTED:
             raise ExportError(
-                f"{self.numbers.place}this asks for all {size:,} values of {types.show(t)}, too many to be written out"
+                f"{self.numbers.place}this asks for all {size:,} values of {types.show(t)}, "
+                "too many to be written out"
             )
         return "{" + ", ".join(self.value(v, t) for v in types.values(t)) + "}"
 
@@ -192,9 +223,13 @@ class ExpressionTranslator:
                 return self._condition(e, go)
             case ir.Quant():
                 q = "\\A" if e.kind == "forall" else "\\E"
-                return f"({q} {self.names.local(e.name)} \\in {self._domain(e.domain, go)} : {go(e.body)})"
+                return (
+                    f"({q} {self.names.local(e.name)} \\in {self._domain(e.domain, go)} : "
+                    f"{go(e.body)})"
+                )
             case ir.SetOf():
-                name, domain = self.names.local(e.name), self._domain(e.domain, go)
+                name = self.names.local(e.name)
+                domain = self._domain(e.domain, go)
                 inner = domain if e.where == TRUE else f"{{{name} \\in {domain} : {go(e.where)}}}"
                 if isinstance(e.body, ir.Local) and e.body.name == e.name:
                     return inner
@@ -222,7 +257,9 @@ class ExpressionTranslator:
         return f"DOMAIN {go(d)}" if isinstance(d.type, types.BagOf) else go(d)
 
     def _condition(self, e: ir.If, go: Callable[[ir.Expr], str]) -> str:
-        c, a, b = go(e.cond), e.then, e.orelse
+        c = go(e.cond)
+        a = e.then
+        b = e.orelse
         if isinstance(e.type, types.Bool):
             if isinstance(b, ir.Const) and b.value is False:
                 return f"({c} /\\ {go(a)})"
@@ -244,7 +281,8 @@ class ExpressionTranslator:
             return f"(UNION {every})"
         if e.kind == "only":
             return f"(CHOOSE {self.names.fresh('x')} \\in {every} : TRUE)"
-        x, y = self.names.fresh("x"), self.names.fresh("y")
+        x = self.names.fresh("x")
+        y = self.names.fresh("y")
         less = self._less(e.type, y, x) if e.kind == "min" else self._less(e.type, x, y)
         return f"(CHOOSE {x} \\in {every} : \\A {y} \\in {every} : ~ {less})"
 
@@ -274,7 +312,9 @@ class ExpressionTranslator:
     def _apply(self, e: ir.Apply, scope: VariableNames) -> str:
         expand = TABLE[e.op].expand
         if expand is not None and e.op not in WRITTEN:
-            return self.expr(with_named_arguments(e.args, lambda *args: expand(replace(e, args=args))), scope)
+            return self.expr(
+                with_named_arguments(e.args, lambda *args: expand(replace(e, args=args))), scope
+            )
         xs = [self.expr(a, scope) for a in e.args]
         t = e.args[0].type if e.args else e.type
         simple = SIMPLE.get(e.op)
@@ -288,7 +328,9 @@ class ExpressionTranslator:
             case "member" | "in_set":
                 return self._member(e, xs)
             case "len":
-                how = {types.Seq: "Len({})", types.BagOf: "BagSize({})"}.get(type(t), "Cardinality({})")
+                how = {types.Seq: "Len({})", types.BagOf: "BagSize({})"}.get(
+                    type(t), "Cardinality({})"
+                )
                 return how.format(xs[0])
             case "set":
                 return "{" + ", ".join(xs) + "}"
@@ -303,9 +345,15 @@ class ExpressionTranslator:
                     lambda y: xs[0] if y is e.args[0] else self.expr(y, self.now()),
                 )
             case "record":
-                return self._record(e.attr.name, [(f, x) for (f, _), x in zip(e.attr.fields, xs, strict=True)])
+                return self._record(
+                    e.attr.name, [(f, x) for (f, _), x in zip(e.attr.fields, xs, strict=True)]
+                )
             case "field":
-                return f"{xs[0]}[2].{identifier(e.attr)}" if t.name in self.instance.messages else f"{xs[0]}.{identifier(e.attr)}"  # type: ignore[attr-defined]
+                return (
+                    f"{xs[0]}[2].{identifier(e.attr)}"
+                    if t.name in self.instance.messages
+                    else f"{xs[0]}.{identifier(e.attr)}"
+                )  # type: ignore[attr-defined]
             case "with_field":
                 return f"[{xs[0]} EXCEPT !.{identifier(e.attr)} = {xs[1]}]"
             case "item":
@@ -329,7 +377,13 @@ class ExpressionTranslator:
 
     def _member(self, e: ir.Apply, xs: list[str]) -> str:
         t = e.args[1].type
-        elements = f"DOMAIN {xs[1]}" if isinstance(t, types.BagOf) else f"Elems({xs[1]})" if isinstance(t, types.Seq) else xs[1]
+        elements = (
+            f"DOMAIN {xs[1]}"
+            if isinstance(t, types.BagOf)
+            else f"Elems({xs[1]})"
+            if isinstance(t, types.Seq)
+            else xs[1]
+        )
         return f"({xs[0]} \\in {elements})"
 
     def _between(self, lo: Any, x: str, hi: Any) -> str:
@@ -346,7 +400,10 @@ class ExpressionTranslator:
             case types.Int(), types.Int(lo, hi):
                 return self._between(lo, x, hi)
             case _, types.Option(e):
-                return f"({x} = none \\/ {self._fits(x, a.elem if isinstance(a, types.Option) else a, e)})"
+                return (
+                    f"({x} = none \\/ "
+                    f"{self._fits(x, a.elem if isinstance(a, types.Option) else a, e)})"
+                )
             case types.Option(e), _:
                 return f"({x} # none /\\ {self._fits(x, e, t)})"
             case types.Union(vs), types.Record(n):
@@ -355,24 +412,37 @@ class ExpressionTranslator:
                 return self._fits(x, a, vs[t.index(n)])
             case types.Union(vs), types.Union(ws):
                 common = [r.name for r in vs if r.name in {w.name for w in ws}]
-                cases = (f'({x}.{SHAPE} = "{n}" /\\ {self._fits(x, vs[a.index(n)], ws[t.index(n)])})' for n in common)
+                cases = (
+                    f'({x}.{SHAPE} = "{n}" /\\ {self._fits(x, vs[a.index(n)], ws[t.index(n)])})'
+                    for n in common
+                )
                 return "(" + " \\/ ".join(cases) + ")"
             case types.Record(_, fs), types.Record(n, gs):
                 at = f"{x}[2]" if n in self.instance.messages else x
-                parts = [self._fits(f"{at}.{identifier(f)}", ft, gt) for (f, ft), (_, gt) in zip(fs, gs, strict=True)]
+                parts = [
+                    self._fits(f"{at}.{identifier(f)}", ft, gt)
+                    for (f, ft), (_, gt) in zip(fs, gs, strict=True)
+                ]
                 return "(" + " /\\ ".join(parts or ["TRUE"]) + ")"
             case types.Tuple(es), types.Tuple(gs):
                 return (
                     "("
-                    + " /\\ ".join(self._fits(f"{x}[{k + 1}]", f, g) for k, (f, g) in enumerate(zip(es, gs, strict=True)))
+                    + " /\\ ".join(
+                        self._fits(f"{x}[{k + 1}]", f, g)
+                        for k, (f, g) in enumerate(zip(es, gs, strict=True))
+                    )
                     + ")"
                 )
             case (
                 (types.Set(f, _) | types.Seq(f, _) | types.BagOf(f, _)),
                 (types.Set(g, cap) | types.Seq(g, cap) | types.BagOf(g, cap)),
             ):
-                size = {types.Seq: "Len({})", types.BagOf: "BagSize({})"}.get(type(a), "Cardinality({})").format(x)
-                inner = {types.Seq: "Elems({})", types.BagOf: "DOMAIN {}"}.get(type(a), "{}").format(x)
+                size = {types.Seq: "Len({})", types.BagOf: "BagSize({})"}.get(
+                    type(a), "Cardinality({})"
+                ).format(x)
+                inner = {types.Seq: "Elems({})", types.BagOf: "DOMAIN {}"}.get(
+                    type(a), "{}"
+                ).format(x)
                 y = self.names.fresh("y")
                 short = "TRUE" if cap is None else f"{size} <= {cap}"
                 each = f"\\A {y} \\in {inner} : {self._fits(y, f, g)}"

@@ -25,13 +25,16 @@ FORMULAS = {
 class FairnessTranslator(ActionTranslator):
     """Translates fairness conditions and temporal properties."""
 
-    def fairness_of(self, a: Transition, plain: tuple[str, str], name: str, own: str) -> tuple[list[str], list[str]]:
+    def fairness_of(
+        self, a: Transition, plain: tuple[str, str], name: str, own: str
+    ) -> tuple[list[str], list[str]]:
         """The extra definitions and the fairness formulas of an action.
 
-        `plain`: the action's definition under `name`, and its call in Next.  `own`: the name for a second definition, used if
-        fairness needs other parameters than the plain one has.
+        `plain`: the action's definition under `name`, and its call in Next.  `own`: the name for a
+        second definition, used if fairness needs other parameters than the plain one has.
         """
-        definitions, formulas = [], []
+        definitions = []
+        formulas = []
         for f in a.fair:
             word = "SF_vars" if f.strong else "WF_vars"
             if f.joint:
@@ -39,21 +42,27 @@ class FairnessTranslator(ActionTranslator):
                 continue
             text, domains = self._with_fair_params(a, name)
             if text != plain[0]:
-                name, (text, domains) = own, self._with_fair_params(a, own)
+                name = own
+                (text, domains) = self._with_fair_params(a, own)
                 definitions = [text]
             names = [n for n, _ in domains]
             of = "".join(f"\\A {n} \\in {domain} : " for n, domain in domains)
-            formulas.append(f"{of}{word}({name}({', '.join(names)}))" if names else f"{word}({name})")
+            formulas.append(
+                f"{of}{word}({name}({', '.join(names)}))" if names else f"{word}({name})"
+            )
         return definitions, formulas
 
     def _with_fair_params(self, a: Transition, name: str) -> tuple[str, list[tuple[str, str]]]:
-        """An action as a definition with the parameters over which fairness is quantified, and their domains."""
+        """An action as a definition with the parameters over which fairness is quantified, and
+        their domains.
+        """
         lowered = self.low.action(a)
         chosen = [s for s in lowered.body if isinstance(s, ir.Choose)]
         mine = {local.name for local in lowered.way}
         if a.receive and self.instance.network != "fifo":
             mine.add(chosen[0].name)  # the received message
-        params, body = [], list[ir.Stmt]()
+        params = []
+        body = list[ir.Stmt]()
         ways = 1
         for s in lowered.body:
             if isinstance(s, ir.Choose) and s.name in mine:
@@ -66,19 +75,29 @@ class FairnessTranslator(ActionTranslator):
                 body.append(s)
         if ways > MAX_COMBINATIONS:
             raise ExportError(
-                f"{self.numbers.place}{a.name} is fair in {ways:,} ways, too many for TLC (at most {MAX_COMBINATIONS})"
+                f"{self.numbers.place}{a.name} is fair in {ways:,} ways, "
+                f"too many for TLC (at most {MAX_COMBINATIONS})"
             )
         head = f"{name}({', '.join(n for n, _ in params)})" if params else name
-        return f"{head} ==\n{indent(self.block(tuple(body), VariableNames(dict(self.names.vars))), 4)}\n", params
+        return (
+            f"{head} ==\n"
+            f"{indent(self.block(tuple(body), VariableNames(dict(self.names.vars))), 4)}\n",
+            params,
+        )
 
     def temporal_formula(self, t: Temporal) -> str:
         """A property as a formula."""
         binders = [(self.names.local(n), self.expr(domain, self.now())) for n, domain in t.binders]
         parts = [self._state_formula(e) for e in (t.first, t.then) if e is not None]
-        return "".join(f"\\A {n} \\in {domain} : " for n, domain in binders) + FORMULAS[t.kind].format(*parts)
+        return "".join(f"\\A {n} \\in {domain} : " for n, domain in binders) + FORMULAS[
+            t.kind
+        ].format(*parts)
 
     def _state_formula(self, e: ir.Expr) -> str:
-        """A condition in a temporal formula.  TLC evaluates `<>TRUE` as false, so a constant one also reads `vars`."""
+        """A condition in a temporal formula.
+
+        TLC evaluates `<>TRUE` as false, so a constant one also reads `vars`.
+        """
         text = self.expr(e, self.now())
         return text if reads(e) else f"({text}) /\\ vars = vars"
 

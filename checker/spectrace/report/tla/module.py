@@ -1,7 +1,8 @@
 """The module and its configuration.
 
-A step property is checked as an invariant over the variable `broken`, which names the property that the last step violated.
-`[][P]_vars` would exempt stuttering steps, which spectrace checks like any other.
+A step property is checked as an invariant over the variable `broken`, which names the property that
+the last step violated.  `[][P]_vars` would exempt stuttering steps, which spectrace checks like any
+other.
 """
 
 from __future__ import annotations
@@ -40,10 +41,15 @@ class Exporter(FairnessTranslator):
 
     def __init__(self, instance: Instance, symmetry: bool, deadlock: bool) -> None:
         super().__init__(instance)
-        self.symmetry, self.deadlock = symmetry, deadlock
+        self.symmetry = symmetry
+        self.deadlock = deadlock
         self.actions = [self.names.name(qualified_action_name(a)) for a in instance.actions]
-        self.asked = {p.name: self.names.name(p.name) for p in instance.properties if p.kind != "reachable"}
-        self.temporal = {t.name: self.names.name(t.name) for t in instance.temporal if t.kind != "recoverable"}
+        self.asked = {
+            p.name: self.names.name(p.name) for p in instance.properties if p.kind != "reachable"
+        }
+        self.temporal = {
+            t.name: self.names.name(t.name) for t in instance.temporal if t.kind != "recoverable"
+        }
         self.refined = {r.name: self.names.name(r.name) for r in instance.refinements}
         self.formulas = {p.name: self.names.name(f"{p.name}_step") for p in self._step_properties()}
         self.view = self.names.fresh("View") if instance.view else None
@@ -63,30 +69,49 @@ class Exporter(FairnessTranslator):
             f"Terminal == {self.expr(i.terminal, self.now()) if self.deadlock else 'TRUE'}",
             f"Next ==\n{indent(self._next([call for _, call in actions]), 4)}\n",
             *ways,
-            "\n    /\\ ".join(["Spec ==", "Init", "[][Next]_vars", *fair]) if fair else "Spec == Init /\\ [][Next]_vars",
+            "\n    /\\ ".join(["Spec ==", "Init", "[][Next]_vars", *fair])
+            if fair
+            else "Spec == Init /\\ [][Next]_vars",
             self._no_fault(),
             *([f"Bound == {self._where_defined(i.bound)}"] if i.bound else []),
             *self._view(),
             *self._properties(),
-            *(f"{self.temporal[t.name]} == {self.temporal_formula(t)}" for t in i.temporal if t.name in self.temporal),
+            *(
+                f"{self.temporal[t.name]} == {self.temporal_formula(t)}"
+                for t in i.temporal
+                if t.name in self.temporal
+            ),
             *(line for r in i.refinements for line in self._refinement(r)),
             *self._symmetry(),
         ]
-        every = ", ".join([*self.names.vars.values(), "fault", *(["broken"] if self.has_step_properties else [])])
+        every = ", ".join(
+            [*self.names.vars.values(), "fault", *(["broken"] if self.has_step_properties else [])]
+        )
         name = module_name(i.model.name)
         body = [
             f"{'-' * 20} MODULE {name} {'-' * 20}",
             f"\\* {i.model.name}, instance {i.name}: written by spectrace",
-            *(f"\\* left out: the scenario {s.name}, as TLA+ has no word for the steps of one behaviour" for s in i.scenarios),
-            *(f"\\* {PurePath(i.model.source.name).name + w.removeprefix(i.model.source.name)}" for w in self.numbers.warnings),
+            *(
+                f"\\* left out: the scenario {s.name}, as TLA+ has no word for the steps of one "
+                "behaviour"
+                for s in i.scenarios
+            ),
+            *(
+                f"\\* {PurePath(i.model.source.name).name + w.removeprefix(i.model.source.name)}"
+                for w in self.numbers.warnings
+            ),
             "EXTENDS Integers, Sequences, FiniteSets, TLC",
             "",
             f"CONSTANTS {', '.join(['none', *self.names.identities.values()])}",
-            *(f"{name} == {{{', '.join(self._identities(s))}}}" for s, name in self.names.sorts.items()),
+            *(
+                f"{name} == {{{', '.join(self._identities(s))}}}"
+                for s, name in self.names.sorts.items()
+            ),
             f"VARIABLES {every}",
             f"vars == <<{every}>>",
             HELPERS,
-            *self._rank_definitions(),  # these and the constants were collected by the translation above
+            # these and the constants were collected by the translation above
+            *self._rank_definitions(),
             *(f"{name} == {value}" for value, name in self.constants.items()),
             f"Init ==\n{init}\n",
             *step_definitions,
@@ -109,12 +134,20 @@ class Exporter(FairnessTranslator):
         return Exporter(replace(r.abstract, model=model), self.symmetry, False)
 
     def _refinement(self, r: BoundRefinement) -> list[str]:
-        """The abstract module instantiated with the mapping, and the property that its `Spec` holds."""
-        theirs, own = self._exporter(r).names, self.names
-        given = {"none": "none", "fault": "FALSE"} | {name: own.identities[x] for x, name in theirs.identities.items()}
+        """The abstract module instantiated with the mapping, and the property that its `Spec`
+        holds.
+        """
+        theirs = self._exporter(r).names
+        own = self.names
+        given = {"none": "none", "fault": "FALSE"} | {
+            name: own.identities[x] for x, name in theirs.identities.items()
+        }
         given |= {theirs.vars[name]: self.expr(e, self.now()) for name, e in r.mapping.items()}
         name = own.fresh(f"{self.refined[r.name]}_spec")
-        lines = [f"{name} == INSTANCE {self._module(r)} WITH", *(f"    {n} <- {value}," for n, value in given.items())]
+        lines = [
+            f"{name} == INSTANCE {self._module(r)} WITH",
+            *(f"    {n} <- {value}," for n, value in given.items()),
+        ]
         return ["\n".join(lines).removesuffix(","), f"{self.refined[r.name]} == {name}!Spec"]
 
     def _fairness(self, actions: list[tuple[str, str]]) -> tuple[list[str], list[str]]:
@@ -124,13 +157,18 @@ class Exporter(FairnessTranslator):
             for a, plain, name in zip(self.instance.actions, actions, self.actions, strict=True)
             if a.fair
         ]
-        return [text for texts, _ in found for text in texts], [x for _, formulas in found for x in formulas]
+        return [text for texts, _ in found for text in texts], [
+            x for _, formulas in found for x in formulas
+        ]
 
     def _refuse_large_maps(self) -> None:
         for v in self.instance.vars.values():
             if _too_large(v.type):
                 self.numbers.at = v.span
-                raise ExportError(f"{self.numbers.place}`{v.name}` is a map of more keys than TLC can hold (a million)")
+                raise ExportError(
+                    f"{self.numbers.place}`{v.name}` is a map of more keys than TLC can hold (a "
+                    "million)"
+                )
 
     def _config(self) -> str:
         lines = ["SPECIFICATION Spec", "CONSTANTS", "    none = none"]
@@ -139,7 +177,11 @@ class Exporter(FairnessTranslator):
         lines += [f"PROPERTY {n}" for n in (*self.refined.values(), *self.temporal.values())]
         lines += ["CONSTRAINT Bound"] if self.instance.bound else []
         lines += [f"VIEW {self.view}"] if self.view else []
-        lines += ["SYMMETRY Symmetry"] if self.symmetry and any(n > 1 for n in self.instance.sorts.values()) else []
+        lines += (
+            ["SYMMETRY Symmetry"]
+            if self.symmetry and any(n > 1 for n in self.instance.sorts.values())
+            else []
+        )
         return "\n".join(lines) + "\n"
 
     def _identities(self, sort: str) -> list[str]:
@@ -164,10 +206,16 @@ class Exporter(FairnessTranslator):
         return [f"{self.view} == <<fault, {'broken, ' * bool(self.has_step_properties)}{values}>>"]
 
     def _symmetry(self) -> list[str]:
-        """The definition of Symmetry.  Without `symmetry` a large one is omitted, because TLC computes the set even if unused."""
+        """The definition of Symmetry.
+
+        Without `symmetry` a large one is omitted, because TLC computes the set even if unused.
+        """
         if not self.symmetry and sum(map(factorial, self.instance.sorts.values())) > MAX_ORDERS:
             return []
-        return ["Symmetry == " + (" \\cup ".join(f"Permutations({s})" for s in self.names.sorts.values()) or "{}")]
+        return [
+            "Symmetry == "
+            + (" \\cup ".join(f"Permutations({s})" for s in self.names.sorts.values()) or "{}")
+        ]
 
     # actions
 
@@ -184,7 +232,9 @@ class Exporter(FairnessTranslator):
             return []
         out: list[str] = []
         cases: list[str] = []
-        undefined = " /\\ ".join(dict.fromkeys(filter(None, (self._defined(p.expr) for p in self._step_properties()))))
+        undefined = " /\\ ".join(
+            dict.fromkeys(filter(None, (self._defined(p.expr) for p in self._step_properties())))
+        )
         cases += [f'~ ({undefined}) -> "no value"'] if undefined else []
         for p in self._step_properties():
             out.append(f"{self.formulas[p.name]} == {self.expr(p.expr, self.now())}")
@@ -195,16 +245,30 @@ class Exporter(FairnessTranslator):
 
     def _no_fault(self) -> str:
         """The invariant NoFault: no step had a spec fault, and all properties are defined."""
-        defined = [self._defined(p.expr) for p, _ in self.instance.asked()] + [self._defined(view.view_is_defined(self.instance))]
-        own = ["fault = FALSE", *(['broken # "no value"'] if any(self._defined(p.expr) for p in self._step_properties()) else [])]
+        defined = [self._defined(p.expr) for p, _ in self.instance.asked()] + [
+            self._defined(view.view_is_defined(self.instance))
+        ]
+        own = [
+            "fault = FALSE",
+            *(
+                ['broken # "no value"']
+                if any(self._defined(p.expr) for p in self._step_properties())
+                else []
+            ),
+        ]
         parts = dict.fromkeys([*own, *filter(None, defined)])
-        return "NoFault == fault = FALSE" if len(parts) == 1 else "NoFault ==\n" + "\n".join(f"    /\\ {x}" for x in parts)
+        return (
+            "NoFault == fault = FALSE"
+            if len(parts) == 1
+            else "NoFault ==\n" + "\n".join(f"    /\\ {x}" for x in parts)
+        )
 
     def _defined(self, e: Expr) -> str:
         return " /\\ ".join(self.expr(c.cond, self.now()) for c in self.low.checks(e))
 
     def _where_defined(self, e: Expr) -> str:
-        defined, value = self._defined(e), self.expr(e, self.now())
+        defined = self._defined(e)
+        value = self.expr(e, self.now())
         return f"({defined}) => {value}" if defined else value
 
     def _properties(self) -> list[str]:
@@ -217,6 +281,10 @@ class Exporter(FairnessTranslator):
                 continue
             e = self.expr(p.expr, self.now())
             if not _reads_state(p.expr):
-                e = f"fault \\in BOOLEAN /\\ {e}"  # TLC rejects an invariant that is constantly false
-            out.append(f"{self.asked[p.name]} == {f'Bound => ({e})' if self.instance.bound is not None else e}")
+                # TLC rejects an invariant that is constantly false
+                e = f"fault \\in BOOLEAN /\\ {e}"
+            out.append(
+                f"{self.asked[p.name]} == "
+                f"{f'Bound => ({e})' if self.instance.bound is not None else e}"
+            )
         return out

@@ -17,11 +17,15 @@ from spectrace.report.tla import helpers, words
 KEYWORDS = words.SANY | words.BUILT_IN
 RESERVED = KEYWORDS | words.CONFIGURATION | words.OPERATORS | words.OWN | helpers.NAMES
 FILES = frozenset(m.lower() for m in words.MODULES)  # for case-insensitive file systems
-TYPED = re.compile("[A-Za-z]_")  # the prefix of a typed model value, which TLC compares only within its type
+# the prefix of a typed model value, which TLC compares only within its type
+TYPED = re.compile("[A-Za-z]_")
 
 
 def identifier(name: str) -> str:
-    """A valid TLA+ identifier for a name.  Different names stay different, so record fields do not collide."""
+    """A valid TLA+ identifier for a name.
+
+    Different names stay different, so record fields do not collide.
+    """
     text = re.sub(r"[^A-Za-z0-9_]", "_", name)
     if re.fullmatch("[_0-9]+x*", text):  # an identifier needs a letter
         return text + "x"

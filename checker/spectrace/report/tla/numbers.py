@@ -1,4 +1,7 @@
-"""TLC has 32-bit numbers.  Larger constants are refused, and arithmetic that may overflow gets a warning."""
+"""TLC has 32-bit numbers.
+
+Larger constants are refused, and arithmetic that may overflow gets a warning.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +29,9 @@ class NumberChecker:
         """A number.  Raises ExportError."""
         if abs(n) > MAX_INT:
             said = f"{n:,}" if abs(n) < 10**30 else "a number of more than 30 digits"
-            raise ExportError(f"{self.place}TLC has no numbers beyond {MAX_INT:,}, and here is {said}")
+            raise ExportError(
+                f"{self.place}TLC has no numbers beyond {MAX_INT:,}, and here is {said}"
+            )
         return str(n) if n >= 0 else f"(-{-n})"
 
     @property
@@ -41,22 +46,33 @@ class NumberChecker:
         if (
             _computes(e)
             and _may_overflow(e)
-            and not any(_computes(x) and _may_overflow(x) for x in (e.args if isinstance(e, Apply) else ()))
+            and not any(
+                _computes(x) and _may_overflow(x) for x in (e.args if isinstance(e, Apply) else ())
+            )
         ):
             assert isinstance(e.type, Int)
-            most = max((b for b in (e.type.hi, e.type.lo) if isinstance(b, int)), key=abs, default=None)
+            most = max(
+                (b for b in (e.type.hi, e.type.lo) if isinstance(b, int)), key=abs, default=None
+            )
             how = f"up to {most:,}" if most is not None and abs(most) < 10**30 else "more"
             what = f"`{self.source.snippet(self.at)}`" if self.at else "this"
-            warning = f"{self.place}TLC stops where a number goes beyond {MAX_INT:,}, and {what} may be {how}"
+            warning = (
+                f"{self.place}TLC stops where a number goes beyond {MAX_INT:,}, "
+                f"and {what} may be {how}"
+            )
             if warning not in self.warnings:
                 self.warnings.append(warning)
 
 
 def _computes(e: Expr) -> bool:
     """Is it arithmetic that can increase the magnitude?"""
-    return (isinstance(e, Apply) and e.op in ("add", "sub", "mul", "neg")) or (isinstance(e, Fold) and e.kind == "sum")
+    return (isinstance(e, Apply) and e.op in ("add", "sub", "mul", "neg")) or (
+        isinstance(e, Fold) and e.kind == "sum"
+    )
 
 
 def _may_overflow(e: Expr) -> bool:
     t = e.type
-    return isinstance(t, Int) and not (isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo >= -MAX_INT and t.hi <= MAX_INT)
+    return isinstance(t, Int) and not (
+        isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo >= -MAX_INT and t.hi <= MAX_INT
+    )

@@ -1,7 +1,7 @@
 """Statements in TLA+: an action as one formula over the state before and after.
 
-Intermediate values are bound by `\\E x \\in {value}`, which TLC evaluates once; it would evaluate a LET at each use. If nothing
-can fail afterwards, the primed variable is assigned directly.
+Intermediate values are bound by `\\E x \\in {value}`, which TLC evaluates once; it would evaluate a
+LET at each use. If nothing can fail afterwards, the primed variable is assigned directly.
 """
 
 from __future__ import annotations
@@ -23,7 +23,8 @@ from spectrace.report.tla.expressions import ExpressionTranslator, VariableNames
 from spectrace.report.tla.names import identifier
 from spectrace.report.tla.numbers import ExportError
 
-MAX_ITERATIONS = 256  # iterations of a `for`: they become nested formulas, and TLC's stack is finite
+# iterations of a `for`: they become nested formulas, and TLC's stack is finite
+MAX_ITERATIONS = 256
 
 
 class ActionTranslator(ExpressionTranslator):
@@ -32,11 +33,17 @@ class ActionTranslator(ExpressionTranslator):
     def __init__(self, instance: Instance) -> None:
         super().__init__(instance)
         self.bound: list[str] = []  # the names that the enclosing statements bind
-        self.has_step_properties = any(p.kind == "step" for p in instance.properties)  # then there is the variable `broken`
+        # then there is the variable `broken`
+        self.has_step_properties = any(p.kind == "step" for p in instance.properties)
 
     def initial(self) -> str:
         return indent(
-            self.block(self.low.block(self.instance.initial), VariableNames(dict.fromkeys(self.names.vars, "")), start=True), 4
+            self.block(
+                self.low.block(self.instance.initial),
+                VariableNames(dict.fromkeys(self.names.vars, "")),
+                start=True,
+            ),
+            4,
         )
 
     def action(self, a: Transition, name: str) -> tuple[str, str]:
@@ -45,7 +52,12 @@ class ActionTranslator(ExpressionTranslator):
         lowered: ProgramAction = self.low.action(a)
         body = lowered.body
         bound: list[tuple[str, ir.Choose]] = []
-        while body and isinstance(body[0], ir.Choose) and isinstance(body[0].domain, ir.Apply) and body[0].domain.op == "all":
+        while (
+            body
+            and isinstance(body[0], ir.Choose)
+            and isinstance(body[0].domain, ir.Apply)
+            and body[0].domain.op == "all"
+        ):
             bound.append((self.names.local(body[0].name), body[0]))
             body = body[1:]
         head = f"{name}({', '.join(n for n, _ in bound)})" if bound else name
@@ -55,18 +67,23 @@ class ActionTranslator(ExpressionTranslator):
         return text, quantified + head
 
     def block(self, body: tuple[ir.Stmt, ...], scope: VariableNames, start: bool = False) -> str:
-        """The remaining statements of an action as a formula over the state before and after.  `start`: they are those of
-        Init, which has no state before."""
+        """The remaining statements of an action as a formula over the state before and after.
+        `start`: they are those of Init, which has no state before.
+        """
         if not body:
             return self._end(scope, start)
-        s, rest = body[0], body[1:]
+        s = body[0]
+        rest = body[1:]
         self.numbers.at = s.span or self.numbers.at
         match s:
             case ir.Require():
                 return f"/\\ {_guard(self.expr(s.cond, scope))}\n{self.block(rest, scope, start)}"
             case ir.Check():
                 good = self.block(rest, scope, start)
-                return f"/\\ IF {self.expr(s.cond, scope)}\n   THEN\n{indent(good, 6)}\n   ELSE {self._faulty(start)}"
+                return (
+                    f"/\\ IF {self.expr(s.cond, scope)}\n   THEN\n{indent(good, 6)}\n"
+                    f"   ELSE {self._faulty(start)}"
+                )
             case ir.LetStmt() if isinstance(s.value, ir.Local | ir.Const):
                 return self.block(_all_substituted(rest, {s.name: s.value}), scope, start)
             case ir.LetStmt():
@@ -78,7 +95,10 @@ class ActionTranslator(ExpressionTranslator):
                 if isinstance(s.domain.type, BagOf):
                     domain = f"DOMAIN {domain}"
                 with self._binding(s.name) as name:
-                    return f"/\\ \\E {name} \\in {domain} :\n{indent(self.block(rest, scope, start), 6)}"
+                    return (
+                        f"/\\ \\E {name} \\in {domain} :\n"
+                        f"{indent(self.block(rest, scope, start), 6)}"
+                    )
             case ir.Assign():
                 return self._assign(s, rest, scope, start)
             case ir.IfStmt():
@@ -89,7 +109,10 @@ class ActionTranslator(ExpressionTranslator):
 
     @contextmanager
     def _binding(self, name: str) -> Iterator[str]:
-        """The TLA+ name for a name that a statement binds.  It is fresh in each iteration, since unrolled iterations nest."""
+        """The TLA+ name for a name that a statement binds.
+
+        It is fresh in each iteration, since unrolled iterations nest.
+        """
         outer = self.names.locals.pop(name) if name in self.bound else None
         self.bound.append(name)
         yield self.names.local(name)
@@ -105,10 +128,17 @@ class ActionTranslator(ExpressionTranslator):
     def _end(self, scope: VariableNames, start: bool) -> str:
         if start:
             own = ["/\\ fault = FALSE", *(['/\\ broken = ""'] if self.has_step_properties else [])]
-            return "\n".join([f"/\\ {v} = {scope.vars[n]}" for n, v in self.names.vars.items()] + own)
-        changed = [f"/\\ {v}' = {scope.vars[n]}" for n, v in self.names.vars.items() if scope.vars[n] not in (v, f"{v}'")]
+            return "\n".join(
+                [f"/\\ {v} = {scope.vars[n]}" for n, v in self.names.vars.items()] + own
+            )
+        changed = [
+            f"/\\ {v}' = {scope.vars[n]}"
+            for n, v in self.names.vars.items()
+            if scope.vars[n] not in (v, f"{v}'")
+        ]
         same = [v for n, v in self.names.vars.items() if scope.vars[n] == v] + ["fault"]
-        last = ["/\\ broken' = Broken"] if self.has_step_properties else []  # last, as it reads the other primed variables
+        # last, as it reads the other primed variables
+        last = ["/\\ broken' = Broken"] if self.has_step_properties else []
         return "\n".join([*changed, f"/\\ UNCHANGED <<{', '.join(same)}>>", *last])
 
     def _faulty(self, start: bool) -> str:
@@ -119,20 +149,28 @@ class ActionTranslator(ExpressionTranslator):
         return f"fault' = TRUE /\\ UNCHANGED <<{', '.join(same)}>>"
 
     def _assigned_name(self, var: str, rest: tuple[ir.Stmt, ...], start: bool) -> str:
-        """The name for an assigned value: the primed variable, if the step can neither fail nor assign it again."""
+        """The name for an assigned value: the primed variable, if the step can neither fail nor
+        assign it again.
+        """
         later = list(statements(rest))
-        if not start and not any(isinstance(s, ir.Check) or (isinstance(s, ir.Assign) and s.var == var) for s in later):
+        if not start and not any(
+            isinstance(s, ir.Check) or (isinstance(s, ir.Assign) and s.var == var) for s in later
+        ):
             return f"{self.names.vars[var]}'"
         return self.names.unused(f"{self.names.vars[var]}_{k}" for k in count(1))
 
-    def _assign(self, s: ir.Assign, rest: tuple[ir.Stmt, ...], scope: VariableNames, start: bool) -> str:
+    def _assign(
+        self, s: ir.Assign, rest: tuple[ir.Stmt, ...], scope: VariableNames, start: bool
+    ) -> str:
         if start and s.path:
             return self._start_cells(s, rest, scope)
         name = self._assigned_name(s.var, rest, start)
         value = self.expr(s.value, scope)
         if s.path:
             value = f"[{scope.vars[s.var]} EXCEPT {self._path(s, scope)} = {value}]"
-        return self._let(name, value, self.block(rest, VariableNames({**scope.vars, s.var: name}), start))
+        return self._let(
+            name, value, self.block(rest, VariableNames({**scope.vars, s.var: name}), start)
+        )
 
     def _start_cells(self, s: ir.Assign, rest: tuple[ir.Stmt, ...], scope: VariableNames) -> str:
         """Initial values of a process variable: cell by cell, each a function on one key."""
@@ -142,7 +180,9 @@ class ActionTranslator(ExpressionTranslator):
         so_far = scope.vars[s.var]
         name = self._assigned_name(s.var, rest, start=True)
         value = f"{so_far} @@ {cell}" if so_far else cell
-        return self._let(name, value, self.block(rest, VariableNames({**scope.vars, s.var: name}), True))
+        return self._let(
+            name, value, self.block(rest, VariableNames({**scope.vars, s.var: name}), True)
+        )
 
     def _path(self, s: ir.Assign, scope: VariableNames) -> str:
         t: Type = self.instance.vars[s.var].type
@@ -150,20 +190,29 @@ class ActionTranslator(ExpressionTranslator):
         for p in s.path:
             if isinstance(p, str):
                 assert isinstance(t, Record)
-                out, t = out + f".{identifier(p)}", dict(t.fields)[p]
+                out = out + f".{identifier(p)}"
+                t = dict(t.fields)[p]
             else:
                 at = self.expr(p, scope)
                 out += f"[{at} + 1]" if isinstance(t, Seq) else f"[{at}]"
                 t = t.elem if isinstance(t, Seq) else t.val  # type: ignore[attr-defined]
         return out
 
-    def _if(self, s: ir.IfStmt, rest: tuple[ir.Stmt, ...], scope: VariableNames, start: bool) -> str:
+    def _if(
+        self, s: ir.IfStmt, rest: tuple[ir.Stmt, ...], scope: VariableNames, start: bool
+    ) -> str:
         inner = list(statements((s,)))
         cond = self.expr(s.cond, scope)
-        if any(isinstance(x, ir.Choose | ir.Require | ir.Check | ir.LetStmt | ir.IfStmt | ir.ForAll) for x in inner[1:]):
-            then, orelse = (indent(self.block((*side, *rest), scope, start), 6) for side in (s.then, s.orelse))
+        if any(
+            isinstance(x, ir.Choose | ir.Require | ir.Check | ir.LetStmt | ir.IfStmt | ir.ForAll)
+            for x in inner[1:]
+        ):
+            then, orelse = (
+                indent(self.block((*side, *rest), scope, start), 6) for side in (s.then, s.orelse)
+            )
             return f"/\\ IF {cond}\n   THEN\n{then}\n   ELSE\n{orelse}"
-        merged, lets = dict(scope.vars), []
+        merged = dict(scope.vars)
+        lets = []
         sides = [self._effects(side, scope) for side in (s.then, s.orelse)]
         for var in dict.fromkeys(x.var for x in inner if isinstance(x, ir.Assign)):
             name = self._assigned_name(var, rest, start)
@@ -188,27 +237,40 @@ class ActionTranslator(ExpressionTranslator):
         return out
 
     def _unrolled(self, s: ir.ForAll) -> tuple[ir.Stmt, ...]:
-        """Unrolls a loop over all values of its variable's type, each guarded by membership in the domain."""
+        """Unrolls a loop over all values of its variable's type, each guarded by membership in the
+        domain.
+        """
         t: Type = s.domain.type.elem  # type: ignore[attr-defined]
         if (n := card(t)) > MAX_ITERATIONS:
-            why = f"a `for` over a type of {n:,} values is too long to be written out for TLA+ (at most {MAX_ITERATIONS})"
+            why = (
+                f"a `for` over a type of {n:,} values is too long to be written out for TLA+ (at "
+                f"most {MAX_ITERATIONS})"
+            )
             raise ExportError(self.numbers.place + why)
         domain = ir.Local(s.domain.type, fresh_name("domain"))
         out: list[ir.Stmt] = [ir.LetStmt(domain.name, s.domain)]
         for v in values(t):
             here = tuple(_substituted(x, {s.name: ir.Const(t, v)}) for x in s.body)
             everywhere = isinstance(s.domain, ir.Apply) and s.domain.op == "all"
-            out += here if everywhere else [ir.IfStmt(apply("in_set", ir.Const(t, v), domain), here, ())]
+            out += (
+                here
+                if everywhere
+                else [ir.IfStmt(apply("in_set", ir.Const(t, v), domain), here, ())]
+            )
         return tuple(out)
 
 
 def qualified_action_name(a: Transition) -> str:
-    """An action's name, prefixed by its process, since two processes may have actions of the same name."""
+    """An action's name, prefixed by its process, since two processes may have actions of the same
+    name.
+    """
     return re.sub(r"\W+|_+", "_", f"{a.process}_{a.name}" if a.process else a.name)
 
 
 def _guard(cond: str) -> str:
-    """Wraps a guard if needed: TLC would treat `\\/` or `\\E` in an action as a choice between steps."""
+    """Wraps a guard if needed: TLC would treat `\\/` or `\\E` in an action as a choice between
+    steps.
+    """
     return f"TRUE = {cond}" if re.search(r"\\/|=>|\\E", cond) else cond
 
 

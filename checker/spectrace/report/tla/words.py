@@ -1,4 +1,5 @@
-"""Names that an exported module cannot use, because SANY, the configuration syntax or a standard module reserves them.
+"""Names that an exported module cannot use, because SANY, the configuration syntax or a standard
+module reserves them.
 
 SANY also treats any name that starts with `WF_` or `SF_` as a keyword (see `names.identifier`).
 """

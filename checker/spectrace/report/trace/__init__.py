@@ -1,9 +1,9 @@
-"""Behaviours as data: plain JSON for `--json`, ITF (the Informal Trace Format of Apalache and Quint) in both directions, and
-traces of TLC.
+"""Behaviours as data: plain JSON for `--json`, ITF (the Informal Trace Format of Apalache and
+Quint) in both directions, and traces of TLC.
 
 Plain JSON is easy to read: identities by name, sets sorted, maps by their keys.  ITF loses nothing:
-`decode(t, encode(t, v)) == v` for each value v of a type t.  In ITF an identity is a string; options and messages are variants,
-`{"tag": …, "value": …}`.
+`decode(t, encode(t, v)) == v` for each value v of a type t.  In ITF an identity is a string;
+options and messages are variants, `{"tag": …, "value": …}`.
 """
 
 from spectrace.report.trace.frames import Frame, itf_text, read_frames

@@ -1,4 +1,6 @@
-"""The events of a behaviour: the process of each step, and the step that sent each received or lost message."""
+"""The events of a behaviour: the process of each step, and the step that sent each received or lost
+message.
+"""
 
 from __future__ import annotations
 
@@ -24,8 +26,9 @@ class TakenMessage:
 
 @dataclass(frozen=True)
 class TraceEvent:
-    """One step.  process: the one that takes it.  name: of the action, or of the message.  sent: pairs of a message and its
-    receiver; the receiver is None if anyone can receive the message."""
+    """One step.  process: the one that takes it.  name: of the action, or of the message.  sent:
+    pairs of a message and its receiver; the receiver is None if anyone can receive the message.
+    """
 
     process: str | None
     kind: str
@@ -36,24 +39,39 @@ class TraceEvent:
 
 def trace_events(instance: Instance, t: Trace) -> Iterator[TraceEvent]:
     """The steps of a behaviour."""
-    display, before = Display(instance), t.initial
+    display = Display(instance)
+    before = t.initial
     in_transit: dict[Rec, list[int]] = {}
     actors: list[str | None] = [None]
     for n, step in enumerate(t.steps, 1):
         who = display.actor(step)
         taken = _taken_message(display, step, before, in_transit, actors)
         by_network = step.kind in ("loss", "duplication")
-        sent = () if by_network else tuple((display.message(m, ends=False), display.receiver(m)) for m in step.sent)
+        sent = (
+            ()
+            if by_network
+            else tuple((display.message(m, ends=False), display.receiver(m)) for m in step.sent)
+        )
         for m in () if by_network else step.sent:
             in_transit.setdefault(m, []).append(n)
-        shown = taken.text if taken else sent[0][0] if step.kind == "byzantine" and sent else base_name(step.action)
+        shown = (
+            taken.text
+            if taken
+            else sent[0][0]
+            if step.kind == "byzantine" and sent
+            else base_name(step.action)
+        )
         yield TraceEvent(who, step.kind, shown.partition("(")[0], taken, sent)
         actors.append(who)
         before = step.state
 
 
 def _taken_message(
-    display: Display, step: Step, before: State, in_transit: dict[Rec, list[int]], actors: list[str | None]
+    display: Display,
+    step: Step,
+    before: State,
+    in_transit: dict[Rec, list[int]],
+    actors: list[str | None],
 ) -> TakenMessage | None:
     """The message that a step takes from the network."""
     if step.kind == "byzantine" and display.instance.network != "set":
@@ -69,8 +87,10 @@ def _taken_message(
 
 
 def _sent_at(network: str, kind: str, sent: list[int]) -> int | None:
-    """The step that sent a message.  sent: the steps that sent its copies in transit; updated in place.  A set network keeps
-    messages, so the last send counts; otherwise the oldest copy is taken."""
+    """The step that sent a message.  sent: the steps that sent its copies in transit; updated in
+    place.  A set network keeps messages, so the last send counts; otherwise the oldest copy is
+    taken.
+    """
     if not sent:
         return None
     if network == "set":

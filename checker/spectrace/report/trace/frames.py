@@ -13,7 +13,9 @@ from spectrace.report.trace.values import is_unit
 
 @dataclass(frozen=True)
 class Frame:
-    """One state of an ITF file: the label of its step, the messages sent, and the values as text."""
+    """One state of an ITF file: the label of its step, the messages sent, and the values as
+    text.
+    """
 
     label: str
     sent: tuple[str, ...]
@@ -21,7 +23,9 @@ class Frame:
 
 
 def read_frames(data: dict[str, Any]) -> list[Frame]:
-    """The states of an ITF object, each flattened to paths (`log[N1].term`) with their values as text.  Raises UsageError."""
+    """The states of an ITF object, each flattened to paths (`log[N1].term`) with their values as
+    text.  Raises UsageError.
+    """
     try:
         return _frames(data)
     except RecursionError:
@@ -33,14 +37,20 @@ def _frames(data: dict[str, Any]) -> list[Frame]:
     for n, state in enumerate(data["states"]):
         meta = state.get("#meta")
         meta = meta if isinstance(meta, dict) else {}
-        label = str(meta.get("label") or meta.get("action") or ("initially" if n == 0 else f"step {n}"))
+        label = str(
+            meta.get("label") or meta.get("action") or ("initially" if n == 0 else f"step {n}")
+        )
         flat = {p: v for k, j in state.items() if k != "#meta" for p, v in _flat(k, j)}
         out.append(Frame(label, tuple(map(str, meta.get("sent") or ())), flat))
     return out
 
 
 def _flat(path: str, j: Any) -> Iterator[tuple[str, str]]:
-    if isinstance(j, dict) and isinstance(j.get("#map"), list) and all(isinstance(r, list) and len(r) == 2 for r in j["#map"]):
+    if (
+        isinstance(j, dict)
+        and isinstance(j.get("#map"), list)
+        and all(isinstance(r, list) and len(r) == 2 for r in j["#map"])
+    ):
         for k, v in j["#map"]:
             yield from _flat(f"{path}[{itf_text(k)}]", v)
     elif isinstance(j, dict) and not any(k.startswith("#") for k in j) and "tag" not in j and j:

@@ -16,7 +16,8 @@ class JsonEncoder:
     """Converts values, steps and behaviours of one instance to plain JSON."""
 
     def __init__(self, instance: Instance) -> None:
-        self.instance, self.display = instance, Display(instance)
+        self.instance = instance
+        self.display = Display(instance)
 
     def value(self, v: Value) -> Any:
         match v:
@@ -35,7 +36,10 @@ class JsonEncoder:
                     for k in sorted(v, key=lambda k: natural_sort_key(self.display.value(k)))
                 ]
             case frozenset():
-                return [self.value(x) for x in sorted(v, key=lambda x: natural_sort_key(self.display.value(x)))]
+                return [
+                    self.value(x)
+                    for x in sorted(v, key=lambda x: natural_sort_key(self.display.value(x)))
+                ]
         return [self.value(x) for x in v]
 
     def record(self, r: Rec) -> dict[str, Any]:

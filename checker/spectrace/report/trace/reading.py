@@ -16,11 +16,16 @@ def decode_text(data: bytes, name: str) -> str:
     try:
         return decode_text(data)
     except UnicodeDecodeError as why:
-        raise UsageError(f"{name} is not {why.encoding.upper()}: {why.reason} at byte {why.start}") from None
+        raise UsageError(
+            f"{name} is not {why.encoding.upper()}: {why.reason} at byte {why.start}"
+        ) from None
 
 
 def is_trace(data: bytes, named: bool = False) -> bool:
-    """Does a file hold a trace of states rather than a log?  named: the file's name indicates a single JSON document."""
+    """Does a file hold a trace of states rather than a log?
+
+    named: the file's name indicates a single JSON document.
+    """
     try:
         text = decode_text(data, "").strip()
     except UsageError:
@@ -30,7 +35,11 @@ def is_trace(data: bytes, named: bool = False) -> bool:
     try:
         found = msgspec.json.decode(text)
     except (msgspec.DecodeError, ValueError, RecursionError):
-        return not begins_log(text.encode()) and (named or "\n" in text) and ('"states"' in text or '"state"' in text)
+        return (
+            not begins_log(text.encode())
+            and (named or "\n" in text)
+            and ('"states"' in text or '"state"' in text)
+        )
     return (_is_itf(found) and (named or "vars" in found)) or tlc.from_json(found, "") is not None
 
 

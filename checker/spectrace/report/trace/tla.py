@@ -1,4 +1,7 @@
-"""Reads TLA+ values as TLC prints them: `(a :> 1 @@ b :> {2})`, `[n |-> <<TRUE>>]`, `1..3`.  The result is ITF."""
+"""Reads TLA+ values as TLC prints them: `(a :> 1 @@ b :> {2})`, `[n |-> <<TRUE>>]`, `1..3`.
+
+The result is ITF.
+"""
 
 from __future__ import annotations
 
@@ -15,16 +18,23 @@ ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "f": "\f"}
 
 
 class TlaReader:
-    """Parses TLA+ values in a text.  name: of the file, for messages.  at: the offset of the next character to read."""
+    """Parses TLA+ values in a text.
+
+    name: of the file, for messages.  at: the offset of the next character to read.
+    """
 
     def __init__(self, text: str, name: str = "", at: int = 0) -> None:
-        self.text, self.name, self.at = text, name, at
+        self.text = text
+        self.name = name
+        self.at = at
 
     def mistake(self, what: str) -> UsageError:
         line = self.text.count("\n", 0, self.at) + 1
         seen = self.text[self.at : self.at + 40].split("\n")[0].strip()
         return UsageError(
-            f"{self.name}:{line}: {what}: `{seen}`" if seen else f"{self.name}:{line}: the text ends within a value"
+            f"{self.name}:{line}: {what}: `{seen}`"
+            if seen
+            else f"{self.name}:{line}: the text ends within a value"
         )
 
     def skip(self) -> None:
@@ -109,7 +119,8 @@ class TlaReader:
         raise self.mistake("this is no value")
 
     def interval(self, first: str) -> Any:
-        low, high = int(first), self.expect()
+        low = int(first)
+        high = self.expect()
         if not re.fullmatch(r"-?\d+", high):
             raise self.mistake("this is no interval")
         if int(high) - low >= MAX_INTERVAL:

@@ -1,7 +1,8 @@
-"""Reads behaviours of TLC as ITF: its terminal output, and the files of `-dumpTrace` (JSON and TLA+).
+"""Reads behaviours of TLC as ITF: its terminal output, and the files of `-dumpTrace` (JSON and
+TLA+).
 
-Names of actions only become labels.  The module that TLC checked may divide steps differently, so steps are not required to be of
-the named action.
+Names of actions only become labels.  The module that TLC checked may divide steps differently, so
+steps are not required to be of the named action.
 """
 
 from __future__ import annotations
@@ -41,7 +42,10 @@ def from_text(text: str, name: str) -> dict[str, Any]:
     try:
         return _trace([_record(s) for s in _items(value)])
     except DECODING_ERRORS:
-        raise UsageError(f"{name} is not a trace of TLC: it has no list of states, each a record of the variables") from None
+        raise UsageError(
+            f"{name} is not a trace of TLC: it has no list of states, "
+            "each a record of the variables"
+        ) from None
 
 
 def from_json(found: Any, name: str) -> dict[str, Any] | None:
@@ -58,17 +62,24 @@ def _trace(states: list[dict[str, Any]], loop: int | None = None) -> dict[str, A
     return {"#meta": {"format": "TLC"}, "vars": list(names), **back, "states": states}
 
 
-# ── printed ──────────────────────────────────────────────────────────────────────────────────────────────────────────
+# printed
 
 
 def _printed(text: str, name: str) -> dict[str, Any]:
-    """Reads `State 2: <Inc line 5, …>` with `/\\ x = 1` below it.  With `-difftrace` only changed variables are there."""
+    """Reads `State 2: <Inc line 5, …>` with `/\\ x = 1` below it.
+
+    With `-difftrace` only changed variables are there.
+    """
     states: list[dict[str, Any]] = []
     index_of: dict[int, int] = {}
     for found in STATE.finditer(text):
         reader = TlaReader(text, name, found.end())
         label = found["label"] or ""
-        number = 1 if found["initial"] else int(found["shown"] or found["tool"] or found["defined"] or found["back"])
+        number = (
+            1
+            if found["initial"]
+            else int(found["shown"] or found["tool"] or found["defined"] or found["back"])
+        )
         if label == "Stuttering" and states:
             return _trace(states, len(states) - 1)
         if found["back"] or label.startswith("Back to state"):
@@ -89,7 +100,9 @@ def _printed(text: str, name: str) -> dict[str, Any]:
             raise reader.mistake("this state has no variables")
         index_of[number] = len(states)
         before = {k: v for k, v in states[-1].items() if k != "#meta"} if states else {}
-        states.append({"#meta": {"index": len(states), **_label(label.strip("<>"))}, **before, **now})
+        states.append(
+            {"#meta": {"index": len(states), **_label(label.strip("<>"))}, **before, **now}
+        )
     return _trace(states)
 
 
@@ -99,20 +112,34 @@ def _label(header: str) -> dict[str, str]:
     return {"label": action} if action and action != "Initial predicate" else {}
 
 
-# ── dumped ───────────────────────────────────────────────────────────────────────────────────────────────────────────
+# dumped
 
 
 def _counterexample(found: Any, name: str) -> dict[str, Any]:
-    """Reads `[state |-> {<<1, s>>, …}, action |-> {<<<<1, s>>, a, <<2, t>>>>, …}]`.  A step to an earlier state closes a loop."""
+    """Reads `[state |-> {<<1, s>>, …}, action |-> {<<<<1, s>>, a, <<2, t>>>>, …}]`.
+
+    A step to an earlier state closes a loop.
+    """
     try:
-        rows = sorted(((decode_integer(n), s) for n, s in map(_items, _items(found["state"]))), key=lambda row: row[0])
-        steps = [(_state_number(a), b, _state_number(c)) for a, b, c in map(_items, _items(found.get("action", [])))]
+        rows = sorted(
+            ((decode_integer(n), s) for n, s in map(_items, _items(found["state"]))),
+            key=lambda row: row[0],
+        )
+        steps = [
+            (_state_number(a), b, _state_number(c))
+            for a, b, c in map(_items, _items(found.get("action", [])))
+        ]
         labels = {to: str(_record(action).get("name", "")) for _, action, to in steps}
         first = rows[0][0] if rows else 1
         loop = next((to - first for start, _, to in steps if to <= start), None)
-        states = [{"#meta": {"index": i, **_label(labels.get(n, ""))}, **_record(s)} for i, (n, s) in enumerate(rows)]
+        states = [
+            {"#meta": {"index": i, **_label(labels.get(n, ""))}, **_record(s)}
+            for i, (n, s) in enumerate(rows)
+        ]
     except DECODING_ERRORS:
-        raise UsageError(f"{name} is not a trace of TLC: it has no list of numbered states") from None
+        raise UsageError(
+            f"{name} is not a trace of TLC: it has no list of numbered states"
+        ) from None
     return _trace(states, loop)
 
 

@@ -1,7 +1,8 @@
 """Converts values to and from ITF.
 
-Each value is written in one form, but other tools use several.  So reading depends on the expected type: a tuple may be a list, a
-record may be a map from texts, a value of an option may be a variant of any name.  Values that do not fit raise Mistake.
+Each value is written in one form, but other tools use several.  So reading depends on the expected
+type: a tuple may be a list, a record may be a map from texts, a value of an option may be a variant
+of any name.  Values that do not fit raise Mistake.
 """
 
 from __future__ import annotations
@@ -20,7 +21,9 @@ from spectrace.report.display import Display, natural_sort_key
 
 UNIT = "U_OF_UNIT"  # Apalache's empty value: its records and tuples have at least one field
 ITF_NONE = {"tag": "None", "value": UNIT}
-ELSE, KEYS = "else", "keys"  # ITF fields of a sparse map: the default value, and the exceptions
+# ITF fields of a sparse map: the default value, and the exceptions
+ELSE = "else"
+KEYS = "keys"
 
 NONE_NAMES = ("none", "null", "nil")  # common names for "no value" in TLA+ modules
 
@@ -30,7 +33,10 @@ class TlcList(list[Any]):
 
 
 class TypeMismatchError(ValueError):
-    """A value does not fit a type.  Unlike that of the other DECODING_ERRORS, its text is shown to the user."""
+    """A value does not fit a type.
+
+    Unlike that of the other DECODING_ERRORS, its text is shown to the user.
+    """
 
 
 DECODING_ERRORS = (KeyError, TypeError, ValueError, IndexError, AttributeError, UsageError)
@@ -40,10 +46,13 @@ class ItfCodec:
     """Converts values of one instance to and from ITF."""
 
     def __init__(self, instance: Instance) -> None:
-        self.instance, self.display = instance, Display(instance)
-        self.identities: dict[str, dict[str, Id]] = {}  # sort → name → identity, for all names of an identity
+        self.instance = instance
+        self.display = Display(instance)
+        # sort → name → identity, for all names of an identity
+        self.identities: dict[str, dict[str, Id]] = {}
         self.variable = ""  # the variable that is being read
-        # (variable, option type, is the value none?) → the tag of the first variant that stood for it
+        # (variable, option type, is the value none?) → the tag of the first variant that stood for
+        # it
         self.tags: dict[tuple[str, types.Type, bool], str] = {}
 
     # writing
@@ -68,10 +77,14 @@ class ItfCodec:
             case types.Set(e, _):
                 return {"#set": [self.encode(e, x) for x in self._sorted(v)]}
             case types.BagOf(e, _):
-                return {"#map": [[self.encode(e, x), {"#bigint": str(v[x])}] for x in self._sorted(v)]}
+                return {
+                    "#map": [[self.encode(e, x), {"#bigint": str(v[x])}] for x in self._sorted(v)]
+                }
             case types.MapOf(k, e):
                 pairs = {"#map": [[self.encode(k, x), self.encode(e, y)] for x, y in v.items()]}
-                return {ELSE: self.encode(e, v.rest), KEYS: pairs} if isinstance(v, Sparse) else pairs
+                return (
+                    {ELSE: self.encode(e, v.rest), KEYS: pairs} if isinstance(v, Sparse) else pairs
+                )
             case types.Seq(e, _):
                 return [self.encode(e, x) for x in v]
         raise AssertionError(t)
@@ -89,16 +102,23 @@ class ItfCodec:
         try:
             return self._decode(t, j)
         except TypeMismatchError as why:
-            raise UsageError(f"`{_short(j)}` is no value of type {types.show(t)}: {why}", self._names(t)) from None
+            raise UsageError(
+                f"`{_short(j)}` is no value of type {types.show(t)}: {why}", self._names(t)
+            ) from None
         except DECODING_ERRORS:
-            raise UsageError(f"`{_short(j)}` is no value of type {types.show(t)}", self._names(t)) from None
+            raise UsageError(
+                f"`{_short(j)}` is no value of type {types.show(t)}", self._names(t)
+            ) from None
         except RecursionError:
             raise UsageError(f"a value of type {types.show(t)} is nested too deep") from None
 
     def _names(self, t: types.Type) -> str | None:
         """A hint that lists the members of each sort and enum in a type; None if it has neither."""
         called = {x: self._members(x) for x in _parts(t) if isinstance(x, types.Sort | types.Enum)}
-        return "; ".join(f"{types.show(x)} is {', '.join(names)}" for x, names in called.items()) or None
+        return (
+            "; ".join(f"{types.show(x)} is {', '.join(names)}" for x, names in called.items())
+            or None
+        )
 
     def _members(self, t: types.Sort | types.Enum) -> list[str]:
         if isinstance(t, types.Enum):
@@ -145,18 +165,25 @@ class ItfCodec:
 
             own = [Id(t.name, i) for i in range(t.size or 0)]
             exported = Naming(self.instance).identities  # names in traces of exported modules
-            self.identities[t.name] = {exported[x]: x for x in own} | {self.display.identity(x): x for x in own}
+            self.identities[t.name] = {exported[x]: x for x in own} | {
+                self.display.identity(x): x for x in own
+            }
         known = self.identities[t.name]
-        return known[name] if name in known else known[re.sub("_OF_[A-Z_][A-Z0-9_]*$", "", name)]  # Apalache adds a suffix
+        # Apalache adds a suffix
+        return known[name] if name in known else known[re.sub("_OF_[A-Z_][A-Z0-9_]*$", "", name)]
 
     def _option(self, t: types.Option, j: Any) -> Value:
-        """An option, written as the variants `None` and `Some`, as two variants of other names (the same two throughout a
-        variable), or as the plain value."""
-        if j is None or (isinstance(j, str) and j.lower() in NONE_NAMES and not self._is_named(t.elem, j)):
+        """An option, written as the variants `None` and `Some`, as two variants of other names (the
+        same two throughout a variable), or as the plain value.
+        """
+        if j is None or (
+            isinstance(j, str) and j.lower() in NONE_NAMES and not self._is_named(t.elem, j)
+        ):
             return None
         if not isinstance(j, dict) or not isinstance(j.get("tag"), str):
             return self._decode(t.elem, j)
-        tag, value = j["tag"], j.get("value")
+        tag = j["tag"]
+        value = j.get("value")
         if tag not in ("None", "Some"):
             try:
                 return self._decode(t.elem, j)  # an enum or record is a variant, too
@@ -193,17 +220,23 @@ class ItfCodec:
                 return self._payload(t, value)
         missing = [n for n in names if n not in j]
         other = [n for n in j if n not in names]
-        raise TypeMismatchError(f"it has no `{missing[0]}`" if missing else f"`{other[0]}` is no field of it")
+        raise TypeMismatchError(
+            f"it has no `{missing[0]}`" if missing else f"`{other[0]}` is no field of it"
+        )
 
     def _payload(self, t: types.Record, j: Any) -> Rec:
-        """The content of a variant: a record, the value of its only field, or the values of its fields in order."""
+        """The content of a variant: a record, the value of its only field, or the values of its
+        fields in order.
+        """
         try:
             return self._record(t, j)
         except DECODING_ERRORS:
             if not t.fields:
                 raise
         parts = [j] if len(t.fields) == 1 else _items(j)
-        return Rec(t.name, tuple(self._decode(f, x) for (_, f), x in zip(t.fields, parts, strict=True)))
+        return Rec(
+            t.name, tuple(self._decode(f, x) for (_, f), x in zip(t.fields, parts, strict=True))
+        )
 
     def _set(self, e: types.Type, j: Any) -> frozenset[Value]:
         if not isinstance(j, TlcList):
@@ -215,7 +248,8 @@ class ItfCodec:
 
     def _map(self, t: types.MapOf, j: Any) -> Map:
         if types.is_sparse(t):
-            pairs = self._pairs(t.key, t.val, j[KEYS] if KEYS in j else {"#map": j["#map"]})  # KEYS is optional
+            # KEYS is optional
+            pairs = self._pairs(t.key, t.val, j[KEYS] if KEYS in j else {"#map": j["#map"]})
             return Sparse(self._decode(t.val, j[ELSE]), pairs)
         pairs = self._pairs(t.key, t.val, j)
         if len(pairs) != types.card(t.key) or not all(types.is_member(k, t.key) for k in pairs):
@@ -229,7 +263,10 @@ class ItfCodec:
         elif "#map" in j:
             rows = [(x, y) for x, y in _expect(j["#map"], list)]
         else:
-            rows = [(x if isinstance(k, types.Sort | types.Enum) else _tla_key(x), y) for x, y in j.items()]
+            rows = [
+                (x if isinstance(k, types.Sort | types.Enum) else _tla_key(x), y)
+                for x, y in j.items()
+            ]
         pairs = {self._decode(k, x): self._decode(e, y) for x, y in rows}
         if len(pairs) != len(rows):
             raise TypeMismatchError("a key occurs twice")

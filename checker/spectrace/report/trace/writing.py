@@ -1,5 +1,6 @@
-"""Writes behaviours as ITF (https://apalache-mc.org/docs/adr/015adr-trace.html), with the types of variables in Apalache's
-notation."""
+"""Writes behaviours as ITF (https://apalache-mc.org/docs/adr/015adr-trace.html), with the types of
+variables in Apalache's notation.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +12,20 @@ import msgspec
 
 from spectrace.core.semantics.bounds import describes_cut
 from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.types import BagOf, Bool, Int, MapOf, Option, Record, Seq, Set, Tuple, Type, Union, is_sparse
+from spectrace.core.typed.types import (
+    BagOf,
+    Bool,
+    Int,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Tuple,
+    Type,
+    Union,
+    is_sparse,
+)
 from spectrace.engines.results import Trace
 from spectrace.report.display import Display
 from spectrace.report.named_values import strip_names
@@ -73,14 +87,26 @@ def itf_document(
     }
 
 
-def to_itf(instance: Instance, t: Trace, description: str = "", why: Sequence[str] = ()) -> dict[str, Any]:
-    """A behaviour as an ITF object; the `#meta` of each state describes its step.  why: lines that explain a counterexample."""
-    itf, display, t = ItfCodec(instance), Display(instance), strip_names(t)
+def to_itf(
+    instance: Instance, t: Trace, description: str = "", why: Sequence[str] = ()
+) -> dict[str, Any]:
+    """A behaviour as an ITF object; the `#meta` of each state describes its step.
+
+    why: lines that explain a counterexample.
+    """
+    itf = ItfCodec(instance)
+    display = Display(instance)
+    t = strip_names(t)
     states = [t.initial, *(s.state for s in t.steps)]
     metas: list[dict[str, Any]] = [{"index": 0}]
     for n, (s, e) in enumerate(zip(t.steps, trace_events(instance, t), strict=True), 1):
         sent = [display.sent(m) for m in s.sent]
-        about = {"index": n, "action": s.action, "label": display.label(s, states[n - 1]), "sent": sent}
+        about = {
+            "index": n,
+            "action": s.action,
+            "label": display.label(s, states[n - 1]),
+            "sent": sent,
+        }
         metas.append({**about, "event": msgspec.to_builtins(e)})
     types = {v.name: v.type for v in instance.vars.values() if not describes_cut(v.name)}
     rows = [
@@ -89,7 +115,12 @@ def to_itf(instance: Instance, t: Trace, description: str = "", why: Sequence[st
     ]
     found = itf_document(instance, types, rows, description)
     hidden = [v.name for v in instance.vars.values() if v not in display.visible]
-    found["#meta"] |= {"processes": display.processes(), "owners": display.owners(), "hidden": hidden, "why": [*why]}
+    found["#meta"] |= {
+        "processes": display.processes(),
+        "owners": display.owners(),
+        "hidden": hidden,
+        "why": [*why],
+    }
     if t.loop is None:
         return found
     if t.loop < len(t):  # the last state is the one that the loop begins with

@@ -41,15 +41,18 @@ def explorer(
         assert "TM receives Prepared(RM1)" in run.next
         run.reach("tm == done_commit")
 
-    start: a counterexample, or an ITF file, whose steps are taken; or a log, whose lines `binding` explains.  step: go on after
-    this many steps, or after the line of this number (default: the last).  Raises what `bind` does, and Mistake."""
+    start: a counterexample, or an ITF file, whose steps are taken; or a log, whose lines `binding`
+    explains.  step: go on after this many steps, or after the line of this number (default: the
+    last).  Raises what `bind` does, and Mistake.
+    """
     if step is not None and (start is None or step < 0):
         raise UsageError(f"step={step!r}: it is the number of a step or line of `start`")
     bound, _ = bind_within(spec, instance, sizes, Limits(), faults)
     if start is None:
         return Explorer(bound)
     if isinstance(start, Trace):
-        run, start = Explorer(bound), strip_names(start)
+        run = Explorer(bound)
+        start = strip_names(start)
         run._begin(start.initial)
         for s in start.steps[:step]:
             run._follow(s.state, None)
@@ -59,7 +62,9 @@ def explorer(
 
     if binding is None and is_itf(Log(str(start))):
         data = read_itf(load_bytes(Path(start)), str(start))
-        return Explorer(bound).replay({**data, "states": data["states"][: None if step is None else step + 1]})
+        return Explorer(bound).replay(
+            {**data, "states": data["states"][: None if step is None else step + 1]}
+        )
     from spectrace.tools.explorer.logs import explore_from_log
 
     with binding_errors(bound.model, given=True):

@@ -1,6 +1,8 @@
-"""The page of `spectrace explore`: its initial HTML, and the JSON views that the server sends to it.
+"""The page of `spectrace explore`: its initial HTML, and the JSON views that the server sends to
+it.
 
-All text of specs and traces is escaped by report/diagrams/text.py, or reaches the page as JSON and is set as text.
+All text of specs and traces is escaped by report/diagrams/text.py, or reaches the page as JSON and
+is set as text.
 """
 
 from __future__ import annotations
@@ -12,7 +14,13 @@ from typing import Any
 from spectrace.report import text as report
 from spectrace.report.diagrams.diagram import diagram_from_trace
 from spectrace.report.diagrams.layout import CELL, GUTTER, SCREEN, DiagramLayout
-from spectrace.report.diagrams.page import html_document, read_asset, render_header, render_table, script_data
+from spectrace.report.diagrams.page import (
+    html_document,
+    read_asset,
+    render_header,
+    render_table,
+    script_data,
+)
 from spectrace.report.diagrams.text import escape_invisible, truncate
 from spectrace.report.display import StateChange
 from spectrace.tools.explorer.session import EnabledStep, Explorer, PropertyValue
@@ -28,9 +36,13 @@ def read_asset(name: str) -> str:
 
 
 def render_page(run: Explorer, token: str, call: str) -> str:
-    """The initial page; its script fetches everything else.  call: the command that shows the same spec."""
+    """The initial page; its script fetches everything else.
+
+    call: the command that shows the same spec.
+    """
     i = run.instance
-    title, sizes = f"{i.model.name} · {i.name}", report.format_sizes(i)
+    title = f"{i.model.name} · {i.name}"
+    sizes = report.format_sizes(i)
     body = [
         *render_header(title, "", False, [sizes] if sizes else []),
         '<div id="ask"><input id="goal" size="48" spellcheck="false" autocomplete="off" aria-label="condition"',
@@ -43,7 +55,11 @@ def render_page(run: Explorer, token: str, call: str) -> str:
         '<button id="scenario">as scenario</button><button id="save">save</button></nav>',
         '<div id="state"></div><pre id="text" hidden></pre></footer>',
     ]
-    for_script = {"token": token, "call": escape_invisible(call), "name": f"{i.model.name}.itf.json"}
+    for_script = {
+        "token": token,
+        "call": escape_invisible(call),
+        "name": f"{i.model.name}.itf.json",
+    }
     style = read_asset("colours.css") + read_asset("page.css") + read_asset("explore.css")
     return html_document(title, style, body, for_script, read_asset("explore.js"), asks=True)
 
@@ -62,12 +78,20 @@ def render_view(run: Explorer) -> dict[str, Any]:
         "first": told["first"],
         "groups": told["groups"],
         "steps": told["steps"],
-        "network": [(escape_invisible(name), escape_invisible(value)) for name, value in run.display.hidden(run._state)],
+        "network": [
+            (escape_invisible(name), escape_invisible(value))
+            for name, value in run.display.hidden(run._state)
+        ],
         "next": [_move(m) for m in run.moves],
         "complete": run.complete,
         "properties": [_judged(j) for j in run.properties],
         "blocked": [
-            (escape_invisible(", ".join(x.who)), escape_invisible(x.action), escape_invisible(x.why)) for x in run.blocked
+            (
+                escape_invisible(", ".join(x.who)),
+                escape_invisible(x.action),
+                escape_invisible(x.why),
+            )
+            for x in run.blocked
         ],
         "labels": [escape_invisible(text) for text in run.labels],
     }
@@ -86,4 +110,9 @@ def _change(c: StateChange) -> str:
 
 
 def _judged(j: PropertyValue) -> dict[str, Any]:
-    return {"kind": j.kind, "name": escape_invisible(j.name), "holds": j.holds, "why": [escape_invisible(line) for line in j.why]}
+    return {
+        "kind": j.kind,
+        "name": escape_invisible(j.name),
+        "holds": j.holds,
+        "why": [escape_invisible(line) for line in j.why],
+    }

@@ -1,7 +1,8 @@
 """The server of `spectrace explore`: one page and its requests, only for the user of this machine.
 
-It listens on 127.0.0.1.  Other pages in the same browser cannot use it: a request must name this server as its host, must not
-come from another origin, and must carry the token from the page's address.
+It listens on 127.0.0.1.  Other pages in the same browser cannot use it: a request must name this
+server as its host, must not come from another origin, and must carry the token from the page's
+address.
 """
 
 from __future__ import annotations
@@ -40,13 +41,17 @@ class RequestError(Exception):
 
     def __init__(self, status: HTTPStatus, text: str) -> None:
         super().__init__(text)
-        self.status, self.text = status, text
+        self.status = status
+        self.text = text
 
 
 class ExplorerServer(ThreadingHTTPServer):
-    """Serves one exploration.  call: the command that shows the same spec.  port 0: any that is free.
+    """Serves one exploration.  call: the command that shows the same spec.  port 0: any that is
+    free.
 
-    Threads read the requests, and `work` answers them one by one, because time limits work only in the main thread."""
+    Threads read the requests, and `work` answers them one by one, because time limits work only in
+    the main thread.
+    """
 
     daemon_threads = True
 
@@ -54,8 +59,11 @@ class ExplorerServer(ThreadingHTTPServer):
         try:
             super().__init__((HOST, port), ExplorerHandler)
         except OSError as why:
-            raise UsageError(f"--port {port}: {why.strerror or why}", "without --port a free one is taken") from None
-        self.run, self.token = run, secrets.token_urlsafe(24)
+            raise UsageError(
+                f"--port {port}: {why.strerror or why}", "without --port a free one is taken"
+            ) from None
+        self.run = run
+        self.token = secrets.token_urlsafe(24)
         self.asked = Queue[tuple[Callable[[], Any], Future[Any]]]()
         self.page = render_page(run, self.token, call).encode()
         self.begin = list(run.choices)
@@ -105,29 +113,38 @@ class ExplorerHandler(BaseHTTPRequestHandler):
             kind, text = work()
         except RequestError as why:
             self.close_connection = True  # its body may not have been read
-            status, kind, text = why.status, "application/json", msgspec.json.encode({"error": why.text})
+            status = why.status
+            kind = "application/json"
+            text = msgspec.json.encode({"error": why.text})
         self.send_response(status)
-        for name, value in (SECURITY_HEADERS | {"Content-Type": kind, "Content-Length": str(len(text))}).items():
+        for name, value in (
+            SECURITY_HEADERS | {"Content-Type": kind, "Content-Length": str(len(text))}
+        ).items():
             self.send_header(name, value)
         self.end_headers()
         self.wfile.write(text)
 
     def check_access(self, token: str) -> None:
         """Raises RequestError unless host, origin and token are this server's."""
-        host, origin = self.headers.get("Host", ""), self.headers.get("Origin")
+        host = self.headers.get("Host", "")
+        origin = self.headers.get("Origin")
         if host not in self.server.hosts:
             raise RequestError(HTTPStatus.MISDIRECTED_REQUEST, self.misdirected(host))
         if origin not in (None, *(f"http://{name}" for name in self.server.hosts)):
             raise RequestError(HTTPStatus.FORBIDDEN, "other pages may not ask")
         if not secrets.compare_digest(token.encode(), self.server.token.encode()):
             raise RequestError(
-                HTTPStatus.FORBIDDEN, "the address lacks its token: take the one that `spectrace explore` has printed"
+                HTTPStatus.FORBIDDEN,
+                "the address lacks its token: take the one that `spectrace explore` has printed",
             )
 
     def misdirected(self, host: str) -> str:
         """What to do about a request for another host or port, as a forwarded port makes them."""
         own = self.server.server_port
-        text = f"this server answers only as {HOST}:{own}; forward the same port: ssh -L {own}:{HOST}:{own}"
+        text = (
+            f"this server answers only as {HOST}:{own}; forward the same port: "
+            f"ssh -L {own}:{HOST}:{own}"
+        )
         if forwarded := re.fullmatch(r"(?:localhost|127\.0\.0\.1):([0-9]{1,5})", host):
             text += f", or start `spectrace explore` with --port {forwarded[1]} and forward that"
         return text
@@ -143,14 +160,18 @@ class ExplorerHandler(BaseHTTPRequestHandler):
         self.check_access(self.headers.get("X-Token", ""))
         size = self.headers.get("Content-Length", "")
         if not size.isascii() or not size.isdigit() or int(size) > MAX_REQUEST:
-            raise RequestError(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, "this is too long, or its length is missing")
+            raise RequestError(
+                HTTPStatus.REQUEST_ENTITY_TOO_LARGE, "this is too long, or its length is missing"
+            )
         try:
             asked = msgspec.json.decode(self.rfile.read(int(size)))
         except (msgspec.DecodeError, ValueError, RecursionError):
             raise RequestError(HTTPStatus.BAD_REQUEST, "this is not JSON") from None
         if not isinstance(asked, dict) or not isinstance(asked.get("choices"), list):
             raise RequestError(HTTPStatus.BAD_REQUEST, "`choices` is missing")
-        return "application/json", self.server.answer(lambda: msgspec.json.encode(self.reply(asked)))
+        return "application/json", self.server.answer(
+            lambda: msgspec.json.encode(self.reply(asked))
+        )
 
     def reply(self, asked: dict[str, Any]) -> dict[str, Any]:
         run = self.server.run
@@ -168,7 +189,9 @@ class ExplorerHandler(BaseHTTPRequestHandler):
             told = (f"{d.message}{f' ({d.hint})' if d.hint else ''}" for d in why.diagnostics)
             raise RequestError(HTTPStatus.UNPROCESSABLE_ENTITY, "; ".join(told)) from None
         except Error as why:
-            raise RequestError(HTTPStatus.UNPROCESSABLE_ENTITY, f"{why.text}{f' ({why.hint})' if why.hint else ''}") from None
+            raise RequestError(
+                HTTPStatus.UNPROCESSABLE_ENTITY, f"{why.text}{f' ({why.hint})' if why.hint else ''}"
+            ) from None
         raise RequestError(HTTPStatus.NOT_FOUND, "nothing is called so")
 
     def log_message(self, format: str, *args: Any) -> None:

@@ -1,4 +1,6 @@
-"""A behaviour whose steps the user chooses: the model behind `spectrace explore` (browser and terminal) and notebooks."""
+"""A behaviour whose steps the user chooses: the model behind `spectrace explore` (browser and
+terminal) and notebooks.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +17,13 @@ import msgspec
 
 from spectrace.base import arguments
 from spectrace.base.command_result import embed_page
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline, enforce_limits, memory_limit
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_deadline,
+    enforce_limits,
+    memory_limit,
+)
 from spectrace.base.errors import UsageError
 from spectrace.base.thread_stack import deepen_methods
 from spectrace.checking.scenarios import follow_scenario
@@ -38,13 +46,16 @@ from spectrace.sizing.widening import with_unlimited_capacities
 MAX_LISTED = 2_000  # initial states, or steps from one state, that are listed
 CACHED_STATES = 500  # states whose next steps are cached
 MAX_MEMORY = 1 << 30  # memory limit, in bytes, for evaluating one state
-EVALUATION_SECONDS = 2.0  # time limit, in seconds, for each of: next steps, blocked steps, properties
+# time limit, in seconds, for each of: next steps, blocked steps, properties
+EVALUATION_SECONDS = 2.0
 
 
 @dataclass(frozen=True)
 class EnabledStep:
-    """An enabled step.  step: None if it runs into a spec fault, whose text is then in `fault`.  beyond: the next state
-    is outside the instance's bound."""
+    """An enabled step.  step: None if it runs into a spec fault, whose text is then in `fault`.
+    beyond: the next state
+    is outside the instance's bound.
+    """
 
     label: str
     changes: tuple[StateChange, ...] = ()
@@ -56,8 +67,9 @@ class EnabledStep:
 
 @dataclass(frozen=True)
 class PropertyValue:
-    """The value of a property in a state, or on the step to it.  holds: None if it could not be evaluated.  why: lines that
-    explain why it is false."""
+    """The value of a property in a state, or on the step to it.  holds: None if it could not be
+    evaluated.  why: lines that explain why it is false.
+    """
 
     kind: str
     name: str
@@ -73,14 +85,21 @@ class Explorer:
         print(run)  # the state, what can happen next, and why other steps cannot
         run.back()
 
-    choices: the index of the initial state and of each step; `go(choices)` restores this behaviour.  starts: the states to begin
-    with (default: the initial ones), which `begin` describes."""
+    choices: the index of the initial state and of each step; `go(choices)` restores this behaviour.
+    starts: the states to begin with (default: the initial ones), which `begin` describes.
+    """
 
-    def __init__(self, instance: Instance, starts: Sequence[State] | None = None, begin: str = "initially") -> None:
+    def __init__(
+        self, instance: Instance, starts: Sequence[State] | None = None, begin: str = "initially"
+    ) -> None:
         self.begin = begin
         self.instance = instance = with_unlimited_capacities(instance)
-        self.display, self.stuck, self.explainer = Display(instance), StuckStateExplainer(instance), Explainer(instance)
-        self.starts = list(starts if starts is not None else islice(initial_states(instance), MAX_LISTED))
+        self.display = Display(instance)
+        self.stuck = StuckStateExplainer(instance)
+        self.explainer = Explainer(instance)
+        self.starts = list(
+            starts if starts is not None else islice(initial_states(instance), MAX_LISTED)
+        )
         if not self.starts:
             raise UsageError(f"{instance.model.name} · {instance.name} has no initial state")
         self.choices: list[int] = [0]
@@ -118,7 +137,10 @@ class Explorer:
     @property
     def labels(self) -> list[str]:
         """The steps so far, as `spectrace scenario` takes them."""
-        return [self.display.label(s, before) for s, before in zip(self._steps, self._states, strict=False)]
+        return [
+            self.display.label(s, before)
+            for s, before in zip(self._steps, self._states, strict=False)
+        ]
 
     # ── next steps and properties ──
 
@@ -129,7 +151,10 @@ class Explorer:
 
     @property
     def complete(self) -> bool:
-        """Does `moves` list all steps?  False if a limit on their number, time or memory was hit."""
+        """Does `moves` list all steps?
+
+        False if a limit on their number, time or memory was hit.
+        """
         return self._enumerated[1]
 
     @property
@@ -138,7 +163,8 @@ class Explorer:
         if key not in self._moves_cache:
             if len(self._moves_cache) >= CACHED_STATES:
                 self._moves_cache.clear()
-            found, complete = list[EnabledStep](), False
+            found = list[EnabledStep]()
+            complete = False
             with (
                 suppress(TimeLimitExceeded, MemoryLimitExceeded),
                 enforce_limits(time.perf_counter() + EVALUATION_SECONDS, memory_limit(MAX_MEMORY)),
@@ -157,7 +183,9 @@ class Explorer:
     def _move(self, action: Any, o: Any) -> EnabledStep:
         before = self._state
         if o.state is None:
-            step = Step(action.name, action.kind, action.process, o.choices, o.received, o.sent, before)
+            step = Step(
+                action.name, action.kind, action.process, o.choices, o.received, o.sent, before
+            )
             return EnabledStep(self.display.label(step, before), fault=o.fault.text)
         step = as_step(action, o)
         quiet = action.kind in ("loss", "duplication")
@@ -188,9 +216,11 @@ class Explorer:
 
     @property
     def properties(self) -> list[PropertyValue]:
-        """The value of each property here; `step` properties refer to the last step.  A deadlock is listed as a false
-        property."""
-        found, asked = list[PropertyValue](), list(self.instance.properties)
+        """The value of each property here; `step` properties refer to the last step.  A deadlock is
+        listed as a false property.
+        """
+        found = list[PropertyValue]()
+        asked = list(self.instance.properties)
         with (
             suppress(TimeLimitExceeded, MemoryLimitExceeded),
             enforce_limits(time.perf_counter() + EVALUATION_SECONDS, memory_limit(MAX_MEMORY)),
@@ -199,8 +229,14 @@ class Explorer:
                 found += [j] if (j := self._judged(asked[0])) else []
                 del asked[0]
         found += [PropertyValue(p.kind, p.name, None, ("it takes too long to say",)) for p in asked]
-        if not self.moves and self.complete and not self._true_or_undefined(self.instance.terminal, self._state):
-            found.append(PropertyValue("deadlock", "deadlock", False, ("nothing can happen any more",)))
+        if (
+            not self.moves
+            and self.complete
+            and not self._true_or_undefined(self.instance.terminal, self._state)
+        ):
+            found.append(
+                PropertyValue("deadlock", "deadlock", False, ("nothing can happen any more",))
+            )
         return found
 
     def _judged(self, p: Property) -> PropertyValue | None:
@@ -218,13 +254,21 @@ class Explorer:
         if holds or p.kind == "reachable":
             return PropertyValue(p.kind, p.name, holds)
         reason = self.explainer.property(p.name, self._trace)
-        return PropertyValue(p.kind, p.name, False, tuple(line.plain for line in report.format_reason(reason)) if reason else ())
+        return PropertyValue(
+            p.kind,
+            p.name,
+            False,
+            tuple(line.plain for line in report.format_reason(reason)) if reason else (),
+        )
 
     # ── taking steps ──
 
     @arguments.validate_arguments
     def take(self, step: int | str) -> Explorer:
-        """Takes a step that is possible: its number (from 0), or its name as in `next`.  Raises UsageError."""
+        """Takes a step that is possible: its number (from 0), or its name as in `next`.
+
+        Raises UsageError.
+        """
         number = self._number(step)
         move = self.moves[number]
         if move.step is None:
@@ -240,12 +284,23 @@ class Explorer:
             return step
         if step in names:
             return names.index(str(step))
-        like = [n for n, name in enumerate(names) if isinstance(step, str) and step and name.startswith(step)]
+        like = [
+            n
+            for n, name in enumerate(names)
+            if isinstance(step, str) and step and name.startswith(step)
+        ]
         if len(like) == 1:
             return like[0]
-        why = next((b.why for b in self.blocked if isinstance(step, str) and step.endswith(b.action)), None)
+        why = next(
+            (b.why for b in self.blocked if isinstance(step, str) and step.endswith(b.action)), None
+        )
         what = f"`{step}` fits {len(like)} steps" if like else f"`{step}` is not possible here"
-        raise UsageError(what, why or f"there are {', '.join(names[:5])}{' …' if names[5:] else ''}" if names else "nothing is")
+        raise UsageError(
+            what,
+            why or f"there are {', '.join(names[:5])}{' …' if names[5:] else ''}"
+            if names
+            else "nothing is",
+        )
 
     @arguments.validate_arguments
     def back(self, steps: int = 1) -> Explorer:
@@ -256,14 +311,20 @@ class Explorer:
 
     @arguments.validate_arguments
     def go(self, choices: Iterable[int]) -> Explorer:
-        """Replays these choices from the start.  Raises UsageError if one of them is not possible."""
+        """Replays these choices from the start.
+
+        Raises UsageError if one of them is not possible.
+        """
         wanted = list(choices) or [0]
         same = 0
         while same < min(len(wanted), len(self.choices)) and wanted[same] == self.choices[same]:
             same += 1
         if same == 0:
             if not 0 <= wanted[0] < len(self.starts):
-                raise UsageError(f"there is no initial state {wanted[0]}", f"there are {len(self.starts)}, from 0")
+                raise UsageError(
+                    f"there is no initial state {wanted[0]}",
+                    f"there are {len(self.starts)}, from 0",
+                )
             self.choices, self._states, same = [wanted[0]], [self.starts[wanted[0]]], 1
         del self.choices[same:], self._states[same:], self._steps[same - 1 :]
         for c in wanted[same:]:
@@ -272,9 +333,13 @@ class Explorer:
 
     @arguments.validate_arguments
     def reach(self, condition: str, time_limit: float | None = 30.0) -> bool:
-        """Follows a shortest path to a state that satisfies the condition.  Returns False, and changes nothing, if there is
-        none.  Raises SpecErrors, Unable, and Mistake at the time limit."""
-        _, scenario = parse_steps(self.instance.model, f"...\nexpect {condition}", self.instance.names)
+        """Follows a shortest path to a state that satisfies the condition.  Returns False, and
+        changes nothing, if there is none.  Raises SpecErrors, Unable, and Mistake at the time
+        limit.
+        """
+        _, scenario = parse_steps(
+            self.instance.model, f"...\nexpect {condition}", self.instance.names
+        )
         found = follow_scenario(self.instance, scenario, Limits(time_limit=time_limit), self._state)
         if found.status == "unknown":
             raise UsageError(f"no way was found: {found.message}")
@@ -285,39 +350,69 @@ class Explorer:
         return True
 
     def _follow(self, state: State, label: str | None) -> None:
-        """Takes a step to a state with these values; of several, the one with this label if there is one.  Raises UsageError."""
-        fitting = [n for n, m in enumerate(self.moves) if m.step and all(m.step.state[k] == v for k, v in state.items())]
+        """Takes a step to a state with these values; of several, the one with this label if there
+        is one.  Raises UsageError.
+        """
+        fitting = [
+            n
+            for n, m in enumerate(self.moves)
+            if m.step and all(m.step.state[k] == v for k, v in state.items())
+        ]
         if not fitting:
-            raise UsageError(f"step {len(self) + 1} of the behaviour is not possible{f': {label}' if label else ''}")
+            raise UsageError(
+                f"step {len(self) + 1} of the behaviour is not "
+                f"possible{f': {label}' if label else ''}"
+            )
         self.take(next((n for n in fitting if self.moves[n].label == label), fitting[0]))
 
     @arguments.validate_arguments
     def replay(self, data: dict[str, Any]) -> Explorer:
-        """Takes the steps of an ITF object.  Raises UsageError if the instance has no such behaviour."""
+        """Takes the steps of an ITF object.
+
+        Raises UsageError if the instance has no such behaviour.
+        """
         arguments.convert_argument('data["states"]', data.get("states"), list[dict[str, Any]])
         states = states_from_itf(self.instance, data)
-        labels = [meta.get("label") if isinstance(meta := s.get("#meta"), dict) else None for s in data["states"]]
+        labels = [
+            meta.get("label") if isinstance(meta := s.get("#meta"), dict) else None
+            for s in data["states"]
+        ]
         self._begin(states[0] if states else {})
         for state, label in zip(states[1:], labels[1:], strict=True):
             self._follow(state, label if isinstance(label, str) else None)
         return self
 
     def _begin(self, first: State) -> None:
-        """Goes to the initial state with these values, even if it is not among the first MAX_LISTED."""
+        """Goes to the initial state with these values, even if it is not among the first
+        MAX_LISTED.
+        """
         if foreign := [name for name in first if name not in self.starts[0]]:
             model = self.instance.model.name
             raise UsageError(
-                f"the behaviour has a variable `{foreign[0]}`, which {model} has not", "is it of another spec or instance?"
+                f"the behaviour has a variable `{foreign[0]}`, which {model} has not",
+                "is it of another spec or instance?",
             )
-        found = next((n for n, s in enumerate(self.starts) if all(s[k] == v for k, v in first.items())), None)
+        found = next(
+            (n for n, s in enumerate(self.starts) if all(s[k] == v for k, v in first.items())), None
+        )
         if found is None and len(self.starts) == MAX_LISTED:
-            with suppress(TimeLimitExceeded), enforce_deadline(time.perf_counter() + EVALUATION_SECONDS):
-                more = (s for s in initial_states(self.instance) if all(s[k] == v for k, v in first.items()))
+            with (
+                suppress(TimeLimitExceeded),
+                enforce_deadline(time.perf_counter() + EVALUATION_SECONDS),
+            ):
+                more = (
+                    s
+                    for s in initial_states(self.instance)
+                    if all(s[k] == v for k, v in first.items())
+                )
                 if (state := next(more, None)) is not None:
                     found = len(self.starts)
                     self.starts.append(state)
         if found is None:
-            raise UsageError("the behaviour does not begin in an initial state", "is it of another instance? -i names one")
+            raise UsageError(
+                "the behaviour does not begin in an initial state",
+                "is it of another instance? -i names one",
+            )
         self.go([found])
 
     @arguments.validate_arguments
@@ -329,13 +424,19 @@ class Explorer:
 
     def itf(self) -> str:
         """The behaviour as the text of an ITF file."""
-        return msgspec.json.format(msgspec.json.encode(to_itf(self.instance, self._trace)), indent=1).decode() + "\n"
+        return (
+            msgspec.json.format(
+                msgspec.json.encode(to_itf(self.instance, self._trace)), indent=1
+            ).decode()
+            + "\n"
+        )
 
     # ── output ──
 
     def data(self) -> dict[str, Any]:
         """The current state and the next steps, as `spectrace explore --json` prints it."""
-        plain, i = JsonEncoder(self.instance), self.instance
+        plain = JsonEncoder(self.instance)
+        i = self.instance
         moves = [
             {
                 "step": n,
@@ -355,7 +456,10 @@ class Explorer:
             "next": moves,
             "complete": self.complete,
             "blocked": [{"who": b.who, "action": b.action, "why": b.why} for b in self.blocked],
-            "properties": [{"kind": j.kind, "name": j.name, "holds": j.holds, "why": [*j.why]} for j in self.properties],
+            "properties": [
+                {"kind": j.kind, "name": j.name, "holds": j.holds, "why": [*j.why]}
+                for j in self.properties
+            ],
         }
 
     def lines(self) -> list[str]:
@@ -364,9 +468,14 @@ class Explorer:
             report.format_title(self.instance).plain,
             f"after {report.format_count(len(self), 'step')}" if self._steps else self.begin,
         ]
-        out += [f"    {name}: {value}" for name, value in (*self.display.state(self._state), *self.display.hidden(self._state))]
+        out += [
+            f"    {name}: {value}"
+            for name, value in (*self.display.state(self._state), *self.display.hidden(self._state))
+        ]
         wrong = [j for j in self.properties if j.kind != "reachable" and not j.holds]
-        out += [f"{j.kind} {j.name} is false" if j.kind != "deadlock" else "deadlock" for j in wrong]
+        out += [
+            f"{j.kind} {j.name} is false" if j.kind != "deadlock" else "deadlock" for j in wrong
+        ]
         out += [f"    {line}" for j in wrong for line in j.why]
         moves = self.moves
         out += ["next"] if moves else []
@@ -374,17 +483,24 @@ class Explorer:
         for n, m in enumerate(moves):
             told = [f"{c.path}: {c.short or c.new}" for c in m.changes] or ["changes no variable"]
             told = [f"fault: {m.fault}"] if m.fault else told
-            out.append(f"    {n:>{width}}  {m.label}  ({', '.join(told[:3])}{', …' if told[3:] else ''})")
+            out.append(
+                f"    {n:>{width}}  {m.label}  ({', '.join(told[:3])}{', …' if told[3:] else ''})"
+            )
         out += [] if self.complete else ["    … and more: there are too many to look at"]
         blocked = self.blocked
         out += ["not possible"] if blocked else []
-        return out + [f"    {', '.join(b.who)}{': ' if b.who else ''}{b.action} — {b.why}" for b in blocked]
+        return out + [
+            f"    {', '.join(b.who)}{': ' if b.who else ''}{b.action} — {b.why}" for b in blocked
+        ]
 
     def __str__(self) -> str:
         return "\n".join(self.lines())
 
     def __repr__(self) -> str:
-        return f"<Explorer of {self.instance.model.name} · {self.instance.name} after {report.format_count(len(self), 'step')}>"
+        return (
+            f"<Explorer of {self.instance.model.name} · {self.instance.name} after "
+            f"{report.format_count(len(self), 'step')}>"
+        )
 
     def html(self) -> str:
         """A page that shows the behaviour so far."""
@@ -392,7 +508,11 @@ class Explorer:
         from spectrace.report.diagrams.page import render_html
 
         return render_html(
-            diagram_from_trace(self.instance, self._trace, title=f"{self.instance.model.name} · {self.instance.name}")
+            diagram_from_trace(
+                self.instance,
+                self._trace,
+                title=f"{self.instance.model.name} · {self.instance.name}",
+            )
         )
 
     def _repr_html_(self) -> str:

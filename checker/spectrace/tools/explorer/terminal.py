@@ -16,8 +16,13 @@ save FILE                              writes them as ITF, for --from
 quit"""
 
 
-def run_terminal(run: Explorer, read: Callable[[str], str], say: Callable[[Iterable[str]], None]) -> None:
-    """Reads commands until `quit` or the end of input.  read: prompts for a line, and raises EOFError at the end."""
+def run_terminal(
+    run: Explorer, read: Callable[[str], str], say: Callable[[Iterable[str]], None]
+) -> None:
+    """Reads commands until `quit` or the end of input.
+
+    read: prompts for a line, and raises EOFError at the end.
+    """
     say([*run.lines(), "", "`help` lists what can be typed"])
     while True:
         try:
@@ -54,7 +59,11 @@ def _execute(run: Explorer, line: str) -> list[str]:
         before = len(run)
         if not run.reach(rest):
             return ["no state from here on is like that"]
-        return [*(f"{n}  {text}" for n, text in enumerate(run.labels[before:], before + 1)), "", *run.lines()]
+        return [
+            *(f"{n}  {text}" for n, text in enumerate(run.labels[before:], before + 1)),
+            "",
+            *run.lines(),
+        ]
     elif line:
         run.take(int(line) if line.isdigit() else line)
     return run.lines()

@@ -1,6 +1,7 @@
 """Completion (visible names, fields, keywords) and signature help.
 
-The cursor's line often does not parse, so it is analysed by its tokens.  Everything else comes from the front end.
+The cursor's line often does not parse, so it is analysed by its tokens.  Everything else comes from
+the front end.
 """
 
 from __future__ import annotations
@@ -64,15 +65,32 @@ INSTANCE_KEYWORDS = (
     "unfair",
     *COUNTS,
 )
-STEPS_KEYWORDS = ("action", "on", "await", "if", "while", "break", "continue", "either", "or", "fair")  # in `steps`
+# in `steps`
+STEPS_KEYWORDS = (
+    "action",
+    "on",
+    "await",
+    "if",
+    "while",
+    "break",
+    "continue",
+    "either",
+    "or",
+    "fair",
+)
 NAMED_TYPES = ("sort", "enum", "type", "record", "quorum")
 STATEMENT_BLOCK_HEADS = {"action", "on", "if", "elif", "else", "for", "fair", "strongly", "jointly"}
-BINDERS = re.compile(r"\b(?:forall|exists|for)\s+(\w+(?:\s*,\s*\w+)*)\s*(?::\s*(\w+)|in\s+([^.]+?)(?=\.\s|\bif\b|[}\])]|$))")
+BINDERS = re.compile(
+    r"\b(?:forall|exists|for)\s+(\w+(?:\s*,\s*\w+)*)\s*(?::\s*(\w+)|in\s+([^.]+?)(?=\.\s|\bif\b|[}\])]|$))"
+)
 
 
 @dataclass(frozen=True)
 class Item:
-    """A completion.  kind: such as "variable", "keyword", "function" or "field".  detail: its type or parameters."""
+    """A completion.
+
+    kind: such as "variable", "keyword", "function" or "field".  detail: its type or parameters.
+    """
 
     label: str
     kind: str
@@ -82,7 +100,9 @@ class Item:
 
 @dataclass
 class CursorContext:
-    """The cursor's context: the line's text before it, the enclosing process, and the first word of the enclosing block."""
+    """The cursor's context: the line's text before it, the enclosing process, and the first word of
+    the enclosing block.
+    """
 
     line: int
     before: str
@@ -97,7 +117,8 @@ class CursorContext:
 def cursor_context(document: Document, place: Place) -> tuple[Document, CursorContext]:
     """The cursor's context, and the document in which to look up names.
 
-    An action with an empty or broken block may not parse, so the cursor's line is then replaced by `pass`.
+    An action with an empty or broken block may not parse, so the cursor's line is then replaced by
+    `pass`.
     """
     at = _context_at(document, place)
     if at.block in STATEMENT_BLOCK_HEADS and any(
@@ -107,7 +128,9 @@ def cursor_context(document: Document, place: Place) -> tuple[Document, CursorCo
         lines[at.line - 1] = " " * (len(at.before) - len(at.before.lstrip())) + "pass"
         repaired = Document(document.path, "\n".join(lines), load=None)
         if repaired.reading:
-            return repaired, _context_at(repaired, Place(at.line - 1, len(at.before))).with_text(at.before)
+            return repaired, _context_at(repaired, Place(at.line - 1, len(at.before))).with_text(
+                at.before
+            )
     return document, at
 
 
@@ -117,12 +140,15 @@ def _context_at(document: Document, place: Place) -> CursorContext:
     line = document.source.line(number)
     before = line[: column - 1]
     indent = len(line) - len(line.lstrip()) if line.strip() else len(before)
-    block, process, start = "", None, number
+    block = ""
+    process = None
+    start = number
     for above in range(number - 1, 0, -1):
         text = code(document.source.line(above))
         line_indent = len(text) - len(text.lstrip())
         if indent and text.strip() and line_indent < indent:
-            words, indent = text.split(), line_indent
+            words = text.split()
+            indent = line_indent
             block = block or words[0]
             if words[0] in ("process", "single"):
                 process = document.reading.names.processes.get(words[-1])
@@ -147,7 +173,11 @@ def complete(document: Document, place: Place) -> list[Item]:
     first, last = (words[0], words[-1]) if words else ("", "")
     if not words:
         found = list(_line_keywords(names, at))
-        return [*found, *_procedures(document, at), *_values(document, at)] if at.block in STATEMENT_BLOCK_HEADS else found
+        return (
+            [*found, *_procedures(document, at), *_values(document, at)]
+            if at.block in STATEMENT_BLOCK_HEADS
+            else found
+        )
     if last in ("send", "sent") or (last == "on" and first != "instance"):
         return [_message(names, name) for name in names.messages]
     if last == "network":
@@ -172,7 +202,10 @@ def _wants_type(first: str, last: str, before: str) -> bool:
     """Is a type expected here: after the colon of a declaration or quantifier, or within a type?"""
     if first in ("type", "quorum") and last in ("=", "of", ",", "[", "->"):
         return True
-    declared = first in ("param", "var", "durable", "ghost", "record", "message", "action", "def") and "=" not in before
+    declared = (
+        first in ("param", "var", "durable", "ghost", "record", "message", "action", "def")
+        and "=" not in before
+    )
     return (
         last == "->"
         or (last in (":", "[", "(", ",") and declared)
@@ -182,7 +215,14 @@ def _wants_type(first: str, last: str, before: str) -> bool:
 
 def _line_keywords(names: Names, at: CursorContext) -> Iterator[Item]:
     """The keywords that can begin this line."""
-    known = {"": s.DECLARATIONS, "process": s.MEMBERS, "instance": INSTANCE_KEYWORDS, "protocol": (), "refines": (), "import": ()}
+    known = {
+        "": s.DECLARATIONS,
+        "process": s.MEMBERS,
+        "instance": INSTANCE_KEYWORDS,
+        "protocol": (),
+        "refines": (),
+        "import": (),
+    }
     known |= dict.fromkeys(("steps", "while", "either", "or"), STEPS_KEYWORDS)
     for text in dict.fromkeys(known.get(at.block, s.STATEMENTS)):
         yield Item(text, "keyword", documentation=word(text))
@@ -204,7 +244,9 @@ def _instance_items(names: Names, at: CursorContext, last: str) -> Iterator[Item
     elif last == "hide":
         yield from (Item(v.name, "ghost") for v in names.all_vars() if v.ghost)
     elif last in ("volatile", "durable"):
-        yield from (Item(v.key, "variable", describe(v.cell)) for v in names.all_vars() if v.process)
+        yield from (
+            Item(v.key, "variable", describe(v.cell)) for v in names.all_vars() if v.process
+        )
     elif last in ("fair", "unfair"):
         yield from (Item(name, "action") for name in (*names.actions, *names.processes))
     else:
@@ -215,12 +257,24 @@ def _instance_items(names: Names, at: CursorContext, last: str) -> Iterator[Item
 def _globals(names: Names, kinds: Iterable[str]) -> Iterator[Item]:
     for symbol in names.symbols.values():
         if symbol.kind in kinds and symbol.name not in names.vars and symbol.name not in names.defs:
-            t = names.params.get(symbol.name) or names.members.get(symbol.name) or names.types.get(symbol.name)
-            yield Item(symbol.name, KIND[symbol.kind], describe(t) if t and describe(t) != symbol.name else "")
+            t = (
+                names.params.get(symbol.name)
+                or names.members.get(symbol.name)
+                or names.types.get(symbol.name)
+            )
+            yield Item(
+                symbol.name,
+                KIND[symbol.kind],
+                describe(t) if t and describe(t) != symbol.name else "",
+            )
 
 
 def _message(names: Names, name: str) -> Item:
-    return Item(name, "message", f"({', '.join(f'{n}: {describe(t)}' for n, t in names.messages[name].fields)})")
+    return Item(
+        name,
+        "message",
+        f"({', '.join(f'{n}: {describe(t)}' for n, t in names.messages[name].fields)})",
+    )
 
 
 def _procedures(document: Document, at: CursorContext) -> Iterator[Item]:
@@ -248,20 +302,33 @@ def _imported(document: Document, at: CursorContext, base: str) -> Iterator[Item
 def _values(document: Document, at: CursorContext) -> Iterator[Item]:
     """Everything that can be part of an expression."""
     assert document.reading is not None
-    names, own = document.reading.names, at.process
+    names = document.reading.names
+    own = at.process
     for name, t in local_names(document, at).items():
         yield Item(name, "local", describe(t))
-    for v in (*(own.vars if own else {}).values(), *names.vars.values(), *([] if own else names.all_vars())):
-        yield Item(v.name, "variable", describe(v.cell if v.process and v.process is own else v.type))
+    for v in (
+        *(own.vars if own else {}).values(),
+        *names.vars.values(),
+        *([] if own else names.all_vars()),
+    ):
+        yield Item(
+            v.name, "variable", describe(v.cell if v.process and v.process is own else v.type)
+        )
     for d in (*(own.defs if own else {}).values(), *names.defs.values()):
-        params = f"({', '.join(f'{n.name}: {describe(t)}' for n, t in d.params)})" if d.decl.params is not None else ""
+        params = (
+            f"({', '.join(f'{n.name}: {describe(t)}' for n, t in d.params)})"
+            if d.decl.params is not None
+            else ""
+        )
         comment = document.comment(d.decl.span.line) if d.decl.span.line < LINES_PER_MODULE else ""
         yield Item(d.name, "function", f"{params}: {describe(d.type)}", comment)
     yield from _globals(names, KIND)
     for name in sorted(BUILT_IN):
         if not names.declares(name):
             rows = CALLS.get(name, [])
-            yield Item(name, "function", rows[0].call.removeprefix(name) if rows else "", word(name))
+            yield Item(
+                name, "function", rows[0].call.removeprefix(name) if rows else "", word(name)
+            )
     yield from (Item(text, "keyword", documentation=word(text)) for text in EXPRESSION_KEYWORDS)
 
 
@@ -298,10 +365,18 @@ def _type_of(document: Document, at: CursorContext, text: str, bound: dict[str, 
     assert document.reading is not None
     source = Source("here", text)
     names = replace(document.reading.names, report=Report(source), uses=Uses())
-    scope = Scope("process" if at.process else "property", at.process, self_type=at.process.ident if at.process else None)
+    scope = Scope(
+        "process" if at.process else "property",
+        at.process,
+        self_type=at.process.ident if at.process else None,
+    )
     scope.locals = {name: LocalName(ir.Local(t, name), "", NOWHERE) for name, t in bound.items()}
     try:
-        return Infer(names, TypeReader(names, document.reading.types.decls), scope).expr(parse_expression(source)).type
+        return (
+            Infer(names, TypeReader(names, document.reading.types.decls), scope)
+            .expr(parse_expression(source))
+            .type
+        )
     except SpecErrors:
         return Unknown()
 
@@ -331,7 +406,8 @@ def _before_dot(before: str) -> str | None:
 def _members(document: Document, at: CursorContext, base: str) -> Iterator[Item]:
     """The fields of a record, or what a process declares."""
     assert document.reading is not None
-    names, bound = document.reading.names, local_names(document, at)
+    names = document.reading.names
+    bound = local_names(document, at)
     if base in names.processes and base not in bound:
         process = names.processes[base]
         yield from (Item(v.name, "variable", describe(v.type)) for v in process.vars.values())
@@ -386,7 +462,11 @@ def _signature(names: Names, own: Process | None, name: str, active: int) -> Sig
         return Signature(name, [f"{n.name}: {describe(t)}" for n, t in block.params], active)
     if definition:
         return Signature(name, [f"{n.name}: {describe(t)}" for n, t in definition.params], active)
-    fields = names.messages[name].fields if name in names.messages else getattr(names.types.get(name), "fields", None)
+    fields = (
+        names.messages[name].fields
+        if name in names.messages
+        else getattr(names.types.get(name), "fields", None)
+    )
     if fields:
         return Signature(name, [f"{n}: {describe(t)}" for n, t in fields], active)
     rows = CALLS.get(name, [])

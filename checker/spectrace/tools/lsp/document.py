@@ -37,14 +37,22 @@ class Document:
     """One text.  `reading` is None if it is nested too deeply to be read."""
 
     def __init__(
-        self, path: str, text: str, encoding: str = "utf-16", load: Load | None = load_file, module: Read = read_file
+        self,
+        path: str,
+        text: str,
+        encoding: str = "utf-16",
+        load: Load | None = load_file,
+        module: Read = read_file,
     ) -> None:
-        self.path, self.text = path, text
+        self.path = path
+        self.text = text
         self.places = PositionConverter(text, encoding)
         self.reading: Reading | None = None
         self.problems: list[Diagnostic] = []
         try:
-            self.reading = read_text(Source(path, text), load=load, parse=parse_parts, module=module)
+            self.reading = read_text(
+                Source(path, text), load=load, parse=parse_parts, module=module
+            )
             # Errors hide warnings: "never read" may be due to a misspelt use.
             self.problems = self.reading.errors or self.reading.warnings
         except SpecErrors as why:
@@ -71,7 +79,11 @@ class Document:
     @cached_property
     def by_span(self) -> dict[Span, Declared]:
         """Every declaration, by the span of its name."""
-        return {d.name.span: d for top in self.declared for d in (top, *top.parts, *(x for p in top.parts for x in p.parts))}
+        return {
+            d.name.span: d
+            for top in self.declared
+            for d in (top, *top.parts, *(x for p in top.parts for x in p.parts))
+        }
 
     # ── names ──
 
@@ -88,7 +100,10 @@ class Document:
     def name_at(self, place: Place) -> Span | None:
         """The name at an editor position, or right before it."""
         line, column = self.places.parsed(place)
-        return next((span for span in self.names.get(line, []) if span.column <= column <= span.end_column), None)
+        return next(
+            (span for span in self.names.get(line, []) if span.column <= column <= span.end_column),
+            None,
+        )
 
     def declaration_of(self, name: Span) -> Span | ExternalDecl:
         """The span of this name's declaration, or an ExternalDecl if that is in another file."""
@@ -102,12 +117,20 @@ class Document:
     def uses(self, declared: Span | ExternalDecl) -> list[Span]:
         """The spans of all references to a declaration, including its own name."""
         return sorted(
-            (span for row in self.names.values() for span in row if self.declaration_of(span) == declared),
+            (
+                span
+                for row in self.names.values()
+                for span in row
+                if self.declaration_of(span) == declared
+            ),
             key=lambda span: (span.line, span.column),
         )
 
     def global_place(self, name: str) -> Span | None:
-        """The declaration of a name that another spec refers to.  `R.f` is a field of a record, and "" the protocol."""
+        """The declaration of a name that another spec refers to.
+
+        `R.f` is a field of a record, and "" the protocol.
+        """
         if self.reading is None:
             return None
         names = self.reading.names
@@ -119,7 +142,11 @@ class Document:
         variable = next((v for v in names.all_vars() if name in (v.key, v.name)), None)
         if variable:
             return variable.decl.name.span
-        return next((d.name.span for d in self.decls if isinstance(d, s.Protocol)), None) if not name else None
+        return (
+            next((d.name.span for d in self.decls if isinstance(d, s.Protocol)), None)
+            if not name
+            else None
+        )
 
     def local_declaration_of(self, name: Span) -> Span | None:
         found = self.declaration_of(name)
@@ -133,14 +160,19 @@ class Document:
         indent = _indent(lines[line - 1])
         found = [lines[line - 1]]
         for text in lines[line:]:
-            if text.strip() and _indent(text) <= indent and not text.strip().startswith((")", "]", "}")):
+            if (
+                text.strip()
+                and _indent(text) <= indent
+                and not text.strip().startswith((")", "]", "}"))
+            ):
                 break
             found.append(text)
         return found
 
     def comment(self, line: int) -> str:
         """The comment lines right above a line, and the comment at its end."""
-        lines, found = self.source.lines, list[str]()
+        lines = self.source.lines
+        found = list[str]()
         above = line - 2
         while above >= 0 and lines[above].strip().startswith("#"):
             found.insert(0, lines[above].strip())
@@ -162,7 +194,9 @@ def declarations(d: s.Decl) -> Iterator[Declared]:
             yield Declared(d.name, "enum", d, [Declared(n, "member", d, []) for n in d.members])
         case s.RecordDecl() | s.MessageDecl():
             kind = "record" if isinstance(d, s.RecordDecl) else "message"
-            yield Declared(d.name, kind, d, [Declared(f.name, "field", d, []) for f in d.fields or []])
+            yield Declared(
+                d.name, kind, d, [Declared(f.name, "field", d, []) for f in d.fields or []]
+            )
         case s.StepsDecl():
             inside = [x for x in nodes(d.body) if isinstance(x, s.ActionDecl | s.Handler)]
             yield Declared(d.name, "steps", d, [x for m in inside for x in declarations(m)])
@@ -175,7 +209,15 @@ def declarations(d: s.Decl) -> Iterator[Declared]:
         case s.PropertyDecl() | s.VarDecl():
             if d.name:
                 yield Declared(d.name, d.kind, d, [])
-        case s.Protocol() | s.ParamDecl() | s.TypeDecl() | s.QuorumDecl() | s.DefDecl() | s.ProcedureDecl() | s.ActionDecl():
+        case (
+            s.Protocol()
+            | s.ParamDecl()
+            | s.TypeDecl()
+            | s.QuorumDecl()
+            | s.DefDecl()
+            | s.ProcedureDecl()
+            | s.ActionDecl()
+        ):
             yield Declared(d.name, KEYWORDS[type(d)], d, [])
         case s.ImportDecl():
             yield Declared(d.alias or s.Ident(d.spec.span, d.called), "import", d, [])

@@ -1,4 +1,6 @@
-"""Hover text for the word at a position: a declaration with its type and comment, an operator, or a keyword."""
+"""Hover text for the word at a position: a declaration with its type and comment, an operator, or a
+keyword.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +51,10 @@ def _name(specs: Specs, document: Document, name: Span) -> str:
         t = declared_type(there, declared)
     parts = []
     if bound:
-        parts += [f"```spectrace\n{text}: {describe(bound.type)}\n```", f"{bound.what} of line {declared.line}"]
+        parts += [
+            f"```spectrace\n{text}: {describe(bound.type)}\n```",
+            f"{bound.what} of line {declared.line}",
+        ]
     else:
         block = there.block(declared.line)
         lines = [*block[:MAX_LINES], *(["    …"] if len(block) > MAX_LINES else [])]
@@ -75,7 +80,10 @@ def declared_type(document: Document, declared: Span) -> Type | None:
 
 
 def _operator(document: Document, at: Span, text: str) -> OperatorRow | None:
-    """The binary operator at a span, if there is one.  Overloads are resolved by the types of the operands."""
+    """The binary operator at a span, if there is one.
+
+    Overloads are resolved by the types of the operands.
+    """
     assert document.reading is not None
     types = document.reading.names.uses.types
     for node in nodes(document.reading.tree):
@@ -84,11 +92,16 @@ def _operator(document: Document, at: Span, text: str) -> OperatorRow | None:
                 return TABLE[COMPARE[node.op]]
             if node.op in ("in", "not in"):
                 return TABLE["member"]
-            left, right = types.get(node.left.place), types.get(node.right.place)
+            left = types.get(node.left.place)
+            right = types.get(node.right.place)
             if left is not None and right is not None and node.op not in ("and", "or", "implies"):
                 return TABLE[overloaded(node.op, left, right)]
     return None
 
 
 def _covers(outer: Span, inner: Span) -> bool:
-    return outer.line == inner.line and outer.column <= inner.column and inner.end_column <= outer.end_column
+    return (
+        outer.line == inner.line
+        and outer.column <= inner.column
+        and inner.end_column <= outer.end_column
+    )

@@ -1,7 +1,8 @@
 """Converts between editor positions and parser positions.
 
-An editor counts lines from 0, and characters in code units: in UTF-16, the default, an emoji is two.  The parser reads a text in
-which pasted characters are replaced (language/pasted.py) and tabs are expanded.
+An editor counts lines from 0, and characters in code units: in UTF-16, the default, an emoji is
+two.  The parser reads a text in which pasted characters are replaced (language/pasted.py) and tabs
+are expanded.
 """
 
 from __future__ import annotations
@@ -29,7 +30,8 @@ class Shift:
     """Maps offsets between a text and the same text after replacements."""
 
     def __init__(self) -> None:
-        self.before, self.after = [0], [0]
+        self.before = [0]
+        self.after = [0]
 
     def old(self, offset: int) -> int:
         """The offset in the old text for one in the new text."""
@@ -47,8 +49,14 @@ def _moved(offset: int, here: list[int], there: list[int]) -> int:
 
 
 def replaced(text: str, changes: Iterable[tuple[int, int, str]]) -> tuple[str, Shift]:
-    """Applies the ordered replacements (start, end, new).  Returns the new text and the mapping of offsets."""
-    parts, at, length, shift = [], 0, 0, Shift()
+    """Applies the ordered replacements (start, end, new).
+
+    Returns the new text and the mapping of offsets.
+    """
+    parts = []
+    at = 0
+    length = 0
+    shift = Shift()
     for start, end, new in changes:
         parts += [text[at:start], new]
         length += start - at + len(new)
@@ -64,7 +72,8 @@ def _tabs(text: str) -> Iterator[tuple[int, int, str]]:
     start = grown = 0
     for found in re.finditer(r"[\t\n]", text):
         if found.group() == "\n":
-            start, grown = found.end(), 0
+            start = found.end()
+            grown = 0
         else:
             width = TAB_WIDTH - (found.start() - start + grown) % TAB_WIDTH
             grown += width - 1
@@ -75,7 +84,8 @@ class PositionConverter:
     """Converts positions in one text.  `read`: the text as the parser sees it."""
 
     def __init__(self, text: str, encoding: str = "utf-16") -> None:
-        self.text, self.encoding = text, encoding
+        self.text = text
+        self.encoding = encoding
         self.starts = [0, *(m.end() for m in EDITOR_LINE_ENDS.finditer(text))]
         self.shifts: list[Shift] = []
         self.read = text
@@ -122,7 +132,9 @@ class PositionConverter:
     def _units(self, text: str) -> int:
         if self.encoding == "utf-8":
             return len(text.encode("utf-8", "surrogatepass"))
-        return len(text) + (0 if self.encoding == "utf-32" or text.isascii() else sum(c > "\uffff" for c in text))
+        return len(text) + (
+            0 if self.encoding == "utf-32" or text.isascii() else sum(c > "\uffff" for c in text)
+        )
 
     def _characters(self, line: str, units: int) -> int:
         """The number of characters in the first `units` code units of a line."""

@@ -1,6 +1,7 @@
 """Renames a declaration and its references.
 
-The edited texts are loaded again.  If any name then resolves differently, or there is a new error, the rename is refused.
+The edited texts are loaded again.  If any name then resolves differently, or there is a new error,
+the rename is refused.
 """
 
 from __future__ import annotations
@@ -32,25 +33,40 @@ def renamable(specs: Specs, document: Document, name: Span) -> tuple[Document, S
     if found is None or not re.fullmatch(r"[A-Za-z_]\w*", text) or text == "restart":
         raise UsageError(f"`{text}` cannot be renamed here")
     there, declared = found
-    if there.source.snippet(declared) != text or (_is_protocol(there, declared) and document is not there):
+    if there.source.snippet(declared) != text or (
+        _is_protocol(there, declared) and document is not there
+    ):
         raise UsageError(f"`{text}` is the name of a file")
     root = spec_files.shipped_folder()
-    if root and there.path != document.path and root.resolve() in Path(there.path).resolve().parents:
+    if (
+        root
+        and there.path != document.path
+        and root.resolve() in Path(there.path).resolve().parents
+    ):
         raise UsageError(f"`{text}` is declared in {there.path}, which is shipped with spectrace")
     return found
 
 
 def rename(specs: Specs, document: Document, name: Span, new: str) -> dict[str, list[TextChange]]:
-    """The edits of each file.  Raises UsageError if the new name would change what the specs mean."""
+    """The edits of each file.
+
+    Raises UsageError if the new name would change what the specs mean.
+    """
     there, declared = renamable(specs, document, name)
     old = there.source.snippet(declared)
     if not re.fullmatch(r"[A-Za-z_][A-Za-z0-9_]*", new) or new in RESERVED or new == "_":
-        raise UsageError(f"`{new}` cannot be a name", "a name has letters, digits and `_`" if new not in RESERVED else None)
+        raise UsageError(
+            f"`{new}` cannot be a name",
+            "a name has letters, digits and `_`" if new not in RESERVED else None,
+        )
     if new == old:
         return {}
     if _is_protocol(there, declared):  # other specs refer to it by its file name
         return {there.path: [TextChange(declared, new)]}
-    edits = {path: [TextChange(span, new) for span in spans] for path, spans in specs.references(there, declared).items()}
+    edits = {
+        path: [TextChange(span, new) for span in spans]
+        for path, spans in specs.references(there, declared).items()
+    }
     for path, line in _added_mappings(specs, there, declared, old, new):
         edits.setdefault(path, []).append(line)
     _verify(specs, {path: found for path, found in edits.items() if found}, new)
@@ -61,8 +77,12 @@ def _is_protocol(document: Document, declared: Span) -> bool:
     return declared in document.by_span and document.by_span[declared].kind == "protocol"
 
 
-def _added_mappings(specs: Specs, there: Document, declared: Span, old: str, new: str) -> list[tuple[str, TextChange]]:
-    """The mapping lines to add below `refines` where the rename breaks an implicit mapping by equal names."""
+def _added_mappings(
+    specs: Specs, there: Document, declared: Span, old: str, new: str
+) -> list[tuple[str, TextChange]]:
+    """The mapping lines to add below `refines` where the rename breaks an implicit mapping by equal
+    names.
+    """
     found = [
         (there.path, _line_below(there, d.span.line, f"{old} = {new}"))
         for d, name in implicit_mappings(there)
@@ -86,35 +106,56 @@ def applied(text: str, edits: list[TextChange]) -> str:
     lines = text.split("\n")
     for edit in sorted(edits, key=lambda e: (e.span.line, e.span.column), reverse=True):
         line = lines[edit.span.line - 1]
-        lines[edit.span.line - 1] = line[: edit.span.column - 1] + edit.text + line[edit.span.end_column - 1 :]
+        lines[edit.span.line - 1] = (
+            line[: edit.span.column - 1] + edit.text + line[edit.span.end_column - 1 :]
+        )
     return "\n".join(lines)
 
 
 def _moved(span: Span, edits: list[TextChange]) -> Span:
     """Where a name stands after the edits."""
     down = sum(e.text.count("\n") for e in edits if e.span.line < span.line)
-    before = [e for e in edits if e.span.line == span.line and e.span.end_column <= span.column and "\n" not in e.text]
+    before = [
+        e
+        for e in edits
+        if e.span.line == span.line and e.span.end_column <= span.column and "\n" not in e.text
+    ]
     right = sum(len(e.text) - (e.span.end_column - e.span.column) for e in before)
-    own = next((len(e.text) - (e.span.end_column - e.span.column) for e in edits if e.span == span), 0)
-    return Span(span.line + down, span.column + right, span.end_line + down, span.end_column + right + own)
+    own = next(
+        (len(e.text) - (e.span.end_column - e.span.column) for e in edits if e.span == span), 0
+    )
+    return Span(
+        span.line + down, span.column + right, span.end_line + down, span.end_column + right + own
+    )
 
 
 def _verify(specs: Specs, edits: dict[str, list[TextChange]], new: str) -> None:
     """Raises UsageError unless each name stands for the same declaration as before."""
     trial = Specs(specs.encoding)
     trial.folders = specs.folders
-    trial.texts = specs.texts | {path: applied(specs.document(path).places.read, found) for path, found in edits.items()}
+    trial.texts = specs.texts | {
+        path: applied(specs.document(path).places.read, found) for path, found in edits.items()
+    }
     for path in edits:
-        before, after = specs.document(path), trial.document(path)
+        before = specs.document(path)
+        after = trial.document(path)
         known = {d.message for d in before.problems}
         wrong = [d for d in after.problems if d.severity == "error" and d.message not in known]
         if wrong and len(_errors(after)) > len(_errors(before)):
             raise UsageError(f"`{new}` cannot be the name: {wrong[0].message}")
         for row in before.names.values():
             for span in row:
-                was, now = specs.origin(before, span), trial.origin(after, _moved(span, edits[path]))
-                if was and (now is None or (now[0].path, now[1]) != (was[0].path, _moved(was[1], edits.get(was[0].path, [])))):
-                    raise UsageError(f"`{new}` cannot be the name: it stands for something else in line {span.line} of {path}")
+                was = specs.origin(before, span)
+                now = trial.origin(after, _moved(span, edits[path]))
+                if was and (
+                    now is None
+                    or (now[0].path, now[1])
+                    != (was[0].path, _moved(was[1], edits.get(was[0].path, [])))
+                ):
+                    raise UsageError(
+                        f"`{new}` cannot be the name: it stands for something else in line "
+                        f"{span.line} of {path}"
+                    )
 
 
 def _errors(document: Document) -> list[Diagnostic]:

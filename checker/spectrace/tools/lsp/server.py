@@ -73,7 +73,9 @@ class SpecServer(LanguageServer):
     def __init__(self, seconds: float) -> None:
         # An import statement would break the contract that the checker does not import impl.
         version = import_module("spectrace").__version__
-        super().__init__("spectrace", version, text_document_sync_kind=lsp.TextDocumentSyncKind.Full)
+        super().__init__(
+            "spectrace", version, text_document_sync_kind=lsp.TextDocumentSyncKind.Full
+        )
         self.specs = Specs()
         self.verdicts = Verdicts(self.specs, seconds, self.show_verdicts)
         self.uris: dict[str, str] = {}  # of open files, by path
@@ -123,19 +125,28 @@ class SpecServer(LanguageServer):
         if opened:
             self.diagnose(path)
         else:
-            self.pending_diagnostics[path] = asyncio.get_running_loop().call_later(DEBOUNCE_SECONDS, self.diagnose, path)
+            self.pending_diagnostics[path] = asyncio.get_running_loop().call_later(
+                DEBOUNCE_SECONDS, self.diagnose, path
+            )
 
     def diagnose(self, path: str) -> None:
-        """Publishes the diagnostics of an open file, and of the open files that refine or import it."""
+        """Publishes the diagnostics of an open file, and of the open files that refine or import
+        it.
+        """
         self.pending_diagnostics.pop(path, None)
         others = [
-            name for name in self.specs.texts if name != path and Path(path) in self.specs.abstract(self.specs.document(name))
+            name
+            for name in self.specs.texts
+            if name != path and Path(path) in self.specs.abstract(self.specs.document(name))
         ]
         for name in (path, *others):
             if name in self.specs.texts:
                 found = diagnostics(self, self.specs.document(name))
-                with suppress(BrokenPipeError):  # the editor has gone; the server stops when stdin closes
-                    self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri=self.uri(name), diagnostics=found))
+                # the editor has gone; the server stops when stdin closes
+                with suppress(BrokenPipeError):
+                    self.text_document_publish_diagnostics(
+                        lsp.PublishDiagnosticsParams(uri=self.uri(name), diagnostics=found)
+                    )
 
     def closed(self, uri: str) -> None:
         path = self.path(uri)
@@ -144,7 +155,9 @@ class SpecServer(LanguageServer):
         self.uris.pop(path, None)
         if handle := self.pending_diagnostics.pop(path, None):
             handle.cancel()
-        self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri=uri, diagnostics=[]))
+        self.text_document_publish_diagnostics(
+            lsp.PublishDiagnosticsParams(uri=uri, diagnostics=[])
+        )
 
     def show_verdicts(self) -> None:
         """Asks the editor to refresh the code lenses above instances."""
@@ -169,15 +182,21 @@ def span_range(document: Document, span: Span) -> lsp.Range:
 
 
 def diagnostics(server: SpecServer, document: Document) -> list[lsp.Diagnostic]:
-    """The errors and warnings of a text.  Those in another file are shown at the first `refines` line, or else at the start of
-    the text."""
+    """The errors and warnings of a text.  Those in another file are shown at the first `refines`
+    line, or else at the start of the text.
+    """
     found = []
     for d in document.problems:
         if d.source.name == document.path:
             found.append(_diagnostic(document, d, d.span))
         else:
-            at = next((x.spec.span for x in document.decls if isinstance(x, s.RefinesDecl)), Span(1, 1, 1, 1))
-            there = lsp.Location(server.uri(d.source.name), span_range(server.specs.document(d.source.name), d.span))
+            at = next(
+                (x.spec.span for x in document.decls if isinstance(x, s.RefinesDecl)),
+                Span(1, 1, 1, 1),
+            )
+            there = lsp.Location(
+                server.uri(d.source.name), span_range(server.specs.document(d.source.name), d.span)
+            )
             shown = _diagnostic(document, d, at)
             shown.related_information = [lsp.DiagnosticRelatedInformation(there, d.message)]
             found.append(shown)
@@ -185,26 +204,49 @@ def diagnostics(server: SpecServer, document: Document) -> list[lsp.Diagnostic]:
 
 
 def _diagnostic(document: Document, d: Diagnostic, span: Span) -> lsp.Diagnostic:
-    lines = [d.message, *([f"expected: {d.expected}"] if d.expected else []), *([f"hint: {d.hint}"] if d.hint else [])]
-    severity = lsp.DiagnosticSeverity.Warning if d.severity == "warning" else lsp.DiagnosticSeverity.Error
+    lines = [
+        d.message,
+        *([f"expected: {d.expected}"] if d.expected else []),
+        *([f"hint: {d.hint}"] if d.hint else []),
+    ]
+    severity = (
+        lsp.DiagnosticSeverity.Warning if d.severity == "warning" else lsp.DiagnosticSeverity.Error
+    )
     tags = [lsp.DiagnosticTag.Unnecessary] if d.code in UNUSED_CODES else None
-    return lsp.Diagnostic(span_range(document, span), "\n".join(lines), severity, d.code, source="spectrace", tags=tags)
+    return lsp.Diagnostic(
+        span_range(document, span),
+        "\n".join(lines),
+        severity,
+        d.code,
+        source="spectrace",
+        tags=tags,
+    )
 
 
 def symbols(document: Document, found: Iterable[Declared], end: int) -> list[lsp.DocumentSymbol]:
     """The outline.  end: the last line of the enclosing declaration."""
-    rows, out = list(found), []
+    rows = list(found)
+    out = []
     for i, d in enumerate(rows):
-        later = next((x.node.span.line for x in rows[i + 1 :] if x.node.span.line > d.node.span.line), end + 1)
+        later = next(
+            (x.node.span.line for x in rows[i + 1 :] if x.node.span.line > d.node.span.line),
+            end + 1,
+        )
         last = later - 1
         while last > d.node.span.line and not document.source.line(last).split("#")[0].strip():
             last -= 1
         whole = Span(d.node.span.line, 1, last, len(document.source.line(last)) + 1)
         kind = SYMBOL_KINDS.get(d.kind, lsp.SymbolKind.Property)
         at = span_range(document, d.name.span)
-        around = span_range(document, whole if d.node.span.line <= d.name.span.line <= last else d.name.span)
+        around = span_range(
+            document, whole if d.node.span.line <= d.name.span.line <= last else d.name.span
+        )
         label = f"on {d.name.name}" if d.kind == "on" else d.name.name
-        out.append(lsp.DocumentSymbol(label, kind, around, at, d.kind, children=symbols(document, d.parts, last)))
+        out.append(
+            lsp.DocumentSymbol(
+                label, kind, around, at, d.kind, children=symbols(document, d.parts, last)
+            )
+        )
     return out
 
 
@@ -215,13 +257,19 @@ def formatted(document: Document) -> list[lsp.TextEdit]:
     except SpecErrors:
         return []
     new = new.replace("\n", "\r\n") if "\r\n" in document.text else new
-    old, lines = document.text.splitlines(keepends=True), new.splitlines(keepends=True)
+    old = document.text.splitlines(keepends=True)
+    lines = new.splitlines(keepends=True)
     starts = [0]
     for line in old:
         starts.append(starts[-1] + len(line))
     return [
-        lsp.TextEdit(lsp.Range(*(position(document.places.at(starts[i])) for i in (a, b))), "".join(lines[c:d]))
-        for kind, a, b, c, d in difflib.SequenceMatcher(None, old, lines, autojunk=False).get_opcodes()
+        lsp.TextEdit(
+            lsp.Range(*(position(document.places.at(starts[i])) for i in (a, b))),
+            "".join(lines[c:d]),
+        )
+        for kind, a, b, c, d in difflib.SequenceMatcher(
+            None, old, lines, autojunk=False
+        ).get_opcodes()
         if kind != "equal"
     ]
 
@@ -242,12 +290,16 @@ def serve(seconds: float) -> int:
 
 def is_worth_logging(record: logging.LogRecord) -> bool:
     """Log filter: drops refused requests, which the editor shows itself, and broken pipes."""
-    return not (isinstance(record.exc_info, tuple) and isinstance(record.exc_info[1], JsonRpcInvalidParams | BrokenPipeError))
+    return not (
+        isinstance(record.exc_info, tuple)
+        and isinstance(record.exc_info[1], JsonRpcInvalidParams | BrokenPipeError)
+    )
 
 
 def register(server: SpecServer) -> None:
     """Registers the request handlers."""
-    feature, specs = server.feature, server.specs
+    feature = server.feature
+    specs = server.specs
 
     @feature(lsp.INITIALIZE)
     def initialize(params: lsp.InitializeParams) -> None:
@@ -288,7 +340,9 @@ def register(server: SpecServer) -> None:
         found = hover.hover(specs, document, place(params.position))
         if found is None:
             return None
-        return lsp.Hover(lsp.MarkupContent(lsp.MarkupKind.Markdown, found[0]), span_range(document, found[1]))
+        return lsp.Hover(
+            lsp.MarkupContent(lsp.MarkupKind.Markdown, found[0]), span_range(document, found[1])
+        )
 
     @feature(lsp.TEXT_DOCUMENT_DEFINITION)
     def definition(params: lsp.DefinitionParams) -> lsp.Location | None:
@@ -337,23 +391,38 @@ def register(server: SpecServer) -> None:
         with mistakes_as_responses():
             edits = renaming.rename(specs, document, name, params.new_name)
         changes = {
-            server.uri(path): [lsp.TextEdit(span_range(specs.document(path), e.span), e.text) for e in found]
+            server.uri(path): [
+                lsp.TextEdit(span_range(specs.document(path), e.span), e.text) for e in found
+            ]
             for path, found in edits.items()
         }
         return lsp.WorkspaceEdit(changes)
 
-    @feature(lsp.TEXT_DOCUMENT_CODE_ACTION, lsp.CodeActionOptions(code_action_kinds=[lsp.CodeActionKind.QuickFix]))
+    @feature(
+        lsp.TEXT_DOCUMENT_CODE_ACTION,
+        lsp.CodeActionOptions(code_action_kinds=[lsp.CodeActionKind.QuickFix]),
+    )
     def code_action(params: lsp.CodeActionParams) -> list[lsp.CodeAction]:
         document = server.document(params.text_document.uri)
-        first, last = (document.places.parsed(place(at))[0] for at in (params.range.start, params.range.end))
-        here = [d for d in document.problems if d.source.name == document.path and first <= d.span.line <= last]
+        first, last = (
+            document.places.parsed(place(at))[0] for at in (params.range.start, params.range.end)
+        )
+        here = [
+            d
+            for d in document.problems
+            if d.source.name == document.path and first <= d.span.line <= last
+        ]
         return [
             lsp.CodeAction(
-                f"Replace `{d.source.snippet(d.span)}` by `{text.strip()}`" if text else f"Delete `{d.source.snippet(d.span)}`",
+                f"Replace `{d.source.snippet(d.span)}` by `{text.strip()}`"
+                if text
+                else f"Delete `{d.source.snippet(d.span)}`",
                 kind=lsp.CodeActionKind.QuickFix,
                 diagnostics=[_diagnostic(document, d, d.span)],
                 is_preferred=True,
-                edit=lsp.WorkspaceEdit({params.text_document.uri: [lsp.TextEdit(span_range(document, d.span), text)]}),
+                edit=lsp.WorkspaceEdit(
+                    {params.text_document.uri: [lsp.TextEdit(span_range(document, d.span), text)]}
+                ),
             )
             for d, text in zip(here, suggest_fixes(here), strict=True)
             if text is not None
@@ -371,26 +440,42 @@ def register(server: SpecServer) -> None:
     @feature(lsp.TEXT_DOCUMENT_COMPLETION, lsp.CompletionOptions(trigger_characters=["."]))
     def on_completion(params: lsp.CompletionParams) -> list[lsp.CompletionItem]:
         document = server.document(params.text_document.uri)
-        found = {item.label: item for item in reversed(completion.complete(document, place(params.position)))}
+        found = {
+            item.label: item
+            for item in reversed(completion.complete(document, place(params.position)))
+        }
         return [
             lsp.CompletionItem(
                 item.label,
                 kind=COMPLETION_KINDS.get(item.kind, lsp.CompletionItemKind.Class),
                 detail=item.detail or None,
                 sort_text=f"{place_in_list:04}",
-                documentation=lsp.MarkupContent(lsp.MarkupKind.Markdown, item.documentation) if item.documentation else None,
+                documentation=lsp.MarkupContent(lsp.MarkupKind.Markdown, item.documentation)
+                if item.documentation
+                else None,
             )
             for place_in_list, item in enumerate(reversed(found.values()))
         ]
 
-    @feature(lsp.TEXT_DOCUMENT_SIGNATURE_HELP, lsp.SignatureHelpOptions(trigger_characters=["(", ","]))
+    @feature(
+        lsp.TEXT_DOCUMENT_SIGNATURE_HELP, lsp.SignatureHelpOptions(trigger_characters=["(", ","])
+    )
     def signature_help(params: lsp.SignatureHelpParams) -> lsp.SignatureHelp | None:
-        found = completion.signature(server.document(params.text_document.uri), place(params.position))
+        found = completion.signature(
+            server.document(params.text_document.uri), place(params.position)
+        )
         if found is None:
             return None
         parameters = [lsp.ParameterInformation(p) for p in found.params]
         label = f"{found.name}({', '.join(found.params)})"
-        return lsp.SignatureHelp([lsp.SignatureInformation(label, found.documentation or None, parameters, found.active)], 0)
+        return lsp.SignatureHelp(
+            [
+                lsp.SignatureInformation(
+                    label, found.documentation or None, parameters, found.active
+                )
+            ],
+            0,
+        )
 
     @feature(lsp.TEXT_DOCUMENT_CODE_LENS)
     def code_lens(params: lsp.CodeLensParams) -> list[lsp.CodeLens]:
@@ -412,7 +497,9 @@ def register(server: SpecServer) -> None:
             return None
         file = Path(tempfile.mkdtemp(prefix="spectrace-")) / f"{instance}.html"
         file.write_text(found["page"], encoding="utf-8")
-        server.window_show_document(lsp.ShowDocumentParams(from_fs_path(str(file)) or "", external=True))
+        server.window_show_document(
+            lsp.ShowDocumentParams(from_fs_path(str(file)) or "", external=True)
+        )
         return str(file)
 
 
@@ -431,13 +518,21 @@ def lenses(server: SpecServer, uri: str) -> list[lsp.CodeLens]:
     found = []
     for d in document.decls:
         if isinstance(d, s.InstanceDecl):
-            at, key = span_range(document, d.name.span), (document.path, d.name.name)
-            known, commands = server.verdicts.title(key), [("check", "spectrace.check")]
+            at = span_range(document, d.name.span)
+            key = (document.path, d.name.name)
+            known = server.verdicts.title(key)
+            commands = [("check", "spectrace.check")]
             if key in server.verdicts.running:
                 commands = [("checking … (stop)", "spectrace.stop")]
             elif known:
                 commands = [(known[0], "spectrace.check")]
-                if known[1] and server.verdicts.known[key].found["found"] not in ("holds", "unknown"):
+                if known[1] and server.verdicts.known[key].found["found"] not in (
+                    "holds",
+                    "unknown",
+                ):
                     commands.append(("show the counterexample", "spectrace.show"))
-            found += [lsp.CodeLens(at, lsp.Command(title, name, arguments=[uri, d.name.name])) for title, name in commands]
+            found += [
+                lsp.CodeLens(at, lsp.Command(title, name, arguments=[uri, d.name.name]))
+                for title, name in commands
+            ]
     return found

@@ -1,4 +1,7 @@
-"""The specs that are open in an editor, and related ones on disk.  An open buffer takes precedence over its file."""
+"""The specs that are open in an editor, and related ones on disk.
+
+An open buffer takes precedence over its file.
+"""
 
 from __future__ import annotations
 
@@ -61,11 +64,16 @@ class Specs:
         text = self.text(path)
         known = self.documents.get(path)
         if known is None or known.text != text:
-            known = self.documents[path] = Document(path, text, self.encoding, self.load, self.module)
+            known = self.documents[path] = Document(
+                path, text, self.encoding, self.load, self.module
+            )
         return known
 
     def load(self, path: Path, above: tuple[Path, ...]) -> Model:
-        """The model of an abstract spec.  above: the chain of specs that refine it.  Raises UsageError or SpecErrors."""
+        """The model of an abstract spec.
+
+        above: the chain of specs that refine it.  Raises UsageError or SpecErrors.
+        """
         name = str(path.resolve())
         text = self.text(name)
         if (name, text) not in self.models:
@@ -92,28 +100,41 @@ class Specs:
                 yield file.resolve(), written
 
     def refining(self, path: str) -> list[Document]:
-        """The specs that refine or import this one, among the open files and below its folder and the workspace folders."""
-        wanted, found = Path(path).resolve(), list[Document]()
+        """The specs that refine or import this one, among the open files and below its folder and
+        the workspace folders.
+        """
+        wanted = Path(path).resolve()
+        found = list[Document]()
         for name in self._nearby(path):
             try:
                 text = self.text(name)
             except UsageError:
                 continue
-            if ("refines" in text or "import" in text) and any(file == wanted for file, _ in self._dependencies(name, text)):
+            if ("refines" in text or "import" in text) and any(
+                file == wanted for file, _ in self._dependencies(name, text)
+            ):
                 found.append(self.document(name))
         return found
 
     def _nearby(self, path: str) -> list[str]:
         """The open files, and the specs below the folder of `path` and the workspace folders."""
         folders = (str(Path(path).parent), *map(str, self.folders))
-        if folders not in self.nearby or time.monotonic() - self.nearby[folders][0] > LISTING_SECONDS:
-            self.nearby[folders] = time.monotonic(), [str(file) for folder in folders for file in specs_below(folder)]
+        if (
+            folders not in self.nearby
+            or time.monotonic() - self.nearby[folders][0] > LISTING_SECONDS
+        ):
+            self.nearby[folders] = (
+                time.monotonic(),
+                [str(file) for folder in folders for file in specs_below(folder)],
+            )
         return list(dict.fromkeys([*self.texts, *self.nearby[folders][1]]))
 
     # ── names across files ──
 
     def origin(self, document: Document, name: Span) -> tuple[Document, Span] | None:
-        """The declaration that a name stands for, perhaps in a spec that the document refines or imports."""
+        """The declaration that a name stands for, perhaps in a spec that the document refines or
+        imports.
+        """
         found = document.declaration_of(name)
         for _ in range(MAX_SEARCHED):
             if isinstance(found, Span):
@@ -132,7 +153,9 @@ class Specs:
         """All references to a declaration of the document, by file."""
         found = {document.path: document.uses(declared)}
         for other in self.refining(document.path):
-            if other.path != document.path and (there := self._references_in(other, document, declared)):
+            if other.path != document.path and (
+                there := self._references_in(other, document, declared)
+            ):
                 found[other.path] = there
         return found
 
@@ -153,7 +176,10 @@ class Specs:
 
 
 def specs_below(folder: str) -> Iterator[Path]:
-    """The specs below a folder, breadth first.  Skips hidden folders and those in library.SKIPPED_FOLDERS."""
+    """The specs below a folder, breadth first.
+
+    Skips hidden folders and those in library.SKIPPED_FOLDERS.
+    """
     todo = [Path(folder)]
     for seen, here in enumerate(todo):
         if seen >= MAX_SEARCHED:
@@ -173,7 +199,9 @@ def specs_below(folder: str) -> Iterator[Path]:
 
 def implicit_mappings(document: Document) -> Iterator[tuple[s.RefinesDecl, str]]:
     """The names that `refines` maps implicitly, because both specs declare them."""
-    refinements = {r.name: r for r in document.reading.model.refinements} if document.reading else {}
+    refinements = (
+        {r.name: r for r in document.reading.model.refinements} if document.reading else {}
+    )
     for d in document.decls:
         if isinstance(d, s.RefinesDecl) and (found := refinements.get(d.name.name)):
             lines = {x.name.name for x in d.items}

@@ -25,13 +25,18 @@ Key = tuple[str, str]  # the path of a spec, and an instance
 
 @dataclass(frozen=True)
 class InstanceVerdict:
-    """A check's result, with the texts of the spec and its abstract specs that it was computed from."""
+    """A check's result, with the texts of the spec and its abstract specs that it was computed
+    from.
+    """
 
     texts: tuple[str, ...]
     found: dict[str, Any]
 
     def title(self, current: bool) -> str:
-        """The verdict in a few words: `holds, 1,234 states, 0.2 s`.  current: the texts are unchanged since the check."""
+        """The verdict in a few words: `holds, 1,234 states, 0.2 s`.
+
+        current: the texts are unchanged since the check.
+        """
         found = self.found
         sizes = [f"{found[what]:,} {what}" for what in ("states", "orbits") if found.get(what)]
         parts = [found["found"] or "no verdict", *sizes[:1], f"{found.get('seconds', 0):.1f} s"]
@@ -44,18 +49,24 @@ class InstanceVerdict:
 
 
 class Verdicts:
-    """Checks instances of open specs, one at a time.  seconds: the time limit of a check.  changed: called when there is
-    something new to show."""
+    """Checks instances of open specs, one at a time.  seconds: the time limit of a check.  changed:
+    called when there is something new to show.
+    """
 
     def __init__(self, specs: Specs, seconds: float, changed: Callable[[], None]) -> None:
-        self.specs, self.seconds, self.changed = specs, seconds, changed
+        self.specs = specs
+        self.seconds = seconds
+        self.changed = changed
         self.known: dict[Key, InstanceVerdict] = {}
         self.running: dict[Key, asyncio.Task[None]] = {}
         self.one_at_a_time = asyncio.Semaphore(1)
 
     def texts(self, path: str) -> tuple[str, ...]:
-        """The texts that a verdict depends on: the spec, and transitively what it refines or imports."""
-        found, todo = dict[str, str](), [path]
+        """The texts that a verdict depends on: the spec, and transitively what it refines or
+        imports.
+        """
+        found = dict[str, str]()
+        todo = [path]
         while todo:
             name = todo.pop()
             with contextlib.suppress(UsageError):
@@ -105,9 +116,18 @@ class Verdicts:
         self.changed()
 
     async def ask(self, key: Key, page: bool = False) -> dict[str, Any]:
-        """Checks an instance in a worker process, and returns its answer.  page: ask for the counterexample as HTML."""
+        """Checks an instance in a worker process, and returns its answer.
+
+        page: ask for the counterexample as HTML.
+        """
         texts = {path: self.specs.text(path) for path in {key[0], *self.specs.texts}}
-        request = {"path": key[0], "texts": texts, "instance": key[1], "seconds": self.seconds, "page": page}
+        request = {
+            "path": key[0],
+            "texts": texts,
+            "instance": key[1],
+            "seconds": self.seconds,
+            "page": page,
+        }
         process = await asyncio.create_subprocess_exec(
             sys.executable,
             "-P",

@@ -14,10 +14,17 @@ CODE = re.compile(r"`([^`]+)`")
 
 @cache
 def forms() -> dict[str, list[str]]:
-    """The rows of the manual's two-column tables, each as the text "`form`: meaning", keyed by the first word of the form."""
+    """The rows of the manual's two-column tables, each as the text "`form`: meaning", keyed by the
+    first word of the form.
+    """
     pages = [spec_files.HERE / "docs" / name for name in ("language.md", "expressions.md")]
     found: dict[str, list[str]] = {}
-    for line in (line for page in pages if page.is_file() for line in page.read_text(encoding="utf-8").splitlines()):
+    for line in (
+        line
+        for page in pages
+        if page.is_file()
+        for line in page.read_text(encoding="utf-8").splitlines()
+    ):
         cells = [cell.replace("\\|", "|").strip() for cell in re.split(r"(?<!\\)\|", line)[1:-1]]
         if len(cells) == 2 and cells[0].startswith("`"):
             text = ": ".join(filter(None, [cells[0], LINK.sub(r"\1", cells[1])]))
@@ -27,8 +34,18 @@ def forms() -> dict[str, list[str]]:
 
 
 def word(text: str) -> str:
-    """The manual's text on a keyword, built-in function or statement symbol such as `:=`; empty if there is none."""
+    """The manual's text on a keyword, built-in function or statement symbol such as `:=`; empty if
+    there is none.
+    """
     if not text.isidentifier():
-        return next((form for rows in forms().values() for form in rows if f" {text} " in form.partition(": ")[0]), "")
+        return next(
+            (
+                form
+                for rows in forms().values()
+                for form in rows
+                if f" {text} " in form.partition(": ")[0]
+            ),
+            "",
+        )
     rows = [row.reference for row in TABLE.values() if row.called == text]
     return "\n\n".join(rows or forms().get(text, []))

@@ -21,7 +21,8 @@ MAX_MEMORY = 2 << 30
 @with_deep_stack
 def main() -> None:
     """Answers one request."""
-    answers, nothing = os.dup(1), os.open(os.devnull, os.O_WRONLY)
+    answers = os.dup(1)
+    nothing = os.open(os.devnull, os.O_WRONLY)
     os.dup2(nothing, 1)  # keeps stray prints out of the answer
     found = json.dumps(answer(json.load(sys.stdin))).encode()
     while found:
@@ -30,13 +31,16 @@ def main() -> None:
 
 def answer(request: dict[str, Any]) -> dict[str, Any]:
     """The verdict of an instance, or with `page` its counterexample as a page."""
-    specs, path = Specs(), request["path"]
+    specs = Specs()
+    path = request["path"]
     specs.texts = request["texts"]
     model = specs.document(path).model
     if model is None or request["instance"] not in model.instances:
         return {"status": "FAIL", "found": "the spec has errors"}
     if request.get("page"):
-        result = check(model, request["instance"], time_limit=request["seconds"], max_memory=MAX_MEMORY)
+        result = check(
+            model, request["instance"], time_limit=request["seconds"], max_memory=MAX_MEMORY
+        )
         return {"page": result.html()}
     limits = Limits(None, None, MAX_MEMORY, request["seconds"])
     return run_case(model, model.instances[request["instance"]], slow=True, limits=limits).data()

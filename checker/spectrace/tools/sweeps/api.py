@@ -1,4 +1,6 @@
-"""`spectrace sweep`: many runs over sizes, parameters, faults and seeds, as a table and as plots."""
+"""`spectrace sweep`: many runs over sizes, parameters, faults and seeds, as a table and as
+plots.
+"""
 
 from __future__ import annotations
 
@@ -27,35 +29,52 @@ def sweep(
     ray: str | None = None,
     progress: Callable[[int, int, str], None] | None = None,
 ) -> Sweep:
-    """Runs what a file describes, or a dict with the same keys, and returns a table with one row for each run.
+    """Runs what a file describes, or a dict with the same keys, and returns a table with one row
+    for each run.
 
         found = spectrace.sweep({"run": {"spec": "two_phase_commit", "sizes": {"RM": range(1, 4)}}}, jobs=1)
         assert [row["orbits"] for row in found] == [12, 34, 80]
 
-    jobs: how many runs at the same time (default: one for each core).  store: a SQLite file that keeps the runs, so that only new
-    ones are run the next time (default: for a file, the one beside it with the ending .sqlite).  retry: run again what failed.
-    ray: the address of a Ray cluster that runs them, or "local".  progress: is called with the number of finished runs, the
-    number of all, and the title of the last one.  Raises Mistake."""
+    jobs: how many runs at the same time (default: one for each core).  store: a SQLite file that
+    keeps the runs, so that only new ones are run the next time (default: for a file, the one beside
+    it with the ending .sqlite).  retry: run again what failed.  ray: the address of a Ray cluster
+    that runs them, or "local".  progress: is called with the number of finished runs, the number of
+    all, and the title of the last one.  Raises Mistake.
+    """
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
     return run_plan(read_plan(file), jobs, _store(file, store), retry, progress, ray)
 
 
 def _store(file: str | Path | Mapping[str, object], store: str | Path | None) -> Path | None:
-    return Path(store) if store is not None else None if isinstance(file, Mapping) else Path(file).with_suffix(".sqlite")
+    return (
+        Path(store)
+        if store is not None
+        else None
+        if isinstance(file, Mapping)
+        else Path(file).with_suffix(".sqlite")
+    )
 
 
 def run_plan(
-    plan: SweepPlan, jobs: int | None, path: Path | None, retry: bool, progress: ProgressCallback | None, ray: str | None = None
+    plan: SweepPlan,
+    jobs: int | None,
+    path: Path | None,
+    retry: bool,
+    progress: ProgressCallback | None,
+    ray: str | None = None,
 ) -> Sweep:
     """Executes the runs that are not in the store yet."""
     from spectrace.tools.sweeps.store import RunStore, is_done
 
-    started, report = time.perf_counter(), progress or (lambda done, of, name: None)
+    started = time.perf_counter()
+    report = progress or (lambda done, of, name: None)
     names = {source: model.name for source, model in plan.models.items()}
     count = len(plan.runs)
     with RunStore(path) as store:
         stored = store.rows(plan.runs)
-        missing = [(key, run) for key, run in plan.runs.items() if not is_done(run, stored.get(key), retry)]
+        missing = [
+            (key, run) for key, run in plan.runs.items() if not is_done(run, stored.get(key), retry)
+        ]
         report(count - len(missing), count, "")
         with _results(plan, missing, jobs, ray) as results:
             for done, (key, run, found) in enumerate(results, count - len(missing) + 1):
@@ -81,7 +100,10 @@ def _results(
     from spectrace.checking.distributed.cluster import connect
     from spectrace.tools.sweeps.remote import RemotePool
 
-    with connect(ray, jobs or count_cores()) as cluster, closing(RemotePool(cluster, plan.models, jobs).run(tasks)) as results:
+    with (
+        connect(ray, jobs or count_cores()) as cluster,
+        closing(RemotePool(cluster, plan.models, jobs).run(tasks)) as results,
+    ):
         yield results
 
 
@@ -92,7 +114,9 @@ def count_cores() -> int:
 
 def describe_run(run: SweepRun) -> str:
     """A run, in a few words."""
-    sizes = [f"{name} = {format_value(value)}" for name, value in {**run.sizes, **run.settings}.items()]
+    sizes = [
+        f"{name} = {format_value(value)}" for name, value in {**run.sizes, **run.settings}.items()
+    ]
     return ", ".join([" ".join(filter(None, (run.command, run.spec, run.instance))), *sizes])
 
 

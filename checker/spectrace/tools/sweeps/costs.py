@@ -13,14 +13,17 @@ from spectrace.engines.results import Trace
 def measure_costs(trace: Trace | None) -> dict[str, Any]:
     """The costs of a behaviour.
 
-    messages: the number received, so a broadcast counts once for each receiver.  delays: the length of the longest causal chain
-    of messages.  Both are omitted if a step that sends or receives belongs to no process.
+    messages: the number received, so a broadcast counts once for each receiver.  delays: the length
+    of the longest causal chain of messages.  Both are omitted if a step that sends or receives
+    belongs to no process.
     """
     if trace is None:
         return {}
     found: dict[str, Any] = {"steps": len(trace)}
     messages = Counter[str]()
-    after, sent = dict[Any, int](), dict[Any, int]()  # message delays so far, by process and by message
+    # message delays so far, by process and by message
+    after = dict[Any, int]()
+    sent = dict[Any, int]()
     for step in trace:
         if step.process is None and (step.received is not None or step.sent):
             return found
@@ -30,16 +33,26 @@ def measure_costs(trace: Trace | None) -> dict[str, Any]:
             after[who] = max(after.get(who, 0), sent.get(step.received, 0))
         for message in step.sent:
             sent[message] = min(sent.get(message, 1 << 62), after.get(who, 0) + 1)
-    return {**found, **message_figures("messages", messages), "delays": max(after.values(), default=0)}
+    return {
+        **found,
+        **message_figures("messages", messages),
+        "delays": max(after.values(), default=0),
+    }
 
 
 def message_figures(figure: str, counts: Mapping[str, float]) -> dict[str, float]:
     """Message counts as figures: the total, and one for each message name."""
-    return {figure: sum(counts.values()), **{f"{figure}.{name}": n for name, n in sorted(counts.items())}}
+    return {
+        figure: sum(counts.values()),
+        **{f"{figure}.{name}": n for name, n in sorted(counts.items())},
+    }
 
 
 def measure_walk_costs(traces: Iterable[Trace]) -> dict[str, float]:
-    """The mean costs of the behaviours, and the largest message count.  Empty if messages cannot be counted."""
+    """The mean costs of the behaviours, and the largest message count.
+
+    Empty if messages cannot be counted.
+    """
     rows = [measure_costs(trace) for trace in traces]
     if not rows or any("messages" not in row for row in rows):
         return {}

@@ -47,7 +47,10 @@ class ErrorCollector:
         raise UsageError("\n  ".join([f"{len(lines)} mistakes", *lines[:MAX_SHOWN], *more]))
 
     def _line(self, path: Path) -> int:
-        """The line of a value, or of the nearest enclosing table whose line is known.  0 if unknown."""
+        """The line of a value, or of the nearest enclosing table whose line is known.
+
+        0 if unknown.
+        """
         known = next(path[:n] for n in range(len(path), -1, -1) if path[:n] in self.lines)
         line = self.lines[known]
         rest = path[len(known) :]
@@ -82,7 +85,8 @@ def _parts(dotted: str) -> list[str]:
 
 def _shown(path: Path) -> str:
     """A path as the prefix of a message, such as `run 2, sizes.RM: `."""
-    words, number = [str(p) for p in path if isinstance(p, str)], next((p for p in path if isinstance(p, int)), None)
+    words = [str(p) for p in path if isinstance(p, str)]
+    number = next((p for p in path if isinstance(p, int)), None)
     if number is not None:
         words = [f"{words[0]} {number + 1}", ".".join(words[1:])]
         return ", ".join(filter(None, words)) + ": "

@@ -14,13 +14,19 @@ from spectrace.language.settings import parse_duration, parse_memory
 FAILED = ("error", "crashed")  # verdicts of runs that have no answer
 Row = dict[str, Any]
 BASE = ("command", "spec", "instance", "repetition", "verdict", "property", "message", "stopped_by")
-"""Columns that every run has.  BASE comes first; AFTER, which records how the run was made, comes last."""
+"""Columns that every run has.
+
+BASE comes first; AFTER, which records how the run was made, comes last.
+"""
 AFTER = ("seconds", "started", "versions", "machine", "repeated_by", "key")
 
 
 @dataclass(frozen=True)
 class SweepRun:
-    """One run of a command.  The limits are in seconds and bytes.  source: a hash of the spec's text."""
+    """One run of a command.
+
+    The limits are in seconds and bytes.  source: a hash of the spec's text.
+    """
 
     command: str
     spec: str
@@ -37,9 +43,10 @@ class SweepRun:
 class SweepSetting:
     """A setting of a command.
 
-    flag: None for an internal setting that is derived from the figures to measure.  read: returns the validated value, or raises
-    Mistake.  switch: for a flag without argument, the value that it selects; None for other flags.  several: the value is a
-    comma-separated list, and the flag is repeated for each item.  fits: raises Mistake if the value is invalid for the spec.
+    flag: None for an internal setting that is derived from the figures to measure.  read: returns
+    the validated value, or raises Mistake.  switch: for a flag without argument, the value that it
+    selects; None for other flags.  several: the value is a comma-separated list, and the flag is
+    repeated for each item.  fits: raises Mistake if the value is invalid for the spec.
     """
 
     flag: str | None
@@ -66,8 +73,10 @@ def split_commas(value: str) -> list[str]:
 
 @dataclass(frozen=True)
 class Figure:
-    """A measured quantity.  unit: "s", "B" (bytes), or none.  by_message: it is also measured for each kind of message,
-    as `NAME.MESSAGE`."""
+    """A measured quantity.  unit: "s", "B" (bytes), or none.  by_message: it is also measured for
+    each kind of message,
+    as `NAME.MESSAGE`.
+    """
 
     name: str
     label: str
@@ -79,8 +88,9 @@ class Figure:
 class RunKind:
     """A command that a sweep can run.
 
-    words: the command's name on the command line.  measure: runs it, and returns `verdict`, `sizes` and the figures.  choose:
-    adds the settings that the requested figures need."""
+    words: the command's name on the command line.  measure: runs it, and returns `verdict`, `sizes`
+    and the figures.  choose: adds the settings that the requested figures need.
+    """
 
     words: tuple[str, ...]
     keys: Mapping[str, SweepSetting]
@@ -94,8 +104,14 @@ class RunKind:
         return find_figure(name, {f.name: f for f in self.figures})
 
     def column(self, size: str) -> str:
-        """The column of a size or parameter: its name, or `sizes.NAME` if another column has that name."""
-        return f"sizes.{size}" if size in {*BASE, *AFTER, *self.keys, *(f.name for f in self.figures)} else size
+        """The column of a size or parameter: its name, or `sizes.NAME` if another column has that
+        name.
+        """
+        return (
+            f"sizes.{size}"
+            if size in {*BASE, *AFTER, *self.keys, *(f.name for f in self.figures)}
+            else size
+        )
 
 
 def find_figure(name: str, known: Mapping[str, Figure]) -> Figure | None:
@@ -109,7 +125,13 @@ def find_figure(name: str, known: Mapping[str, Figure]) -> Figure | None:
 
 def format_value(value: Any) -> str:
     """A value as the command line and the files of a sweep write it."""
-    return str(value).lower() if isinstance(value, bool) else f"{value:g}" if isinstance(value, float) else str(value)
+    return (
+        str(value).lower()
+        if isinstance(value, bool)
+        else f"{value:g}"
+        if isinstance(value, float)
+        else str(value)
+    )
 
 
 def format_label(value: Any) -> str:
@@ -117,7 +139,7 @@ def format_label(value: Any) -> str:
     return "" if value is None else format_value(value) or "none"
 
 
-# ── values of settings ───────────────────────────────────────────────────────────────────────────────────────────────
+# values of settings
 
 
 def integer_reader(least: int, most: int = 1 << 62) -> Callable[[Any], int]:
@@ -170,7 +192,9 @@ def choice_reader(*known: str) -> Callable[[Any], str]:
 def read_seconds(value: Any) -> float:
     """A time: `30s`, `2m`, or a number of seconds."""
     if isinstance(value, bool) or not isinstance(value, str | int | float):
-        raise UsageError(f"{quote_value(value)} is not a time", "for example 30s, 2m, or a number of seconds")
+        raise UsageError(
+            f"{quote_value(value)} is not a time", "for example 30s, 2m, or a number of seconds"
+        )
     return parse_duration(format_value(value))
 
 

@@ -33,7 +33,9 @@ from spectrace.tools.sweeps.kind import (
 
 TRACE_LENGTH = Figure("length", "steps of the counterexample")
 DEADLOCK = SweepSetting("--no-deadlock", read_bool, False)
-FAULTS = SweepSetting("--faults", read_text, fits=lambda model, value: with_faults(model, None, value))
+FAULTS = SweepSetting(
+    "--faults", read_text, fits=lambda model, value: with_faults(model, None, value)
+)
 
 
 def sizes_of(instance: Instance) -> Row:
@@ -51,14 +53,20 @@ def choose_default(key: str, value: int) -> Callable[[dict[str, list[Any]], set[
     return choose
 
 
-# ── check ────────────────────────────────────────────────────────────────────────────────────────────────────────────
+# check
 
 
 def _check(model: Model, run: SweepRun) -> Row:
     settings = dict(run.settings)
-    limits = Limits(settings.pop("max_states", None), settings.pop("max_depth", None), run.max_memory, run.time_limit)
+    limits = Limits(
+        settings.pop("max_states", None),
+        settings.pop("max_depth", None),
+        run.max_memory,
+        run.time_limit,
+    )
     instance, rest = bind_within(model, run.instance, run.sizes, limits, settings.pop("faults", ""))
-    witness, files = settings.pop("witness", None), cache.count_writes()
+    witness = settings.pop("witness", None)
+    files = cache.count_writes()
     r = explore(instance, rest, witnesses=[witness] if witness else (), **settings)
     found = {
         "verdict": r.verdict.value,
@@ -67,22 +75,31 @@ def _check(model: Model, run: SweepRun) -> Row:
         "stopped_by": None if r.stopped_by == "event" else r.stopped_by,
         "exit": int(r.exit),
         "sizes": sizes_of(instance),
-        "orbits" if settings.get("symmetry", True) and r.engine == "native" else "states": r.distinct_states,
+        "orbits"
+        if settings.get("symmetry", True) and r.engine == "native"
+        else "states": r.distinct_states,
         "transitions": r.transitions,
         "depth": r.depth,
         "length": len(r.trace) if r.trace else None,
-        "compile_seconds" if cache.count_writes() > files else "load_seconds": r.seconds.get("compile"),
+        "compile_seconds" if cache.count_writes() > files else "load_seconds": r.seconds.get(
+            "compile"
+        ),
         "explore_seconds": r.seconds.get("explore"),
         "memory": r.peak_memory_bytes or None,
     }
-    return found | {f"witness_{name}": value for name, value in measure_costs(r.witness_traces.get(witness)).items()}
+    return found | {
+        f"witness_{name}": value
+        for name, value in measure_costs(r.witness_traces.get(witness)).items()
+    }
 
 
 def _check_reachable(model: Model, name: str) -> None:
     known = [p.name for p in model.properties if p.kind == "reachable"]
     if name not in known:
         has = f"it has {', '.join(known)}" if known else "it has none"
-        raise UsageError(f"{model.name} has no `reachable {name}`", suggest_name(name, known) or has)
+        raise UsageError(
+            f"{model.name} has no `reachable {name}`", suggest_name(name, known) or has
+        )
 
 
 def _choose_symmetry(settings: dict[str, list[Any]], measured: set[str]) -> None:
@@ -123,13 +140,20 @@ CHECK = RunKind(
 )
 
 
-# ── prove ────────────────────────────────────────────────────────────────────────────────────────────────────────────
+# prove
 
 
 def _prove(model: Model, run: SweepRun) -> Row:
     from spectrace.proving.api import Bounded, Inductive, prove
 
-    a = prove(model, run.instance, run.sizes, time_limit=run.time_limit, max_memory=run.max_memory, **run.settings)
+    a = prove(
+        model,
+        run.instance,
+        run.sizes,
+        time_limit=run.time_limit,
+        max_memory=run.max_memory,
+        **run.settings,
+    )
     common = {
         "verdict": str(a.verdict),
         "exit": int(a.exit),
@@ -139,9 +163,16 @@ def _prove(model: Model, run: SweepRun) -> Row:
     if isinstance(a, Bounded):
         r = a.report.result
         stopped = None if r.stopped_by == "event" else r.stopped_by
-        return {**common, "property": r.property, "stopped_by": stopped, "steps": r.depth, "sizes": sizes_of(a.report.instance)}
+        return {
+            **common,
+            "property": r.property,
+            "stopped_by": stopped,
+            "steps": r.depth,
+            "sizes": sizes_of(a.report.instance),
+        }
     assert isinstance(a, Inductive)
-    proof, refuted = a.proof, a.proof.status("refuted")
+    proof = a.proof
+    refuted = a.proof.status("refuted")
     found = proof.found.result.property if proof.found else None
     return {
         **common,
@@ -181,18 +212,29 @@ PROVE = RunKind(
 )
 
 
-# ── simulate ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+# simulate
 
 
-MESSAGE_FIGURES = ("messages", "most_messages", "delays")  # figures that require replaying each walk step by step
+# figures that require replaying each walk step by step
+MESSAGE_FIGURES = ("messages", "most_messages", "delays")
 
 
 def _simulate(model: Model, run: SweepRun) -> Row:
     from spectrace.checking.simulation import parse_weights, simulate
 
-    settings = {**run.settings, "weights": parse_weights(split_commas(run.settings.get("weights", "")))}
+    settings = {
+        **run.settings,
+        "weights": parse_weights(split_commas(run.settings.get("weights", ""))),
+    }
     counts_messages = settings.pop("counts_messages", False)
-    a = simulate(model, run.instance, run.sizes, time_limit=run.time_limit, max_memory=run.max_memory, **settings)
+    a = simulate(
+        model,
+        run.instance,
+        run.sizes,
+        time_limit=run.time_limit,
+        max_memory=run.max_memory,
+        **settings,
+    )
     r = a.result
     return {
         "verdict": a.verdict,

@@ -1,4 +1,6 @@
-"""A sweep as one HTML page that needs no other file: plots, tables, every run, and how to repeat it."""
+"""A sweep as one HTML page that needs no other file: plots, tables, every run, and how to repeat
+it.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +12,8 @@ from spectrace.tools.sweeps.kind import Row, format_label
 from spectrace.tools.sweeps.plan import SweepPlan
 from spectrace.tools.sweeps.plots import draw
 
-POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:"  # the page loads and runs nothing
+# the page loads and runs nothing
+POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:"
 STYLE = """
 :root { color-scheme: light dark; --back: #fff; --ink: #1c2128; --dim: #5a6472; --rule: #dde2e8; --soft: #f5f7f9 }
 @media (prefers-color-scheme: dark) {
@@ -32,7 +35,9 @@ pre { font: 12.5px/1.45 ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monos
 Tables = list[tuple[str, list[list[str]]]]  # titles and cells
 
 
-def render_page(plan: SweepPlan, rows: list[Row], tables: Tables, columns: dict[str, list[Any]]) -> str:
+def render_page(
+    plan: SweepPlan, rows: list[Row], tables: Tables, columns: dict[str, list[Any]]
+) -> str:
     """The whole page."""
     title = plan.title or "Sweep"
     parts = [
@@ -44,7 +49,10 @@ def render_page(plan: SweepPlan, rows: list[Row], tables: Tables, columns: dict[
     if plan.text:
         parts.append(f"<h2>The file of this sweep</h2><pre>{escape(plan.text)}</pre>")
     cells = [[format_label(v) for v in row] for row in zip(*columns.values(), strict=True)]
-    parts.append(f"<details><summary>All {len(rows):,} runs</summary>{_table([list(columns), *cells])}</details>")
+    parts.append(
+        f"<details><summary>All {len(rows):,} "
+        f"runs</summary>{_table([list(columns), *cells])}</details>"
+    )
     head = f'<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="{POLICY}">'
     head += '<meta name="viewport" content="width=device-width">'
     top = f'<html lang="en"><head>{head}<title>{escape(title)}</title><style>{STYLE}</style></head><body>'
@@ -55,7 +63,9 @@ def render_results(plan: SweepPlan, rows: list[Row], tables: Tables, plots: bool
     """The plots, and the tables that the terminal shows."""
     shown = plan.plots if plots else []
     parts = [_picture(p.title or f"{p.x}, {', '.join(p.y)}", draw(p, rows, "svg")) for p in shown]
-    return "\n".join([*parts, *(f"<h2>{escape(title)}</h2>{_table(cells)}" for title, cells in tables)])
+    return "\n".join(
+        [*parts, *(f"<h2>{escape(title)}</h2>{_table(cells)}" for title, cells in tables)]
+    )
 
 
 def _table(cells: list[list[str]]) -> str:
@@ -71,11 +81,15 @@ def _field(text: str) -> str:
 
 def _listed(rows: list[Row], name: str) -> str:
     """The distinct values of a column, one paragraph each."""
-    return "".join(f"<p>{escape(str(value))}</p>" for value in dict.fromkeys(row[name] for row in rows))
+    return "".join(
+        f"<p>{escape(str(value))}</p>" for value in dict.fromkeys(row[name] for row in rows)
+    )
 
 
 def _picture(title: str, svg: bytes) -> str:
-    """Embeds the SVG as an image, so that it cannot inject markup and its ids cannot clash with those of other plots."""
+    """Embeds the SVG as an image, so that it cannot inject markup and its ids cannot clash with
+    those of other plots.
+    """
     return f'<img alt="{escape(title)}" src="data:image/svg+xml;base64,{b64encode(svg).decode()}">'
 
 

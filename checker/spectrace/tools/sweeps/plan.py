@@ -45,9 +45,11 @@ TOP_KEYS = ("title", "about", "measure", "run", "plot", *LIMITS)
 
 @dataclass(frozen=True)
 class Plot:
-    """A plot, as the file describes it.  y: the columns to draw, each as a line or bars; in a grid, the column of the vertical
-    axis.  by: columns whose values split the runs into separate lines, bars or grids.  value: the column that a grid's cells
-    show.  log: the logarithmic axes.  width, height: in cm."""
+    """A plot, as the file describes it.  y: the columns to draw, each as a line or bars; in a grid,
+    the column of the vertical axis.  by: columns whose values split the runs into separate lines,
+    bars or grids.  value: the column that a grid's cells show.  log: the logarithmic axes.  width,
+    height: in cm.
+    """
 
     name: str
     x: str = ""
@@ -88,8 +90,18 @@ def kind_of(command: str) -> RunKind:
 
 
 def key_of(run: SweepRun) -> str:
-    """A hash that identifies a run.  Limits are left out: a run that finishes within its limits does not depend on them."""
-    same = run.command, run.source, run.instance, sorted(run.sizes.items()), sorted(run.settings.items()), run.repetition
+    """A hash that identifies a run.
+
+    Limits are left out: a run that finishes within its limits does not depend on them.
+    """
+    same = (
+        run.command,
+        run.source,
+        run.instance,
+        sorted(run.sizes.items()),
+        sorted(run.settings.items()),
+        run.repetition,
+    )
     return hashlib.sha256(msgspec.json.encode(same)).hexdigest()[:32]
 
 
@@ -97,44 +109,81 @@ def read_plan(sweep: str | Path | Mapping[str, Any]) -> SweepPlan:
     """The plan of a file, or of the same keys and values in a dict.  Raises UsageError."""
     if isinstance(sweep, Mapping):
         return PlanReader(dict(sweep), ErrorCollector("", ""), Path()).plan()
-    file, text = str(sweep), read_toml(sweep)
-    return PlanReader(TomlFile(file, text).data(), ErrorCollector(file, text), Path(sweep).parent).plan()
+    file = str(sweep)
+    text = read_toml(sweep)
+    return PlanReader(
+        TomlFile(file, text).data(), ErrorCollector(file, text), Path(sweep).parent
+    ).plan()
 
 
 class PlanReader:
     """Reads the content of one file, and collects its mistakes."""
 
     def __init__(self, data: dict[str, Any], places: ErrorCollector, folder: Path) -> None:
-        self.data, self.places, self.folder = data, places, folder
+        self.data = data
+        self.places = places
+        self.folder = folder
         self.loaded: dict[str, tuple[str, Model] | None] = {}
         self.columns: dict[str, None] = dict.fromkeys(BASE)
 
     def plan(self) -> SweepPlan:
         """Raises UsageError."""
-        data, plan = self.data, SweepPlan(file=self.places.file, text=self.places.text)
+        data = self.data
+        plan = SweepPlan(file=self.places.file, text=self.places.text)
         self._unknown((), data, TOP_KEYS)
-        plan.title, plan.about = (self._value((), data, key, read_name, "") for key in ("title", "about"))
-        commands = {c for t in _tables(data.get("run")) if isinstance(c := t.get("command", "check"), str) and c in MEASURED}
+        plan.title, plan.about = (
+            self._value((), data, key, read_name, "") for key in ("title", "about")
+        )
+        commands = {
+            c
+            for t in _tables(data.get("run"))
+            if isinstance(c := t.get("command", "check"), str) and c in MEASURED
+        }
         figures = {f.name: f for c in sorted(commands) for f in kind_of(c).figures}
         asked = data.get("measure", [])
-        of_messages = [n for n in _flattened(asked) if isinstance(n, str) and "." in n and find_figure(n, figures)]
+        of_messages = [
+            n
+            for n in _flattened(asked)
+            if isinstance(n, str) and "." in n and find_figure(n, figures)
+        ]
         plan.measure = tuple(self._names(("measure",), asked, [*figures, *BASE, *of_messages]))
-        drawn = [x for plot in _tables(data.get("plot")) for key in ("x", "y", "value") for x in _flattened(plot.get(key, ()))]
+        drawn = [
+            x
+            for plot in _tables(data.get("plot"))
+            for key in ("x", "y", "value")
+            for x in _flattened(plot.get(key, ()))
+        ]
         wanted = {*plan.measure, *(name for name in drawn if isinstance(name, str))}
-        defaults = {key: value for key in LIMITS if (value := self._value((), data, key, LIMITS[key], None)) is not None}
+        defaults = {
+            key: value
+            for key in LIMITS
+            if (value := self._value((), data, key, LIMITS[key], None)) is not None
+        }
         for n, table in enumerate(self._listed("run")):
             for run in self._runs(("run", n), table, defaults, wanted):
                 plan.runs.setdefault(key_of(run), run)
         if data.get("run", []) in ([], ()):
-            self.places.note((), "there is nothing to run", 'begin with [[run]] and spec = "two_phase_commit"')
-        messages = sorted({name for found in self.loaded.values() if found for name in found[1].messages})
+            self.places.note(
+                (), "there is nothing to run", 'begin with [[run]] and spec = "two_phase_commit"'
+            )
+        messages = sorted(
+            {name for found in self.loaded.values() if found for name in found[1].messages}
+        )
         for name in of_messages if self.loaded else ():
             if (message := name.partition(".")[2]) not in messages:
-                hint = suggest_name(message, messages) or (f"there are {', '.join(messages)}" if messages else None)
-                self.places.note(("measure",), f"{name}: no spec here has a message `{message}`", hint)
+                hint = suggest_name(message, messages) or (
+                    f"there are {', '.join(messages)}" if messages else None
+                )
+                self.places.note(
+                    ("measure",), f"{name}: no spec here has a message `{message}`", hint
+                )
         self.columns |= dict.fromkeys(figures)
-        self.columns |= dict.fromkeys(f"{name}.{m}" for name, f in figures.items() if f.by_message for m in messages)
-        plan.plots = [self._plot(("plot", n), table) for n, table in enumerate(self._listed("plot"))]
+        self.columns |= dict.fromkeys(
+            f"{name}.{m}" for name, f in figures.items() if f.by_message for m in messages
+        )
+        plan.plots = [
+            self._plot(("plot", n), table) for n, table in enumerate(self._listed("plot"))
+        ]
         self._check_plot_names(plan.plots)
         self.places.check()
         plan.models = {found[0]: found[1] for found in self.loaded.values() if found}
@@ -143,21 +192,38 @@ class PlanReader:
     # runs
 
     def _runs(
-        self, at: tuple[Any, ...], table: dict[str, Any], defaults: dict[str, Any], measured: set[str]
+        self,
+        at: tuple[Any, ...],
+        table: dict[str, Any],
+        defaults: dict[str, Any],
+        measured: set[str],
     ) -> Iterator[SweepRun]:
         command = table.get("command", "check")
         if not isinstance(command, str) or command not in MEASURED:
             hint = suggest_name(str(command), MEASURED)
-            return self.places.note((*at, "command"), f"{quote_value(command)} is none of {', '.join(MEASURED)}", hint)
+            return self.places.note(
+                (*at, "command"), f"{quote_value(command)} is none of {', '.join(MEASURED)}", hint
+            )
         kind = kind_of(command)
         known = {k: key for k, key in kind.keys.items() if key.flag}
         self._unknown(at, table, (*RUN_KEYS, *known))
-        limits = {**defaults, **{k: v for k in LIMITS if (v := self._value(at, table, k, LIMITS[k], None)) is not None}}
-        settings = {k: self._axis((*at, k), table[k], key.read) for k, key in known.items() if k in table}
+        limits = {
+            **defaults,
+            **{
+                k: v
+                for k in LIMITS
+                if (v := self._value(at, table, k, LIMITS[k], None)) is not None
+            },
+        }
+        settings = {
+            k: self._axis((*at, k), table[k], key.read) for k, key in known.items() if k in table
+        }
         kind.choose(settings, measured)
         self.columns |= dict.fromkeys(k for k in settings if k in known)
         if "spec" not in table:
-            return self.places.note(at, "`spec` is missing", "the name of a shipped protocol, or the path of a spec")
+            return self.places.note(
+                at, "`spec` is missing", "the name of a shipped protocol, or the path of a spec"
+            )
         repetitions = range(1, limits.pop("repeat", 1) + 1)
         for name in self._axis((*at, "spec"), table["spec"], read_name):
             if not (spec := self._load((*at, "spec"), name)):
@@ -172,11 +238,19 @@ class PlanReader:
                 self.places.note(at, f"{count:,} runs, and {MAX_RUNS:,} are the most")
                 continue
             base = SweepRun(command, self._path(name), source=spec[0], **limits)
-            for instance, chosen, given, n in product(instances, _choices(sizes), _choices(settings), repetitions):
+            for instance, chosen, given, n in product(
+                instances, _choices(sizes), _choices(settings), repetitions
+            ):
                 yield replace(base, instance=instance, sizes=chosen, settings=given, repetition=n)
         return None
 
-    def _fit(self, at: tuple[Any, ...], fits: Callable[[Model, Any], object] | None, model: Model, values: list[Any]) -> None:
+    def _fit(
+        self,
+        at: tuple[Any, ...],
+        fits: Callable[[Model, Any], object] | None,
+        model: Model,
+        values: list[Any],
+    ) -> None:
         """Reports the values that are invalid for this spec."""
         for value in values if fits else ():
             try:
@@ -185,7 +259,9 @@ class PlanReader:
                 self.places.note(at, why.text.removeprefix("--faults "), why.hint)
 
     def _path(self, spec: str) -> str:
-        """The spec's path relative to the sweep file if it exists there, otherwise the name unchanged."""
+        """The spec's path relative to the sweep file if it exists there, otherwise the name
+        unchanged.
+        """
         beside = self.folder / spec
         return str(beside) if beside.is_file() else spec
 
@@ -197,7 +273,10 @@ class PlanReader:
                 if spec == "-":
                     raise UsageError("a sweep reads specs from files")
                 model = load(self._path(spec))
-                self.loaded[spec] = hashlib.sha256("\0".join(_texts(model)).encode()).hexdigest()[:16], model
+                self.loaded[spec] = (
+                    hashlib.sha256("\0".join(_texts(model)).encode()).hexdigest()[:16],
+                    model,
+                )
             except Error as why:
                 hint = f"`spectrace check {spec}` shows them" if why.kind == "spec" else None
                 self.places.note(at, why.text, why.hint or hint)
@@ -213,10 +292,14 @@ class PlanReader:
 
     def _sizes(self, at: tuple[Any, ...], given: Any, model: Model) -> dict[str, list[Any]]:
         if not isinstance(given, Mapping):
-            self.places.note(at, f"{quote_value(given)} is no table", "for example sizes = { N = 3 }")
+            self.places.note(
+                at, f"{quote_value(given)} is no table", "for example sizes = { N = 3 }"
+            )
             return {}
         return {
-            name: self._axis((*at, name), value, lambda v, name=name: validate_sizes(model, {name: v})[name])
+            name: self._axis(
+                (*at, name), value, lambda v, name=name: validate_sizes(model, {name: v})[name]
+            )
             for name, value in given.items()
         }
 
@@ -226,20 +309,34 @@ class PlanReader:
         names = tuple(Plot.__dataclass_fields__)
         self._unknown(at, table, names)
         kind = self._value(at, table, "kind", choice_reader("line", "bar", "grid"), "line")
-        columns = {k: tuple(self._names((*at, k), table.get(k, []), self.columns)) for k in ("x", "y", "by", "value")}
+        columns = {
+            k: tuple(self._names((*at, k), table.get(k, []), self.columns))
+            for k in ("x", "y", "by", "value")
+        }
         for key in ("x", "y"):
             if key not in table:
-                self.places.note(at, f"`{key}` is missing", "the name of a column, such as a size or a figure")
+                self.places.note(
+                    at, f"`{key}` is missing", "the name of a column, such as a size or a figure"
+                )
         for key in ("x", "value", *(["y"] if kind == "grid" else [])):
             if len(columns[key]) > 1:
                 self.places.note((*at, key), "this takes one column")
         where = table.get("where", {})
         if not isinstance(where, Mapping):
-            self.places.note((*at, "where"), f"{quote_value(where)} is no table", 'for example where = { verdict = "holds" }')
+            self.places.note(
+                (*at, "where"),
+                f"{quote_value(where)} is no table",
+                'for example where = { verdict = "holds" }',
+            )
             where = {}
         self._names((*at, "where"), list(where), self.columns)
-        texts = {k: self._value(at, table, k, read_name, "") for k in ("title", "x_label", "y_label")}
-        sides = {k: self._value(at, table, k, _centimetres, getattr(Plot, k)) for k in ("width", "height")}
+        texts = {
+            k: self._value(at, table, k, read_name, "") for k in ("title", "x_label", "y_label")
+        }
+        sides = {
+            k: self._value(at, table, k, _centimetres, getattr(Plot, k))
+            for k in ("width", "height")
+        }
         return Plot(
             self._value(at, table, "name", _file_name, str(at[1] + 1)),
             "".join(columns["x"][:1]),
@@ -274,11 +371,18 @@ class PlanReader:
         for key in table:
             if key not in known:
                 self.places.note(
-                    (*at, str(key)), "there is no such key", suggest_name(str(key), known) or f"there are {', '.join(known)}"
+                    (*at, str(key)),
+                    "there is no such key",
+                    suggest_name(str(key), known) or f"there are {', '.join(known)}",
                 )
 
-    def _value(self, at: tuple[Any, ...], table: Mapping[str, Any], key: str, read: Any, default: Any) -> Any:
-        """The value of a key, validated by `read_plan`; `default` if it is missing or invalid.  Notes the mistake."""
+    def _value(
+        self, at: tuple[Any, ...], table: Mapping[str, Any], key: str, read: Any, default: Any
+    ) -> Any:
+        """The value of a key, validated by `read_plan`; `default` if it is missing or invalid.
+
+        Notes the mistake.
+        """
         if key not in table:
             return default
         try:
@@ -302,7 +406,9 @@ class PlanReader:
             except Error as why:
                 wrong += 1
                 hint = re.sub(r"-D (\w+)=", r"\1 = ", why.hint) if why.hint else None
-                if isinstance(value, str) and (ends := re.fullmatch(r"\s*(\d+)\s*(?:-|:|\.+|…|–|to)\s*(\d+)\s*", value)):
+                if isinstance(value, str) and (
+                    ends := re.fullmatch(r"\s*(\d+)\s*(?:-|:|\.+|…|–|to)\s*(\d+)\s*", value)
+                ):
                     hint = f'a range is written "{ends[1]}..{ends[2]}"'
                 self.places.note(at, re.sub(r"^(-D|--\w+) ", "", why.text), hint)
         if not found and given in ([], ()):
@@ -310,14 +416,22 @@ class PlanReader:
         return [value for _, value in found]
 
     def _names(self, at: tuple[Any, ...], given: Any, known: Iterable[str]) -> list[str]:
-        """The valid column names in `given`, a name or a list.  Notes a mistake for each other one."""
-        found, known = [given] if isinstance(given, str) else given, list(known)
+        """The valid column names in `given`, a name or a list.
+
+        Notes a mistake for each other one.
+        """
+        found = [given] if isinstance(given, str) else given
+        known = list(known)
         if not isinstance(found, list | tuple) or not all(isinstance(x, str) for x in found):
             self.places.note(at, f"{quote_value(given)} is neither a name nor a list of names")
             return []
         for name in found:
             if name not in known:
-                self.places.note(at, f"there is no column `{name}`", suggest_name(name, known) or f"there are {', '.join(known)}")
+                self.places.note(
+                    at,
+                    f"there is no column `{name}`",
+                    suggest_name(name, known) or f"there are {', '.join(known)}",
+                )
         return [name for name in found if name in known]
 
 
@@ -343,7 +457,10 @@ def _tables(given: Any) -> list[dict[str, Any]]:
 
 
 def _flattened(given: Any) -> Iterator[Any]:
-    """The values in `given`, with lists and ranges such as "1..5" expanded.  Yields a Mistake in place of an invalid range."""
+    """The values in `given`, with lists and ranges such as "1..5" expanded.
+
+    Yields a Mistake in place of an invalid range.
+    """
     if isinstance(given, list | tuple | range | set):
         if isinstance(given, range) and given[MAX_RUNS:]:
             count = (given[-1] - given[0]) // given.step + 1  # `len` fails for a huge range
@@ -351,8 +468,11 @@ def _flattened(given: Any) -> Iterator[Any]:
             return
         for item in given:
             yield from _flattened(item)
-    elif isinstance(given, str) and (ends := re.fullmatch(r"\s*(-?\d{1,18})\s*\.\.\s*(-?\d{1,18})\s*", given)):
-        first, last = int(ends[1]), int(ends[2])
+    elif isinstance(given, str) and (
+        ends := re.fullmatch(r"\s*(-?\d{1,18})\s*\.\.\s*(-?\d{1,18})\s*", given)
+    ):
+        first = int(ends[1])
+        last = int(ends[2])
         if first > last:
             yield UsageError(f"the range {given} is empty", f"write {last}..{first}")
         else:
@@ -369,7 +489,9 @@ def _centimetres(value: Any) -> float:
 
 def _file_name(value: Any) -> str:
     if not re.fullmatch(r"[\w-]{1,60}", str(value)):
-        raise UsageError(f"{quote_value(value)} cannot be a part of a file name", "use letters, digits, - and _")
+        raise UsageError(
+            f"{quote_value(value)} cannot be a part of a file name", "use letters, digits, - and _"
+        )
     return str(value)
 
 

@@ -1,4 +1,6 @@
-"""Plots of a sweep, fit for print in greyscale: lines differ in dashes and markers, and grid cells are labelled."""
+"""Plots of a sweep, fit for print in greyscale: lines differ in dashes and markers, and grid cells
+are labelled.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +24,9 @@ MAX_TICKS = 10  # up to this many x values, each gets a tick on a logarithmic ax
 MAX_LABELS = 16  # tick labels on a categorical axis
 CHARACTERS_PER_CM = 4.5  # label characters per centimetre of width; above this, labels are slanted
 MAX_IN_PLOT = 8  # a legend with more entries is placed beside the plot
-DARKEST, LIGHTEST = 0.05, 0.8  # range used of the colour map viridis, whose lightness is monotonic
+# range used of the colour map viridis, whose lightness is monotonic
+DARKEST = 0.05
+LIGHTEST = 0.8
 _STYLE_LOCK = threading.Lock()  # matplotlib has one style for all threads
 STYLE: Any = {
     "font.size": 9,
@@ -73,17 +77,24 @@ def draw(plot: Plot, rows: Sequence[Row], ending: str) -> bytes:
             canvas.suptitle(plot.title, fontsize=10)
         file = io.BytesIO()
         date = {"svg": {"Date": None}, "pdf": {"CreationDate": None}}.get(ending, {})
-        canvas.savefig(file, format=ending, dpi=300, metadata=date, bbox_inches="tight" if plot.kind == "grid" else None)
+        canvas.savefig(
+            file,
+            format=ending,
+            dpi=300,
+            metadata=date,
+            bbox_inches="tight" if plot.kind == "grid" else None,
+        )
     return file.getvalue()
 
 
-# ── lines and bars ───────────────────────────────────────────────────────────────────────────────────────────────────
+# lines and bars
 
 
 def _series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     from matplotlib.ticker import MaxNLocator
 
-    axes, figures = canvas.add_subplot(), _figures(rows)
+    axes = canvas.add_subplot()
+    figures = _figures(rows)
     lines = {name: points for name, points in collect_series(plot, rows).items() if points}
     means = [m for points in lines.values() for m in points.values()]
     if not means:
@@ -99,12 +110,24 @@ def _series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     factor, unit_name = choose_scale(largest, unit)
     for n, (name, points) in enumerate(lines.items()):
         at = [x if numeric else xs.index(x) for x in points]
-        _add(axes, plot.kind, name, (n, len(lines)), at, [m.scaled(factor) for m in points.values()], "y" in logs)
+        _add(
+            axes,
+            plot.kind,
+            name,
+            (n, len(lines)),
+            at,
+            [m.scaled(factor) for m in points.values()],
+            "y" in logs,
+        )
     _scales(axes, logs, xs, numeric, round(CHARACTERS_PER_CM * plot.width))
     if "y" not in logs and all(float(m.value).is_integer() for m in means) and factor == 1:
         axes.yaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))
     axes.set_xlabel(plot.x_label or _label(plot.x, figures))
-    label = _label(plot.y[0], figures) if len(plot.y) == 1 else {"s": "time", "B": "memory"}.get(unit, "number")
+    label = (
+        _label(plot.y[0], figures)
+        if len(plot.y) == 1
+        else {"s": "time", "B": "memory"}.get(unit, "number")
+    )
     axes.set_ylabel((plot.y_label or label) + (f" ({unit_name})" if unit_name else ""))
     if len(lines) > MAX_IN_PLOT:
         canvas.legend(fontsize=7, loc="outside right upper")
@@ -117,25 +140,71 @@ def _series(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     return None
 
 
-def _add(axes: Any, kind: str, name: str, which: tuple[int, int], at: list[Any], means: list[Mean], log: bool) -> None:
-    """Draws one line, or one set of bars.  which: its index, and the number of lines.  at: the x values."""
+def _add(
+    axes: Any,
+    kind: str,
+    name: str,
+    which: tuple[int, int],
+    at: list[Any],
+    means: list[Mean],
+    log: bool,
+) -> None:
+    """Draws one line, or one set of bars.
+
+    which: its index, and the number of lines.  at: the x values.
+    """
     n, of = which
-    at, means = map(list, zip(*sorted(zip(at, means, strict=True), key=lambda point: point[0]), strict=True))
-    values, spread = [m.value for m in means], [m.deviation or 0.0 for m in means]
-    low = [min(s, v * 0.999) if log else s for s, v in zip(spread, values, strict=True)]  # a logarithmic axis has no zero
+    at, means = map(
+        list, zip(*sorted(zip(at, means, strict=True), key=lambda point: point[0]), strict=True)
+    )
+    values = [m.value for m in means]
+    spread = [m.deviation or 0.0 for m in means]
+    # a logarithmic axis has no zero
+    low = [min(s, v * 0.999) if log else s for s, v in zip(spread, values, strict=True)]
     bars = [low, spread] if any(spread) else None
     if kind == "bar":
         width = 0.8 / of
-        look = {"color": _colour(n, of), "edgecolor": "white", "hatch": HATCHES[n % len(HATCHES)], "linewidth": 0.5}
+        look = {
+            "color": _colour(n, of),
+            "edgecolor": "white",
+            "hatch": HATCHES[n % len(HATCHES)],
+            "linewidth": 0.5,
+        }
         shifted = [x + (n - (of - 1) / 2) * width for x in at]
-        axes.bar(shifted, values, width, yerr=bars, capsize=2, error_kw={"elinewidth": 0.8}, label=name, **look)
+        axes.bar(
+            shifted,
+            values,
+            width,
+            yerr=bars,
+            capsize=2,
+            error_kw={"elinewidth": 0.8},
+            label=name,
+            **look,
+        )
     else:
-        look = {"color": _colour(n, of), "marker": MARKS[n % len(MARKS)], "linestyle": DASHES[n % len(DASHES)]}
-        axes.errorbar(at, values, bars, capsize=2, elinewidth=0.8, linewidth=1.3, markersize=4.5, label=name, **look)
+        look = {
+            "color": _colour(n, of),
+            "marker": MARKS[n % len(MARKS)],
+            "linestyle": DASHES[n % len(DASHES)],
+        }
+        axes.errorbar(
+            at,
+            values,
+            bars,
+            capsize=2,
+            elinewidth=0.8,
+            linewidth=1.3,
+            markersize=4.5,
+            label=name,
+            **look,
+        )
 
 
 def collect_series(plot: Plot, rows: Sequence[Row]) -> dict[str, dict[Any, Mean]]:
-    """The points of each line: the mean over repetitions.  Rows that differ in anything else are on different lines."""
+    """The points of each line: the mean over repetitions.
+
+    Rows that differ in anything else are on different lines.
+    """
     found: dict[str, dict[Any, list[Any]]] = {}
     figures = _figures(rows)
     for y in plot.y:
@@ -146,7 +215,10 @@ def collect_series(plot: Plot, rows: Sequence[Row]) -> dict[str, dict[Any, Mean]
             if len(plot.y) > 1 or not by:
                 names.insert(0, _label(y, figures))
             found.setdefault(", ".join(names), {}).setdefault(row[plot.x], []).append(row[y])
-    means = {name: {x: compute_mean(values) for x, values in points.items()} for name, points in found.items()}
+    means = {
+        name: {x: compute_mean(values) for x, values in points.items()}
+        for name, points in found.items()
+    }
     return {name: {x: m for x, m in points.items() if m} for name, points in means.items()}
 
 
@@ -156,7 +228,11 @@ def _differing(rows: Sequence[Row], plot: Plot) -> list[str]:
     for row in rows:
         points.setdefault(tuple(str(row.get(name)) for name in (plot.x, *plot.by)), []).append(row)
     names = [name for name in ("command", "spec", *axes_of(rows)) if name != plot.x]
-    return [name for name in names if any(len({str(row.get(name)) for row in same}) > 1 for same in points.values())]
+    return [
+        name
+        for name in names
+        if any(len({str(row.get(name)) for row in same}) > 1 for same in points.values())
+    ]
 
 
 def _scales(axes: Any, logs: str, xs: list[Any], numeric: bool, room: int) -> None:
@@ -188,7 +264,10 @@ def _scales(axes: Any, logs: str, xs: list[Any], numeric: bool, room: int) -> No
 
 
 def _label_powers(axis: Any) -> None:
-    """Labels a logarithmic axis in plain text.  Minor ticks are labelled too if the axis spans few powers of ten."""
+    """Labels a logarithmic axis in plain text.
+
+    Minor ticks are labelled too if the axis spans few powers of ten.
+    """
     from matplotlib.ticker import LogFormatter
 
     class Powers(LogFormatter):  # type: ignore[misc, unused-ignore]  # matplotlib may not be installed
@@ -204,18 +283,23 @@ def _power(value: float) -> str:
     power = math.floor(math.log10(value) + 1e-9)
     if -3 <= power <= 3:
         return f"{value:.4g}"
-    times, raised = value / 10.0**power, str(power).translate(str.maketrans("-0123456789", "⁻⁰¹²³⁴⁵⁶⁷⁸⁹"))
+    times = value / 10.0**power
+    raised = str(power).translate(str.maketrans("-0123456789", "⁻⁰¹²³⁴⁵⁶⁷⁸⁹"))
     return f"10{raised}" if abs(times - 1) < 1e-6 else f"{times:.3g}×10{raised}"
 
 
-# ── grids ────────────────────────────────────────────────────────────────────────────────────────────────────────────
+# grids
 
 
 def _grid(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     """Draws a cell with its value for each x and y, and one such grid for each value of `by`."""
     parts: dict[str, list[Row]] = {}
     for row in rows:
-        if row["verdict"] != "impossible" and row.get(plot.x) is not None and row.get(plot.y[0]) is not None:
+        if (
+            row["verdict"] != "impossible"
+            and row.get(plot.x) is not None
+            and row.get(plot.y[0]) is not None
+        ):
             parts.setdefault(", ".join(_value(row, name) for name in plot.by), []).append(row)
     if not parts:
         return _empty(canvas.add_subplot())
@@ -223,7 +307,8 @@ def _grid(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
     sizes = [len({row[plot.x] for row in part}) for part in parts.values()]
     across = canvas.subplots(1, len(parts), squeeze=False, width_ratios=sizes)[0]
     for axes, (title, part) in zip(across, parts.items(), strict=True):
-        xs, ys = _order(row[plot.x] for row in part), _order(row[plot.y[0]] for row in part)
+        xs = _order(row[plot.x] for row in part)
+        ys = _order(row[plot.y[0]] for row in part)
         fields: dict[tuple[Any, Any], list[Any]] = {}
         for row in part:
             fields.setdefault((row[plot.x], row[plot.y[0]]), []).append(row.get(plot.value))
@@ -251,29 +336,44 @@ def _grid(canvas: Any, plot: Plot, rows: Sequence[Row]) -> None:
 def _square(at: tuple[int, int], shade: str) -> Any:
     from matplotlib.patches import Rectangle
 
-    return Rectangle((at[0] - 0.5, at[1] - 0.5), 1, 1, facecolor=shade, edgecolor="white", linewidth=1.5)
+    return Rectangle(
+        (at[0] - 0.5, at[1] - 0.5), 1, 1, facecolor=shade, edgecolor="white", linewidth=1.5
+    )
 
 
 def _field(values: list[Any], numbers: list[float], figure: Figure | None) -> tuple[str, str]:
     """The text of a cell, and its grey level."""
     if found := compute_mean(values):
         factor, unit = choose_scale(found.value, figure.unit if figure else "")
-        least, most = min(numbers), max(numbers)
+        least = min(numbers)
+        most = max(numbers)
         high = math.log1p(found.value - least) / math.log1p(most - least) if most > least else 0.0
-        return format_number(found.value / factor) + (f"\n{unit}" if unit else ""), f"{0.95 - 0.7 * high:.3f}"
+        return format_number(found.value / factor) + (
+            f"\n{unit}" if unit else ""
+        ), f"{0.95 - 0.7 * high:.3f}"
     words = [format_label(v) for v in dict.fromkeys(values) if v is not None]
     if not words:
         return "", "1"
-    shade = VERDICT_SHADES.get(words[0], SHADES[sum(map(ord, words[0])) % len(SHADES)]) if len(words) == 1 else "0.7"
+    shade = (
+        VERDICT_SHADES.get(words[0], SHADES[sum(map(ord, words[0])) % len(SHADES)])
+        if len(words) == 1
+        else "0.7"
+    )
     return "\n".join(words).replace("_", "\n"), shade
 
 
-# ── names and values ─────────────────────────────────────────────────────────────────────────────────────────────────
+# names and values
 
 
 def _figures(rows: Sequence[Row]) -> Mapping[str, Figure]:
-    known = {f.name: f for c in dict.fromkeys(row["command"] for row in rows) for f in kind_of(c).figures}
-    return known | {name: f for name in dict.fromkeys(n for row in rows for n in row) if (f := find_figure(name, known))}
+    known = {
+        f.name: f for c in dict.fromkeys(row["command"] for row in rows) for f in kind_of(c).figures
+    }
+    return known | {
+        name: f
+        for name in dict.fromkeys(n for row in rows for n in row)
+        if (f := find_figure(name, known))
+    }
 
 
 def _label(name: str, figures: Mapping[str, Figure]) -> str:

@@ -37,7 +37,11 @@ Task = tuple[str, SweepRun]
 
 @dataclass(eq=False)
 class WorkerProcess:
-    """A worker process.  task: its current run, assigned at the time `since`.  data: the part of its answer read so far."""
+    """A worker process.
+
+    task: its current run, assigned at the time `since`.  data: the part of its answer read so
+    far.
+    """
 
     process: subprocess.Popen[bytes]
     ready: bool = False  # has it reported that it is ready for requests?
@@ -47,7 +51,10 @@ class WorkerProcess:
     data: bytes = b""
 
     def send(self, message: Any) -> None:
-        """Raises BrokenPipeError if the process is dead.  The caller may ignore it: the next read sees end of file."""
+        """Raises BrokenPipeError if the process is dead.
+
+        The caller may ignore it: the next read sees end of file.
+        """
         assert self.process.stdin
         self.process.stdin.write(msgspec.json.encode(message) + b"\n")
         self.process.stdin.flush()
@@ -67,7 +74,8 @@ class WorkerPool:
     """Runs tasks in `jobs` worker processes."""
 
     def __init__(self, jobs: int, models: Mapping[str, Model]) -> None:
-        self.jobs, self.models = jobs, models
+        self.jobs = jobs
+        self.models = models
         self.memory = int(available_memory() * MEMORY_SHARE / jobs)
         self.selector = selectors.DefaultSelector()
         self.workers: list[WorkerProcess] = []
@@ -77,7 +85,9 @@ class WorkerPool:
         waiting = deque(tasks)
         try:
             while waiting or any(w.task for w in self.workers):
-                while len(self.workers) < min(self.jobs, len(waiting) + sum(w.task is not None for w in self.workers)):
+                while len(self.workers) < min(
+                    self.jobs, len(waiting) + sum(w.task is not None for w in self.workers)
+                ):
                     self._start()
                 for worker in self.workers:
                     if waiting and worker.ready and not worker.task:
@@ -94,14 +104,21 @@ class WorkerPool:
     def _start(self) -> None:
         command = [sys.executable, "-P", "-c", WORKER, os.pathsep.join(sys.path)]
         stderr = None if os.environ.get("SPECTRACE_DEBUG") else subprocess.DEVNULL
-        process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=stderr, start_new_session=True)
+        process = subprocess.Popen(
+            command,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=stderr,
+            start_new_session=True,
+        )
         worker = WorkerProcess(process)
         self.workers.append(worker)
         assert process.stdout
         self.selector.register(process.stdout, selectors.EVENT_READ, worker)
 
     def _assign(self, worker: WorkerProcess, task: Task) -> None:
-        worker.task, worker.since = task, time.monotonic()
+        worker.task = task
+        worker.since = time.monotonic()
         run = task[1]
         try:
             if run.source not in worker.known:
@@ -118,10 +135,13 @@ class WorkerPool:
         data = os.read(worker.process.stdout.fileno(), 1 << 16)
         worker.data += data
         if data and not worker.ready:
-            worker.ready, worker.data = True, b""
+            worker.ready = True
+            worker.data = b""
         elif worker.data.endswith(b"\n") and worker.task:
-            (key, run), worker.task = worker.task, None
-            found, worker.data = msgspec.json.decode(worker.data), b""
+            (key, run) = worker.task
+            worker.task = None
+            found = msgspec.json.decode(worker.data)
+            worker.data = b""
             yield key, run, found
         elif not data:
             yield from self._remove(worker, "")
@@ -132,24 +152,43 @@ class WorkerPool:
         if limit is not None and time.monotonic() - worker.since > limit * 1.1 + GRACE:
             yield from self._remove(worker, "time")
 
-    def _remove(self, worker: WorkerProcess, stopped_by: str) -> Iterator[tuple[str, SweepRun, Row]]:
+    def _remove(
+        self, worker: WorkerProcess, stopped_by: str
+    ) -> Iterator[tuple[str, SweepRun, Row]]:
         """Removes a worker that died or hangs, and yields its run as failed."""
         assert worker.process.stdout
         self.selector.unregister(worker.process.stdout)
         self.workers.remove(worker)
         worker.end()
         if not worker.ready:
-            raise UsageError(f"a process for the runs does not start: {_reason(worker)}", "SPECTRACE_DEBUG=1 shows why")
+            raise UsageError(
+                f"a process for the runs does not start: {_reason(worker)}",
+                "SPECTRACE_DEBUG=1 shows why",
+            )
         if worker.task:
-            why = "it did not end at the time limit" if stopped_by else f"its process ended: {_reason(worker)}"
-            yield *worker.task, make_failure_row(time.monotonic() - worker.since, bool(stopped_by), why)
+            why = (
+                "it did not end at the time limit"
+                if stopped_by
+                else f"its process ended: {_reason(worker)}"
+            )
+            yield (
+                *worker.task,
+                make_failure_row(time.monotonic() - worker.since, bool(stopped_by), why),
+            )
 
 
 def make_failure_row(seconds: float, late: bool, why: str) -> Row:
     """The row stored for a run without an answer.  late: the run overran its time limit."""
     verdict, code = ("unknown", Exit.UNKNOWN) if late else ("crashed", Exit.BUG)
     stopped_by = "time" if late else None
-    return {"seconds": seconds, "started": None, "stopped_by": stopped_by, "verdict": verdict, "message": why, "exit": int(code)}
+    return {
+        "seconds": seconds,
+        "started": None,
+        "stopped_by": stopped_by,
+        "verdict": verdict,
+        "message": why,
+        "exit": int(code),
+    }
 
 
 def _reason(worker: WorkerProcess) -> str:

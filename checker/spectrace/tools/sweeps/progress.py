@@ -7,12 +7,21 @@ from types import TracebackType
 
 from rich.console import Console
 from rich.markup import escape
-from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn, TimeRemainingColumn
+from rich.progress import (
+    BarColumn,
+    MofNCompleteColumn,
+    Progress,
+    TextColumn,
+    TimeElapsedColumn,
+    TimeRemainingColumn,
+)
 from rich.table import Column
 
 
 class ProgressBar:
-    """A callback that takes the number of finished runs, the total, and a description of the latest run."""
+    """A callback that takes the number of finished runs, the total, and a description of the latest
+    run.
+    """
 
     def __init__(self, title: str) -> None:
         self.done = 0
@@ -25,14 +34,21 @@ class ProgressBar:
             TimeRemainingColumn(table_column=Column(no_wrap=True)),
             TextColumn("{task.fields[run]}", table_column=Column(no_wrap=True, ratio=1)),
         )
-        self.progress = Progress(*columns, console=console, transient=True, expand=True, disable=not console.is_terminal)
+        self.progress = Progress(
+            *columns, console=console, transient=True, expand=True, disable=not console.is_terminal
+        )
         self.task = self.progress.add_task(escape(title), total=None, run="")
 
     def __enter__(self) -> ProgressBar:
         self.progress.start()
         return self
 
-    def __exit__(self, kind: type[BaseException] | None, why: BaseException | None, trace: TracebackType | None) -> None:
+    def __exit__(
+        self,
+        kind: type[BaseException] | None,
+        why: BaseException | None,
+        trace: TracebackType | None,
+    ) -> None:
         self.progress.stop()
 
     def __call__(self, done: int, of: int, run: str) -> None:

@@ -1,4 +1,5 @@
-"""The commands that `spectrace sweep` can run, each with the `module:name` of its `Kind` (checker/spectrace/tools/sweeps/kind.py).
+"""The commands that `spectrace sweep` can run, each with the `module:name` of its `Kind`
+(checker/spectrace/tools/sweeps/kind.py).
 
 The table is here because the checker must not depend on the cluster code.
 """

@@ -22,20 +22,37 @@ class RemotePool:
     """Runs tasks on a cluster.  jobs: how many at a time (default: one for each processor)."""
 
     def __init__(self, cluster: RayCluster, models: Mapping[str, Model], jobs: int | None) -> None:
-        self.cluster, self.jobs = cluster, jobs
-        self.models = {source: cluster.ray.put(serialize(model)) for source, model in models.items()}
+        self.cluster = cluster
+        self.jobs = jobs
+        self.models = {
+            source: cluster.ray.put(serialize(model)) for source, model in models.items()
+        }
 
     def run(self, tasks: Iterable[Task]) -> Generator[tuple[str, SweepRun, Row]]:
         """Yields each run with its measurements, in order of completion."""
-        calls = [RemoteCall((key, run), _measured, (self.models[run.source], run), run.time_limit) for key, run in tasks]
-        for (key, run), found in CallPool(self.cluster, self.jobs or self.cluster.threads).results(calls):
-            yield key, run, make_failure_row(found.seconds, found.late, found.why) if isinstance(found, CallFailure) else found
+        calls = [
+            RemoteCall((key, run), _measured, (self.models[run.source], run), run.time_limit)
+            for key, run in tasks
+        ]
+        for (key, run), found in CallPool(self.cluster, self.jobs or self.cluster.threads).results(
+            calls
+        ):
+            yield (
+                key,
+                run,
+                make_failure_row(found.seconds, found.late, found.why)
+                if isinstance(found, CallFailure)
+                else found,
+            )
 
 
 @with_deep_stack
 def _measured(model: bytes, run: SweepRun) -> Row:
     memory = run.max_memory or int(available_memory() * MEMORY_SHARE / (os.cpu_count() or 1))
-    return {**measure_run(deserialize(model), replace(run, max_memory=memory)), "machine": describe_machine()}
+    return {
+        **measure_run(deserialize(model), replace(run, max_memory=memory)),
+        "machine": describe_machine(),
+    }
 
 
 __all__ = ["RemotePool"]

@@ -54,11 +54,17 @@ class Sweep(CommandResult):
     def lines(self) -> list[str]:
         lines = [self.plan.title] if self.plan.title else []
         for title, cells in self.tables():
-            shown, rest = cells[: MAX_LINES + 1], len(cells) - MAX_LINES - 1
-            lines += [*([""] if lines else []), title, *(f"  {line}" for line in table.align_table(shown))]
+            shown = cells[: MAX_LINES + 1]
+            rest = len(cells) - MAX_LINES - 1
+            lines += [
+                *([""] if lines else []),
+                title,
+                *(f"  {line}" for line in table.align_table(shown)),
+            ]
             lines += [f"  … and {rest:,} lines more; -o FILE.csv writes all"] if rest > 0 else []
         failed = [row for row in self.rows if row["verdict"] in FAILED]
-        reasons = {row["message"]: row for row in reversed(failed)}  # the first run with each message
+        # the first run with each message
+        reasons = {row["message"]: row for row in reversed(failed)}
         for text, row in list(reversed(reasons.items()))[:MAX_REASONS]:
             lines += ["", f"{row['verdict']}: {text}", f"  {row['repeated_by']}"]
         runs = format_count(len(self.rows), "run") + (f", {len(failed):,} failed" if failed else "")
@@ -67,8 +73,16 @@ class Sweep(CommandResult):
 
     def data(self) -> dict[str, Any]:
         found = self.columns
-        rows = [dict(zip(found, values, strict=True)) for values in zip(*found.values(), strict=True)]
-        return {"verdict": self.verdict, "title": self.plan.title, "ran": self.ran, "seconds": self.total, "runs": rows}
+        rows = [
+            dict(zip(found, values, strict=True)) for values in zip(*found.values(), strict=True)
+        ]
+        return {
+            "verdict": self.verdict,
+            "title": self.plan.title,
+            "ran": self.ran,
+            "seconds": self.total,
+            "runs": rows,
+        }
 
     def _repr_html_(self) -> str:
         """For notebooks."""
@@ -80,15 +94,21 @@ class Sweep(CommandResult):
     # files
 
     def save(self, output: str | Path) -> list[str]:
-        """Writes a file in the format given by its extension: csv, json, parquet, html, svg, png or pdf.  `-` is csv on stdout.
+        """Writes a file in the format given by its extension: csv, json, parquet, html, svg, png or
+        pdf.  `-` is csv on stdout.
 
-        With several plots, each file name also has the plot's name.  Returns the files.  Raises UsageError."""
+        With several plots, each file name also has the plot's name.  Returns the files.  Raises
+        UsageError.
+        """
         path = validate_output(output, self.plan)
         if path.suffix in PICTURES:
             from spectrace.tools.sweeps.plots import draw
 
             several = len(self.plan.plots) > 1
-            files = {path.with_stem(f"{path.stem}-{p.name}") if several else path: p for p in self.plan.plots}
+            files = {
+                path.with_stem(f"{path.stem}-{p.name}") if several else path: p
+                for p in self.plan.plots
+            }
             for file, plot in files.items():
                 write(file, draw(plot, self.rows, path.suffix[1:]))
             return [str(file) for file in files]
@@ -107,14 +127,20 @@ class Sweep(CommandResult):
 
 
 def validate_output(output: str | Path, plan: SweepPlan) -> Path:
-    """Checks that this output can be written for the plan, and returns its path.  Raises UsageError."""
+    """Checks that this output can be written for the plan, and returns its path.
+
+    Raises UsageError.
+    """
     path = Path(output)
     if not path.parent.is_dir():
         raise UsageError(f"cannot write {output}: there is no folder {path.parent}")
     if path.suffix not in ENDINGS and str(path) != "-":
         raise UsageError(f"{output}: the ending says what to write", f"one of {', '.join(ENDINGS)}")
     if path.suffix in PICTURES and not plan.plots:
-        raise UsageError(f"{output}: the sweep describes no plot", "begin one with [[plot]], and name its columns x and y")
+        raise UsageError(
+            f"{output}: the sweep describes no plot",
+            "begin one with [[plot]], and name its columns x and y",
+        )
     if path.suffix in PICTURES or (path.suffix == ".html" and plan.plots):
         from spectrace.tools.sweeps.plots import check_installed
 

@@ -52,7 +52,9 @@ COMMIT_DELAY = 0.2  # seconds until a postponed commit
 class RunStore:
     """The stored runs.  Each is committed when it is added, so a sweep that is killed loses none.
 
-    Only if runs end so fast that commits would slow the sweep down, a timer commits them together."""
+    Only if runs end so fast that commits would slow the sweep down, a timer commits them
+    together.
+    """
 
     def __init__(self, path: Path | None) -> None:
         """path: None keeps the runs in memory.  Raises UsageError."""
@@ -63,22 +65,35 @@ class RunStore:
         self._timer: threading.Timer | None = None
         self._failed = False
         self._base_lock = threading.RLock()
-        with self._reporting_errors("use", "--store names another file"), contextlib.ExitStack() as held:
+        with (
+            self._reporting_errors("use", "--store names another file"),
+            contextlib.ExitStack() as held,
+        ):
             if path is not None:
                 held.enter_context(_locked(path))
-                os.close(os.open(path, os.O_RDWR | os.O_CREAT, 0o666))  # SQLite would not say why it fails
+                # SQLite would not say why it fails
+                os.close(os.open(path, os.O_RDWR | os.O_CREAT, 0o666))
             self.base = sqlite3.connect(
-                ":memory:" if path is None else path, isolation_level=None, timeout=30, check_same_thread=False
+                ":memory:" if path is None else path,
+                isolation_level=None,
+                timeout=30,
+                check_same_thread=False,
             )
             held.callback(self.base.close)
             self._prepare()
             self._held = held.pop_all()
-        self.versions, self.machine = get_versions(), describe_machine()
+        self.versions = get_versions()
+        self.machine = describe_machine()
 
     def __enter__(self) -> RunStore:
         return self
 
-    def __exit__(self, kind: type[BaseException] | None, why: BaseException | None, trace: TracebackType | None) -> None:
+    def __exit__(
+        self,
+        kind: type[BaseException] | None,
+        why: BaseException | None,
+        trace: TracebackType | None,
+    ) -> None:
         with self._base_lock, self._held:
             self.commit()
 
@@ -95,7 +110,9 @@ class RunStore:
         (found,) = self.base.execute("PRAGMA user_version").fetchone()
         tables = [name for (name,) in self.base.execute("SELECT name FROM sqlite_master")]
         if found not in (0, FORMAT) or (tables and not found):
-            raise sqlite3.DatabaseError("it is of another program, or of a later version of spectrace")
+            raise sqlite3.DatabaseError(
+                "it is of another program, or of a later version of spectrace"
+            )
         if not found:
             columns = ", ".join(f"{name} {kind}" for name, kind in COLUMNS.items())
             self.base.execute("BEGIN IMMEDIATE")
@@ -105,21 +122,35 @@ class RunStore:
 
     def rows(self, keys: Iterable[str]) -> dict[str, Row]:
         """The stored runs with these keys."""
-        wanted, found = set(keys), {}
+        wanted = set(keys)
+        found = {}
         with self._base_lock, self._reporting_errors("read", "--store names another file"):
             self.commit()
             stored = self.base.execute(f"SELECT {', '.join(COLUMNS)} FROM runs").fetchall()
         for values in stored:
             row = dict(zip(COLUMNS, values, strict=True))
             if row["key"] in wanted:
-                found[row["key"]] = row | {name: json.loads(row[name]) for name in ("sizes", "settings", "figures")}
+                found[row["key"]] = row | {
+                    name: json.loads(row[name]) for name in ("sizes", "settings", "figures")
+                }
         return found
 
     def add(self, key: str, run: SweepRun, spec: str, found: Row, repeated_by: str) -> None:
         """Stores a finished run.  Raises UsageError."""
         figures = {name: value for name, value in found.items() if name not in COLUMNS}
         row = {
-            **{name: found.get(name) for name in ("verdict", "property", "message", "stopped_by", "exit", "seconds", "started")},
+            **{
+                name: found.get(name)
+                for name in (
+                    "verdict",
+                    "property",
+                    "message",
+                    "stopped_by",
+                    "exit",
+                    "seconds",
+                    "started",
+                )
+            },
             "key": key,
             "command": run.command,
             "spec": spec,
@@ -171,13 +202,15 @@ class RunStore:
 
 
 def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
-    """Can the stored row be reused for this run?  Not if it hit a limit that has since been raised, nor, with `retry`, if it
-    failed."""
+    """Can the stored row be reused for this run?  Not if it hit a limit that has since been raised,
+    nor, with `retry`, if it failed.
+    """
     if row is None or (retry and row["verdict"] in FAILED):
         return False
-    limit, before = {"time": (run.time_limit, row["time_limit"]), "memory": (run.max_memory, row["max_memory"])}.get(
-        row["stopped_by"], (0, 0)
-    )
+    limit, before = {
+        "time": (run.time_limit, row["time_limit"]),
+        "memory": (run.max_memory, row["max_memory"]),
+    }.get(row["stopped_by"], (0, 0))
     return before is None or (limit is not None and limit <= before)
 
 
@@ -224,7 +257,9 @@ def describe_machine() -> str:
     processor = platform.processor() or platform.machine()
     with contextlib.suppress(OSError, StopIteration):
         lines = Path("/proc/cpuinfo").read_text(encoding="utf-8", errors="replace").splitlines()
-        processor = next(line.split(":", 1)[1].strip() for line in lines if line.startswith("model name"))
+        processor = next(
+            line.split(":", 1)[1].strip() for line in lines if line.startswith("model name")
+        )
     return f"{os.cpu_count()} × {processor}, {platform.system()} {platform.release()}"
 
 

@@ -10,11 +10,20 @@ from statistics import fmean, stdev
 from typing import Any
 
 from spectrace.base.errors import UsageError
-from spectrace.tools.sweeps.kind import AFTER, BASE, Figure, Row, find_figure, format_label, format_value
+from spectrace.tools.sweeps.kind import (
+    AFTER,
+    BASE,
+    Figure,
+    Row,
+    find_figure,
+    format_label,
+    format_value,
+)
 from spectrace.tools.sweeps.plan import SweepPlan, kind_of
 
 REPEATED = ("seed", "repetition")  # runs that differ only in these are repetitions
-FORMULA = ("=", "+", "-", "@", "\t", "\r")  # a spreadsheet reads a cell that starts with one of these as a formula
+# a spreadsheet reads a cell that starts with one of these as a formula
+FORMULA = ("=", "+", "-", "@", "\t", "\r")
 UNITS = {
     "s": ((1e-6, "µs"), (1e-3, "ms"), (1.0, "s"), (60.0, "min"), (3600.0, "h")),
     "B": ((1.0, "B"), (1e3, "kB"), (1e6, "MB"), (1e9, "GB")),
@@ -24,38 +33,70 @@ UNITS = {
 def flatten_row(stored: Mapping[str, Any]) -> Row:
     """A stored run as one row."""
     kind = kind_of(stored["command"])
-    column, settings = kind.column, {n: value for n, value in stored["settings"].items() if kind.keys[n].flag}
+    column = kind.column
+    settings = {n: value for n, value in stored["settings"].items() if kind.keys[n].flag}
     sizes = {column(name): value for name, value in stored["sizes"].items()}
     first = {name: stored[name] for name in ("command", "spec", "instance")}
-    answer = {name: stored[name] for name in ("repetition", "verdict", "property", "message", "stopped_by")}
-    return {**first, **sizes, **settings, **answer, **stored["figures"], **{name: stored[name] for name in AFTER}}
+    answer = {
+        name: stored[name]
+        for name in ("repetition", "verdict", "property", "message", "stopped_by")
+    }
+    return {
+        **first,
+        **sizes,
+        **settings,
+        **answer,
+        **stored["figures"],
+        **{name: stored[name] for name in AFTER},
+    }
 
 
 def figures_of(plan: SweepPlan) -> dict[str, Figure]:
     """The figures that the plan asks for; by default all that its commands can measure."""
-    found = {f.name: f for c in dict.fromkeys(run.command for run in plan.runs.values()) for f in kind_of(c).figures}
-    return {name: f for name in plan.measure if (f := find_figure(name, found))} if plan.measure else found
+    found = {
+        f.name: f
+        for c in dict.fromkeys(run.command for run in plan.runs.values())
+        for f in kind_of(c).figures
+    }
+    return (
+        {name: f for name in plan.measure if (f := find_figure(name, found))}
+        if plan.measure
+        else found
+    )
 
 
 def to_columns(rows: Sequence[Row], figures: Iterable[str], wanted: bool) -> dict[str, list[Any]]:
-    """The rows as columns of equal length, each of one type.  wanted: if true, only the figures in `figures` are kept."""
+    """The rows as columns of equal length, each of one type.
+
+    wanted: if true, only the figures in `figures` are kept.
+    """
     named: dict[str, None] = {}
     for row in rows:
         named |= dict.fromkeys(row)
     head = [name for name in named if name not in AFTER]
     if wanted:
-        kinds, wanted_names = [kind_of(c) for c in {row["command"] for row in rows}], set(figures)
+        kinds = [kind_of(c) for c in {row["command"] for row in rows}]
+        wanted_names = set(figures)
         settings = {name for row in rows for name in kind_of(row["command"]).keys if name in row}
-        head = [n for n in head if n in settings or n in wanted_names or not any(kind.figure(n) for kind in kinds)]
-    return {name: _uniform([row.get(name) for row in rows]) for name in [*head, *(name for name in AFTER if name in named)]}
+        head = [
+            n
+            for n in head
+            if n in settings or n in wanted_names or not any(kind.figure(n) for kind in kinds)
+        ]
+    return {
+        name: _uniform([row.get(name) for row in rows])
+        for name in [*head, *(name for name in AFTER if name in named)]
+    }
 
 
-# ── repetitions ──────────────────────────────────────────────────────────────────────────────────────────────────────
+# repetitions
 
 
 @dataclass(frozen=True)
 class Mean:
-    """The mean of a figure, its standard deviation (None for a single value), and the number of values."""
+    """The mean of a figure, its standard deviation (None for a single value), and the number of
+    values.
+    """
 
     value: float
     deviation: float | None = None
@@ -63,7 +104,11 @@ class Mean:
 
     def scaled(self, factor: float) -> Mean:
         """The mean and the deviation divided by `factor`."""
-        return Mean(self.value / factor, None if self.deviation is None else self.deviation / factor, self.count)
+        return Mean(
+            self.value / factor,
+            None if self.deviation is None else self.deviation / factor,
+            self.count,
+        )
 
 
 def compute_mean(values: Sequence[Any]) -> Mean | None:
@@ -77,7 +122,9 @@ def compute_mean(values: Sequence[Any]) -> Mean | None:
 
 def choose_scale(largest: float, unit: str) -> tuple[float, str]:
     """A factor and its unit, so that numbers up to `largest` are easy to read."""
-    fitting = [(factor, name) for factor, name in UNITS.get(unit, ((1.0, unit),)) if abs(largest) >= factor]
+    fitting = [
+        (factor, name) for factor, name in UNITS.get(unit, ((1.0, unit),)) if abs(largest) >= factor
+    ]
     return fitting[-1] if fitting else UNITS.get(unit, ((1.0, unit),))[0]
 
 
@@ -85,12 +132,16 @@ def format_quantity(found: Mean, unit: str) -> str:
     """A mean as text, with its deviation and unit: `1,145`, `12.3 ± 0.4 ms`."""
     factor, name = choose_scale(found.value, unit)
     scaled = found.scaled(factor)
-    text = format_number(scaled.value) + (f" ± {format_number(float(f'{scaled.deviation:.2g}'))}" if scaled.deviation else "")
+    text = format_number(scaled.value) + (
+        f" ± {format_number(float(f'{scaled.deviation:.2g}'))}" if scaled.deviation else ""
+    )
     return f"{text} {name}" if name else text
 
 
 def axes_of(rows: Sequence[Row]) -> list[str]:
-    """The columns that identify what was run: instance, sizes and settings, except seed and repetition."""
+    """The columns that identify what was run: instance, sizes and settings, except seed and
+    repetition.
+    """
     found = dict.fromkeys(name for row in rows for name in row)
     others = {*AFTER, *BASE, *REPEATED} - {"instance"}
     return [name for name in found if name not in others and not _measured(name, rows)]
@@ -98,9 +149,9 @@ def axes_of(rows: Sequence[Row]) -> list[str]:
 
 def _measured(name: str, rows: Sequence[Row]) -> bool:
     """Is this column a measured figure rather than a size or setting?"""
-    return all(name not in kind_of(c).keys for c in {row["command"] for row in rows if name in row}) and any(
-        kind_of(c).figure(name) for c in {row["command"] for row in rows}
-    )
+    return all(
+        name not in kind_of(c).keys for c in {row["command"] for row in rows if name in row}
+    ) and any(kind_of(c).figure(name) for c in {row["command"] for row in rows})
 
 
 def format_number(value: float) -> str:
@@ -110,33 +161,60 @@ def format_number(value: float) -> str:
     return f"{value:,.0f}" if abs(value) >= 1000 else f"{value:.3g}"
 
 
-# ── as text ──────────────────────────────────────────────────────────────────────────────────────────────────────────
+# as text
 
 
-def build_tables(rows: Sequence[Row], figures: Mapping[str, Figure]) -> list[tuple[str, list[list[str]]]]:
-    """One table for each command and spec: a title with the values that all its runs share, and the cells, header row first."""
+def build_tables(
+    rows: Sequence[Row], figures: Mapping[str, Figure]
+) -> list[tuple[str, list[list[str]]]]:
+    """One table for each command and spec: a title with the values that all its runs share, and the
+    cells, header row first.
+    """
     parts: dict[tuple[str, str], list[Row]] = {}
     for row in rows:
         parts.setdefault((row["command"], row["spec"]), []).append(row)
     return [_table(command, spec, part, figures) for (command, spec), part in parts.items()]
 
 
-def _table(command: str, spec: str, rows: list[Row], figures: Mapping[str, Figure]) -> tuple[str, list[list[str]]]:
+def _table(
+    command: str, spec: str, rows: list[Row], figures: Mapping[str, Figure]
+) -> tuple[str, list[list[str]]]:
     kind = kind_of(command)
     axes = axes_of(rows)
-    shared = [name for name in axes if len({str(row[name]) for row in rows if row.get(name) is not None}) < 2]
+    shared = [
+        name
+        for name in axes
+        if len({str(row[name]) for row in rows if row.get(name) is not None}) < 2
+    ]
     varied = [name for name in axes if name not in shared]
-    measured = [f for name, f in figures.items() if kind.figure(name) and any(row.get(name) is not None for row in rows)]
+    measured = [
+        f
+        for name, f in figures.items()
+        if kind.figure(name) and any(row.get(name) is not None for row in rows)
+    ]
     same: dict[tuple[str, ...], list[Row]] = {}
     for row in rows:
         same.setdefault(tuple(format_label(row.get(name)) for name in varied), []).append(row)
     cells = [[*varied, "verdict", *(f.name for f in measured)]]
     for key, part in same.items():
         means = [(compute_mean([row.get(f.name) for row in part]), f.unit) for f in measured]
-        cells.append([*key, _answers(part), *(format_quantity(found, unit) if found else "" for found, unit in means)])
-    values = {name: next((row[name] for row in rows if row.get(name) is not None), None) for name in shared}
+        cells.append(
+            [
+                *key,
+                _answers(part),
+                *(format_quantity(found, unit) if found else "" for found, unit in means),
+            ]
+        )
+    values = {
+        name: next((row[name] for row in rows if row.get(name) is not None), None)
+        for name in shared
+    }
     title = f"{command} {spec}" + (f" · {values['instance']}" if values.get("instance") else "")
-    given = [f"{name} = {format_label(value)}" for name, value in values.items() if value is not None and name != "instance"]
+    given = [
+        f"{name} = {format_label(value)}"
+        for name, value in values.items()
+        if value is not None and name != "instance"
+    ]
     return title + (f": {', '.join(given)}" if given else ""), cells
 
 
@@ -147,23 +225,36 @@ def _answers(rows: list[Row]) -> str:
         why = row.get("property") or row.get("stopped_by")
         text = str(row["verdict"]).replace("_", " ") + (f" {why}" if why else "")
         counts[text] = counts.get(text, 0) + 1
-    return next(iter(counts)) if len(counts) == 1 else ", ".join(f"{text} {n} of {len(rows)}" for text, n in counts.items())
+    return (
+        next(iter(counts))
+        if len(counts) == 1
+        else ", ".join(f"{text} {n} of {len(rows)}" for text, n in counts.items())
+    )
 
 
 def align_table(cells: list[list[str]]) -> list[str]:
     """The lines of a table.  Columns of numbers are aligned on the right."""
     widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
-    right = [all(not x or x[0].isdigit() or x[0] == "-" for x in column[1:]) for column in zip(*cells, strict=True)]
+    right = [
+        all(not x or x[0].isdigit() or x[0] == "-" for x in column[1:])
+        for column in zip(*cells, strict=True)
+    ]
     return [
-        "  ".join(x.rjust(w) if r else x.ljust(w) for x, w, r in zip(line, widths, right, strict=True)).rstrip() for line in cells
+        "  ".join(
+            x.rjust(w) if r else x.ljust(w) for x, w, r in zip(line, widths, right, strict=True)
+        ).rstrip()
+        for line in cells
     ]
 
 
-# ── as files ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+# as files
 
 
 def to_csv(found: Mapping[str, list[Any]]) -> str:
-    """The columns as CSV.  Strings that a spreadsheet would read as formulas are prefixed with an apostrophe."""
+    """The columns as CSV.
+
+    Strings that a spreadsheet would read as formulas are prefixed with an apostrophe.
+    """
     file = io.StringIO()
     writer = csv.writer(file, lineterminator="\n")
     writer.writerow(found)
@@ -189,7 +280,10 @@ def to_parquet(found: Mapping[str, list[Any]]) -> bytes:
         try:
             import polars
         except ImportError:
-            raise UsageError("writing Parquet needs pyarrow or polars", "python -m pip install 'spectrace[sweep]'") from None
+            raise UsageError(
+                "writing Parquet needs pyarrow or polars",
+                "python -m pip install 'spectrace[sweep]'",
+            ) from None
         polars.DataFrame(found).write_parquet(file)
     return file.getvalue()
 
@@ -199,7 +293,11 @@ def _uniform(values: list[Any]) -> list[Any]:
     types = {type(v) for v in values if v is not None}
     if types <= {int, float} and all(abs(v) < 1 << 63 for v in values if v is not None):
         return [None if v is None else float(v) for v in values] if float in types else values
-    return values if len(types) < 2 and int not in types else [None if v is None else format_value(v) for v in values]
+    return (
+        values
+        if len(types) < 2 and int not in types
+        else [None if v is None else format_value(v) for v in values]
+    )
 
 
 __all__ = [

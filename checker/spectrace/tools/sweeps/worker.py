@@ -1,7 +1,8 @@
-"""A worker process that executes runs one after another, so that start-up and imports are paid only once.
+"""A worker process that executes runs one after another, so that start-up and imports are paid only
+once.
 
-It writes an empty line when it is ready.  Then it reads requests and writes answers, one JSON object per line.  It exits when its
-input is closed, even in the middle of a run.
+It writes an empty line when it is ready.  Then it reads requests and writes answers, one JSON
+object per line.  It exits when its input is closed, even in the middle of a run.
 """
 
 from __future__ import annotations
@@ -35,9 +36,11 @@ def main() -> None:
     """Serves the process that started this one."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     gc.set_threshold(100_000, 5, 100)  # most objects are long-lived, so collect rarely
-    answers, nothing = os.dup(1), os.open(os.devnull, os.O_WRONLY)
+    answers = os.dup(1)
+    nothing = os.open(os.devnull, os.O_WRONLY)
     os.dup2(nothing, 1)  # keep the output of libraries out of the answer stream
-    with contextlib.suppress(OSError):  # let the OOM killer pick this process, not the parent that holds the results
+    # let the OOM killer pick this process, not the parent that holds the results
+    with contextlib.suppress(OSError):
         Path("/proc/self/oom_score_adj").write_text("500", encoding="ascii")
     requests: queue.SimpleQueue[bytes] = queue.SimpleQueue()
     threading.Thread(target=_listen, args=(requests,), daemon=True).start()
@@ -49,7 +52,10 @@ def main() -> None:
             models[request["source"]] = model_of(Source(request["name"], request["text"]))
             continue
         run = msgspec.convert(request, SweepRun)
-        answer = msgspec.json.encode(call_with_stack(partial(measure_run, models[run.source], run))) + b"\n"
+        answer = (
+            msgspec.json.encode(call_with_stack(partial(measure_run, models[run.source], run)))
+            + b"\n"
+        )
         while answer:
             answer = answer[os.write(answers, answer) :]
 
@@ -62,7 +68,8 @@ def _listen(requests: queue.SimpleQueue[bytes]) -> None:
 
 def measure_run(model: Model, run: SweepRun) -> Row:
     """Executes a run and returns its figures.  An exception becomes a verdict."""
-    started, when = time.perf_counter(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    started = time.perf_counter()
+    when = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
     try:
         found = kind_of(run.command).measure(model, run)
     except Exception as why:

@@ -24,16 +24,27 @@ from spectrace_impl.runtime.wire import encode_frame
 
 
 class ClientHandler:
-    """The clients of one node.  `take`: called with a step that accepts a command; `tell`: with reports for the user."""
+    """The clients of one node.
+
+    `take`: called with a step that accepts a command; `tell`: with reports for the user.
+    """
 
     def __init__(
-        self, core: Core, recorder: Recorder | None, take: Callable[[Ready], None], tell: Callable[[dict[str, Any]], None]
+        self,
+        core: Core,
+        recorder: Recorder | None,
+        take: Callable[[Ready], None],
+        tell: Callable[[dict[str, Any]], None],
     ) -> None:
-        self.core, self.recorder, self.take, self.tell = core, recorder, take, tell
+        self.core = core
+        self.recorder = recorder
+        self.take = take
+        self.tell = tell
         service = core.plan.protocol.service
         self.replica = Replica(service, core.process) if service else None
         self.leads = False  # the node accepts commands now
-        self.exhausted: str | None = None  # which size limit keeps the node from accepting more commands
+        # which size limit keeps the node from accepting more commands
+        self.exhausted: str | None = None
 
     def request(self, c: Command, writer: asyncio.StreamWriter) -> None:
         """Handles one request."""
@@ -59,7 +70,13 @@ class ClientHandler:
         else:
             self._execute(replica, c, send, answer)
 
-    def _execute(self, replica: Replica, c: Command, send: Callable[[bool, Any], None], answer: Callable[[Any], None]) -> None:
+    def _execute(
+        self,
+        replica: Replica,
+        c: Command,
+        send: Callable[[bool, Any], None],
+        answer: Callable[[Any], None],
+    ) -> None:
         if self.recorder:
             self._record("invoke", c, op=c.op, args=c.args)
         try:
@@ -76,11 +93,14 @@ class ClientHandler:
 
     def _record(self, event: str, c: Command, **more: Any) -> None:
         assert self.recorder
-        self.recorder.line(time.time(), self.core.address.name, event, client=c.session, number=c.number, **more)
+        self.recorder.line(
+            time.time(), self.core.address.name, event, client=c.session, number=c.number, **more
+        )
 
     def _refusal(self, replica: Replica) -> str | None:
-        """Why a node that is ready for commands has refused one; None if the client should ask another node.  Also reports the
-        reason to the user, once."""
+        """Why a node that is ready for commands has refused one; None if the client should ask
+        another node.  Also reports the reason to the user, once.
+        """
         me = self.core.address
         if not replica.ready(self.core):
             return None

@@ -1,6 +1,7 @@
 """Group commit: all steps of one turn of the event loop are one transaction, with one sync.
 
-The messages and answers of a step are sent after its sync.  After a disk error nothing more is sent.
+The messages and answers of a step are sent after its sync.  After a disk error nothing more is
+sent.
 """
 
 from __future__ import annotations
@@ -14,11 +15,20 @@ from spectrace_impl.runtime.node.recording import Recording
 
 
 class GroupCommit:
-    """Collects steps in `batch` and commits them.  `failure` is the first disk error; `failed` is called then."""
+    """Collects steps in `batch` and commits them.
 
-    def __init__(self, name: str, disk: Disk, recording: Recording, failed: Callable[[], None]) -> None:
-        self.name, self.disk, self.recording, self.failed = name, disk, recording, failed
-        self.batch, self.scheduled = WriteBatch(), False
+    `failure` is the first disk error; `failed` is called then.
+    """
+
+    def __init__(
+        self, name: str, disk: Disk, recording: Recording, failed: Callable[[], None]
+    ) -> None:
+        self.name = name
+        self.disk = disk
+        self.recording = recording
+        self.failed = failed
+        self.batch = WriteBatch()
+        self.scheduled = False
         self.failure: str | None = None
 
     def schedule(self) -> None:
@@ -41,12 +51,21 @@ class GroupCommit:
         self.failed()
 
     def _commit(self) -> None:
-        batch, self.batch, self.scheduled = self.batch, WriteBatch(), False
+        batch = self.batch
+        self.batch = WriteBatch()
+        self.scheduled = False
         lines = self.recording.lines(batch)
-        if batch.persist or batch.inbox or batch.handled or batch.outbox or self.disk.changed_counters:
+        if (
+            batch.persist
+            or batch.inbox
+            or batch.handled
+            or batch.outbox
+            or self.disk.changed_counters
+        ):
             self.disk.commit(batch)
         else:
-            self.batch.acknowledged = batch.acknowledged  # not worth a sync: defer to the next batch
+            # not worth a sync: defer to the next batch
+            self.batch.acknowledged = batch.acknowledged
         self.recording.write(lines)  # before any message of these steps leaves
         for act in batch.then:
             act()

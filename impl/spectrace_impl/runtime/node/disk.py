@@ -1,7 +1,9 @@
-"""The disk of a node (SQLite): its durable variables and, in a reliable network, messages that are not handled or not delivered.
+"""The disk of a node (SQLite): its durable variables and, in a reliable network, messages that are
+not handled or not delivered.
 
-A batch of steps is one transaction; it is synced when `commit` returns.  The transaction also holds the latest lines of the
-node's record, so that a node that crashed can complete its file (records/journal.py).
+A batch of steps is one transaction; it is synced when `commit` returns.  The transaction also holds
+the latest lines of the node's record, so that a node that crashed can complete its file
+(records/journal.py).
 """
 
 from __future__ import annotations
@@ -31,11 +33,19 @@ create table if not exists recorded (one integer primary key, piece integer, pla
 create table if not exists outbox (target text, number integer, body blob, primary key (target, number)) without rowid;
 """
 
-DISK_ERRORS = {sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN}
+DISK_ERRORS = {
+    sqlite3.SQLITE_FULL,
+    sqlite3.SQLITE_IOERR,
+    sqlite3.SQLITE_READONLY,
+    sqlite3.SQLITE_CANTOPEN,
+}
 
 
 class DiskError(Exception):
-    """The file cannot be read or belongs to another node.  `disk`: the disk is full or broken, the file may be fine."""
+    """The file cannot be read or belongs to another node.
+
+    `disk`: the disk is full or broken, the file may be fine.
+    """
 
     def __init__(self, text: str, disk: bool = False) -> None:
         super().__init__(text)
@@ -73,7 +83,8 @@ class Disk:
     """The file of one node.  `types`: of its variables.  Raises DiskError."""
 
     def __init__(self, path: Path, types: dict[str, Type]) -> None:
-        self.path, self.types = path, types
+        self.path = path
+        self.types = types
         try:
             self.db = sqlite3.connect(path, isolation_level=None)
             self.db.execute("pragma journal_mode = wal")
@@ -104,8 +115,9 @@ class Disk:
     # reading
 
     def boot(self, lines: JournalChunk = NO_LINES) -> int:
-        """Increments and returns the number of starts.  Synced at once, as message ids contain it.  `lines`: the position in the
-        record."""
+        """Increments and returns the number of starts.  Synced at once, as message ids contain it.
+        `lines`: the position in the record.
+        """
         n = self.count("boots")
         self.commit(WriteBatch(lines=lines))
         return n
@@ -127,23 +139,41 @@ class Disk:
         return self.counters.get(name, 0)
 
     def state(self) -> dict[str, Value] | None:
-        """The variables; volatile ones are None.  None if the first start of the node was never committed.  Raises DiskError."""
+        """The variables; volatile ones are None.
+
+        None if the first start of the node was never committed.  Raises DiskError.
+        """
         if not self.counter("started"):
             return None
         try:
-            kept = {n: self._read(n, b) for n, b in self.db.execute("select * from vars") if n in self.types}
+            kept = {
+                n: self._read(n, b)
+                for n, b in self.db.execute("select * from vars")
+                if n in self.types
+            }
         except (sqlite3.Error, msgspec.DecodeError, TypeError, ValueError) as why:
             raise DiskError(f"{self.path} cannot be read: {why}") from None
         return {**dict.fromkeys(self.types), **kept}
 
     def _read(self, name: str, data: bytes) -> Value:
-        """A variable.  Items of a sequence and pairs of a map are in tables of their own; `data` then has only the length, or
-        the default value of a sparse map."""
+        """A variable.  Items of a sequence and pairs of a map are in tables of their own; `data`
+        then has only the length, or the default value of a sparse map.
+        """
         t = self.types[name]
-        if isinstance(t, MapOf) and isinstance(about := DECODER.decode(data), int | dict):  # older files have the whole map here
-            rows = self.db.execute("select key, value from pairs where name = ? order by key", (name,))
-            pairs = [(unpack(DECODER.decode(k), t.key), unpack(DECODER.decode(x), t.val)) for k, x in rows]
-            self.maps[name] = Sparse(unpack(about["rest"], t.val), pairs) if isinstance(about, dict) else Map(pairs)
+        # older files have the whole map here
+        if isinstance(t, MapOf) and isinstance(about := DECODER.decode(data), int | dict):
+            rows = self.db.execute(
+                "select key, value from pairs where name = ? order by key", (name,)
+            )
+            pairs = [
+                (unpack(DECODER.decode(k), t.key), unpack(DECODER.decode(x), t.val))
+                for k, x in rows
+            ]
+            self.maps[name] = (
+                Sparse(unpack(about["rest"], t.val), pairs)
+                if isinstance(about, dict)
+                else Map(pairs)
+            )
             return self.maps[name]
         if not isinstance(t, Seq):
             return unpack(DECODER.decode(data), t)
@@ -170,20 +200,28 @@ class Disk:
         self.db.execute("begin immediate")
         rows = [(n, self._write(n, v)) for n, v in batch.persist.items()]
         self.db.executemany("insert or replace into vars values (?, ?)", rows)
-        self.db.executemany("insert into inbox values (?, ?, ?)", [(*k, body) for k, body in batch.inbox.items()])
+        self.db.executemany(
+            "insert into inbox values (?, ?, ?)", [(*k, body) for k, body in batch.inbox.items()]
+        )
         self.db.executemany("delete from inbox where source = ? and number = ?", batch.handled)
         self.db.executemany("insert into outbox values (?, ?, ?)", batch.outbox)
-        self.db.executemany("delete from outbox where target = ? and number <= ?", list(batch.acknowledged.items()))
+        self.db.executemany(
+            "delete from outbox where target = ? and number <= ?", list(batch.acknowledged.items())
+        )
         if batch.lines:
             self.db.execute("insert or replace into recorded values (1, ?, ?, ?)", batch.lines)
         self.db.executemany(
-            "insert or replace into counters values (?, ?)", [(n, self.counters[n]) for n in self.changed_counters]
+            "insert or replace into counters values (?, ?)",
+            [(n, self.counters[n]) for n in self.changed_counters],
         )
         self.changed_counters.clear()
         self.db.execute("commit")
 
     def _write(self, name: str, v: Value) -> bytes:
-        """Writes the new items of a sequence or the changed pairs of a map.  Returns the value for the table `vars`."""
+        """Writes the new items of a sequence or the changed pairs of a map.
+
+        Returns the value for the table `vars`.
+        """
         t = self.types[name]
         if isinstance(t, MapOf) and isinstance(v, Map):
             old = self.maps.get(name)
@@ -191,10 +229,15 @@ class Disk:
                 self.db.execute("delete from pairs where name = ?", (name,))
                 old = None
             new = v.items() if old is None else v.new(old)
-            pairs = [(name, ENCODER.encode(pack(k, t.key)), ENCODER.encode(pack(x, t.val))) for k, x in new]
+            pairs = [
+                (name, ENCODER.encode(pack(k, t.key)), ENCODER.encode(pack(x, t.val)))
+                for k, x in new
+            ]
             self.db.executemany("insert or replace into pairs values (?, ?, ?)", pairs)
             self.maps[name] = v
-            return ENCODER.encode({"rest": pack(v.rest, t.val)} if isinstance(v, Sparse) else len(v))
+            return ENCODER.encode(
+                {"rest": pack(v.rest, t.val)} if isinstance(v, Sparse) else len(v)
+            )
         if not isinstance(t, Seq):
             return ENCODER.encode(pack(v, t))
         at = common_prefix_length(self.sequences.get(name, ()), v)

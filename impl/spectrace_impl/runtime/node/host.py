@@ -1,7 +1,8 @@
 """Runs a `Core` with real connections, disk and clock.
 
-A step is persisted and synced before its messages leave.  In a reliable network (`Plan.reliable`) a message is delivered exactly
-once, in the order in which its sender sent it, across broken connections and restarts.
+A step is persisted and synced before its messages leave.  In a reliable network (`Plan.reliable`) a
+message is delivered exactly once, in the order in which its sender sent it, across broken
+connections and restarts.
 """
 
 from __future__ import annotations
@@ -33,8 +34,9 @@ MAX_STEPS = 100  # steps in one turn of the event loop
 
 
 class Host:
-    """A running node.  It stops when `finished` is set, by a caller, a spec fault (`fault`) or a disk error (`failure`).
-    `tell` is called with reports for the user."""
+    """A running node.  It stops when `finished` is set, by a caller, a spec fault (`fault`) or a
+    disk error (`failure`).  `tell` is called with reports for the user.
+    """
 
     def __init__(
         self,
@@ -46,15 +48,19 @@ class Host:
         tell: Callable[[dict[str, Any]], None] = lambda report: None,
         journal: Journal | None = None,
     ) -> None:
-        self.plan, self.address, self.disk = plan, address, disk
-        self.listening, self.finished = asyncio.Event(), asyncio.Event()
+        self.plan = plan
+        self.address = address
+        self.disk = disk
+        self.listening = asyncio.Event()
+        self.finished = asyncio.Event()
         self.fault: SpecFault | None = None
         self.counts: Counter[str] = Counter()  # steps by the names of their actions
         self.core = Core(plan, address, random.Random())
         self.codec = Codec(plan, address)
         self.recording = Recording(self.core, recorder, journal)
         self.commits = GroupCommit(address.name, disk, self.recording, self.finished.set)
-        self.stored: dict[str, tuple[str, int]] = {}  # message id → its sender and number in the inbox on disk
+        # message id → its sender and number in the inbox on disk
+        self.stored: dict[str, tuple[str, int]] = {}
         self.links: dict[str, PeerLink] = {
             name: ReliableLink(address.name, name, endpoint, self.commits)
             if plan.reliable
@@ -66,7 +72,12 @@ class Host:
         self.timers = Timers(self.core, self.pulses, partial(self._guard, self._fire))
         self.clients = ClientHandler(self.core, recorder, self._accept, tell)
         self.server = NodeServer(
-            address.name, endpoints[address.name], self.links, self._receive, partial(self._guard, self.clients.request), tell
+            address.name,
+            endpoints[address.name],
+            self.links,
+            self._receive,
+            partial(self._guard, self.clients.request),
+            tell,
         )
 
     @property
@@ -90,7 +101,10 @@ class Host:
         await asyncio.gather(self.server.close(), *links, return_exceptions=True)
 
     def _guard(self, act: Callable[..., None], *args: Any) -> None:
-        """Calls a function unless the node has stopped.  A spec fault or a disk error in it stops the node."""
+        """Calls a function unless the node has stopped.
+
+        A spec fault or a disk error in it stops the node.
+        """
         if self.finished.is_set():
             return
         try:
@@ -116,7 +130,9 @@ class Host:
         self._work()
 
     def _work(self) -> None:
-        """Takes all steps that are possible now, yielding to the event loop after every MAX_STEPS."""
+        """Takes all steps that are possible now, yielding to the event loop after every
+        MAX_STEPS.
+        """
         for _ in range(MAX_STEPS):
             ready = self.core.poll() or self._eager()
             self._forget_dropped()
@@ -127,13 +143,21 @@ class Host:
 
     def _forget_dropped(self) -> None:
         """Removes messages from the disk that will never be handled."""
-        dropped, self.core.dropped = self.core.dropped or [], []
+        dropped = self.core.dropped or []
+        self.core.dropped = []
         for e in dropped:
             if handled := self.stored.pop(e.id, None):
                 self.commits.batch.handle(*handled)
 
     def _eager(self) -> Ready | None:
-        return next((ready for name in self.timers.eager() if (ready := self.core.attempt(name)) is not None), None)
+        return next(
+            (
+                ready
+                for name in self.timers.eager()
+                if (ready := self.core.attempt(name)) is not None
+            ),
+            None,
+        )
 
     def _fire(self, name: str) -> None:
         """Tries an action whose timer has expired."""
@@ -165,12 +189,15 @@ class Host:
         self.commits.schedule()
 
     def _store_messages(self, ready: Ready) -> None:
-        """In a reliable network, the batch also removes the handled message from the disk and adds the sent ones."""
+        """In a reliable network, the batch also removes the handled message from the disk and adds
+        the sent ones.
+        """
         batch = self.commits.batch
         if ready.received and (handled := self.stored.pop(ready.received.id, None)):
             batch.handle(*handled)
         for e in ready.send:
-            number, body = self.disk.count(f"to {e.target}"), self.codec.encode(e)
+            number = self.disk.count(f"to {e.target}")
+            body = self.codec.encode(e)
             if e.target == self.address.name:
                 batch.inbox[e.target, number] = body
                 batch.then.append(partial(self._soon, self._arrived_stored, e.target, number, e))
@@ -191,12 +218,15 @@ class Host:
 
     # messages that arrive
 
-    def _receive(self, source: str, connection: asyncio.StreamWriter, number: int, body: bytes) -> None:
+    def _receive(
+        self, source: str, connection: asyncio.StreamWriter, number: int, body: bytes
+    ) -> None:
         """Handles a frame from another node.  Raises BadFrame."""
         if number == PULSE:
             self.pulses.receive(source, body)
             return
-        e = self.codec.decode(source, body)  # before it is stored: an invalid message on disk would break every restart
+        # before it is stored: an invalid message on disk would break every restart
+        e = self.codec.decode(source, body)
         if not self.plan.reliable:
             self._guard(self._arrived, e)
             return

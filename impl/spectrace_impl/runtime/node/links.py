@@ -1,7 +1,8 @@
 """Connections to other nodes, for sending.  Each is opened again whenever it breaks.
 
-In a reliable network (bag, fifo, or a set network with `Protocol.reliable`) a message stays in the outbox on disk until the
-receiver has it on its own disk.  Otherwise it is sent once and may be lost.
+In a reliable network (bag, fifo, or a set network with `Protocol.reliable`) a message stays in the
+outbox on disk until the receiver has it on its own disk.  Otherwise it is sent once and may be
+lost.
 """
 
 from __future__ import annotations
@@ -19,7 +20,9 @@ from spectrace_impl.runtime.wire import MAX_SHORT_FRAME, BadFrame, encode_frame,
 
 MAX_WAITING = 1000  # messages kept while a lossy link is down
 MAX_UNSENT = 1 << 20  # messages kept while it is up: one step may send many
-MIN_PAUSE, MAX_PAUSE = 0.05, 1.0  # seconds between two attempts to connect; the pause doubles
+# seconds between two attempts to connect; the pause doubles
+MIN_PAUSE = 0.05
+MAX_PAUSE = 1.0
 NUMBER = msgspec.msgpack.Decoder(int)
 
 
@@ -27,7 +30,9 @@ class PeerLink:
     """The connection from the node `me` to `target`."""
 
     def __init__(self, me: str, target: str, endpoint: Endpoint) -> None:
-        self.me, self.target, self.endpoint = me, target, endpoint
+        self.me = me
+        self.target = target
+        self.endpoint = endpoint
         self.changed = asyncio.Event()  # there is something to send, or the connection is broken
         self.writer: asyncio.StreamWriter | None = None  # None while the link is down
 
@@ -54,7 +59,8 @@ class PeerLink:
             while not listener.done() and not writer.is_closing():
                 self.changed.clear()
                 if frames := self.due():
-                    writer.write(b"".join(frames))  # one write: asyncio logs a warning for repeated writes to a broken connection
+                    # one write: asyncio logs a warning for repeated writes to a broken connection
+                    writer.write(b"".join(frames))
                 await writer.drain()
                 await self.changed.wait()
         finally:
@@ -103,7 +109,10 @@ class LossyLink(PeerLink):
 
 
 class ReliableLink(PeerLink):
-    """A link of a reliable network.  It sends the outbox, again from the start after a reconnect."""
+    """A link of a reliable network.
+
+    It sends the outbox, again from the start after a reconnect.
+    """
 
     def __init__(self, me: str, target: str, endpoint: Endpoint, commits: GroupCommit) -> None:
         super().__init__(me, target, endpoint)

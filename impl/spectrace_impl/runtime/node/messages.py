@@ -7,20 +7,33 @@ import msgspec
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.wire import ENCODER, BadFrame, pack, packed_type, unpack
 
-BODY = msgspec.msgpack.Decoder(tuple[str, str, msgspec.Raw, dict[str, int]])  # id, name, fields, vector clock
+# id, name, fields, vector clock
+BODY = msgspec.msgpack.Decoder(tuple[str, str, msgspec.Raw, dict[str, int]])
 
 
 class Codec:
     """Encodes the messages that a node sends and decodes those that it receives."""
 
     def __init__(self, plan: ClusterPlan, address: Address) -> None:
-        self.plan, self.address = plan, address
-        self.types = {m.name: tuple(t for _, t in m.payload.fields) for m in plan.nodes.instance.messages.values()}
-        self.decoders = {m: msgspec.msgpack.Decoder(tuple[tuple(map(packed_type, ts))]) for m, ts in self.types.items()}  # type: ignore[misc]
+        self.plan = plan
+        self.address = address
+        self.types = {
+            m.name: tuple(t for _, t in m.payload.fields)
+            for m in plan.nodes.instance.messages.values()
+        }
+        self.decoders = {
+            m: msgspec.msgpack.Decoder(tuple[tuple(map(packed_type, ts))])
+            for m, ts in self.types.items()
+        }  # type: ignore[misc]
 
     def encode(self, e: Envelope) -> bytes:
         return ENCODER.encode(
-            [e.id, e.message, [pack(v, t) for v, t in zip(e.fields, self.types[e.message], strict=True)], e.clock]
+            [
+                e.id,
+                e.message,
+                [pack(v, t) for v, t in zip(e.fields, self.types[e.message], strict=True)],
+                e.clock,
+            ]
         )
 
     def decode(self, source: str, body: bytes) -> Envelope:
@@ -31,7 +44,15 @@ class Codec:
             values = tuple(unpack(d, t) for d, t in zip(decoded, self.types[message], strict=True))
         except (msgspec.DecodeError, KeyError, ValueError) as why:
             raise BadFrame(f"no message of this spec: {why}") from None
-        return Envelope(number, source, self.address.name, message, values, self.plan.addresses[source].party, clock)
+        return Envelope(
+            number,
+            source,
+            self.address.name,
+            message,
+            values,
+            self.plan.addresses[source].party,
+            clock,
+        )
 
 
 __all__ = ["Codec"]

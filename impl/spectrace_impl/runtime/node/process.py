@@ -1,7 +1,7 @@
 """One node as a process: `python -m spectrace_impl.runtime.node.process DIR NAME`.
 
-It writes one JSON object a line to standard output, for the supervisor (cluster.py): that it is listening, reports for the user,
-and how it ended.
+It writes one JSON object a line to standard output, for the supervisor (cluster.py): that it is
+listening, reports for the user, and how it ended.
 """
 
 from __future__ import annotations
@@ -30,9 +30,13 @@ from spectrace_impl.runtime.records.record import Recorder
 
 
 async def serve(cluster: ClusterConfig, folder: Path, name: str) -> Host:
-    """Runs one node until a signal arrives or its parent process ends.  Raises NodeError, DiskError, OSError."""
+    """Runs one node until a signal arrives or its parent process ends.
+
+    Raises NodeError, DiskError, OSError.
+    """
     plan = load_cluster_plan(cluster)
-    gc.freeze()  # modules and the plan stay: neither later collections nor the exit need to search them
+    # modules and the plan stay: neither later collections nor the exit need to search them
+    gc.freeze()
     gc.enable()
     address = plan.addresses[name]
     disk = Disk(folder / f"{name}.db", plan.process(address).vars)
@@ -80,7 +84,8 @@ def notify_supervisor(data: dict[str, Any]) -> None:
 @with_deep_stack
 def main() -> int:
     """Runs the node that the arguments name, and returns the exit code."""
-    folder, name = Path(sys.argv[1]), sys.argv[2]
+    folder = Path(sys.argv[1])
+    name = sys.argv[2]
     try:
         cluster = read_config(folder)
         if cluster is None:
@@ -93,17 +98,25 @@ def main() -> int:
         return Exit.USAGE
     fault = host.fault
     place = host.plan.nodes.instance.model.place(fault.fault.node) if fault else None
-    summary = {"steps": host.counts.total(), "actions": dict(host.counts), "fault": str(fault) if fault else None, "place": place}
+    summary = {
+        "steps": host.counts.total(),
+        "actions": dict(host.counts),
+        "fault": str(fault) if fault else None,
+        "place": place,
+    }
     notify_supervisor(summary)
     return Exit.FAULT if fault else Exit.OK
 
 
 def _failed(name: str, why: Exception) -> int:
-    """Reports why a node cannot run, and returns the exit code.  In the report, `alone` says that the reason is the node's disk,
-    so the other nodes can go on."""
+    """Reports why a node cannot run, and returns the exit code.  In the report, `alone` says that
+    the reason is the node's disk, so the other nodes can go on.
+    """
     known = isinstance(why, NodeError | DiskError | UsageError)
     disk = isinstance(why, OSError) or (isinstance(why, DiskError) and why.disk)
-    notify_supervisor({"failed": str(why) if known else f"{name}: {failure_from(why).message}", "alone": disk})
+    notify_supervisor(
+        {"failed": str(why) if known else f"{name}: {failure_from(why).message}", "alone": disk}
+    )
     return Exit.USAGE if known else failure_from(why).exit
 
 

@@ -1,8 +1,8 @@
 """Decides which steps of a real node are recorded, and when their lines are written.
 
-Repeated steps are left out.  In a set network messages may arrive again, so a step that changes nothing and was already taken in
-the same state simply resends the same messages with the same ids.  The record is valid without it, and an idle node writes
-nothing.
+Repeated steps are left out.  In a set network messages may arrive again, so a step that changes
+nothing and was already taken in the same state simply resends the same messages with the same ids.
+The record is valid without it, and an idle node writes nothing.
 """
 
 from __future__ import annotations
@@ -22,13 +22,20 @@ MAX_REMEMBERED = 10_000  # no-op steps remembered to detect repeats
 
 
 class Recording:
-    """The record of one node.  Without `recorder` nothing is recorded; without `journal` the recorder writes elsewhere."""
+    """The record of one node.
+
+    Without `recorder` nothing is recorded; without `journal` the recorder writes elsewhere.
+    """
 
     def __init__(self, core: Core, recorder: Recorder | None, journal: Journal | None) -> None:
-        self.core, self.recorder, self.journal = core, recorder, journal
+        self.core = core
+        self.recorder = recorder
+        self.journal = journal
         self.omits_repeats = recorder is not None and core.plan.network == "set"
-        self.unchanged: dict[Any, tuple[Envelope, ...]] = {}  # steps since the last change of the state → their messages
-        self.last_recorded: tuple[dict[str, int], int] = ({}, 0)  # vector clock and message counter after the last recorded step
+        # steps since the last change of the state → their messages
+        self.unchanged: dict[Any, tuple[Envelope, ...]] = {}
+        # vector clock and message counter after the last recorded step
+        self.last_recorded: tuple[dict[str, int], int] = ({}, 0)
 
     def boot(self, disk: Disk) -> tuple[int, State | None]:
         """Opens the record.  Returns the number of starts, and the variables on disk."""
@@ -42,7 +49,10 @@ class Recording:
         return boots, stored
 
     def _begin(self, state: State | None, clock: dict[str, int], sent: tuple[int, int]) -> None:
-        """Begins a record, or a new piece that continues from `state`.  sent: as for `Recorder.resume`."""
+        """Begins a record, or a new piece that continues from `state`.
+
+        sent: as for `Recorder.resume`.
+        """
         assert self.recorder
         piece = {"piece": self.journal.piece} if self.journal else {}
         self.recorder.begin(time.time(), **piece, part=True if state is not None else None)
@@ -50,12 +60,24 @@ class Recording:
             self.recorder.resume(time.time(), self.core.address.name, state, clock, sent)
 
     def filter(self, ready: Ready) -> tuple[Ready, bool]:
-        """The step as it takes effect, and whether to record it.  A repeated step gets the messages of the first one."""
+        """The step as it takes effect, and whether to record it.
+
+        A repeated step gets the messages of the first one.
+        """
         if ready.changed:
             self.unchanged.clear()
-        elif self.omits_repeats and ready.request is None and ready.action.action.kind not in ("start", "restart"):
+        elif (
+            self.omits_repeats
+            and ready.request is None
+            and ready.action.action.kind not in ("start", "restart")
+        ):
             e = ready.received
-            key = id(ready.action), ready.params, ready.choices, e and (e.source, e.message, e.fields)
+            key = (
+                id(ready.action),
+                ready.params,
+                ready.choices,
+                e and (e.source, e.message, e.fields),
+            )
             if (before := self.unchanged.get(key)) is not None:
                 self.core.clock, self.core.sent = self.last_recorded
                 return replace(ready, send=before, clock=self.core.clock), False

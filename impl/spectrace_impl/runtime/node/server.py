@@ -1,4 +1,7 @@
-"""Accepts connections.  A peer introduces itself, as another node or as a client, and then sends frames."""
+"""Accepts connections.
+
+A peer introduces itself, as another node or as a client, and then sends frames.
+"""
 
 from __future__ import annotations
 
@@ -29,9 +32,11 @@ class NodeServer:
     """The listening socket of one node.
 
     `nodes`: the names of the other nodes.
-    `receive`: called with the sender, the connection, and number and body of a message; raises BadFrame.
+    `receive`: called with the sender, the connection, and number and body of a message; raises
+    BadFrame.
     `request`: called with the command of a client and the connection.
-    `tell`: called with reports for the user."""
+    `tell`: called with reports for the user.
+    """
 
     def __init__(
         self,
@@ -42,8 +47,12 @@ class NodeServer:
         request: Callable[[Command, asyncio.StreamWriter], None],
         tell: Callable[[dict[str, Any]], None],
     ) -> None:
-        self.name, self.endpoint, self.nodes = name, endpoint, nodes
-        self.receive, self.request, self.tell = receive, request, tell
+        self.name = name
+        self.endpoint = endpoint
+        self.nodes = nodes
+        self.receive = receive
+        self.request = request
+        self.tell = tell
         self.listener: asyncio.Server | None = None
         self.connections: set[asyncio.Task[None]] = set()
         self.invalid = 0  # invalid connections since the last report
@@ -96,7 +105,9 @@ class NodeServer:
             writer.close()
             self.connections.discard(task)
 
-    async def _serve_client(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def _serve_client(
+        self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
+    ) -> None:
         while True:
             match await read_frame(reader, MAX_SHORT_FRAME):
                 case [str() as session, int() as number, str() as op, *args]:
@@ -111,7 +122,8 @@ class NodeServer:
             who = ":".join(map(str, (writer.get_extra_info("peername") or ("somebody",))[:2]))
             more = f" ({self.invalid - 1:,} more since the last report)" if self.invalid > 1 else ""
             self.tell({"odd": f"has closed a connection from {who}: {why}{more}"})
-            self.invalid, self.next_report = 0, time.monotonic() + REPORT_INTERVAL
+            self.invalid = 0
+            self.next_report = time.monotonic() + REPORT_INTERVAL
 
 
 __all__ = ["NodeError", "NodeServer"]

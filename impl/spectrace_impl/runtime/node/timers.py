@@ -1,4 +1,6 @@
-"""The timers of a node's spontaneous actions, and the pulses (heartbeats) on which its failure detectors depend."""
+"""The timers of a node's spontaneous actions, and the pulses (heartbeats) on which its failure
+detectors depend.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +25,8 @@ class Pulses:
     """Sends the pulse of a node to its peers, and keeps theirs."""
 
     def __init__(self, core: Core, links: Mapping[str, PeerLink]) -> None:
-        self.core, self.links = core, links
+        self.core = core
+        self.links = links
         self.received: dict[str, tuple[float, Any]] = {}  # node → time of arrival, content
         self.timer: asyncio.TimerHandle | None = None
 
@@ -58,7 +61,9 @@ class Timers:
     """The timers of one node.  `fire`: called with the name of an action that is due."""
 
     def __init__(self, core: Core, pulses: Pulses, fire: Callable[[str], None]) -> None:
-        self.core, self.pulses, self.fire = core, pulses, fire
+        self.core = core
+        self.pulses = pulses
+        self.fire = fire
         self.protocol = core.plan.protocol
         self.handles: dict[str, asyncio.TimerHandle] = {}
         self.previous: dict[str, Snapshot] = {}  # action → snapshot when it was last due
@@ -80,7 +85,9 @@ class Timers:
     def eager(self) -> Iterator[str]:
         """The actions without a timer, which are tried after every step."""
         names = self.core.process.spontaneous
-        return (n for n in names if self.protocol.timer(n).eager and not self.protocol.needs_client(n))
+        return (
+            n for n in names if self.protocol.timer(n).eager and not self.protocol.needs_client(n)
+        )
 
     def _arm(self, name: str) -> None:
         timer = self.protocol.timer(name)
@@ -94,7 +101,8 @@ class Timers:
     def _expire(self, name: str) -> None:
         self._arm(name)
         if unless := self.protocol.timer(name).unless:
-            before, now = self.previous.get(name), Snapshot(self.core.state, self.pulses.latest())
+            before = self.previous.get(name)
+            now = Snapshot(self.core.state, self.pulses.latest())
             self.previous[name] = now
             if unless(now, self.core.address.identity, before):
                 return

@@ -1,6 +1,8 @@
-"""Encodes values as JSON with functions that are generated and compiled once for each type, as `dataclasses` does.
+"""Encodes values as JSON with functions that are generated and compiled once for each type, as
+`dataclasses` does.
 
-A generated function takes a value apart with a pattern of names and puts the names into an f-string: a record
+A generated function takes a value apart with a pattern of names and puts the names into an
+f-string: a record
 `Vote(bal, val)` becomes `_, [v1, v2] = given` and `{"bal":{v1},"val":{…v2…}}`.
 """
 
@@ -12,7 +14,22 @@ from typing import Any
 import msgspec
 
 from spectrace.core.typed.sequences import common_prefix_length
-from spectrace.core.typed.types import Bool, Enum, Int, MapOf, Option, Record, Seq, Set, Sort, Tuple, Type, Union, card, is_sparse
+from spectrace.core.typed.types import (
+    Bool,
+    Enum,
+    Int,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Sort,
+    Tuple,
+    Type,
+    Union,
+    card,
+    is_sparse,
+)
 from spectrace.core.typed.values import MIN_TRACKED_KEYS, REST
 from spectrace.report.display import natural_sort_key
 from spectrace.report.trace import JsonEncoder
@@ -20,7 +37,8 @@ from spectrace.report.trace import JsonEncoder
 ENCODER = msgspec.json.Encoder()
 CACHED_VALUES = 10_000  # texts kept in each cache
 CACHED_SET = 8  # sets of at most this many elements are cached
-ESCAPED = str.maketrans({"{": "{{", "}": "}}", "'": "\\'", "\\": "\\\\"})  # for the constant parts of an f-string
+# for the constant parts of an f-string
+ESCAPED = str.maketrans({"{": "{{", "}": "}}", "'": "\\'", "\\": "\\\\"})
 COMMA = ",".join
 Encode = Callable[[Any], str]
 
@@ -67,14 +85,23 @@ class Encoders:
         return self.fields(fields, f'"message":"{name}"{"," if fields else ""}')
 
     def variable(self, name: str, t: Type) -> Callable[[dict[str, Any], Any], str]:
-        """A function that encodes a variable with its name.  Its first argument holds the last encoded value of each variable, so
-        that a sequence or map is encoded as a difference if at most half of it changed."""
+        """A function that encodes a variable with its name.  Its first argument holds the last
+        encoded value of each variable, so that a sequence or map is encoded as a difference if at
+        most half of it changed.
+        """
         name, prefix = repr(name), f'"{name}":'.translate(ESCAPED)
         pattern, template = self._template(t)
         if not isinstance(t, Seq | MapOf):
-            return self._define("last, given", f"{pattern} = given", f"return f'{prefix}{template}'")
+            return self._define(
+                "last, given", f"{pattern} = given", f"return f'{prefix}{template}'"
+            )
         before = f"old, last[{name}] = last.get({name}), {pattern}", "if old:"
-        return self._define("last, " + pattern, *before, *self._difference(t, prefix, pattern), f"return f'{prefix}{template}'")
+        return self._define(
+            "last, " + pattern,
+            *before,
+            *self._difference(t, prefix, pattern),
+            f"return f'{prefix}{template}'",
+        )
 
     def _difference(self, t: Seq | MapOf, prefix: str, v: str) -> Sequence[str]:
         """Lines of code that return the difference between `old` and `v`, if it is small."""
@@ -82,12 +109,22 @@ class Encoders:
             pattern, template = self._template(t.elem)
             new = f"add = COMMA([f'{template}' for {pattern} in {v}[keep:]])"
             result = f"""return f'{prefix}{{{{"keep":{{keep}},"add":[{{add}}]}}}}'"""
-            return f" keep = COMMON(old, {v})", f" if 2 * keep > len({v}):", f"  {new}", f"  {result}"
-        keys, (pattern, template) = self._keys(), self._template(t.val)
+            return (
+                f" keep = COMMON(old, {v})",
+                f" if 2 * keep > len({v}):",
+                f"  {new}",
+                f"  {result}",
+            )
+        keys = self._keys()
+        (pattern, template) = self._template(t.val)
         pairs = f"{v}.items()" if card(t.key) < MIN_TRACKED_KEYS else f"{v}.new(old)"
         each = f"for k, x in {pairs} if x is not old[k] and x != old[k] for {pattern} in (x,)"
         new = f"add = [f'[{{{keys}[k]}},{template}]' {each}]"
-        return f" {new}", f" if add and 2 * len(add) <= len({v}):", f"  return f'{prefix}[{{COMMA(add)}}]'"
+        return (
+            f" {new}",
+            f" if add and 2 * len(add) <= len({v}):",
+            f"  return f'{prefix}[{{COMMA(add)}}]'",
+        )
 
     def _keys(self) -> str:
         return self._bind(BoundedCache(lambda k: to_json(self.plain.display.value(k))))
@@ -108,7 +145,9 @@ class Encoders:
 
     def _fields(self, fields: Sequence[tuple[str, Type]]) -> tuple[str, str]:
         found = [(n, *self._template(t)) for n, t in fields]
-        return "[" + ", ".join(p for _, p, _ in found) + "]", ",".join(f'"{n}":{template}' for n, _, template in found)
+        return "[" + ", ".join(p for _, p, _ in found) + "]", ",".join(
+            f'"{n}":{template}' for n, _, template in found
+        )
 
     def _expression(self, t: Type) -> str:
         """An expression that encodes `@`."""
@@ -120,34 +159,62 @@ class Encoders:
                 return self._bind({m: to_json(m) for m in members}) + "[@]"
             case Sort(name, _):
                 given = plain.instance.names.get(name)
-                identities = BoundedCache(lambda v: to_json(plain.display.identity(v)) if given else f'"{name}{v.index + 1}"')
+                identities = BoundedCache(
+                    lambda v: (
+                        to_json(plain.display.identity(v)) if given else f'"{name}{v.index + 1}"'
+                    )
+                )
                 return self._bind(identities) + "[@]"
             case Option(e):
                 return f'("null" if @ is None else {self._bind(self.value(e))}(@))'
             case Union(variants):
-                named = {r.name: self.fields(r.fields, f'"record":"{r.name}"{"," if r.fields else ""}') for r in variants}
+                named = {
+                    r.name: self.fields(r.fields, f'"record":"{r.name}"{"," if r.fields else ""}')
+                    for r in variants
+                }
                 return self._bind(lambda v: f"{{{named[v.name](v.values)}}}") + "(@)"
             case Tuple(es):
                 parts = [self.value(e) for e in es]
-                return self._bind(lambda v: f"[{COMMA([f(x) for f, x in zip(parts, v, strict=True)])}]") + "(@)"
+                return (
+                    self._bind(
+                        lambda v: f"[{COMMA([f(x) for f, x in zip(parts, v, strict=True)])}]"
+                    )
+                    + "(@)"
+                )
             case Seq(e, _):
                 pattern, template = self._template(e)
-                return self._bind(self._function("v", f"'[' + COMMA([f'{template}' for {pattern} in v]) + ']'")) + "(@)"
+                return (
+                    self._bind(
+                        self._function(
+                            "v", f"'[' + COMMA([f'{template}' for {pattern} in v]) + ']'"
+                        )
+                    )
+                    + "(@)"
+                )
             case MapOf(_, e):
                 pattern, template = self._template(e)
                 each = f"[f'{{{self._keys()}[k]}}:{template}' for k, {pattern} in v.items()]"
                 if is_sparse(t):
-                    rest, listed = self.value(e), self._function("v", f"COMMA({each})")
-                    return self._bind(lambda v: f'{{"{REST}":{rest(v.rest)}{"," if v else ""}{listed(v)}}}') + "(@)"
+                    rest = self.value(e)
+                    listed = self._function("v", f"COMMA({each})")
+                    return (
+                        self._bind(
+                            lambda v: f'{{"{REST}":{rest(v.rest)}{"," if v else ""}{listed(v)}}}'
+                        )
+                        + "(@)"
+                    )
                 return self._bind(self._function("v", f"'{{' + COMMA({each}) + '}}'")) + "(@)"
             case Set(e, _):
-                order, element = BoundedCache(lambda x: natural_sort_key(plain.display.value(x))), self.value(e)
+                order = BoundedCache(lambda x: natural_sort_key(plain.display.value(x)))
+                element = self.value(e)
 
                 def elements(v: frozenset[Any]) -> str:
                     return f"[{','.join([element(x) for x in sorted(v, key=order.__getitem__)])}]"
 
                 sets = BoundedCache(elements)
-                return self._bind(lambda v: sets[v] if len(v) <= CACHED_SET else elements(v)) + "(@)"
+                return (
+                    self._bind(lambda v: sets[v] if len(v) <= CACHED_SET else elements(v)) + "(@)"
+                )
         return self._bind(lambda v: to_json(plain.value(v))) + "(@)"
 
     def _function(self, pattern: str, result: str) -> Encode:

@@ -1,12 +1,15 @@
-"""The record of one real node: a file of limited size that is consistent with the node's disk after any crash.
+"""The record of one real node: a file of limited size that is consistent with the node's disk after
+any crash.
 
-The lines of a step are committed in the same transaction as the step (node/disk.py) and then written here.  `open` completes the
-file from the last transaction, so a crash in between, or in the middle of a line, loses nothing.
+The lines of a step are committed in the same transaction as the step (node/disk.py) and then
+written here.  `open` completes the file from the last transaction, so a crash in between, or in the
+middle of a line, loses nothing.
 
-The record has two pieces: NAME.ndjson and the older NAME.ndjson.old.  A piece that has grown to half of the limit replaces the
-older one.  Each piece begins with the state of the node.
+The record has two pieces: NAME.ndjson and the older NAME.ndjson.old.  A piece that has grown to
+half of the limit replaces the older one.  Each piece begins with the state of the node.
 
-Invariant: from its first line on, a piece has every step of its node, except repeated ones (node/recording.py).
+Invariant: from its first line on, a piece has every step of its node, except repeated ones
+(node/recording.py).
 """
 
 from __future__ import annotations
@@ -35,19 +38,26 @@ class Journal:
     """The two pieces of a record.  `limit`: bytes of both together."""
 
     def __init__(self, path: Path, limit: int = RECORD_BYTES) -> None:
-        self.path, self.limit = path, limit
+        self.path = path
+        self.limit = limit
         self.piece = self.size = 0
         self.file = -1
 
     def open(self, last: JournalChunk | None) -> bool:
-        """Opens the newest piece, completes it with `last`, the lines of the last transaction, and returns True.  If there is no
-        such piece or steps are missing from it, begins a new piece and returns False."""
-        begun = last is not None and last.offset == 0 and last.text  # the transaction has the first lines of its piece
-        self.piece = read_segment_number(self.path) or (last.piece if last and begun and self.path.exists() else 0)
+        """Opens the newest piece, completes it with `last`, the lines of the last transaction, and
+        returns True.  If there is no such piece or steps are missing from it, begins a new piece
+        and returns False.
+        """
+        # the transaction has the first lines of its piece
+        begun = last is not None and last.offset == 0 and last.text
+        self.piece = read_segment_number(self.path) or (
+            last.piece if last and begun and self.path.exists() else 0
+        )
         if last and self.piece and self._complete(last):
             self.file = os.open(self.path, os.O_WRONLY | os.O_APPEND)
             return True
-        self.piece = max(self.piece, last.piece if last else 0) + 1  # skip a number, to show that the pieces are not contiguous
+        # skip a number, to show that the pieces are not contiguous
+        self.piece = max(self.piece, last.piece if last else 0) + 1
         self.next()
         return False
 
@@ -72,7 +82,8 @@ class Journal:
         if self.path.exists() and self.path.stat().st_size:
             os.replace(self.path, older_path(self.path))
         self.file = os.open(self.path, os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_TRUNC, 0o666)
-        self.piece, self.size = self.piece + 1, 0
+        self.piece = self.piece + 1
+        self.size = 0
 
     @property
     def full(self) -> bool:
@@ -102,7 +113,8 @@ def older_path(path: Path) -> Path:
 
 def list_segments(path: Path) -> list[Path]:
     """The contiguous pieces of a record, the older one first."""
-    before, now = read_segment_number(older_path(path)), read_segment_number(path)
+    before = read_segment_number(older_path(path))
+    now = read_segment_number(path)
     return [older_path(path), path] if before and now == before + 1 else [path]
 
 

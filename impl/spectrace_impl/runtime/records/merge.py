@@ -15,7 +15,9 @@ from spectrace_impl.runtime.records.journal import list_segments
 
 
 def merge_records(files: list[Path]) -> Iterator[bytes]:
-    """The lines of several records as one record: first the line about the run, then all events in a causal order."""
+    """The lines of several records as one record: first the line about the run, then all events in
+    a causal order.
+    """
     existing = [f for f in files if f.exists()]
     headers = [next((x.data for x in _all(f)), {}) for f in existing]
     n = 0
@@ -32,7 +34,10 @@ def _all(path: Path) -> Iterator[LogLine]:
 
 
 def _events(path: Path) -> Iterator[LogLine]:
-    """The events of all pieces.  The second piece repeats the state of the node; that line is left out."""
+    """The events of all pieces.
+
+    The second piece repeats the state of the node; that line is left out.
+    """
     begun = False
     for line in _all(path):
         event = line.data.get("event")

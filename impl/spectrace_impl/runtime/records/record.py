@@ -8,8 +8,9 @@
      "sent": [{"id": "Acceptor1.1.1", "to": "Proposer-0", "message": "Promise", "acc": "Acceptor1", ...}],
      "persisted": ["promised"], "clock": {"Acceptor1": 2, "Proposer-0": 2}, "state": {"promised": 0}}
 
-The first line describes the run; checker/spectrace/conformance/records/ validates the others against the spec.  `clients` in it names the
-action that accepts commands of clients, and `service` says where the committed commands are.
+The first line describes the run; checker/spectrace/conformance/records/ validates the others
+against the spec.  `clients` in it names the action that accepts commands of clients, and `service`
+says where the committed commands are.
 
 | key | meaning |
 |---|---|
@@ -20,15 +21,17 @@ action that accepts commands of clients, and `service` says where the committed 
 | `choices` | [name, value] of each `choose`, in order |
 | `state` | the variables that changed, or all of them |
 
-`resume` gives the state of a node whose earlier steps are not in the record; the first line then has `part`.
+`resume` gives the state of a node whose earlier steps are not in the record; the first line then
+has `part`.
 
-Values are plain JSON: identities by name, sets as sorted lists, maps as objects, integers of more than 63 bits as strings.  The
-size of a line depends on the change, not on the state.  If a node has recorded a sequence before, `{"keep": n, "add": [...]}` is
-its first n items and new ones; of a map, `[[key, value], ...]` are the changed pairs.  A map with a huge key type lists the pairs
-that differ from its default, which has the key "else".
+Values are plain JSON: identities by name, sets as sorted lists, maps as objects, integers of more
+than 63 bits as strings.  The size of a line depends on the change, not on the state.  If a node has
+recorded a sequence before, `{"keep": n, "add": [...]}` is its first n items and new ones; of a map,
+`[[key, value], ...]` are the changed pairs.  A map with a huge key type lists the pairs that differ
+from its default, which has the key "else".
 
-Recording must be cheap.  Steps are collected and encoded in batches, constant parts of lines are cached, and a message to several
-nodes is encoded once.
+Recording must be cheap.  Steps are collected and encoded in batches, constant parts of lines are
+cached, and a message to several nodes is encoded once.
 """
 
 from __future__ import annotations
@@ -50,36 +53,59 @@ TIMER = '"timer"'
 
 
 class ConstantParts(NamedTuple):
-    """The constant parts of the lines of one action of one node, for one set of persisted variables."""
+    """The constant parts of the lines of one action of one node, for one set of persisted
+    variables.
+    """
 
     head: str
-    varies: bool  # `_varying` is needed: there are parameters or choices, or all variables are written in full
+    # `_varying` is needed: there are parameters or choices, or all variables are written in full
+    varies: bool
     spontaneous: bool
     persisted: str
     last: dict[str, Any]  # the last recorded value of each variable of the node
 
 
 class Recorder:
-    """Writes the lines of a run with `write`, in batches.  `whole`: each step has all variables of its node."""
+    """Writes the lines of a run with `write`, in batches.
 
-    def __init__(self, plan: ClusterPlan, write: Callable[[bytes], Any], whole: bool = False) -> None:
-        self.plan, self.write, self.whole = plan, write, whole
-        self.n, self.latest, self.at = 0, -1.0, "0.000000"
+    `whole`: each step has all variables of its node.
+    """
+
+    def __init__(
+        self, plan: ClusterPlan, write: Callable[[bytes], Any], whole: bool = False
+    ) -> None:
+        self.plan = plan
+        self.write = write
+        self.whole = whole
+        self.n = 0
+        self.latest = -1.0
+        self.at = "0.000000"
         self.pending: list[tuple[float, Ready | str]] = []
         self.encoders = Encoders(JsonEncoder(plan.nodes.instance))
-        self.messages = {m.name: self.encoders.message(m.name, m.payload.fields) for m in plan.nodes.instance.messages.values()}
-        self.params = {id(a): self.encoders.fields(a.params) for a in plan.nodes.actions if a.params}
+        self.messages = {
+            m.name: self.encoders.message(m.name, m.payload.fields)
+            for m in plan.nodes.instance.messages.values()
+        }
+        self.params = {
+            id(a): self.encoders.fields(a.params) for a in plan.nodes.actions if a.params
+        }
         own = plan.nodes.instance.vars.items()
         types = {n: v.type.val if v.keyed and isinstance(v.type, MapOf) else v.type for n, v in own}
         self.variables = {n: self.encoders.variable(n, t) for n, t in types.items()}
-        self.last: dict[str, dict[str, Any]] = {n: {} for n in plan.addresses}  # node → variable → last recorded value
+        # node → variable → last recorded value
+        self.last: dict[str, dict[str, Any]] = {n: {} for n in plan.addresses}
         self.constant_parts: dict[tuple[Any, ...], ConstantParts] = {}
-        self.contents: dict[int, tuple[str, str, Any]] = {}  # id of a message's fields → its name, its text, the fields
+        # id of a message's fields → its name, its text, the fields
+        self.contents: dict[int, tuple[str, str, Any]] = {}
 
     def begin(self, at: float, **more: Any) -> None:
         """Writes the line about the run."""
-        i, service = self.plan.nodes.instance, self.plan.protocol.service
-        nodes = {a.name: [a.process, self.encoders.plain.value(a.identity)] for a in self.plan.addresses.values()}
+        i = self.plan.nodes.instance
+        service = self.plan.protocol.service
+        nodes = {
+            a.name: [a.process, self.encoders.plain.value(a.identity)]
+            for a in self.plan.addresses.values()
+        }
         about = {
             "format": FORMAT,
             "spec": i.model.name,
@@ -89,18 +115,38 @@ class Recorder:
         }
         about |= {"names": i.names, "network": i.network, "nodes": nodes}
         served = service.described(self.plan.nodes.processes.values()) if service else None
-        self.line(at, None, "run", **about, clients=service.action if service else None, service=served, **more)
+        self.line(
+            at,
+            None,
+            "run",
+            **about,
+            clients=service.action if service else None,
+            service=served,
+            **more,
+        )
 
     def line(self, at: float, node: str | None, event: str, **more: Any) -> None:
-        """Queues the line of an event that is not a step.  Keys whose value is None are left out."""
+        """Queues the line of an event that is not a step.
+
+        Keys whose value is None are left out.
+        """
         given = {"node": node, "event": event, **more}
         if node is None or None in more.values():
             given = {k: v for k, v in given.items() if v is not None}
         self.pending.append((at, to_json(given)[1:-1]))
 
-    def resume(self, at: float, node: str, state: dict[str, Any], clock: dict[str, int], sent: tuple[int, int]) -> None:
-        """Writes the state of a node whose earlier steps are not in this record.  `sent`: the two numbers in the id of its last
-        message: how often the node has started, and how many messages it has sent since."""
+    def resume(
+        self,
+        at: float,
+        node: str,
+        state: dict[str, Any],
+        clock: dict[str, int],
+        sent: tuple[int, int],
+    ) -> None:
+        """Writes the state of a node whose earlier steps are not in this record.  `sent`: the two
+        numbers in the id of its last message: how often the node has started, and how many messages
+        it has sent since.
+        """
         self.last[node] = {}
         variables = "{" + COMMA([self.variables[v]({}, x) for v, x in state.items()]) + "}"
         about = to_json({"node": node, "event": "resume", "clock": clock, "sent": sent})[1:-1]
@@ -122,15 +168,20 @@ class Recorder:
         lines = []
         for n, (at, what) in enumerate(self.pending, self.n + 1):
             if at > self.latest:  # the clock of a machine may be set back
-                self.latest, self.at = at, f"{at:.6f}"
-            lines.append(f'{{"n":{n},"at":{self.at},{what}}}\n' if type(what) is str else self._step(n, what))  # type: ignore[arg-type]
+                self.latest = at
+                self.at = f"{at:.6f}"
+            lines.append(
+                f'{{"n":{n},"at":{self.at},{what}}}\n' if type(what) is str else self._step(n, what)
+            )  # type: ignore[arg-type]
         self.n += len(lines)
         self.pending.clear()
         return "".join(lines).encode()
 
     def _step(self, n: int, r: Ready) -> str:
         key = r.node, id(r.action), *r.persist
-        head, varies, spontaneous, persisted, last = self.constant_parts.get(key) or self._constant_parts(key, r)
+        head, varies, spontaneous, persisted, last = self.constant_parts.get(
+            key
+        ) or self._constant_parts(key, r)
         if varies:
             head += self._varying(r, last)
         if e := r.received:
@@ -139,14 +190,19 @@ class Recorder:
             head = f'{head}"received":{{"id":"{e.id}","from":"{e.source}",{content}}},'
         elif spontaneous:
             head = f'{head}"cause":{to_json(r.request) if r.request else TIMER},'
-        sent, fields, message = [], None, None
+        sent = []
+        fields = None
+        message = None
         for e in r.send:
-            if e.fields is not fields or e.message != message:  # else it is the same message to another node
-                fields, message = e.fields, e.message
+            # else it is the same message to another node
+            if e.fields is not fields or e.message != message:
+                fields = e.fields
+                message = e.message
                 known = self.contents.get(id(fields))
                 content = known[1] if known and known[0] == message else self._content(e)
             sent.append(f'{{"id":"{e.id}","to":"{e.target}",{content}}}')
-        state, variables = "", self.variables
+        state = ""
+        variables = self.variables
         for v, x in (r.state if self.whole else r.changed).items():
             state = f"{state},{variables[v](last, x)}" if state else variables[v](last, x)
         return (
@@ -163,17 +219,25 @@ class Recorder:
             head += '"params":{},"choices":[],'
         elif r.params and id(r.action) not in self.params:
             self.params[id(r.action)] = self.encoders.fields(r.action.params)
-        found = ConstantParts(head, varies, a.kind == "action", to_json(sorted(r.persist)), self.last[r.node])
-        self.constant_parts[key] = found  # the id of an action stays valid: the plan keeps all actions
+        found = ConstantParts(
+            head, varies, a.kind == "action", to_json(sorted(r.persist)), self.last[r.node]
+        )
+        # the id of an action stays valid: the plan keeps all actions
+        self.constant_parts[key] = found
         return found
 
     def _varying(self, r: Ready, last: dict[str, Any]) -> str:
-        """The text of parameters and choices.  At a start or restart, and with `whole`, also clears `last`, so that variables are
-        written in full and not as differences."""
+        """The text of parameters and choices.  At a start or restart, and with `whole`, also clears
+        `last`, so that variables are written in full and not as differences.
+        """
         if self.whole or r.action.action.kind in ("start", "restart"):
             last.clear()
         params = self.params[id(r.action)](r.params) if r.params else ""
-        choices = to_json([[base_name(n), self.encoders.plain.value(v)] for n, v in r.choices]) if r.choices else "[]"
+        choices = (
+            to_json([[base_name(n), self.encoders.plain.value(v)] for n, v in r.choices])
+            if r.choices
+            else "[]"
+        )
         return f'"params":{{{params}}},"choices":{choices},'
 
     def _content(self, e: Envelope) -> str:

@@ -14,7 +14,8 @@ class StateCollector:
     """Collects the state of the whole spec after each step, without the network."""
 
     def __init__(self, plan: ClusterPlan) -> None:
-        self.plan, self.itf = plan, ItfCodec(plan.nodes.instance)
+        self.plan = plan
+        self.itf = ItfCodec(plan.nodes.instance)
         self.types = {n: v.type for n, v in plan.nodes.instance.vars.items() if not v.hidden}
         self.states: list[dict[str, Any]] = []
 
@@ -24,8 +25,13 @@ class StateCollector:
         if starts and len(self.states) > 1:
             return
         n = 0 if starts else len(self.states)
-        meta = {"index": n, **({} if starts else {"action": r.name, "label": f"{r.node}: {r.name}"})}
-        self.states[n:] = [{"#meta": meta, **{v: self.itf.encode(t, state[v]) for v, t in self.types.items()}}]
+        meta = {
+            "index": n,
+            **({} if starts else {"action": r.name, "label": f"{r.node}: {r.name}"}),
+        }
+        self.states[n:] = [
+            {"#meta": meta, **{v: self.itf.encode(t, state[v]) for v, t in self.types.items()}}
+        ]
 
     def data(self) -> dict[str, Any]:
         return itf_document(self.plan.nodes.instance, self.types, self.states, "a simulated run")

@@ -28,9 +28,17 @@ if TYPE_CHECKING:
 
 
 def plan_cluster(
-    model: Model, instance: str | None, nodes: int | None, sizes: Mapping[str, Size], clients: int = 0
+    model: Model,
+    instance: str | None,
+    nodes: int | None,
+    sizes: Mapping[str, Size],
+    clients: int = 0,
 ) -> ClusterPlan:
-    """The plan of a cluster.  clients: the number of clients, if they are processes of the spec.  Raises UsageError, BindError."""
+    """The plan of a cluster.
+
+    clients: the number of clients, if they are processes of the spec.  Raises UsageError,
+    BindError.
+    """
     from spectrace.engines.python.module import DomainTooLarge, NotLocal
     from spectrace_impl.runtime.plan import make_plan
 
@@ -66,12 +74,15 @@ def run(
 
         assert spectrace.run("raft", faults=["crash", "loss"], duration=10).verdict == "nothing_found"
 
-    The same seed gives the same run.  nodes: the number of nodes of each kind of process.  faults: a list of some of "crash",
-    "leader", "partition", "loss", "duplicate", "torn", "delay" and "drift", or a dict with their rates.  timers: after how many
-    seconds nodes try an action: {"Timeout": (0.15, 0.3)}; other actions keep the times of the protocol.  duration: simulated
-    seconds.  record: a file for the record of the run; with `whole_state` it has all variables after each step.  check: also
-    check the properties of the spec.  clients: how many clients use the store that the protocol serves, with the `workload`
-    "store" or "lock".  bug: a known mistake to put into the runtime.  Raises the same errors as `bind`."""
+    The same seed gives the same run.  nodes: the number of nodes of each kind of process.  faults:
+    a list of some of "crash", "leader", "partition", "loss", "duplicate", "torn", "delay" and
+    "drift", or a dict with their rates.  timers: after how many seconds nodes try an action:
+    {"Timeout": (0.15, 0.3)}; other actions keep the times of the protocol.  duration: simulated
+    seconds.  record: a file for the record of the run; with `whole_state` it has all variables
+    after each step.  check: also check the properties of the spec.  clients: how many clients use
+    the store that the protocol serves, with the `workload` "store" or "lock".  bug: a known mistake
+    to put into the runtime.  Raises the same errors as `bind`.
+    """
     from spectrace_impl.runtime.records.record import Recorder
     from spectrace_impl.runtime.records.states import StateCollector
     from spectrace_impl.runtime.simulation.bugs import simulator_class
@@ -84,26 +95,44 @@ def run(
     arguments.check_numbers(0, seed=seed)
     arguments.check_numbers(0, arguments.MAX_CLIENTS, clients=clients)
     arguments.check_choices(WORKLOADS, workload=workload)
-    seconds, injected, simulator = arguments.validate_seconds(duration=duration), make_fault_rates(faults), simulator_class(bug)
+    seconds = arguments.validate_seconds(duration=duration)
+    injected = make_fault_rates(faults)
+    simulator = simulator_class(bug)
     assert seconds
-    plan = with_timers(plan_cluster(model_of(spec), instance, nodes, sizes or {}, clients), timers or {})
+    plan = with_timers(
+        plan_cluster(model_of(spec), instance, nodes, sizes or {}, clients), timers or {}
+    )
     if plan.protocol.lossy_alone and not clients:
         plan = replace(plan, protocol=replace(plan.protocol, reliable=False))
     if plan.clients:
         clients = 0  # the clients are nodes of the cluster
     elif clients and not plan.protocol.service:
-        what = f"--clients {clients}: {plan.nodes.instance.model.name} does not serve a key-value store"
+        what = (
+            f"--clients {clients}: {plan.nodes.instance.model.name} does not serve a key-value "
+            "store"
+        )
         own = "a spec of your own does with `def decided() = …`: see `spectrace docs compare`"
         raise UsageError(what, plan.protocol.instead or own)
     path = None if record is None else Path(record)
     shadow = Shadow(plan) if check else None
     states = StateCollector(plan) if path and path.name.endswith(".json") else None
     if states and not check:
-        raise UsageError("--record FILE.json writes the states of the whole spec, which --no-check does not compute")
+        raise UsageError(
+            "--record FILE.json writes the states of the whole spec, "
+            "which --no-check does not compute"
+        )
     try:
         with open_replacement(path) if path else nullcontext() as file:
             recorder = Recorder(plan, file.write, whole_state) if file and not states else None
-            cluster = simulator(plan, arguments.choose_seed(seed), injected, recorder, shadow, clients, WORKLOADS[workload])
+            cluster = simulator(
+                plan,
+                arguments.choose_seed(seed),
+                injected,
+                recorder,
+                shadow,
+                clients,
+                WORKLOADS[workload],
+            )
             cluster.states = states
             outcome = cluster.run(seconds)
             if file and states:

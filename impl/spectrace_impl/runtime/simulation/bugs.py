@@ -1,8 +1,9 @@
 """Typical mistakes of implementations, put into the simulated runtime on purpose: `--bug NAME`.
 
-Each bug is a subclass of the part that it breaks; the rest of the runtime does not know of it.  They test the checks of a run:
-the spec that follows it, the validation of its record, the properties, and the linearizability of the answers to clients.
-tests/impl/test_bugs.py says which check finds which bug.
+Each bug is a subclass of the part that it breaks; the rest of the runtime does not know of it.
+They test the checks of a run: the spec that follows it, the validation of its record, the
+properties, and the linearizability of the answers to clients.  tests/impl/test_bugs.py says which
+check finds which bug.
 """
 
 from __future__ import annotations
@@ -21,9 +22,11 @@ from spectrace_impl.runtime.simulation.clients import LEASE_TIME, SimulatedClien
 from spectrace_impl.runtime.simulation.simulator import SimulatedNode, Simulator
 from spectrace_impl.runtime.store.kv import Command, Replica, StateMachine
 
-HIGH_PROBABILITY, LOW_PROBABILITY = 0.3, 0.03  # probabilities of bugs that do not always occur
+# probabilities of bugs that do not always occur
+HIGH_PROBABILITY = 0.3
+LOW_PROBABILITY = 0.03
 
-# ── the disk ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+# the disk
 
 
 class UnsyncedVariable(Simulator):
@@ -69,7 +72,9 @@ class TornWrite(Simulator):
             self.after(0.0005, self._crash)
 
     def crash(self, node: SimulatedNode) -> None:
-        torn = next((n for n in self.nodes.values() if n.writing and len(n.writing.persist) > 1), node)
+        torn = next(
+            (n for n in self.nodes.values() if n.writing and len(n.writing.persist) > 1), node
+        )
         half = sorted(torn.writing.persist.items())[:1] if torn.writing else []
         torn.writing = None
         super().crash(torn)
@@ -95,7 +100,10 @@ class KeptAcrossCrash(Simulator):
     """Volatile variables survive a crash."""
 
     def crash(self, node: SimulatedNode) -> None:
-        self.memory = {**getattr(self, "memory", {}), node.address.name: node.core.state if node.core else {}}
+        self.memory = {
+            **getattr(self, "memory", {}),
+            node.address.name: node.core.state if node.core else {},
+        }
         super().crash(node)
 
     def start(self, node: SimulatedNode) -> None:
@@ -106,7 +114,7 @@ class KeptAcrossCrash(Simulator):
             node.core.state = {v: x if v in durable else old[v] for v, x in node.core.state.items()}
 
 
-# ── the network ──────────────────────────────────────────────────────────────────────────────────────────────────────
+# the network
 
 
 def alter(x: Any) -> Any:
@@ -120,7 +128,9 @@ class AlteredMessage(Simulator):
     def _arrive(self, e: Envelope) -> None:
         at = self.rng.randrange(len(e.fields)) if e.fields else 0
         if e.source != e.target and self.rng.random() < LOW_PROBABILITY:
-            e = replace(e, fields=(*e.fields[:at], *map(alter, e.fields[at : at + 1]), *e.fields[at + 1 :]))
+            e = replace(
+                e, fields=(*e.fields[:at], *map(alter, e.fields[at : at + 1]), *e.fields[at + 1 :])
+            )
         super()._arrive(e)
 
 
@@ -129,7 +139,11 @@ class WrongNode(Simulator):
 
     def _arrive(self, e: Envelope) -> None:
         kind = self.plan.addresses[e.target].process
-        others = [a.name for a in self.plan.addresses.values() if a.process == kind and a.name not in (e.target, e.source)]
+        others = [
+            a.name
+            for a in self.plan.addresses.values()
+            if a.process == kind and a.name not in (e.target, e.source)
+        ]
         if others and self.rng.random() < LOW_PROBABILITY:
             e = replace(e, target=self.rng.choice(others))
         super()._arrive(e)
@@ -141,7 +155,11 @@ class VoteCountedTwice(Simulator):
     def _arrive(self, e: Envelope) -> None:
         super()._arrive(e)
         kind = self.plan.addresses[e.source].process
-        others = [a for a in self.plan.addresses.values() if a.process == kind and a.name not in (e.target, e.source)]
+        others = [
+            a
+            for a in self.plan.addresses.values()
+            if a.process == kind and a.name not in (e.target, e.source)
+        ]
         if others and self.rng.random() < HIGH_PROBABILITY:
             a = self.rng.choice(others)
             super()._arrive(replace(e, source=a.name, sender=a.party))
@@ -165,16 +183,22 @@ class Overtaken(Simulator):
         self.channels[e.source, e.target].reverse()
 
 
-# ── steps ────────────────────────────────────────────────────────────────────────────────────────────────────────────
+# steps
 
 
 class Interleaved(Core):
-    """Two handlers run concurrently: the second one reads the state from before the first, and overwrites its changes."""
+    """Two handlers run concurrently: the second one reads the state from before the first, and
+    overwrites its changes.
+    """
 
     before: dict[str, Any] | None = None
 
     def _run(self, action: Any, state: Any, params: Any, e: Envelope | None) -> Ready | None:
-        stale = self.before if e is not None and self.before is not None and self.rng.random() < HIGH_PROBABILITY else state
+        stale = (
+            self.before
+            if e is not None and self.before is not None and self.rng.random() < HIGH_PROBABILITY
+            else state
+        )
         now = self.state
         ready = super()._run(action, stale, params, e)
         self.before = now if ready is not None and now else self.before
@@ -212,12 +236,15 @@ class FalseGuard(Simulator):
     def _unguarded(self, core: Core, name: str) -> Any:
         if not hasattr(self, "unguarded"):
             instance = self.plan.nodes.instance
-            actions = [replace(a, body=tuple(s for s in a.body if not isinstance(s, Require))) for a in instance.actions]
+            actions = [
+                replace(a, body=tuple(s for s in a.body if not isinstance(s, Require)))
+                for a in instance.actions
+            ]
             self.unguarded = CompiledProcesses(replace(instance, actions=tuple(actions)))
         return self.unguarded.processes[core.process.name].spontaneous[name]
 
 
-# ── the store ────────────────────────────────────────────────────────────────────────────────────────────────────────
+# the store
 
 
 class DuplicateCommand(StateMachine):
@@ -241,7 +268,13 @@ class TornTransaction(StateMachine):
     def _execute(self, c: Command) -> Any:
         if c.op == "txn" and self.pairs.keys():
             writes = [i for i, x in enumerate(c.args[1]) if x[0] == "put"][1:]
-            c = replace(c, args=(c.args[0], [["get", x[1]] if i in writes else x for i, x in enumerate(c.args[1])]))
+            c = replace(
+                c,
+                args=(
+                    c.args[0],
+                    [["get", x[1]] if i in writes else x for i, x in enumerate(c.args[1])],
+                ),
+            )
         return super()._execute(c)
 
 
@@ -282,7 +315,9 @@ class OutOfOrder(Replica):
 
     def advance(self, state: dict[str, Any]) -> None:
         service = self.service
-        self.service = replace(service, committed=lambda state, after: service.committed(state, after)[::-1])
+        self.service = replace(
+            service, committed=lambda state, after: service.committed(state, after)[::-1]
+        )
         super().advance(state)
         self.service = service
 
@@ -300,7 +335,7 @@ class SkippedEntry(Replica):
         self.service = service
 
 
-# ── clients ──────────────────────────────────────────────────────────────────────────────────────────────────────────
+# clients
 
 
 def count_jumps(client: SimulatedClient) -> float:
@@ -323,7 +358,9 @@ class ClockForwards(SimulatedClient):
 
 
 class NewNumber(SimulatedClient):
-    """A repeated command is sent under a new session name, so the store takes it for a new command."""
+    """A repeated command is sent under a new session name, so the store takes it for a new
+    command.
+    """
 
     tries = 0
 
@@ -339,7 +376,9 @@ PARTS = (
     DuplicateCommand, ForgottenSession, TornTransaction, Unfenced, StaleRead, EarlyAnswer, OutOfOrder, SkippedEntry,
     ClockBackwards, ClockForwards, NewNumber,
 )  # fmt: skip
-BUGS: dict[str, type[Any]] = {"".join("_" * c.isupper() + c.lower() for c in p.__name__)[1:]: p for p in PARTS}
+BUGS: dict[str, type[Any]] = {
+    "".join("_" * c.isupper() + c.lower() for c in p.__name__)[1:]: p for p in PARTS
+}
 
 
 def simulator_class(bug: str | None) -> type[Simulator]:
@@ -347,11 +386,22 @@ def simulator_class(bug: str | None) -> type[Simulator]:
     if bug is None:
         return Simulator
     if bug not in BUGS:
-        raise UsageError(f"--bug {bug}: there is none of this name", suggest_name(bug, BUGS) or f"there are {', '.join(BUGS)}")
+        raise UsageError(
+            f"--bug {bug}: there is none of this name",
+            suggest_name(bug, BUGS) or f"there are {', '.join(BUGS)}",
+        )
     part = BUGS[bug]
     if issubclass(part, Simulator):
         return part
     if issubclass(part, StateMachine):
-        return type("Buggy", (Simulator,), {"make_replica": type("Buggy", (Replica,), {"make_machine": part})})
-    slot = next(f"make_{base.__name__.lower()}" for base in (Core, Replica, SimulatedClient) if issubclass(part, base))
+        return type(
+            "Buggy",
+            (Simulator,),
+            {"make_replica": type("Buggy", (Replica,), {"make_machine": part})},
+        )
+    slot = next(
+        f"make_{base.__name__.lower()}"
+        for base in (Core, Replica, SimulatedClient)
+        if issubclass(part, base)
+    )
     return type("Buggy", (Simulator,), {slot: part})

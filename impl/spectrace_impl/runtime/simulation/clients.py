@@ -1,7 +1,8 @@
 """Simulated clients of the key-value store.
 
-Each client runs a workload, a generator like those of store/locks.py.  It retries a command at different nodes until it is
-answered.  For the lock workload, a `LockMonitor` checks the guarantees that no single client can see.
+Each client runs a workload, a generator like those of store/locks.py.  It retries a command at
+different nodes until it is answered.  For the lock workload, a `LockMonitor` checks the guarantees
+that no single client can see.
 """
 
 from __future__ import annotations
@@ -15,7 +16,14 @@ from typing import Any, Protocol
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.simulation.faults import FaultRates
 from spectrace_impl.runtime.store.kv import Command
-from spectrace_impl.runtime.store.locks import Lease, Script, acquire, fencing_condition, release, renew
+from spectrace_impl.runtime.store.locks import (
+    Lease,
+    Script,
+    acquire,
+    fencing_condition,
+    release,
+    renew,
+)
 
 RETRY_INTERVAL = 0.3  # seconds at most until a command is sent again
 PAUSE = 0.05  # mean seconds between an answer and the next command
@@ -48,16 +56,25 @@ class Environment(Protocol):
     def after(self, delay: float, act: Callable[..., None], *args: Any) -> None: ...
     def delay(self) -> float: ...
     def note(self, event: str, node: str | None, **more: Any) -> None: ...
-    def request(self, node: str, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]) -> None: ...
+    def request(
+        self, node: str, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]
+    ) -> None: ...
 
 
 class SimulatedClient:
     """One client, with a clock of its own."""
 
     def __init__(
-        self, name: str, simulation: Environment, rng: random.Random, workload: Callable[[SimulatedClient], Script]
+        self,
+        name: str,
+        simulation: Environment,
+        rng: random.Random,
+        workload: Callable[[SimulatedClient], Script],
     ) -> None:
-        self.name, self.simulation, self.rng, self.workload = name, simulation, rng, workload
+        self.name = name
+        self.simulation = simulation
+        self.rng = rng
+        self.workload = workload
         self.clock_rate = 1 + rng.uniform(-simulation.faults.drift, simulation.faults.drift)
         self.number = 0
         self.current: ClientOperation | None = None
@@ -99,7 +116,9 @@ class SimulatedClient:
         return Command(self.name, self.number, self.current.op, self.current.args)
 
     def _send(self, number: int) -> None:
-        """Sends the command with this number, and again later to other nodes unless it is answered."""
+        """Sends the command with this number, and again later to other nodes unless it is
+        answered.
+        """
         s = self.simulation
         if self.current is None or self.number != number:
             return
@@ -115,18 +134,27 @@ class SimulatedClient:
 
     def _ask(self, number: int, role: int) -> None:
         """Sends the command to the node that is asked in this role."""
-        s, target = self.simulation, self.asked[role]
+        s = self.simulation
+        target = self.asked[role]
         if s.rng.random() >= s.faults.loss:
-            answer, refuse = partial(self._reply, number), partial(self._refuse, number, role, target)
+            answer = partial(self._reply, number)
+            refuse = partial(self._refuse, number, role, target)
             s.after(s.delay(), s.request, target, self.command(), answer, refuse)
 
     def _nodes_by_role(self) -> list[list[str]]:
-        """The nodes that execute commands, and those that accept them, if these are different processes."""
+        """The nodes that execute commands, and those that accept them, if these are different
+        processes.
+        """
         plan = self.simulation.plan
         service = plan.protocol.service
         assert service
-        roles = [service.executes] if service.replica is None else [service.executes, service.accepts]
-        return [[a.name for a in plan.addresses.values() if has_role(plan.process(a))] for has_role in roles]
+        roles = (
+            [service.executes] if service.replica is None else [service.executes, service.accepts]
+        )
+        return [
+            [a.name for a in plan.addresses.values() if has_role(plan.process(a))]
+            for has_role in roles
+        ]
 
     def _refuse(self, number: int, role: int, node: str) -> None:
         """A node redirects the client to another one; the reply may be lost."""
@@ -135,7 +163,12 @@ class SimulatedClient:
             s.after(s.delay(), self._refused, number, role, node)
 
     def _refused(self, number: int, role: int, node: str) -> None:
-        if self.current is not None and self.number == number and self.asked and self.asked[role] == node:
+        if (
+            self.current is not None
+            and self.number == number
+            and self.asked
+            and self.asked[role] == node
+        ):
             others = [name for name in self._nodes_by_role()[role] if name != node]
             if others:
                 self.asked[role] = self.rng.choice(others)
@@ -151,17 +184,20 @@ class SimulatedClient:
         o = self.current
         if o is None or number != self.number:
             return
-        o.returned, o.result, self.current = self.simulation.now, result, None
+        o.returned = self.simulation.now
+        o.result = result
+        self.current = None
         self.simulation.note("return", self.name, number=number, result=result)
         self._continue(result)
 
 
-# ── workloads ────────────────────────────────────────────────────────────────────────────────────────────────────────
+# workloads
 
 
 def store_workload(client: SimulatedClient) -> Script:
     """Reads, writes, compares and runs transactions on a few keys.  No value is written twice."""
-    rng, seen = client.rng, dict[str, Any]()
+    rng = client.rng
+    seen = dict[str, Any]()
     while True:
         key, other = rng.sample(KEYS, 2)
         new = f"{client.name}.{client.number + 1}"
@@ -182,8 +218,12 @@ def store_workload(client: SimulatedClient) -> Script:
 
 
 def lock_workload(client: SimulatedClient) -> Script:
-    """Increments a counter under a lock.  Sometimes the client is suspended for longer than its lease, and then goes on."""
-    rng, monitor = client.rng, client.simulation.monitor
+    """Increments a counter under a lock.
+
+    Sometimes the client is suspended for longer than its lease, and then goes on.
+    """
+    rng = client.rng
+    monitor = client.simulation.monitor
     while True:
         client.lease = yield from acquire("l", client.name, LEASE_TIME, client.clock)
         monitor.granted(client)
@@ -200,13 +240,17 @@ def lock_workload(client: SimulatedClient) -> Script:
         yield rng.expovariate(1 / PAUSE)
 
 
-WORKLOADS: dict[str, Callable[[SimulatedClient], Script]] = {"store": store_workload, "lock": lock_workload}
+WORKLOADS: dict[str, Callable[[SimulatedClient], Script]] = {
+    "store": store_workload,
+    "lock": lock_workload,
+}
 
 
 @dataclass
 class LockMonitor:
-    """Checks the guarantees of the lock across all clients.  `report`: called with the name of a violated guarantee and a
-    message."""
+    """Checks the guarantees of the lock across all clients.  `report`: called with the name of a
+    violated guarantee and a message.
+    """
 
     clients: list[SimulatedClient]
     report: Callable[[str, str], None]
@@ -214,7 +258,9 @@ class LockMonitor:
     counts: set[int] = field(default_factory=set)
 
     def granted(self, client: SimulatedClient) -> None:
-        """Checks, when a client gets the lock, that its token is new and that no other client has a valid lease."""
+        """Checks, when a client gets the lock, that its token is new and that no other client has a
+        valid lease.
+        """
         assert client.lease
         if client.lease.token in self.tokens:
             self.report("FencingToken", f"the token {client.lease.token} is given twice")
@@ -224,7 +270,9 @@ class LockMonitor:
                 self.report("MutualExclusion", f"{other.name} and {client.name} hold the lock")
 
     def incremented(self, client: SimulatedClient, count: int) -> None:
-        """Checks, when a client has written the counter, that this number was not written before."""
+        """Checks, when a client has written the counter, that this number was not written
+        before.
+        """
         if count in self.counts:
             self.report("NothingLost", f"{client.name} has counted to {count}, and so has another")
         self.counts.add(count)
@@ -233,4 +281,12 @@ class LockMonitor:
         return (c for c in self.clients if c.lease and c.lease.valid(c.clock()))
 
 
-__all__ = ["LEASE_TIME", "WORKLOADS", "ClientOperation", "LockMonitor", "SimulatedClient", "lock_workload", "store_workload"]
+__all__ = [
+    "LEASE_TIME",
+    "WORKLOADS",
+    "ClientOperation",
+    "LockMonitor",
+    "SimulatedClient",
+    "lock_workload",
+    "store_workload",
+]

@@ -1,7 +1,8 @@
 """The faults of a simulated run: `--faults crash,partition,loss=0.1`.
 
-The number after a fault is a probability (`loss`, `duplicate`, `torn`), the mean number of seconds between two faults (`crash`,
-`leader`, `partition`), the mean delay of a message in seconds (`delay`), or the largest relative error of a clock (`drift`).
+The number after a fault is a probability (`loss`, `duplicate`, `torn`), the mean number of seconds
+between two faults (`crash`, `leader`, `partition`), the mean delay of a message in seconds
+(`delay`), or the largest relative error of a clock (`drift`).
 """
 
 from __future__ import annotations
@@ -28,8 +29,9 @@ PROBABILITIES = ("loss", "duplicate", "torn")
 
 @dataclass(frozen=True)
 class FaultRates:
-    """Zero means never.  `leader`: crashes of nodes that lead.  `torn`: the probability that a transaction survives a crash
-    before its sync."""
+    """Zero means never.  `leader`: crashes of nodes that lead.  `torn`: the probability that a
+    transaction survives a crash before its sync.
+    """
 
     crash: float = 0.0
     leader: float = 0.0
@@ -48,14 +50,19 @@ def parse_faults(text: str) -> FaultRates:
 
 
 def parse_rates(text: str) -> dict[str, float | None]:
-    """The faults in the value of `--faults` with their numbers (None: without one).  Raises UsageError."""
+    """The faults in the value of `--faults` with their numbers (None: without one).
+
+    Raises UsageError.
+    """
     found: dict[str, float | None] = {}
     for item in filter(None, (part.strip() for part in text.split(","))):
         name, equals, number = (part.strip() for part in item.partition("="))
         try:
             found[name] = float(number) if equals else None
         except ValueError:
-            raise UsageError(f"--faults {item}: `{number}` is not a number", f"for example {name}=0.1") from None
+            raise UsageError(
+                f"--faults {item}: `{number}` is not a number", f"for example {name}=0.1"
+            ) from None
     return found
 
 
@@ -63,22 +70,33 @@ def make_fault_rates(given: Mapping[str, float | None] | Iterable[str]) -> Fault
     """The named faults, with the given numbers or the default ones.  Raises UsageError."""
     if not isinstance(given, Iterable):
         raise UsageError(
-            f"faults={given!r}: it takes names of faults, or a dict with numbers", f"there are {', '.join(DEFAULTS)}"
+            f"faults={given!r}: it takes names of faults, or a dict with numbers",
+            f"there are {', '.join(DEFAULTS)}",
         )
     found = FaultRates()
-    rates = given if isinstance(given, Mapping) else dict.fromkeys([given] if isinstance(given, str) else given)
+    rates = (
+        given
+        if isinstance(given, Mapping)
+        else dict.fromkeys([given] if isinstance(given, str) else given)
+    )
     for name, number in rates.items():
         item = name if number is None else f"{name}={number}"
         if name not in DEFAULTS:
             raise UsageError(
-                f"--faults {item}: no such fault", suggest_name(str(name), DEFAULTS) or f"there are {', '.join(DEFAULTS)}"
+                f"--faults {item}: no such fault",
+                suggest_name(str(name), DEFAULTS) or f"there are {', '.join(DEFAULTS)}",
             )
         rate = DEFAULTS[name] if number is None else number
         if isinstance(rate, bool) or not isinstance(rate, int | float):
-            raise UsageError(f"--faults {item}: `{number}` is not a number", f"for example {name}={DEFAULTS[name]}")
+            raise UsageError(
+                f"--faults {item}: `{number}` is not a number",
+                f"for example {name}={DEFAULTS[name]}",
+            )
         limit = 1.0 if name in (*PROBABILITIES, "drift") else 1e9
         too_often = name in ("crash", "leader") and 0 < rate < MIN_INTERVAL
         if not 0 <= rate <= limit or (name == "loss" and rate == 1.0) or too_often:
-            raise UsageError(f"--faults {item}: out of range", f"for example {name}={DEFAULTS[name]}")
+            raise UsageError(
+                f"--faults {item}: out of range", f"for example {name}={DEFAULTS[name]}"
+            )
         found = replace(found, **{name: rate})
     return found

@@ -1,8 +1,8 @@
-"""Checks that the history of the simulated clients is linearizable.  With transactions, which span several keys, the whole store
-is one object; otherwise each key is checked separately.
+"""Checks that the history of the simulated clients is linearizable.  With transactions, which span
+several keys, the whole store is one object; otherwise each key is checked separately.
 
-The search is that of checker/spectrace/conformance/objects/linearize.py.  The sequential object is the state machine of the replicas,
-without network and crashes.
+The search is that of checker/spectrace/conformance/objects/linearize.py.  The sequential object is
+the state machine of the replicas, without network and crashes.
 """
 
 from __future__ import annotations
@@ -21,7 +21,10 @@ MAX_CONFIGURATIONS = 200_000  # explored by the search
 
 
 class StoreModel:
-    """The store as `Subhistory` needs it: maps a state and an operation to the next states.  States and operations are numbered."""
+    """The store as `Subhistory` needs it: maps a state and an operation to the next states.
+
+    States and operations are numbered.
+    """
 
     def __init__(self) -> None:
         self.numbers: dict[bytes, int] = {}
@@ -49,7 +52,8 @@ class StoreModel:
         return found
 
     def _after(self, s: int, c: int) -> tuple[int, ...]:
-        o, machine = self.calls[c], StateMachine()
+        o = self.calls[c]
+        machine = StateMachine()
         machine.pairs = dict(self.states[s])
         answer = machine.apply(Command("one", 1, o.f, o.given))
         return (self._number(machine.pairs),) if not o.known or answer == o.answer else ()
@@ -67,7 +71,9 @@ class StoreModel:
 
 
 def find_nonlinearizable(history: Iterable[ClientOperation]) -> ClientOperation | None:
-    """An operation whose answer no order explains; None if the history is linearizable, or too large to decide."""
+    """An operation whose answer no order explains; None if the history is linearizable, or too
+    large to decide.
+    """
     operations = sorted(history, key=lambda o: o.invoked)
     if any(o.op == "txn" for o in operations):
         return _unexplained(operations)
@@ -88,7 +94,9 @@ def _unexplained(operations: list[ClientOperation]) -> ClientOperation | None:
 
 def _converted(o: ClientOperation, place: dict[float, int]) -> histories.ClientOperation:
     ret = histories.NEVER if o.returned is None else place[o.returned] + 1
-    return histories.ClientOperation(o.op, None, o.args, o.client, place[o.invoked], LogLine("", 0, {}), o.result, True, ret)
+    return histories.ClientOperation(
+        o.op, None, o.args, o.client, place[o.invoked], LogLine("", 0, {}), o.result, True, ret
+    )
 
 
 __all__ = ["find_nonlinearizable"]

@@ -39,11 +39,14 @@ EVENTS = {  # event in a record → its name in the text, for one and for severa
 class Run(CommandResult):
     """The result of a simulated run.
 
-    verdict: "nothing_found", "violated", "spec_fault", or "diverged" (a node did what the spec does not allow).
+    verdict: "nothing_found", "violated", "spec_fault", or "diverged" (a node did what the spec does
+    not allow).
     property: the violated property.
     place: file and line of a spec fault.
     trace: the last steps before a violation.
-    unchecked: properties that were not checked, as they range over too many values or compute numbers that are too large."""
+    unchecked: properties that were not checked, as they range over too many values or compute
+    numbers that are too large.
+    """
 
     verdict: str
     property: str | None
@@ -57,21 +60,36 @@ class Run(CommandResult):
     outcome: RunOutcome = field(repr=False)
 
     def lines(self) -> list[str]:
-        o, instance = self.outcome, self.plan.nodes.instance
-        seconds, place = f"{round(o.seconds, 6):g} simulated seconds", f" ({self.place})" if self.place else ""
+        o = self.outcome
+        instance = self.plan.nodes.instance
+        seconds = f"{round(o.seconds, 6):g} simulated seconds"
+        place = f" ({self.place})" if self.place else ""
         verdicts = {
             "nothing_found": f"nothing wrong seen in {seconds}, which proves nothing",
-            "violated": f"{self.property} is violated after {seconds}" + (f": {self.message}" if self.message else ""),
+            "violated": f"{self.property} is violated after {seconds}"
+            + (f": {self.message}" if self.message else ""),
             "diverged": f"a node does what the spec does not do, after {seconds}: {self.message}",
             "spec_fault": f"spec fault: {self.message}{place}",
         }
-        events = "".join(f", {report.format_count(o.counts[e], *names)}" for e, names in EVENTS.items() if o.counts[e])
+        events = "".join(
+            f", {report.format_count(o.counts[e], *names)}"
+            for e, names in EVENTS.items()
+            if o.counts[e]
+        )
         bug = f"; with the bug {self.bug}" if self.bug else ""
-        lines: list[str | Text] = [f"{instance.model.name} · {instance.name}: {', '.join(self.plan.addresses)}"]
-        lines += [verdicts[self.verdict], f"  {report.format_count(o.steps, 'step')}{events}; seed {o.seed}{bug}"]
+        lines: list[str | Text] = [
+            f"{instance.model.name} · {instance.name}: {', '.join(self.plan.addresses)}"
+        ]
+        lines += [
+            verdicts[self.verdict],
+            f"  {report.format_count(o.steps, 'step')}{events}; seed {o.seed}{bug}",
+        ]
         lines += [f"  {name} was reached by step {n:,}" for name, n in o.witnesses.items()]
         if self.unchecked:
-            lines.append(f"  not checked, as it needs too many or too large values: {', '.join(self.unchecked)}")
+            lines.append(
+                "  not checked, as it needs too many or too large values: "
+                f"{', '.join(self.unchecked)}"
+            )
         lines += [f"  {line}" for line in liveness.skipped_lines(instance)]
         if self.recorded:
             lines.append(f"  recorded in {self.recorded}")
@@ -94,15 +112,22 @@ class Run(CommandResult):
         from spectrace.report.diagrams.diagram import Diagram, diagram_from_trace
         from spectrace.report.diagrams.formats import render_diagram
 
-        instance, (title, claim, *facts) = self.plan.nodes.instance, self.lines()
+        instance = self.plan.nodes.instance
+        (title, claim, *facts) = self.lines()
         if not self.trace:
-            return render_diagram(Diagram(title, claim, self.verdict != "nothing_found", facts), form)
+            return render_diagram(
+                Diagram(title, claim, self.verdict != "nothing_found", facts), form
+            )
         return render_diagram(
-            diagram_from_trace(instance, self.trace, title=title, claim=claim, wrong=True, facts=facts[:1]), form
+            diagram_from_trace(
+                instance, self.trace, title=title, claim=claim, wrong=True, facts=facts[:1]
+            ),
+            form,
         )
 
     def data(self) -> dict[str, Any]:
-        o, instance = self.outcome, self.plan.nodes.instance
+        o = self.outcome
+        instance = self.plan.nodes.instance
         return {
             "spec": instance.model.name,
             "instance": instance.name,
@@ -124,22 +149,32 @@ class Run(CommandResult):
         }
 
 
-def result_of(plan: ClusterPlan, outcome: RunOutcome, shadow: Shadow | None, bug: str | None, recorded: str | None) -> Run:
+def result_of(
+    plan: ClusterPlan,
+    outcome: RunOutcome,
+    shadow: Shadow | None,
+    bug: str | None,
+    recorded: str | None,
+) -> Run:
     """The result of a run that `shadow` followed."""
-    finding, fault = outcome.finding, outcome.fault
+    finding = outcome.finding
+    fault = outcome.fault
     verdict = "spec_fault" if fault else VERDICTS[finding.kind] if finding else "nothing_found"
     in_spec = fault or (finding and finding.kind in ("invariant", "step", "fault"))
     message, node = (str(fault), fault.fault.node) if fault else (None, None)
     if finding and not fault:
         message = finding.text or None
         if finding.fault:
-            message, node = f"{finding.name}: {message}", finding.fault.node
+            message = f"{finding.name}: {message}"
+            node = finding.fault.node
     return Run(
         verdict,
         property=finding.name if finding and verdict == "violated" else None,
         message=message,
         place=plan.nodes.instance.model.place(node) if node else None,
-        trace=TraceNamer(plan.nodes.instance).trace(shadow.behaviour()) if shadow and in_spec else None,
+        trace=TraceNamer(plan.nodes.instance).trace(shadow.behaviour())
+        if shadow and in_spec
+        else None,
         unchecked=shadow.unchecked() if shadow else [],
         bug=bug,
         recorded=recorded,

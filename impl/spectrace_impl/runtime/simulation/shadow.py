@@ -1,6 +1,7 @@
 """Follows a run with the whole spec: every step of a node is also taken by the spec.
 
-This computes the ghost variables, checks the properties of the spec after each step, and finds nodes that deviate from the spec.
+This computes the ghost variables, checks the properties of the spec after each step, and finds
+nodes that deviate from the spec.
 """
 
 from __future__ import annotations
@@ -27,23 +28,35 @@ class Shadow(Follower):
 
     def __init__(self, plan: ClusterPlan) -> None:
         super().__init__(plan.nodes.instance, len(plan.addresses))
-        self.plan, self.display = plan, Display(plan.nodes.instance)
+        self.plan = plan
+        self.display = Display(plan.nodes.instance)
         self.steps = {id(s.action): s for s in self.compiled.steps}
         self.logged = set(self.instance.messages)
-        self.recent: deque[tuple[State, Ready, Rec | None, list[Rec], State]] = deque(maxlen=REPORTED_STEPS)
+        self.recent: deque[tuple[State, Ready, Rec | None, list[Rec], State]] = deque(
+            maxlen=REPORTED_STEPS
+        )
 
     def step(self, ready: Ready) -> PropertyFinding | None:
-        """Takes the step of a node, and returns the property that is violated after it, if any.  Raises Divergence."""
-        action, me = ready.action.action, self.plan.addresses[ready.node].identity
+        """Takes the step of a node, and returns the property that is violated after it, if any.
+
+        Raises Divergence.
+        """
+        action = ready.action.action
+        me = self.plan.addresses[ready.node].identity
         if action.kind == "start":
             finding = self.start(ready.node, me, ready.state)
             self.recent.clear()
             return finding
-        step, choices, before = self.steps[id(action)], iter(ready.choices), self.state
+        step = self.steps[id(action)]
+        choices = iter(ready.choices)
+        before = self.state
         received = self.plan.record_of(ready.received) if ready.received else None
         if received is not None and received not in self.log.all:
             what = self.display.message(received, ends=False)
-            raise Divergence(f"{ready.node}: {action.name}: nobody has sent {what} to it, or it was received before")
+            raise Divergence(
+                f"{ready.node}: {action.name}: nobody has sent {what} to it, "
+                "or it was received before"
+            )
         try:
             sent = self.take(step, me, ready.params, received, lambda site: next(choices)[1])
         except EvaluationError as fault:
@@ -59,28 +72,51 @@ class Shadow(Follower):
         visible = [n for n, v in self.instance.vars.items() if not v.hidden]  # without the network
         steps = []
         for _, ready, received, sent, after in self.recent:
-            a, me = ready.action.action, self.plan.addresses[ready.node].identity
+            a = ready.action.action
+            me = self.plan.addresses[ready.node].identity
             names = [n for n, _ in a.params]
             given = (me, *ready.params) if names[:1] == ["self"] else ready.params
             kind = "crash" if a.kind == "restart" else a.kind
             choices = (*zip(names, given, strict=True), *ready.choices)
-            steps.append(Step(a.name, kind, a.process, choices, received, tuple(sent), {n: after[n] for n in visible}))
+            steps.append(
+                Step(
+                    a.name,
+                    kind,
+                    a.process,
+                    choices,
+                    received,
+                    tuple(sent),
+                    {n: after[n] for n in visible},
+                )
+            )
         return Trace({n: self.recent[0][0][n] for n in visible}, tuple(steps)) if steps else None
 
     def _compare(self, ready: Ready, me: Value, sent: list[Rec]) -> None:
-        """Compares the variables and messages of a node with those in the spec.  Raises Divergence."""
+        """Compares the variables and messages of a node with those in the spec.
+
+        Raises Divergence.
+        """
         address = self.plan.addresses[ready.node]
-        own, types = self.own(address.process, me), self.plan.process(address).vars
+        own = self.own(address.process, me)
+        types = self.plan.process(address).vars
         for v, x in ready.changed.items():
             if own[v] != x:
                 here, there = (self.display.value(y, types[v]) for y in (x, own[v]))
-                raise Divergence(f"{ready.node}: {ready.name}: `{v}` is {here} here and {there} in the spec")
-        if {self.plan.record_of(e) for e in ready.send} != {m for m in sent if self._has_receiver(m)}:
-            raise Divergence(f"{ready.node}: {ready.name}: it sends other messages than in the spec")
+                raise Divergence(
+                    f"{ready.node}: {ready.name}: `{v}` is {here} here and {there} in the spec"
+                )
+        if {self.plan.record_of(e) for e in ready.send} != {
+            m for m in sent if self._has_receiver(m)
+        }:
+            raise Divergence(
+                f"{ready.node}: {ready.name}: it sends other messages than in the spec"
+            )
 
     def _has_receiver(self, m: Rec) -> bool:
         decl = self.instance.messages[m.name]
-        return bool(self.plan.receivers(m.name, m.values[len(decl.payload.fields)] if decl.to else None))
+        return bool(
+            self.plan.receivers(m.name, m.values[len(decl.payload.fields)] if decl.to else None)
+        )
 
 
 __all__ = ["Divergence", "PropertyFinding", "Shadow"]

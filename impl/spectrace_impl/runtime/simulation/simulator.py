@@ -1,9 +1,10 @@
-"""A whole cluster in one thread with simulated time.  Network, disks, clocks and faults are drawn from one seed, so a run can
-be repeated byte for byte.
+"""A whole cluster in one thread with simulated time.  Network, disks, clocks and faults are drawn
+from one seed, so a run can be repeated byte for byte.
 
-A step that changes durable variables occupies its node until the disk has synced; then its messages leave.  A crash in between
-loses the step, or with the probability `torn` only its messages.  In a reliable network (`Plan.reliable`) a lost message is sent
-again until it arrives, and messages that a node had not handled before a crash are delivered again.
+A step that changes durable variables occupies its node until the disk has synced; then its messages
+leave.  A crash in between loses the step, or with the probability `torn` only its messages.  In a
+reliable network (`Plan.reliable`) a lost message is sent again until it arrives, and messages that
+a node had not handled before a crash are delivered again.
 """
 
 from __future__ import annotations
@@ -35,7 +36,10 @@ MAX_STEPS = 1000  # steps of one node at one instant; more are a loop of eager a
 
 @dataclass
 class SimulatedNode:
-    """A node, its disk and its timers.  `core` is None while it is down.  `writing`: a step that is not synced yet."""
+    """A node, its disk and its timers.
+
+    `core` is None while it is down.  `writing`: a step that is not synced yet.
+    """
 
     address: Address
     clock_rate: float
@@ -47,13 +51,16 @@ class SimulatedNode:
     undelivered: list[Envelope] = field(default_factory=list)  # messages for the next start
     replica: Replica | None = None
     timers: dict[str, int] = field(default_factory=dict)  # action → number of its current timer
-    previous: dict[str, Snapshot] = field(default_factory=dict)  # action → snapshot when it was last due
+    # action → snapshot when it was last due
+    previous: dict[str, Snapshot] = field(default_factory=dict)
 
 
 @dataclass
 class RunOutcome:
-    """The result of a run.  `finding`: a violated property or a divergence; `fault`: a spec fault; `leaderless`: seconds from a
-    crash of the leader until another node led; `latencies`: seconds until clients were answered."""
+    """The result of a run.  `finding`: a violated property or a divergence; `fault`: a spec fault;
+    `leaderless`: seconds from a crash of the leader until another node led; `latencies`: seconds
+    until clients were answered.
+    """
 
     seed: int
     seconds: float = 0.0
@@ -67,10 +74,14 @@ class RunOutcome:
 
 
 class Simulator:
-    """One run.  `shadow`: checks the properties of the spec (None: they are not checked).  `clients`: how many use the
-    key-value store, each with `workload`."""
+    """One run.  `shadow`: checks the properties of the spec (None: they are not checked).
+    `clients`: how many use the key-value store, each with `workload`.
+    """
 
-    make_core, make_replica, make_client = Core, Replica, SimulatedClient  # bugs.py replaces them
+    # bugs.py replaces them
+    make_core = Core
+    make_replica = Replica
+    make_client = SimulatedClient
 
     def __init__(
         self,
@@ -82,27 +93,46 @@ class Simulator:
         clients: int = 0,
         workload: Callable[[SimulatedClient], Script] = store_workload,
     ) -> None:
-        self.plan, self.faults, self.recorder, self.shadow = plan, faults, recorder, shadow
+        self.plan = plan
+        self.faults = faults
+        self.recorder = recorder
+        self.shadow = shadow
         self.rng = random.Random(seed)
-        self.now, self.end, self.number = 0.0, 0.0, 0
+        self.now = 0.0
+        self.end = 0.0
+        self.number = 0
         self.queue: list[tuple[float, int, Callable[..., None], tuple[Any, ...]]] = []
         drift = faults.drift
-        self.nodes = {a.name: SimulatedNode(a, 1 + self.rng.uniform(-drift, drift)) for a in plan.addresses.values()}
-        self.sides: dict[str, int] = {}  # node → its side of the current partition; empty without one
+        self.nodes = {
+            a.name: SimulatedNode(a, 1 + self.rng.uniform(-drift, drift))
+            for a in plan.addresses.values()
+        }
+        # node → its side of the current partition; empty without one
+        self.sides: dict[str, int] = {}
         self.channels: dict[tuple[str, str], deque[Envelope]] = {}
-        timed = {p.name: [(n, plan.protocol.timer(n)) for n in p.spontaneous] for p in plan.nodes.processes.values()}
+        timed = {
+            p.name: [(n, plan.protocol.timer(n)) for n in p.spontaneous]
+            for p in plan.nodes.processes.values()
+        }
         self.eager = {
-            p: [n for n, timer in timers if timer.eager and not plan.protocol.needs_client(n)] for p, timers in timed.items()
+            p: [n for n, timer in timers if timer.eager and not plan.protocol.needs_client(n)]
+            for p, timers in timed.items()
         }
         self.resets = {
-            (p, by): [n for n, t in timers if by in t.resets] for p, timers in timed.items() for _, t in timers for by in t.resets
+            (p, by): [n for n, t in timers if by in t.resets]
+            for p, timers in timed.items()
+            for _, t in timers
+            for by in t.resets
         }
         self.outcome = RunOutcome(seed)
         sources = [random.Random(self.rng.getrandbits(64)) for _ in range(clients)]
-        self.clients = [self.make_client(f"client{i}", self, rng, workload) for i, rng in enumerate(sources, 1)]
+        self.clients = [
+            self.make_client(f"client{i}", self, rng, workload) for i, rng in enumerate(sources, 1)
+        ]
         self.monitor = LockMonitor(self.clients, self.violated)
         self.states: StateCollector | None = None  # set by a caller that wants all states
-        self.former_leaders: set[str] = set()  # the leaders at the last leader crash; cleared when another node leads
+        # the leaders at the last leader crash; cleared when another node leads
+        self.former_leaders: set[str] = set()
         self.leader_crashed_at = 0.0  # time of that crash
 
     def run(self, duration: float) -> RunOutcome:
@@ -125,15 +155,24 @@ class Simulator:
         except SpecFault as fault:
             self.outcome.fault = fault
         except EvaluationError as fault:  # in `decided` or `leads`
-            self.outcome.fault = SpecFault(self.plan.nodes.instance.model.name, "a definition", fault)
+            self.outcome.fault = SpecFault(
+                self.plan.nodes.instance.model.name, "a definition", fault
+            )
         except Divergence as why:
             self.outcome.finding = PropertyFinding("divergence", "the spec", str(why))
         finally:
             if self.recorder:
                 self.recorder.flush()
         self._check_whole_run()
-        self.outcome.seconds = min(self.end, self.now) if self.outcome.finding or self.outcome.fault else self.end
-        self.outcome.latencies = [o.returned - o.invoked for c in self.clients for o in c.history if o.returned is not None]
+        self.outcome.seconds = (
+            min(self.end, self.now) if self.outcome.finding or self.outcome.fault else self.end
+        )
+        self.outcome.latencies = [
+            o.returned - o.invoked
+            for c in self.clients
+            for o in c.history
+            if o.returned is not None
+        ]
         if self.shadow:
             self.outcome.witnesses = self.shadow.witnesses
         return self.outcome
@@ -142,7 +181,9 @@ class Simulator:
         """Checks the properties that need the complete run."""
         if self.shadow and not self.outcome.finding:
             self.outcome.finding = self.shadow.end()
-        if not self.outcome.finding and (bad := find_nonlinearizable(o for c in self.clients for o in c.history)):
+        if not self.outcome.finding and (
+            bad := find_nonlinearizable(o for c in self.clients for o in c.history)
+        ):
             asked = f"{bad.client}: {bad.op} {' '.join(map(str, bad.args))}"
             self.violated("Linearizable", f"{asked}: nothing explains the answer {bad.result}")
 
@@ -204,8 +245,9 @@ class Simulator:
         return None
 
     def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
-        """Persists a step, then completes it.  `work`: if there is nothing to persist, go on at once with the node's next
-        steps (after a sync it always does)."""
+        """Persists a step, then completes it.  `work`: if there is nothing to persist, go on at
+        once with the node's next steps (after a sync it always does).
+        """
         if ready.persist:
             node.writing = ready
             self.after(self.sync_time(node), self._synced, node, ready)
@@ -236,7 +278,11 @@ class Simulator:
             self.outcome.finding = finding
         if self.shadow and self.states:
             self.states.step(ready, self.shadow.state)
-        if self.former_leaders and node.address.name not in self.former_leaders and self.leads(node):
+        if (
+            self.former_leaders
+            and node.address.name not in self.former_leaders
+            and self.leads(node)
+        ):
             self.former_leaders = set()
             self.outcome.leaderless.append(self.now - self.leader_crashed_at)
         for name in self.resets.get((node.address.process, ready.name), ()) if node.core else ():
@@ -246,8 +292,13 @@ class Simulator:
         if node.replica and node.core:
             node.replica.advance(ready.state)
 
-    def request(self, name: str, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]) -> None:
-        """A command of a client arrives at a node.  `refuse` is called if another node has to be asked."""
+    def request(
+        self, name: str, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]
+    ) -> None:
+        """A command of a client arrives at a node.
+
+        `refuse` is called if another node has to be asked.
+        """
         node = self.nodes[name]
         if node.core is None or node.replica is None:
             return
@@ -268,14 +319,21 @@ class Simulator:
             return
         self.number += 1
         node.timers[name] = self.number
-        self.after(self.rng.uniform(timer.low, timer.high) * node.clock_rate, self._expire, node, name, self.number)
+        self.after(
+            self.rng.uniform(timer.low, timer.high) * node.clock_rate,
+            self._expire,
+            node,
+            name,
+            self.number,
+        )
 
     def _expire(self, node: SimulatedNode, name: str, number: int) -> None:
         if node.core is None or node.timers.get(name) != number:
             return
         self._arm(node, name)
         if unless := self.plan.protocol.timer(name).unless:
-            before, now = node.previous.get(name), Snapshot(node.core.state, self._pulses(node))
+            before = node.previous.get(name)
+            now = Snapshot(node.core.state, self._pulses(node))
             node.previous[name] = now
             if unless(now, node.address.identity, before):
                 return
@@ -284,7 +342,9 @@ class Simulator:
             self._attempt(node, name, attempts)
 
     def _attempt(self, node: SimulatedNode, name: str, attempts: list[dict[str, Any]]) -> None:
-        """Tries an action with each of these parameters, after the disk has synced the step before."""
+        """Tries an action with each of these parameters, after the disk has synced the step
+        before.
+        """
         for n, known in enumerate(attempts):
             if node.core is None:
                 return
@@ -297,10 +357,15 @@ class Simulator:
 
     def _pulses(self, node: SimulatedNode) -> dict[Any, Any]:
         """The pulses of the peers that run and can be reached."""
-        pulse, out = self.plan.protocol.pulse, {}
+        pulse = self.plan.protocol.pulse
+        out = {}
         for a in self.plan.peers(node.address):
             other = self.nodes[a.name]
-            if pulse and other.core and not (self.sides and self.sides[a.name] != self.sides[node.address.name]):
+            if (
+                pulse
+                and other.core
+                and not (self.sides and self.sides[a.name] != self.sides[node.address.name])
+            ):
                 out[a.identity] = pulse(other.core.state)
         return out
 
@@ -377,18 +442,24 @@ class Simulator:
         self.after(self.rng.expovariate(1 / self.faults.leader), self._crash_leader)
         leaders = [n for n in self.nodes.values() if n.disk is not None and self.leads(n)]
         if leaders:
-            self.former_leaders, self.leader_crashed_at = {n.address.name for n in leaders}, self.now
+            self.former_leaders, self.leader_crashed_at = (
+                {n.address.name for n in leaders},
+                self.now,
+            )
             self.crash(self.rng.choice(leaders))
 
     def leads(self, node: SimulatedNode) -> bool:
         """Does this node lead the others?"""
         if node.core is None:
             return False
-        state, me = node.core.state, node.address.identity
+        state = node.core.state
+        me = node.address.identity
         if self.plan.protocol.leads:
             return self.plan.protocol.leads(state, me)
         service = self.plan.protocol.service
-        return service is not None and service.accepts(node.core.process) and service.ready(state, me)
+        return (
+            service is not None and service.accepts(node.core.process) and service.ready(state, me)
+        )
 
     def crash(self, node: SimulatedNode) -> None:
         """Stops a node at once, and restarts it some time later."""
@@ -397,13 +468,15 @@ class Simulator:
 
     def stop(self, node: SimulatedNode) -> None:
         """Stops a node at once."""
-        core, writing = node.core, node.writing
+        core = node.core
+        writing = node.writing
         assert core is not None
         node.core = node.writing = node.replica = None
         node.previous.clear()
         inbox = core.inbox if self.plan.reliable else []
         if writing and self.rng.random() < self.faults.torn:
-            self._complete(node, writing, send=self.plan.reliable)  # a reliable network's outbox is in the same transaction
+            # a reliable network's outbox is in the same transaction
+            self._complete(node, writing, send=self.plan.reliable)
         elif writing and writing.received and self.plan.reliable:
             inbox = [writing.received, *inbox]
         node.undelivered = [*inbox, *node.undelivered]
@@ -415,7 +488,9 @@ class Simulator:
 
     def _partition(self) -> None:
         self.sides = {name: self.rng.randrange(2) for name in self.nodes}
-        self.note("partition", None, sides=[[n for n, s in self.sides.items() if s == k] for k in (0, 1)])
+        self.note(
+            "partition", None, sides=[[n for n, s in self.sides.items() if s == k] for k in (0, 1)]
+        )
         self.after(self.rng.expovariate(1 / self.faults.outage), self._heal)
 
     def _heal(self) -> None:

@@ -16,8 +16,10 @@ from spectrace.base.exits import Exit
 class Reply(CommandResult):
     """The answer of the store.
 
-    result: the value for `get` (None if the key is absent), the token for `lock`, a list of answers for `txn`.  It is False, and
-    the verdict "refused", if the store has another value, holder or token than the request needs."""
+    result: the value for `get` (None if the key is absent), the token for `lock`, a list of answers
+    for `txn`.  It is False, and the verdict "refused", if the store has another value, holder or
+    token than the request needs.
+    """
 
     request: list[str]
     result: Any
@@ -35,26 +37,38 @@ class Reply(CommandResult):
         return self.text.splitlines() or [""]
 
     def data(self) -> dict[str, Any]:
-        return {"verdict": self.verdict, "op": self.request[0], "args": self.request[1:], "result": self.result}
+        return {
+            "verdict": self.verdict,
+            "op": self.request[0],
+            "args": self.request[1:],
+            "result": self.result,
+        }
 
 
 @arguments.validate_arguments
-def client(request: Sequence[str | int | None], *, data: str | Path, ttl: float = 10.0, wait: float = 30.0) -> Reply:
+def client(
+    request: Sequence[str | int | None], *, data: str | Path, ttl: float = 10.0, wait: float = 30.0
+) -> Reply:
     """Sends one request to the replicated store of a running cluster, in a session of its own.
 
         spectrace.client(["put", "colour", "red"], data="cluster")
         assert spectrace.client(["get", "colour"], data="cluster").result == "red"
 
-    request: the words of `spectrace client`.  Numbers are sent as text, and None is `none`, the value of an absent key.  data:
-    the folder of `spectrace run --data`.  ttl: the seconds for which a lock is leased.  wait: the seconds to wait for a lock.
-    Raises Mistake if the request was not executed, and Unanswered if that is unknown."""
+    request: the words of `spectrace client`.  Numbers are sent as text, and None is `none`, the
+    value of an absent key.  data: the folder of `spectrace run --data`.  ttl: the seconds for which
+    a lock is leased.  wait: the seconds to wait for a lock.  Raises Mistake if the request was not
+    executed, and Unanswered if that is unknown.
+    """
     from spectrace_impl.runtime.store.client import Session
     from spectrace_impl.runtime.store.requests import NONE, perform
 
     if not request:
-        raise arguments.InvalidArgumentError("the request is empty", 'for example ["get", "colour"]')
+        raise arguments.InvalidArgumentError(
+            "the request is empty", 'for example ["get", "colour"]'
+        )
     words = [NONE if word is None else str(word) for word in request]
-    lease, timeout = arguments.validate_seconds(ttl=ttl), arguments.validate_seconds(wait=wait)
+    lease = arguments.validate_seconds(ttl=ttl)
+    timeout = arguments.validate_seconds(wait=wait)
     sessions: list[Session] = []
 
     def connect() -> Session:

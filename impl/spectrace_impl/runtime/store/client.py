@@ -1,7 +1,7 @@
 """A client of a real cluster.  It sends a command to one node after another until one answers.
 
-A repeated command keeps its session and number, so it is executed once.  A refusal is final only if no node can have accepted
-the command before.
+A repeated command keeps its session and number, so it is executed once.  A refusal is final only if
+no node can have accepted the command before.
 """
 
 from __future__ import annotations
@@ -25,7 +25,8 @@ from spectrace_impl.runtime.wire import CLIENT, DECODER, encode_frame
 
 ANSWER_TIMEOUT = 1.0  # seconds for the answer of one node
 RETRY_INTERVAL = 0.05  # seconds between two nodes
-CONNECT_TIMEOUT = 3.0  # seconds without any connection after which the cluster is assumed not to run
+# seconds without any connection after which the cluster is assumed not to run
+CONNECT_TIMEOUT = 3.0
 
 
 class RefusedByNode(Exception):
@@ -33,19 +34,27 @@ class RefusedByNode(Exception):
 
 
 class Session:
-    """A session with the cluster in a folder.  `limit`: seconds for each command.  Raises UsageError if there is no cluster."""
+    """A session with the cluster in a folder.
+
+    `limit`: seconds for each command.  Raises UsageError if there is no cluster.
+    """
 
     def __init__(self, folder: Path, limit: float = 10.0) -> None:
         cluster = read_config(folder)
         if cluster is None:
-            raise UsageError(f"{folder} has no running cluster", "start one: spectrace run SPEC --data DIR")
-        self.folder, self.limit = folder, limit
+            raise UsageError(
+                f"{folder} has no running cluster", "start one: spectrace run SPEC --data DIR"
+            )
+        self.folder = folder
+        self.limit = limit
         self.endpoints = list(cluster.endpoints.values())
         self.nodes: Iterator[tuple[str, int]] = cycle(self.endpoints)
         self.executor: socket.socket | None = None  # the node that answered last
-        self.leader: socket.socket | None = None  # the node that accepted the last command, if another one executes it
+        # the node that accepted the last command, if another one executes it
+        self.leader: socket.socket | None = None
         self.connected = False  # a connection has succeeded at least once
-        self.name, self.number = uuid.uuid4().hex[:12], 0
+        self.name = uuid.uuid4().hex[:12]
+        self.number = 0
         self.session: str | None = None  # the name that the nodes know; set by the first command
         # For the current command:
         self.accepted = 0  # nodes that said they accepted it
@@ -53,7 +62,10 @@ class Session:
         self.leader_asked = float("-inf")  # when the leader was asked last
 
     def ask(self, op: str, *args: Any) -> Any:
-        """Executes a command and returns its answer.  Raises UsageError if it was not executed, Unanswered if that is unknown."""
+        """Executes a command and returns its answer.
+
+        Raises UsageError if it was not executed, Unanswered if that is unknown.
+        """
         self.number += 1
         if self.session is None:
             self._begin()
@@ -69,7 +81,10 @@ class Session:
                 self._begin()
 
     def _begin(self) -> None:
-        """Begins a new session.  Its name includes the number of commands that some node has executed."""
+        """Begins a new session.
+
+        Its name includes the number of commands that some node has executed.
+        """
         try:
             self.session = session_name(self.name, self._answer([self.name, 0, "begin"]))
         except RefusedByNode as why:
@@ -81,7 +96,8 @@ class Session:
     def _answer(self, request: list[Any]) -> Any:
         """Asks nodes until one answers.  Raises RefusedByNode, UsageError, NoReplyError."""
         self.accepted = self.unknown = 0
-        self.leader_asked, why = float("-inf"), ""
+        self.leader_asked = float("-inf")
+        why = ""
         begun = time.monotonic()
         while time.monotonic() - begun < self.limit:
             try:
@@ -93,17 +109,27 @@ class Session:
             except RefusedByNode as refused:
                 why = f"; {refused}"
                 expired = str(refused) == EXPIRED.why
-                if not self.unknown and self.accepted <= expired:  # no earlier attempt can have been executed
+                # no earlier attempt can have been executed
+                if not self.unknown and self.accepted <= expired:
                     raise
                 if expired:
-                    raise NoReplyError(f"{refused}, and the request may have been executed before") from None
+                    raise NoReplyError(
+                        f"{refused}, and the request may have been executed before"
+                    ) from None
             self.close()
             if not self.connected and time.monotonic() - begun > CONNECT_TIMEOUT:
-                raise UsageError(f"no node of {self.folder} can be reached", "start the cluster: spectrace run SPEC --data DIR")
+                raise UsageError(
+                    f"no node of {self.folder} can be reached",
+                    "start the cluster: spectrace run SPEC --data DIR",
+                )
             time.sleep(RETRY_INTERVAL)
         hint = "is the cluster running, and a majority of it?"
         if request[1] and (self.accepted or self.unknown):
-            raise NoReplyError(f"no answer in {self.limit:g} seconds{why}; the request may have been executed, or still be", hint)
+            raise NoReplyError(
+                f"no answer in {self.limit:g} seconds{why}; the request may have been executed, "
+                "or still be",
+                hint,
+            )
         raise UsageError(f"no node takes the request in {self.limit:g} seconds", hint)
 
     def close(self) -> None:
@@ -127,10 +153,12 @@ class Session:
                 time.sleep(step)
 
     def _try(self, request: list[Any]) -> tuple[bool, Any]:
-        """Asks one node.  Returns whether the command was executed, and its answer.  A known leader is asked first, at most once
-        a second."""
+        """Asks one node.  Returns whether the command was executed, and its answer.  A known leader
+        is asked first, at most once a second.
+        """
         if self.leader and request[1] and time.monotonic() - self.leader_asked >= ANSWER_TIMEOUT:
-            leader, self.leader = self.leader, None
+            leader = self.leader
+            self.leader = None
             try:
                 if self._exchange(leader, request)[1]:
                     self.leader = leader
@@ -146,18 +174,22 @@ class Session:
             self.executor.sendall(encode_frame(CLIENT))
         done, result = self._exchange(self.executor, request)
         if result and not done and not self.leader:
-            self.leader, self.executor = self.executor, None
+            self.leader = self.executor
+            self.executor = None
         return done, result
 
     def _exchange(self, node: socket.socket, request: list[Any]) -> tuple[bool, Any]:
-        """Sends a request and reads the reply (node/clients.py).  Raises RefusedByNode; OSError or EOFError if there is no valid
-        reply."""
+        """Sends a request and reads the reply (node/clients.py).  Raises RefusedByNode; OSError or
+        EOFError if there is no valid reply.
+        """
         node.settimeout(ANSWER_TIMEOUT)
         self.unknown += 1
         node.sendall(encode_frame(request))
         while True:
             try:
-                number, done, result = DECODER.decode(_receive_exactly(node, int.from_bytes(_receive_exactly(node, 4), "big")))
+                number, done, result = DECODER.decode(
+                    _receive_exactly(node, int.from_bytes(_receive_exactly(node, 4), "big"))
+                )
             except (msgspec.DecodeError, ValueError, TypeError):  # another program listens there
                 raise EOFError from None
             if number == request[1]:
@@ -166,7 +198,8 @@ class Session:
         if isinstance(result, str) and not done:
             raise RefusedByNode(result)
         if result and not done:
-            self.accepted, self.leader_asked = self.accepted + 1, time.monotonic()
+            self.accepted = self.accepted + 1
+            self.leader_asked = time.monotonic()
         return done, result
 
 

@@ -1,14 +1,17 @@
-"""The replicated key-value store: get, put, cas and transactions over several keys, each executed exactly once.
+"""The replicated key-value store: get, put, cas and transactions over several keys, each executed
+exactly once.
 
-Every command, reads included, goes through the log of the protocol.  A replica executes committed commands in order.
+Every command, reads included, goes through the log of the protocol.  A replica executes committed
+commands in order.
 
-A client numbers its commands and repeats one until it is answered.  A replica remembers the last answer of each session, so a
-command that is in the log twice is executed once.  It remembers the `SESSIONS` sessions that were served last.  All replicas
-forget the same ones, as the order of the log decides.
+A client numbers its commands and repeats one until it is answered.  A replica remembers the last
+answer of each session, so a command that is in the log twice is executed once.  It remembers the
+`SESSIONS` sessions that were served last.  All replicas forget the same ones, as the order of the
+log decides.
 
-A replica cannot tell a new session from a forgotten one, so a session has the name NAME@N, where N commands had been executed
-when it began.  `floor` is the position of the last command of any forgotten session.  An unknown session with N < `floor` is
-refused.
+A replica cannot tell a new session from a forgotten one, so a session has the name NAME@N, where N
+commands had been executed when it began.  `floor` is the position of the last command of any
+forgotten session.  An unknown session with N < `floor` is refused.
 
 A command is a value of the protocol's sort: its index is the encoded command, read as one number.
 """
@@ -70,7 +73,9 @@ def is_valid_request(c: Command) -> bool:
         case ("get", (str(),)) | ("put", (str(), _)) | ("cas", (str(), _, _)):
             return True
         case "txn", (list() as conditions, list() as operations):
-            pairs = all(isinstance(x, list) and len(x) == 2 and isinstance(x[0], str) for x in conditions)
+            pairs = all(
+                isinstance(x, list) and len(x) == 2 and isinstance(x[0], str) for x in conditions
+            )
             return pairs and all(_valid_operation(x) for x in operations)
     return False
 
@@ -113,12 +118,20 @@ class StateMachine:
         self.floor = 0
 
     def last(self, session: str) -> tuple[int, Any]:
-        """Number and answer of the last command of a session.  (0, EXPIRED) if the session may have been forgotten."""
-        number, answer, _ = self.sessions.get(session, (0, EXPIRED if began(session) < self.floor else None, 0))
+        """Number and answer of the last command of a session.
+
+        (0, EXPIRED) if the session may have been forgotten.
+        """
+        number, answer, _ = self.sessions.get(
+            session, (0, EXPIRED if began(session) < self.floor else None, 0)
+        )
         return number, answer
 
     def apply(self, c: Command) -> Any:
-        """Executes the next command of the log unless it was executed before.  Returns its answer, or EXPIRED."""
+        """Executes the next command of the log unless it was executed before.
+
+        Returns its answer, or EXPIRED.
+        """
         self.applied += 1
         last, answer = self.last(c.session)
         if c.number > last and answer is not EXPIRED:
@@ -140,7 +153,9 @@ class StateMachine:
             case "cas", (key, old, new):
                 return self.pairs.get(key) == old and self._put(key, new)
             case "txn", (conditions, operations):
-                return all(self.pairs.get(k) == v for k, v in conditions) and [self._operation(*x) for x in operations]
+                return all(self.pairs.get(k) == v for k, v in conditions) and [
+                    self._operation(*x) for x in operations
+                ]
         return None
 
     def _put(self, key: str, value: Any) -> bool:
@@ -155,14 +170,19 @@ class StateMachine:
 
 
 class Replica:
-    """The state machine of one node, and the clients that wait for its answers.  After a crash it is rebuilt from the log."""
+    """The state machine of one node, and the clients that wait for its answers.
+
+    After a crash it is rebuilt from the log.
+    """
 
     make_machine = StateMachine
 
     def __init__(self, service: Service, process: CompiledProcess) -> None:
-        self.service, self.machine = service, self.make_machine()
+        self.service = service
+        self.machine = self.make_machine()
         self.applied = 0  # entries of the log so far
-        self.accepts, self.executes = service.accepts(process), service.executes(process)
+        self.accepts = service.accepts(process)
+        self.executes = service.executes(process)
         self.waiting: dict[tuple[str, int], Callable[[Any], None]] = {}
 
     def ready(self, core: Core) -> bool:
@@ -170,8 +190,10 @@ class Replica:
         return self.accepts and self.service.ready(core.state, core.address.identity)
 
     def request(self, core: Core, c: Command, answer: Callable[[Any], None]) -> Ready | bool:
-        """Handles a request.  Returns the step that puts it into the log; True if `answer` was or will be called; False if the
-        client has to ask another node.  Raises ValueError if the command is too long."""
+        """Handles a request.  Returns the step that puts it into the log; True if `answer` was or
+        will be called; False if the client has to ask another node.  Raises ValueError if the
+        command is too long.
+        """
         last, known = self.machine.last(c.session)
         if c.number <= last or known is EXPIRED:
             if c.number >= last:  # the client no longer waits for an older number
@@ -179,7 +201,9 @@ class Replica:
             return True
         ready = None
         if self.ready(core):
-            ready = core.attempt(self.service.action, {self.service.param: encode_command(c, self.service.sort)})
+            ready = core.attempt(
+                self.service.action, {self.service.param: encode_command(c, self.service.sort)}
+            )
             ready = ready and replace(ready, request=(c.session, c.number))
         waits = self.executes and (ready is not None or not self.accepts)
         if waits:
@@ -198,4 +222,13 @@ class Replica:
                     answer(result)
 
 
-__all__ = ["EXPIRED", "Command", "Refusal", "Replica", "StateMachine", "decode_command", "encode_command", "session_name"]
+__all__ = [
+    "EXPIRED",
+    "Command",
+    "Refusal",
+    "Replica",
+    "StateMachine",
+    "decode_command",
+    "encode_command",
+    "session_name",
+]

@@ -1,17 +1,20 @@
-"""A distributed lock with leases and fencing tokens, built from transactions of the replicated store.
+"""A distributed lock with leases and fencing tokens, built from transactions of the replicated
+store.
 
-The key `lock/NAME` has the token, which grows by one with every grant.  The key `lease/NAME` has [owner, ttl, renewals] while
-the lock is held.
+The key `lock/NAME` has the token, which grows by one with every grant.  The key `lease/NAME` has
+[owner, ttl, renewals] while the lock is held.
 
-Servers need no clocks.  A client that finds the lock held watches the lease.  It takes the lock when the lease has not changed
-for its ttl times `MARGIN` on the client's own clock, as the lock client of DynamoDB does.  The holder counts the ttl from
-before its request.  So two clients hold the lock at the same time only if a clock is wrong.
+Servers need no clocks.  A client that finds the lock held watches the lease.  It takes the lock
+when the lease has not changed for its ttl times `MARGIN` on the client's own clock, as the lock
+client of DynamoDB does.  The holder counts the ttl from before its request.  So two clients hold
+the lock at the same time only if a clock is wrong.
 
-A client that is suspended for longer than its lease still believes that it holds the lock.  Its writes to the store are safe if
-they have the condition `fence(name, token)`.
+A client that is suspended for longer than its lease still believes that it holds the lock.  Its
+writes to the store are safe if they have the condition `fence(name, token)`.
 
-The functions are generators.  They yield a request, (op, args), and receive its answer; or they yield seconds to wait.
-`client.Session.do` runs them against a real cluster, and simulation/clients.py in a simulation.
+The functions are generators.  They yield a request, (op, args), and receive its answer; or they
+yield seconds to wait.  `client.Session.do` runs them against a real cluster, and
+simulation/clients.py in a simulation.
 """
 
 from __future__ import annotations
@@ -30,7 +33,10 @@ RETRY_INTERVAL = 0.05  # seconds between two polls of a lock that is held
 
 @dataclass(frozen=True)
 class Lease:
-    """A granted lock.  `until`: on the holder's clock; `stored`: the value of the key `lease/NAME`."""
+    """A granted lock.
+
+    `until`: on the holder's clock; `stored`: the value of the key `lease/NAME`.
+    """
 
     name: str
     token: int
@@ -46,14 +52,19 @@ def fencing_condition(name: str, token: int) -> list[Any]:
     return [f"lock/{name}", token]
 
 
-def acquire(name: str, owner: str, ttl: float, clock: Callable[[], float], timeout: float = float("inf")) -> Script:
+def acquire(
+    name: str, owner: str, ttl: float, clock: Callable[[], float], timeout: float = float("inf")
+) -> Script:
     """Takes a lock.  Returns a Lease, or None if another client held the lock until the timeout."""
-    begun, seen, since = clock(), None, 0.0
+    begun = clock()
+    seen = None
+    since = 0.0
     while True:
         token, lease = yield read_request(name)
         now = clock()
         if (token, lease) != seen:
-            seen, since = (token, lease), now
+            seen = (token, lease)
+            since = now
         if lease is None or now - since >= lease[1] * MARGIN:
             granted = yield from _take(name, token, lease, (owner, ttl, 0), clock)
             if granted:
@@ -69,18 +80,31 @@ def read_request(name: str) -> Request:
     return "txn", ([], [["get", f"lock/{name}"], ["get", f"lease/{name}"]])
 
 
-def _take(name: str, token: int | None, lease: Any, mine: tuple[str, float, int], clock: Callable[[], float]) -> Script:
-    now, new = clock(), (token or 0) + 1
+def _take(
+    name: str,
+    token: int | None,
+    lease: Any,
+    mine: tuple[str, float, int],
+    clock: Callable[[], float],
+) -> Script:
+    now = clock()
+    new = (token or 0) + 1
     puts = [["put", f"lock/{name}", new], ["put", f"lease/{name}", list(mine)]]
     done = yield "txn", ([[f"lock/{name}", token], [f"lease/{name}", lease]], puts)
     return Lease(name, new, now + mine[1], mine) if done else None
 
 
 def renew(lease: Lease, clock: Callable[[], float]) -> Script:
-    """Returns the Lease with its full time again; None if the lock was released or granted to another client."""
-    now, (owner, ttl, renewals) = clock(), lease.stored
+    """Returns the Lease with its full time again; None if the lock was released or granted to
+    another client.
+    """
+    now = clock()
+    (owner, ttl, renewals) = lease.stored
     mine = (owner, ttl, renewals + 1)
-    conditions = [fencing_condition(lease.name, lease.token), [f"lease/{lease.name}", list(lease.stored)]]
+    conditions = [
+        fencing_condition(lease.name, lease.token),
+        [f"lease/{lease.name}", list(lease.stored)],
+    ]
     done = yield "txn", (conditions, [["put", f"lease/{lease.name}", list(mine)]])
     return Lease(lease.name, lease.token, now + ttl, mine) if done else None
 

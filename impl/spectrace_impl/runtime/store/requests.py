@@ -25,7 +25,10 @@ Answer = tuple[Any, str]
 
 
 def perform(session: Callable[[], Session], words: list[str], ttl: str, wait: str) -> Answer:
-    """Executes a request.  Returns the answer (False if the store refused it) and its text.  Raises UsageError."""
+    """Executes a request.
+
+    Returns the answer (False if the store refused it) and its text.  Raises UsageError.
+    """
     op, *args = words
     if op not in USAGE:
         raise UsageError(f"`{op}` is no request", "; ".join(usage for _, usage in USAGE.values()))
@@ -39,8 +42,13 @@ def perform(session: Callable[[], Session], words: list[str], ttl: str, wait: st
         case "lock":
             return _lock(session(), args[0], parse_duration(ttl), parse_duration(wait))
         case "renew" | "unlock":
-            name, number = args[0], parse_token(args[1])
-            script = release(name, number) if op == "unlock" else renew_token(name, number, time.monotonic)
+            name = args[0]
+            number = parse_token(args[1])
+            script = (
+                release(name, number)
+                if op == "unlock"
+                else renew_token(name, number, time.monotonic)
+            )
             done = session().do(script)
             return bool(done), "ok" if done else "another token"
     return _answer(session().ask(op, *map(parse_value, args)))
@@ -56,7 +64,9 @@ def _answer(answer: Any) -> Answer:
         return answer, "\n".join(_answer(x)[1] for x in answer) or "ok"
     if answer is None:
         return answer, NONE
-    return answer, ("ok" if answer else "another value") if isinstance(answer, bool) else str(answer)
+    return answer, ("ok" if answer else "another value") if isinstance(answer, bool) else str(
+        answer
+    )
 
 
 def parse_value(word: str) -> str | None:

@@ -5,7 +5,10 @@ from pathlib import Path
 
 from checker.conformance import EventLog
 
-one, two = EventLog("n1", "out.ndjson"), EventLog("n2", "out.ndjson", incarnation=1, clock={"n2": 4})
+one, two = (
+    EventLog("n1", "out.ndjson"),
+    EventLog("n2", "out.ndjson", incarnation=1, clock={"n2": 4}),
+)
 with one.step("tick", term=3) as step:
     header = step.send("n2", {"type": "vote"})
     step["role"] = "leader"

@@ -14,7 +14,10 @@ for ask in (
     except checker.Mistake as why:
         print("Mistake", bool(why.text))
     except checker.SpecErrors as why:
-        print("SpecErrors", [(d.code, d.severity, d.span.line, d.source.name) for d in why.diagnostics])
+        print(
+            "SpecErrors",
+            [(d.code, d.severity, d.span.line, d.source.name) for d in why.diagnostics],
+        )
     except checker.AssumptionFails as why:
         print("AssumptionFails", isinstance(why, checker.BindError), bool(str(why)))
     except checker.BindError as why:

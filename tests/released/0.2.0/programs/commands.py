@@ -20,4 +20,8 @@ for result in (
 
 print(spectrace.export("commit.spec", to="tla", output="tlc").written)
 print(len(spectrace.extract("rules.toml", "node.log").events), "raft" in spectrace.shipped())
-print(spectrace.explore(spectrace.bind("commit.spec"), spectrace.Limits(max_states=10), symmetry=False).stopped_by)
+print(
+    spectrace.explore(
+        spectrace.bind("commit.spec"), spectrace.Limits(max_states=10), symmetry=False
+    ).stopped_by
+)

@@ -15,4 +15,6 @@ for call, kind in (
     except kind as error:
         print(kind.__name__, int(error.exit), isinstance(error, spectrace.Error), bool(error.text))
 
-print(issubclass(spectrace.Unable, spectrace.Error), issubclass(spectrace.Unanswered, spectrace.Error))
+print(
+    issubclass(spectrace.Unable, spectrace.Error), issubclass(spectrace.Unanswered, spectrace.Error)
+)

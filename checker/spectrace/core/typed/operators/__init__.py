@@ -6,8 +6,11 @@ from spectrace.core.typed.operators import collections, integers, logic, product
 from spectrace.core.typed.operators.table import TABLE, OperatorRow, Undefined
 from spectrace.core.typed.subtyping import TypeMismatch
 
-TABLE.update({row.name: row for rows in (logic, integers, sets, products, collections) for row in rows.ROWS})
-CALLS: dict[str, list[OperatorRow]] = {  # by the name in a spec; min and max have a row for one argument and one for two
+TABLE.update(
+    {row.name: row for rows in (logic, integers, sets, products, collections) for row in rows.ROWS}
+)
+# by the name in a spec; min and max have a row for one argument and one for two
+CALLS: dict[str, list[OperatorRow]] = {
     name: [row for row in TABLE.values() if row.called == name]
     for name in dict.fromkeys(r.called for r in TABLE.values() if r.call)
 }

@@ -23,12 +23,20 @@ from spectrace.core.typed.operators.table import (
     require,
     require_type,
 )
-from spectrace.core.typed.subtyping import TypeMismatch, fits, is_ordered, join, max_elements, result_set_type
+from spectrace.core.typed.subtyping import (
+    TypeMismatch,
+    fits,
+    is_ordered,
+    join,
+    max_elements,
+    result_set_type,
+)
 from spectrace.core.typed.values import Bag, Map
 
 
 def _index(args: Args, _: Any) -> types.Type:
-    t, key = args[0], args[1]
+    t = args[0]
+    key = args[1]
     if isinstance(t, types.MapOf):
         if not fits(key, t.key):
             raise TypeMismatch(f"a key of type {types.show(t.key)}, not {types.show(key)}", 1)
@@ -82,7 +90,9 @@ def _values(args: Args, _: Any) -> types.Type:
 def _values_expand(n: Apply) -> Expr:
     t = _map((n.args[0].type,))
     k = fresh_name("k")
-    return SetOf(n.type, k, apply("all", attr=t.key), TRUE, apply("index", n.args[0], Local(t.key, k)))
+    return SetOf(
+        n.type, k, apply("all", attr=t.key), TRUE, apply("index", n.args[0], Local(t.key, k))
+    )
 
 
 def _seq(t: types.Type, position: int = 0) -> Any:
@@ -96,7 +106,8 @@ def _elems(args: Args, _: Any) -> types.Type:
 
 
 def _elems_expand(n: Apply) -> Expr:
-    i, s = fresh_name("i"), n.args[0]
+    i = fresh_name("i")
+    s = n.args[0]
     domain = apply("indices", s)
     return SetOf(n.type, i, domain, TRUE, apply("index", s, Local(domain.type.elem, i)))  # type: ignore[attr-defined]
 
@@ -132,25 +143,40 @@ def _starts_with(args: Args, _: Any) -> types.Type:
 
 def _starts_with_expand(n: Apply) -> Expr:
     s, t = n.args
-    i, domain = fresh_name("i"), apply("indices", t)
+    i = fresh_name("i")
+    domain = apply("indices", t)
     at = Local(domain.type.elem, i)  # type: ignore[attr-defined]
-    same = Quant(types.BOOL, "forall", i, domain, apply("eq", apply("index", s, at), apply("index", t, at)))
+    same = Quant(
+        types.BOOL, "forall", i, domain, apply("eq", apply("index", s, at), apply("index", t, at))
+    )
     return both(apply("le", apply("len", t), apply("len", s)), same)
 
 
 def build_sequence(
-    t: types.Type, domain: Expr, body: Callable[[Local], Expr], where: Callable[[Local], Expr] | None = None
+    t: types.Type,
+    domain: Expr,
+    body: Callable[[Local], Expr],
+    where: Callable[[Local], Expr] | None = None,
 ) -> Expr:
     """[body(i) for i in domain if where(i)], of numbers in ascending order."""
     i = Local(domain.type.elem, fresh_name("i"))  # type: ignore[attr-defined]
     one = body(i)
-    return Fold(t, "concat", i.name, domain, where(i) if where else TRUE, Apply(types.Seq(one.type, 1), "seq", (one,)))
+    return Fold(
+        t,
+        "concat",
+        i.name,
+        domain,
+        where(i) if where else TRUE,
+        Apply(types.Seq(one.type, 1), "seq", (one,)),
+    )
 
 
 def _reversed_expand(n: Apply) -> Expr:
     s = n.args[0]
     last = apply("sub", apply("len", s), number(1))
-    return build_sequence(n.type, apply("indices", s), lambda i: apply("index", s, apply("sub", last, i)))
+    return build_sequence(
+        n.type, apply("indices", s), lambda i: apply("index", s, apply("sub", last, i))
+    )
 
 
 def _numbered(args: Args, _: Any) -> types.Type:
@@ -160,11 +186,14 @@ def _numbered(args: Args, _: Any) -> types.Type:
 
 def _numbered_expand(n: Apply) -> Expr:
     s = n.args[0]
-    return build_sequence(n.type, apply("indices", s), lambda i: apply("tuple", i, apply("index", s, i)))
+    return build_sequence(
+        n.type, apply("indices", s), lambda i: apply("tuple", i, apply("index", s, i))
+    )
 
 
 def _zip(args: Args, _: Any) -> types.Type:
-    a, b = _seq(args[0]), _seq(args[1], 1)
+    a = _seq(args[0])
+    b = _seq(args[1], 1)
     caps = [c for c in (a.cap, b.cap) if isinstance(c, int)]
     return types.Seq(types.Tuple((a.elem, b.elem)), min(caps) if len(caps) == 2 else None)
 
@@ -172,7 +201,9 @@ def _zip(args: Args, _: Any) -> types.Type:
 def _zip_expand(n: Apply) -> Expr:
     a, b = n.args
     both_have = apply("range", number(0), apply("min2", apply("len", a), apply("len", b)))
-    return build_sequence(n.type, both_have, lambda i: apply("tuple", apply("index", a, i), apply("index", b, i)))
+    return build_sequence(
+        n.type, both_have, lambda i: apply("tuple", apply("index", a, i), apply("index", b, i))
+    )
 
 
 def _sorted(args: Args, _: Any) -> types.Type:
@@ -196,7 +227,8 @@ def _sorted_expand(n: Apply) -> Expr:
 
     def ranked(r: Local) -> Expr:
         """The element of rank r: exactly r elements are smaller."""
-        x, y = Local(of, fresh_name("x")), Local(of, fresh_name("y"))
+        x = Local(of, fresh_name("x"))
+        y = Local(of, fresh_name("y"))
         lesser = SetOf(c.type, y.name, c, apply("lt", y, x), y)
         return Fold(of, "only", x.name, c, apply("eq", apply("len", lesser), r), x)
 
@@ -210,7 +242,8 @@ def _sorted_items(n: Apply, s: Expr) -> Expr:
     def rank(i: Local) -> Expr:
         """How many items come before item i."""
         j = Local(i.type, fresh_name("j"))
-        a, b = apply("index", s, j), apply("index", s, i)
+        a = apply("index", s, j)
+        b = apply("index", s, i)
         before = either(apply("lt", a, b), both(apply("eq", a, b), apply("lt", j, i)))
         return apply("len", SetOf(domain.type, j.name, domain, before, j))
 
@@ -219,9 +252,21 @@ def _sorted_items(n: Apply, s: Expr) -> Expr:
 
     def ranked(r: Local) -> Expr:
         i = Local(r.type, fresh_name("i"))
-        return Fold(n.type.elem, "only", i.name, domain, apply("eq", apply("index", ranks, i), r), apply("index", s, i))  # type: ignore[attr-defined]
+        return Fold(
+            n.type.elem,
+            "only",
+            i.name,
+            domain,
+            apply("eq", apply("index", ranks, i), r),
+            apply("index", s, i),
+        )  # type: ignore[attr-defined]
 
-    return Let(n.type, ranks.name, build_sequence(ranks.type, domain, rank), build_sequence(n.type, domain, ranked))
+    return Let(
+        n.type,
+        ranks.name,
+        build_sequence(ranks.type, domain, rank),
+        build_sequence(n.type, domain, ranked),
+    )
 
 
 def _literal(args: Args, _: Any) -> types.Type:
@@ -269,7 +314,11 @@ def _bag(args: Args) -> types.BagOf:
     require_type(isinstance(args[0], types.BagOf), "a bag", args[0], 0)
     assert isinstance(args[0], types.BagOf)
     if len(args) > 1:
-        require(fits(args[1], args[0].elem), f"an element of type {types.show(args[0].elem)}, not {types.show(args[1])}", 1)
+        require(
+            fits(args[1], args[0].elem),
+            f"an element of type {types.show(args[0].elem)}, not {types.show(args[1])}",
+            1,
+        )
     return args[0]
 
 
@@ -330,7 +379,14 @@ ROWS = [
         expand=lambda n: apply("all", attr=_map((n.args[0].type,)).key),
         call="keys(m)",
     ),
-    OperatorRow("values", "the set of values", _values, lambda _, m: m.image(), expand=_values_expand, call="values(m)"),
+    OperatorRow(
+        "values",
+        "the set of values",
+        _values,
+        lambda _, m: m.image(),
+        expand=_values_expand,
+        call="values(m)",
+    ),
     OperatorRow(
         "elems",
         "the set of elements of a sequence",

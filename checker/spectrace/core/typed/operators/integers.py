@@ -1,5 +1,6 @@
-"""Integers.  The type of a number is the interval of its possible values, so nothing overflows.  Ranges are checked when a number
-is stored (Fit)."""
+"""Integers.  The type of a number is the interval of its possible values, so nothing overflows.
+Ranges are checked when a number is stored (Fit).
+"""
 
 from __future__ import annotations
 
@@ -7,7 +8,15 @@ from collections.abc import Callable
 from typing import Any
 
 from spectrace.core.typed.ir import Apply, Expr, Fit, If
-from spectrace.core.typed.operators.table import Args, OperatorRow, Undefined, apply, is_int, number, require_type
+from spectrace.core.typed.operators.table import (
+    Args,
+    OperatorRow,
+    Undefined,
+    apply,
+    is_int,
+    number,
+    require_type,
+)
 from spectrace.core.typed.subtyping import TypeMismatch
 from spectrace.core.typed.types import Int, Type
 
@@ -15,21 +24,30 @@ MAX_BITS = 14_000  # the most bits of a number; Python does not print longer one
 
 
 def _bounds(t: Type) -> tuple[int, int] | None:
-    return (t.lo, t.hi) if isinstance(t, Int) and isinstance(t.lo, int) and isinstance(t.hi, int) else None
+    return (
+        (t.lo, t.hi)
+        if isinstance(t, Int) and isinstance(t.lo, int) and isinstance(t.hi, int)
+        else None
+    )
 
 
 def _arith(corners: Callable[[int, int, int, int], tuple[int, int]]) -> Callable[[Args, Any], Type]:
-    """A type rule; `corners` computes the interval of the result from the bounds of both arguments."""
+    """A type rule; `corners` computes the interval of the result from the bounds of both
+    arguments.
+    """
 
     def rule(args: Args, _: Any) -> Type:
         for i, t in enumerate(args):
             require_type(is_int(t), "a number", t, i)
-        a, b = _bounds(args[0]), _bounds(args[1])
+        a = _bounds(args[0])
+        b = _bounds(args[1])
         if not a or not b:
             return Int()
         lo, hi = corners(*a, *b)
         if (bits := max(lo.bit_length(), hi.bit_length())) > MAX_BITS:
-            raise TypeMismatch(f"this may be a number of {bits:,} bits, and {MAX_BITS:,} are the most")
+            raise TypeMismatch(
+                f"this may be a number of {bits:,} bits, and {MAX_BITS:,} are the most"
+            )
         return Int(lo, hi)
 
     return rule
@@ -68,7 +86,8 @@ def _divisor_is_nonzero(node: Apply) -> Expr:
 def _pick(op: str) -> Callable[[Apply], Expr]:
     def expand(node: Apply) -> Expr:
         a, b = node.args
-        return If(node.type, apply(op, a, b), Fit(node.type, a), Fit(node.type, b))  # the Fit in the taken branch cannot fail
+        # the Fit in the taken branch cannot fail
+        return If(node.type, apply(op, a, b), Fit(node.type, a), Fit(node.type, b))
 
     return expand
 
@@ -133,8 +152,12 @@ ROWS = [
         defined=_divisor_is_nonzero,
         fault="remainder of a division by zero",
     ),
-    OperatorRow("neg", "`-a`", _neg, lambda _, a: -a, expand=lambda n: apply("sub", number(0), *n.args)),
-    OperatorRow("abs", "the distance from 0", _abs, lambda _, a: abs(a), expand=_abs_expand, call="abs(a)"),
+    OperatorRow(
+        "neg", "`-a`", _neg, lambda _, a: -a, expand=lambda n: apply("sub", number(0), *n.args)
+    ),
+    OperatorRow(
+        "abs", "the distance from 0", _abs, lambda _, a: abs(a), expand=_abs_expand, call="abs(a)"
+    ),
     OperatorRow(
         "min2",
         "the lesser",

@@ -23,7 +23,9 @@ def _same(args: Args, _: Any) -> types.Type:
 
 def _order(args: Args, _: Any) -> types.Type:
     t = join(*args)
-    require_type(is_ordered(t), "ordered values (numbers, enums, tuples, records and options of them)", t)
+    require_type(
+        is_ordered(t), "ordered values (numbers, enums, tuples, records and options of them)", t
+    )
     return types.BOOL
 
 
@@ -34,7 +36,10 @@ def _common_type(args: Args) -> Args:
 
 
 def compare(t: types.Type, a: Any, b: Any) -> int:
-    """-1, 0 or 1 for a < b, a == b, a > b.  `none` is the least value; tuples and records are ordered lexicographically."""
+    """-1, 0 or 1 for a < b, a == b, a > b.
+
+    `none` is the least value; tuples and records are ordered lexicographically.
+    """
     match t:
         case types.Option(e):
             if a is None or b is None:
@@ -74,7 +79,14 @@ def _negate(op: str) -> Any:
 
 
 ROWS = [
-    OperatorRow("not", "`not a`", _not, lambda _, a: not a, native=lambda g, _, a: g.not1(a), smt=lambda s, _, a: s.not_(a)),
+    OperatorRow(
+        "not",
+        "`not a`",
+        _not,
+        lambda _, a: not a,
+        native=lambda g, _, a: g.not1(a),
+        smt=lambda s, _, a: s.not_(a),
+    ),
     OperatorRow(
         "eq",
         "`a == b`: the same value",
@@ -84,17 +96,32 @@ ROWS = [
         smt=lambda s, _, a, b: s.equal(a, b),
         share=_common_type,
     ),
-    OperatorRow("ne", "`a != b`: not the same value", _same, lambda _, a, b: a != b, expand=_negate("eq"), share=_common_type),
+    OperatorRow(
+        "ne",
+        "`a != b`: not the same value",
+        _same,
+        lambda _, a, b: a != b,
+        expand=_negate("eq"),
+        share=_common_type,
+    ),
     OperatorRow(
         "lt",
-        "`a < b`: numbers, enums in declared order, tuples and records lexicographically, none below all",
+        "`a < b`: numbers, enums in declared order, tuples and records lexicographically, "
+        "none below all",
         _order,
         _lt,
         native=lambda g, _, a, b: g.less(a, b),
         smt=lambda s, n, a, b: s.less(n.args[0].type, a, b),
         share=_common_type,
     ),
-    OperatorRow("gt", "`a > b`", _order, lambda n, a, b: _lt(n, b, a), expand=_swap("lt"), share=_common_type),
+    OperatorRow(
+        "gt",
+        "`a > b`",
+        _order,
+        lambda n, a, b: _lt(n, b, a),
+        expand=_swap("lt"),
+        share=_common_type,
+    ),
     OperatorRow(
         "le",
         "`a <= b`",
@@ -103,5 +130,12 @@ ROWS = [
         expand=lambda n: apply("not", apply("lt", n.args[1], n.args[0])),
         share=_common_type,
     ),
-    OperatorRow("ge", "`a >= b`", _order, lambda n, a, b: not _lt(n, a, b), expand=_negate("lt"), share=_common_type),
+    OperatorRow(
+        "ge",
+        "`a >= b`",
+        _order,
+        lambda n, a, b: not _lt(n, a, b),
+        expand=_negate("lt"),
+        share=_common_type,
+    ),
 ]

@@ -6,7 +6,17 @@ from typing import Any
 
 from spectrace.core.typed import types
 from spectrace.core.typed.ir import Apply, Const, Expr, Fit, If
-from spectrace.core.typed.operators.table import FALSE, TRUE, Args, OperatorRow, Undefined, apply, either, require, require_type
+from spectrace.core.typed.operators.table import (
+    FALSE,
+    TRUE,
+    Args,
+    OperatorRow,
+    Undefined,
+    apply,
+    either,
+    require,
+    require_type,
+)
 from spectrace.core.typed.subtyping import TypeMismatch, fits, join
 from spectrace.core.typed.values import Rec
 
@@ -98,7 +108,9 @@ def _shape_field(args: Args, attr: str) -> types.Type:
 
 def _shape_field_meaning(n: Apply, x: Any) -> Any:
     shapes: Any = n.args[0].type
-    for (name, _), value in zip(shapes.variants[shapes.index(x.name)].fields, x.values, strict=True):
+    for (name, _), value in zip(
+        shapes.variants[shapes.index(x.name)].fields, x.values, strict=True
+    ):
         if name == n.attr:
             return value
     raise Undefined(f"{x.name} has no field `{n.attr}`")
@@ -122,7 +134,8 @@ def _all_have(n: Apply) -> bool:
 
 
 def _has_field(n: Apply) -> Expr:
-    x, found = n.args[0], FALSE
+    x = n.args[0]
+    found = FALSE
     if _all_have(n):
         return TRUE
     for r in _variants_with(x.type, n.attr):

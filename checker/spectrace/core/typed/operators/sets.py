@@ -22,7 +22,14 @@ from spectrace.core.typed.operators.table import (
     require,
     require_type,
 )
-from spectrace.core.typed.subtyping import TypeMismatch, is_ordered, join, max_elements, result_set_type, trim_capacity
+from spectrace.core.typed.subtyping import (
+    TypeMismatch,
+    is_ordered,
+    join,
+    max_elements,
+    result_set_type,
+    trim_capacity,
+)
 from spectrace.core.typed.tree import memoized_in_tree
 
 
@@ -42,7 +49,9 @@ def _all(t: types.Type) -> frozenset[Any]:
 
 
 def collection(t: types.Type, position: int = 0) -> types.Type:
-    require_type(isinstance(t, types.Set | types.Seq | types.BagOf), "a set, sequence or bag", t, position)
+    require_type(
+        isinstance(t, types.Set | types.Seq | types.BagOf), "a set, sequence or bag", t, position
+    )
     return t
 
 
@@ -95,10 +104,16 @@ def same_elements(args: Args) -> Args:
 
 
 def with_element(args: Args) -> Args:
-    """A set, sequence or bag and a value, converted so that the value has the type of the elements."""
+    """A set, sequence or bag and a value, converted so that the value has the type of the
+    elements.
+    """
     c: Any = collection(args[0])
     t = join(c.elem, args[1])
-    return trim_capacity(t, max_elements(c)) if isinstance(c, types.Set) else type(c)(t, c.cap), t, *args[2:]
+    return (
+        trim_capacity(t, max_elements(c)) if isinstance(c, types.Set) else type(c)(t, c.cap),
+        t,
+        *args[2:],
+    )
 
 
 def _sum(caps: list[Any]) -> Any:
@@ -208,8 +223,12 @@ def _members(args: Args) -> types.Type:
 
 
 def _union_of(args: Args, _: Any) -> types.Type:
-    of, outer, inner = _members(args), max_elements(args[0]), max_elements(element(args[0]))
-    return result_set_type(of, outer * inner if isinstance(outer, int) and isinstance(inner, int) else None)
+    of = _members(args)
+    outer = max_elements(args[0])
+    inner = max_elements(element(args[0]))
+    return result_set_type(
+        of, outer * inner if isinstance(outer, int) and isinstance(inner, int) else None
+    )
 
 
 def _intersection_of(args: Args, _: Any) -> types.Type:
@@ -223,13 +242,18 @@ def _intersection_meaning(_: Apply, sets: frozenset[frozenset[Any]]) -> frozense
 
 
 def _in_sets(kind: str) -> Any:
-    """The expansion of `union` (kind "exists") or `intersection` ("forall"): the values that are in some or all of the sets."""
+    """The expansion of `union` (kind "exists") or `intersection` ("forall"): the values that are in
+    some or all of the sets.
+    """
 
     def expand(node: Apply) -> Expr:
         if isinstance(element(node.type), types.Unknown):  # of `{}` or `{{}}`
             return empty(node.type)
-        x, s, sets = fresh_name("x"), fresh_name("s"), node.args[0]
-        local, inner = Local(element(node.type), x), element(sets.type)
+        x = fresh_name("x")
+        s = fresh_name("s")
+        sets = node.args[0]
+        local = Local(element(node.type), x)
+        inner = element(sets.type)
         inside = Quant(types.BOOL, kind, s, sets, apply("member", local, Local(inner, s)))
         return SetOf(node.type, x, apply("all", attr=local.type), inside, local)
 
@@ -257,18 +281,27 @@ def _has_one_element(node: Apply) -> Expr:
 
 def _span(args: Args, _: Any) -> types.Type:
     a, b = args
-    return _range((a, types.Int(b.lo, b.hi + 1) if isinstance(b, types.Int) and isinstance(b.hi, int) else b), _)
+    return _range(
+        (a, types.Int(b.lo, b.hi + 1) if isinstance(b, types.Int) and isinstance(b.hi, int) else b),
+        _,
+    )
 
 
 def _range(args: Args, _: Any) -> types.Type:
     for i, t in enumerate(args):
         require_type(is_int(t), "a number", t, i)
-    lo, hi = getattr(args[0], "lo", None), getattr(args[1], "hi", None)
-    return types.Set(types.Int(lo, max(lo, hi - 1)) if isinstance(lo, int) and isinstance(hi, int) else types.Int())
+    lo = getattr(args[0], "lo", None)
+    hi = getattr(args[1], "hi", None)
+    return types.Set(
+        types.Int(lo, max(lo, hi - 1))
+        if isinstance(lo, int) and isinstance(hi, int)
+        else types.Int()
+    )
 
 
 def _range_expand(node: Apply) -> Expr:
-    x, (a, b) = fresh_name("x"), node.args
+    x = fresh_name("x")
+    (a, b) = node.args
     of = element(node.type)
     local = Local(of, x)
     inside = both(apply("ge", local, a), apply("lt", local, b))
@@ -294,7 +327,9 @@ def _to_in_set(node: Apply) -> Expr:
 
 
 ROWS = [
-    OperatorRow("member", "`x in c`: of a set, sequence or bag", _member, _contains, expand=_to_in_set),
+    OperatorRow(
+        "member", "`x in c`: of a set, sequence or bag", _member, _contains, expand=_to_in_set
+    ),
     OperatorRow(
         "in_set",
         "`x in S` of a set (what `in` becomes)",
@@ -331,7 +366,12 @@ ROWS = [
         share=same_elements,
     ),
     OperatorRow(
-        "subset", "`A subset B`: all of A is in B", _compare, lambda _, a, b: a <= b, expand=_subset_expand, share=same_elements
+        "subset",
+        "`A subset B`: all of A is in B",
+        _compare,
+        lambda _, a, b: a <= b,
+        expand=_subset_expand,
+        share=same_elements,
     ),
     OperatorRow(
         "len",
@@ -379,7 +419,14 @@ ROWS = [
         fault="max of an empty set",
         call="max(S)",
     ),
-    OperatorRow("subsets", "the set of all subsets", _subsets, _subsets_meaning, expand=_subsets_expand, call="subsets(S)"),
+    OperatorRow(
+        "subsets",
+        "the set of all subsets",
+        _subsets,
+        _subsets_meaning,
+        expand=_subsets_expand,
+        call="subsets(S)",
+    ),
     OperatorRow(
         "union_of",
         "what is in any of these sets",
@@ -408,7 +455,9 @@ ROWS = [
         fault="the only element of a set of none or several",
         call="only(S)",
     ),
-    OperatorRow("range", "{a, …, b - 1}", _range, _range_meaning, expand=_range_expand, call="range(a, b)"),
+    OperatorRow(
+        "range", "{a, …, b - 1}", _range, _range_meaning, expand=_range_expand, call="range(a, b)"
+    ),
     OperatorRow(
         "span",
         "`a..b`: {a, …, b}",

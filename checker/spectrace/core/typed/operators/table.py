@@ -1,12 +1,13 @@
 """The rows of the operator table.  Each file beside this one has the rows for one group of types.
 
-A row defines one operator: its name in specs, its documentation, its type rule, the condition under which it is defined, and its
-`meaning` in plain Python.  A primitive operator also has `native` and `smt`, which generate code for the engines; a derived
-operator has `expand`, an expression of other operators.  Tests compare `meaning` with the others.  An engine or export without a
-rule of its own for a derived operator uses `expand`.
+A row defines one operator: its name in specs, its documentation, its type rule, the condition under
+which it is defined, and its `meaning` in plain Python.  A primitive operator also has `native` and
+`smt`, which generate code for the engines; a derived operator has `expand`, an expression of other
+operators.  Tests compare `meaning` with the others.  An engine or export without a rule of its own
+for a derived operator uses `expand`.
 
-`native` gets the code generator and the machine values of the arguments, `smt` gets solver terms.  They may assume that the
-operator is defined: `lower` has put a Check before it.
+`native` gets the code generator and the machine values of the arguments, `smt` gets solver terms.
+They may assume that the operator is defined: `lower` has put a Check before it.
 """
 
 from __future__ import annotations
@@ -29,9 +30,11 @@ class Undefined(Exception):
 
 @dataclass(frozen=True)
 class OperatorRow:
-    """One operator.  `type(argument types, attr)` gives the type of the result, or raises TypeMismatch.  `meaning(node, *values)`
-    gives the result: `node` is the Apply, `values` are the arguments.  `defined(node)` builds the condition under which there is
-    one, and `fault` is the message where that is false."""
+    """One operator.  `type(argument types, attr)` gives the type of the result, or raises
+    TypeMismatch.  `meaning(node, *values)` gives the result: `node` is the Apply, `values` are the
+    arguments.  `defined(node)` builds the condition under which there is one, and `fault` is the
+    message where that is false.
+    """
 
     name: str
     doc: str
@@ -40,10 +43,12 @@ class OperatorRow:
     native: Callable[..., Any] | None = None
     smt: Callable[..., Any] | None = None
     expand: Callable[[Apply], Expr] | None = None
-    defined: Callable[[Apply], Expr] | None = None  # the node's args are each a Local, Const or Read; None: always defined
+    # the node's args are each a Local, Const or Read; None: always defined
+    defined: Callable[[Apply], Expr] | None = None
     fault: str = ""
     call: str = ""  # "count(b, x)", if it is called like a function
-    share: Callable[[Args], Args] | None = None  # the types to convert the arguments to, if they need a common type
+    # the types to convert the arguments to, if they need a common type
+    share: Callable[[Args], Args] | None = None
 
     @property
     def primitive(self) -> bool:
@@ -66,9 +71,10 @@ class OperatorRow:
 TABLE: dict[str, OperatorRow] = {}  # all rows by name; `operators/__init__.py` fills it
 
 
-# ── helpers for rows ─────────────────────────────────────────────────────────────────────────────────────────────────
+# helpers for rows
 
-TRUE, FALSE = Const(types.BOOL, True), Const(types.BOOL, False)
+TRUE = Const(types.BOOL, True)
+FALSE = Const(types.BOOL, False)
 
 
 def both(a: Expr, b: Expr) -> Expr:
@@ -110,8 +116,9 @@ def fresh_name(base: str) -> str:
 
 
 def advance_name_counter(at_least: int = 0) -> int:
-    """The counter of fresh names, first raised to `at_least`.  Pass the counter of another process before using its expressions
-    here, so that new names differ from those in them."""
+    """The counter of fresh names, first raised to `at_least`.  Pass the counter of another process
+    before using its expressions here, so that new names differ from those in them.
+    """
     global _fresh
     with _fresh_lock:
         _fresh = max(_fresh, at_least)
@@ -119,7 +126,9 @@ def advance_name_counter(at_least: int = 0) -> int:
 
 
 def with_named_arguments(args: tuple[Expr, ...], body: Callable[..., Expr]) -> Expr:
-    """`body` applied to the arguments; a Let names each that is not simple, so that it is evaluated once."""
+    """`body` applied to the arguments; a Let names each that is not simple, so that it is evaluated
+    once.
+    """
     names = [a if is_simple(a) else Local(a.type, fresh_name("t")) for a in args]
     out = body(*names)
     for a, n in reversed(list(zip(args, names, strict=True))):
@@ -134,7 +143,9 @@ def require(ok: bool, text: str, position: int | None = None) -> None:
 
 
 def require_type(ok: bool, wanted: str, given: types.Type, position: int | None = None) -> None:
-    """Like `require`, but the type is shown only if it is wrong: rules run for every node of every instance."""
+    """Like `require`, but the type is shown only if it is wrong: rules run for every node of every
+    instance.
+    """
     if not ok:
         raise TypeMismatch(f"{wanted}, not {types.show(given)}", position)
 

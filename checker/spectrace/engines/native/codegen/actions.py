@@ -1,6 +1,7 @@
 """Statements → machine code: an action writes its successors into the output buffer.
 
-The source state is copied there at the first assignment of a path, so a path that is disabled earlier copies nothing.
+The source state is copied there at the first assignment of a path, so a path that is disabled
+earlier copies nothing.
 """
 
 from __future__ import annotations
@@ -16,7 +17,12 @@ from spectrace.core.typed import ir, types
 from spectrace.core.typed.operators.table import apply
 from spectrace.core.typed.traversal import assigned_variables, reads, statements
 from spectrace.engines.native.codegen import filter_memos, memos
-from spectrace.engines.native.codegen.costs import ACTION_BUDGET, STEP_BUDGET, CostModel, estimate_step_property_cost
+from spectrace.engines.native.codegen.costs import (
+    ACTION_BUDGET,
+    STEP_BUDGET,
+    CostModel,
+    estimate_step_property_cost,
+)
 from spectrace.engines.native.codegen.differences import StateDiff
 from spectrace.engines.native.codegen.emit import UNROLLED_WORDS, Bit, FunctionBuilder, Num, signed
 from spectrace.engines.native.codegen.expressions import Env, ExpressionEmitter
@@ -44,12 +50,19 @@ class ActionEmitter(ExpressionEmitter):
         memo: bool = False,
         walking: bool = False,
     ) -> None:
-        """sites: the number of each fault site; new ones are added.  steps: the step properties to check.  settled: filters that
-        remove nothing from the source state.  starts: the statements build the initial states.  memo: the function has the
-        parameter `%memo`.  walking: successors that equal their source are dropped."""
+        """sites: the number of each fault site; new ones are added.  steps: the step properties to
+        check.  settled: filters that remove nothing from the source state.  starts: the statements
+        build the initial states.  memo: the function has the parameter `%memo`.  walking:
+        successors that equal their source are dropped.
+        """
         super().__init__(fn, module, state, costs)
-        self.sites, self.steps, self.bound, self.starts = sites, steps, bound, starts
-        self.settled, self.memo, self.walking = settled, memo, walking
+        self.sites = sites
+        self.steps = steps
+        self.bound = bound
+        self.starts = starts
+        self.settled = settled
+        self.memo = memo
+        self.walking = walking
         self.body: tuple[ir.Stmt, ...] = ()
         self.written: dict[str, set[str]] = {}  # see _written_beside
         self.dirty = False  # is `cur` the copy in the output buffer, which this path may change?
@@ -57,19 +70,24 @@ class ActionEmitter(ExpressionEmitter):
 
     def action(self, body: tuple[ir.Stmt, ...]) -> None:
         """All successors by one action."""
-        self.body, self.written = body, {}
+        self.body = body
+        self.written = {}
         end = self.fn.fresh("end")
         self.block(body, {}, end, lambda env: self._commit(end))
         self.fn.label(end)
 
-    def block(self, body: tuple[ir.Stmt, ...], env: Env, fail: str, k: Callable[[Env], None]) -> None:
-        """Emits the statements, then calls `k` to emit what follows them.  The code jumps to `fail` where a path is disabled or
-        done."""
+    def block(
+        self, body: tuple[ir.Stmt, ...], env: Env, fail: str, k: Callable[[Env], None]
+    ) -> None:
+        """Emits the statements, then calls `k` to emit what follows them.  The code jumps to `fail`
+        where a path is disabled or done.
+        """
         if not body:
             k(env)
             self.fn.jump(fail)
             return
-        s, rest = body[0], body[1:]
+        s = body[0]
+        rest = body[1:]
         match s:
             case ir.Require():
                 go = self.fn.fresh("go")
@@ -100,7 +118,8 @@ class ActionEmitter(ExpressionEmitter):
                 raise AssertionError(s)
 
     def _check(self, s: ir.Check, env: Env, fail: str) -> None:
-        bad, go = self.fn.fresh("fault"), self.fn.fresh("go")
+        bad = self.fn.fresh("fault")
+        go = self.fn.fresh("go")
         self.branch(s.cond, go, bad, env)
         self.fn.label(bad)
         self._fault(ErrorSite.of(s))
@@ -114,9 +133,15 @@ class ActionEmitter(ExpressionEmitter):
         self.fn.store(self.fn.select(self.fn.icmp("eq", old, 0), code, old), "%event", 1)
 
     def _should_stop(self) -> Bit:
-        """Also stops if the initial states overflow the buffer; the caller then retries with a larger one."""
+        """Also stops if the initial states overflow the buffer; the caller then retries with a
+        larger one.
+        """
         halted = super()._should_stop()
-        return halted if not self.starts else self.fn.or1(halted, self.fn.icmp("ult", "%cap", self.fn.load(self.counter)))
+        return (
+            halted
+            if not self.starts
+            else self.fn.or1(halted, self.fn.icmp("ult", "%cap", self.fn.load(self.counter)))
+        )
 
     def _leave(self) -> None:
         """Emits a return; its value, if it has one, is the number of successors so far."""
@@ -127,20 +152,27 @@ class ActionEmitter(ExpressionEmitter):
 
     # choices
 
-    def _choose(self, s: ir.Choose, rest: tuple[ir.Stmt, ...], env: Env, fail: str, k: Callable[[Env], None]) -> None:
+    def _choose(
+        self, s: ir.Choose, rest: tuple[ir.Stmt, ...], env: Env, fail: str, k: Callable[[Env], None]
+    ) -> None:
         if self.dirty:  # all choices start from this state
             kept = self.fn.alloca(self.state.words)
             self.fn.copy(kept, self.cur, self.state.words)
-            self.cur, self.dirty = kept, False
+            self.cur = kept
+            self.dirty = False
         cur = self.cur
 
         def body(x: Val, more: str) -> None:
-            self.cur, self.dirty = cur, False
+            self.cur = cur
+            self.dirty = False
             self.block(rest, {**env, s.name: self.loaded(x)}, more, k)
 
         cost = 2 + self._rest_cost(rest)
-        self.each_in(s.domain, cost, ACTION_BUDGET, env, body, rounds=self.module.rounds.block(rest))
-        self.cur, self.dirty = cur, False
+        self.each_in(
+            s.domain, cost, ACTION_BUDGET, env, body, rounds=self.module.rounds.block(rest)
+        )
+        self.cur = cur
+        self.dirty = False
         self.fn.jump(fail)
 
     def _rest_cost(self, rest: tuple[ir.Stmt, ...]) -> int:
@@ -148,25 +180,32 @@ class ActionEmitter(ExpressionEmitter):
         total = 0
         for i, s in enumerate(rest):
             if isinstance(s, ir.Choose):
-                return total + self.costs.loop(s.domain, 2 + self._rest_cost(rest[i + 1 :]), ACTION_BUDGET)
+                return total + self.costs.loop(
+                    s.domain, 2 + self._rest_cost(rest[i + 1 :]), ACTION_BUDGET
+                )
             total += self.costs(s)
         return total + 8
 
-    def _if_stmt(self, s: ir.IfStmt, rest: tuple[ir.Stmt, ...], env: Env, fail: str, k: Callable[[Env], None]) -> None:
+    def _if_stmt(
+        self, s: ir.IfStmt, rest: tuple[ir.Stmt, ...], env: Env, fail: str, k: Callable[[Env], None]
+    ) -> None:
         chooses = any(isinstance(x, ir.Choose) for x in statements((s,)))
         if not chooses and assigned_variables((s,)):
             self._materialise()
         then, orelse, join = (self.fn.fresh(x) for x in ("then", "else", "join"))
         self.branch(s.cond, then, orelse, env)
-        cur, dirty = self.cur, self.dirty
+        cur = self.cur
+        dirty = self.dirty
         for label, side in ((then, s.then), (orelse, s.orelse)):
-            self.cur, self.dirty = cur, dirty
+            self.cur = cur
+            self.dirty = dirty
             self.fn.label(label)
             if chooses:
                 self.block((*side, *rest), env, fail, k)
             else:
                 self.block(side, env, fail, lambda _: self.fn.jump(join))
-        self.cur, self.dirty = cur, dirty
+        self.cur = cur
+        self.dirty = dirty
         if not chooses:
             self.fn.label(join)
             self.block(rest, env, fail, k)
@@ -192,10 +231,12 @@ class ActionEmitter(ExpressionEmitter):
         row = self.fn.new(f"call i64 @llvm.umin.i64(i64 {at}, i64 %cap)")
         to = self.fn.word("%out", self.fn.bin("mul", row, self.state.words))
         self.fn.copy(to, self.cur, self.state.words, NARROW_WORDS)
-        if self.memo and NARROW_WORDS < self.state.words <= UNROLLED_WORDS:  # LLVM cannot see values through a copy of many words
+        # LLVM cannot see values through a copy of many words
+        if self.memo and NARROW_WORDS < self.state.words <= UNROLLED_WORDS:
             for word in self._narrow_words(self.state.types):
                 self.fn.store(self.fn.load(self.cur, word), to, word)
-        self.cur, self.dirty = to, True
+        self.cur = to
+        self.dirty = True
 
     def _narrow_words(self, variables: Iterable[str]) -> list[int]:
         """The indices of the words that hold those of the variables that fit in one word."""
@@ -226,12 +267,17 @@ class ActionEmitter(ExpressionEmitter):
         return v
 
     def _in_place(self, s: ir.Assign, env: Env) -> bool:
-        """`x := x | {e}` and similar assignments change x in place, instead of building a new collection.  False, and no code,
-        for other assignments."""
+        """`x := x | {e}` and similar assignments change x in place, instead of building a new
+        collection.  False, and no code, for other assignments.
+        """
         e = s.value
         while isinstance(e, ir.Fit) and _collection(e.type) == _collection(e.value.type):
             e = e.value
-        if not (isinstance(e, ir.Apply) and e.op in ("union", "diff", "bag_add", "bag_remove") and e.args):
+        if not (
+            isinstance(e, ir.Apply)
+            and e.op in ("union", "diff", "bag_add", "bag_remove")
+            and e.args
+        ):
             return False
         old, new = e.args
         while isinstance(old, ir.Fit) and _collection(old.type) == _collection(old.value.type):
@@ -263,28 +309,45 @@ class ActionEmitter(ExpressionEmitter):
         """Calls the function of a filter, unless it cannot remove anything."""
         key = ("filter", s)
         if key not in self.module.filters:
-            fn = FunctionBuilder(f"filter{len(self.module.filters)}", filter_memos.PARAMETERS, "void", "nounwind", "internal")
+            fn = FunctionBuilder(
+                f"filter{len(self.module.filters)}",
+                filter_memos.PARAMETERS,
+                "void",
+                "nounwind",
+                "internal",
+            )
             self.module.filters[key] = fn
             inner = ExpressionEmitter(fn, self.module, self.state, self.costs)
             inner.cur = "%row"
             slot = self.state.slots[s.var]
-            write_filter(inner, s.value, Val(s.value.type, mem=Mem("%row", slot.word, slot.shift)), self.memo)
+            write_filter(
+                inner, s.value, Val(s.value.type, mem=Mem("%row", slot.word, slot.shift)), self.memo
+            )
             fn.ret("void")
         look, some, after = (self.fn.fresh(x) for x in ("look", "some", "after"))
-        if s in self.settled and s.var not in self._written_beside(s):  # comparing the set would cost as much as filtering it
+        # comparing the set would cost as much as filtering it
+        if s in self.settled and s.var not in self._written_beside(s):
             self.fn.branch(self._changed(reads(s.value) & self._written_beside(s)), look, after)
             self.fn.label(look)
         if self.memo:  # many sets are empty
             n = self.value(apply("len", ir.Read(s.value.type, s.var)), {})
             self.fn.branch(self.fn.icmp("ne", self.num(n), 0), some, after)
             self.fn.label(some)
-        self.fn.line(f"call void @{self.module.filters[key].name}(ptr {self.cur}, ptr {'%memo' if self.memo else 'null'})")
+        self.fn.line(
+            f"call void @{self.module.filters[key].name}(ptr {self.cur}, "
+            f"ptr {'%memo' if self.memo else 'null'})"
+        )
         self.fn.label(after)
 
     def _written_beside(self, f: ir.Assign) -> set[str]:
-        """The variables written by the action, which may give the filter work to do.  Filters of the same set do not count."""
+        """The variables written by the action, which may give the filter work to do.
+
+        Filters of the same set do not count.
+        """
         if f.var not in self.written:
-            self.written[f.var] = assigned_variables(s for s in self.body if not (is_filter(s) and s.var == f.var))
+            self.written[f.var] = assigned_variables(
+                s for s in self.body if not (is_filter(s) and s.var == f.var)
+            )
         return self.written[f.var]
 
     def _changed(self, variables: Iterable[str]) -> Bit:
@@ -293,20 +356,25 @@ class ActionEmitter(ExpressionEmitter):
         for var in sorted(variables):
             slot = self.state.slots[var]
             for word, mask in self.state.extent(self.state.types[var], slot.word, slot.shift):
-                differ = self.fn.bin("xor", self.fn.load(self.cur, word), self.fn.load("%src", word))
+                differ = self.fn.bin(
+                    "xor", self.fn.load(self.cur, word), self.fn.load("%src", word)
+                )
                 found = self.fn.bin("or", found, self.fn.bin("and", differ, signed(mask)))
         return self.fn.icmp("ne", found, 0)
 
     # the end of a path
 
     def _commit(self, end: str) -> None:
-        """Ends a successor: checks step properties and the bound, then counts it unless it is cut or dropped."""
+        """Ends a successor: checks step properties and the bound, then counts it unless it is cut
+        or dropped.
+        """
         self._materialise()
         done = self.fn.fresh("done")
         if self.steps:
             self._judge()
         if self.bound is not None:
-            keep, cut = self.fn.fresh("keep"), self.fn.fresh("cut")
+            keep = self.fn.fresh("keep")
+            cut = self.fn.fresh("cut")
             self.branch(self.bound, keep, cut, {})
             self.fn.label(cut)
             self.fn.store(self.fn.bin("add", self.fn.load("%event", 0), 1), "%event", 0)
@@ -321,21 +389,27 @@ class ActionEmitter(ExpressionEmitter):
             self.fn.label(new)
             self.fn.line("call void @llvm.sideeffect()")  # or LLVM would remove the jump
             kept = True
-        self.fn.store(self.fn.bin("add", self.fn.load(self.counter), self.fn.zext(kept)), self.counter)
+        self.fn.store(
+            self.fn.bin("add", self.fn.load(self.counter), self.fn.zext(kept)), self.counter
+        )
         self.fn.label(done)
 
     def _differs(self) -> Bit:
         """Does the successor differ from its source?  `%event` counts it either way."""
-        fn, masks = self.fn, self.state.mask(assigned_variables(self.body))
+        fn = self.fn
+        masks = self.state.mask(assigned_variables(self.body))
         fn.store(fn.bin("add", fn.load("%event", 3), 1), "%event", 3)
         return fn.icmp("ne", StateDiff(fn, self.cur, "%src", self.state.words).among(masks), 0)
 
     def _is_kept(self, new: str) -> Bit:
-        """Is the successor kept?  A search with a memo drops self-loops, though `%event` still counts them.  In a wide state,
-        jumps to `new` early if a one-word variable has changed."""
+        """Is the successor kept?  A search with a memo drops self-loops, though `%event` still
+        counts them.  In a wide state, jumps to `new` early if a one-word variable has changed.
+        """
         fn = self.fn
         fn.store(fn.bin("add", fn.load("%event", 3), 1), "%event", 3)
-        written = [word for word, mask in enumerate(self.state.mask(assigned_variables(self.body))) if mask]
+        written = [
+            word for word, mask in enumerate(self.state.mask(assigned_variables(self.body))) if mask
+        ]
         if len(written) > UNROLLED_WORDS:
             return True
         first = self._narrow_words(assigned_variables(self.body))
@@ -348,33 +422,49 @@ class ActionEmitter(ExpressionEmitter):
         return fn.icmp("ne", different, 0)
 
     def _judge(self) -> None:
-        """Checks the step properties from the source to the new row.  Short ones are inlined, so that LLVM can remove what the
-        action does not affect; otherwise all actions call one shared function."""
+        """Checks the step properties from the source to the new row.  Short ones are inlined, so
+        that LLVM can remove what the action does not affect; otherwise all actions call one shared
+        function.
+        """
         if estimate_step_property_cost(self.steps, self.costs) > STEP_BUDGET:
-            look, after = self.fn.fresh("look"), self.fn.fresh("after")
-            self.fn.branch(self._changed(self._step_inputs) if self._step_inputs is not None else True, look, after)
+            look = self.fn.fresh("look")
+            after = self.fn.fresh("after")
+            self.fn.branch(
+                self._changed(self._step_inputs) if self._step_inputs is not None else True,
+                look,
+                after,
+            )
             self.fn.label(look)
             self.fn.line(f"call void @judge(ptr %src, ptr {self.cur}, ptr %event)")
             self.fn.label(after)
             return
-        row, self.after, self.cur, self.state_known = self.cur, self.cur, "%src", True
+        row = self.cur
+        self.after = self.cur
+        self.cur = "%src"
+        self.state_known = True
         self.judge()
-        self.cur, self.state_known = row, False
+        self.cur = row
+        self.state_known = False
 
     @cached_property
     def _step_inputs(self) -> set[str] | None:
-        """The variables that the step properties read and the action writes: a step that changes none of them needs no check.
-        None if every step is checked: without a memo, or if a property may be false of a step that changes nothing."""
+        """The variables that the step properties read and the action writes: a step that changes
+        none of them needs no check.  None if every step is checked: without a memo, or if a
+        property may be false of a step that changes nothing.
+        """
         if not (self.memo and all(is_unaffected(p, set()) for p in self.steps)):
             return None
-        return {v for p in self.steps for e in (p.expr, *(c.cond for c in p.checks)) for v in reads(e)} & assigned_variables(
-            self.body
-        )
+        return {
+            v for p in self.steps for e in (p.expr, *(c.cond for c in p.checks)) for v in reads(e)
+        } & assigned_variables(self.body)
 
     def judge(self) -> None:
-        """Sets a bit in word 2 of `%event` for each step property that is false of the step from `cur` to `after`."""
+        """Sets a bit in word 2 of `%event` for each step property that is false of the step from
+        `cur` to `after`.
+        """
         for i, p in enumerate(self.steps):
-            bad, after = self.fn.fresh("bad"), self.fn.fresh("after")
+            bad = self.fn.fresh("bad")
+            after = self.fn.fresh("after")
             for c in p.checks:
                 self._check(c, {}, after)
             self.branch(p.expr, after, bad, {})

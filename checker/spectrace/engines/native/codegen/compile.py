@@ -1,4 +1,7 @@
-"""Program → machine code: the functions that the search calls.  Their ABI: see `Kernel` in searching/partition.py."""
+"""Program → machine code: the functions that the search calls.
+
+Their ABI: see `Kernel` in searching/partition.py.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +16,12 @@ from spectrace.core.typed.operators.table import FALSE, apply
 from spectrace.core.typed.traversal import reads, statements
 from spectrace.engines.native.codegen import memos
 from spectrace.engines.native.codegen.actions import ActionEmitter
-from spectrace.engines.native.codegen.costs import PREDICATE_BUDGET, STEP_BUDGET, CostModel, estimate_step_property_cost
+from spectrace.engines.native.codegen.costs import (
+    PREDICATE_BUDGET,
+    STEP_BUDGET,
+    CostModel,
+    estimate_step_property_cost,
+)
 from spectrace.engines.native.codegen.differences import StateDiff
 from spectrace.engines.native.codegen.emit import FunctionBuilder
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
@@ -30,10 +38,16 @@ from spectrace.engines.native.jit.compiled import IMPROVED, MachineCode, Recipe
 from spectrace.engines.native.jit.machine import has_fast_bmi2
 from spectrace.engines.native.jit.objects import hash_module, load_module
 
-# `event` and `result` have four words.  0: the steps that the bound cut.  1: the number of the first fault site + 1.  2: a bit
-# for each false step property.  3 in `event`: the steps, dropped self-loops included; in `result`: not 0 if a state without
-# successors is no deadlock.
-EXPAND = [("ptr noalias nocapture readonly", "src"), ("ptr noalias", "out"), ("i64", "cap"), ("ptr", "stats"), ("ptr", "result")]
+# `event` and `result` have four words.  0: the steps that the bound cut.  1: the number of the
+# first fault site + 1.  2: a bit for each false step property.  3 in `event`: the steps, dropped
+# self-loops included; in `result`: not 0 if a state without successors is no deadlock.
+EXPAND = [
+    ("ptr noalias nocapture readonly", "src"),
+    ("ptr noalias", "out"),
+    ("i64", "cap"),
+    ("ptr", "stats"),
+    ("ptr", "result"),
+]
 ACT = [
     ("ptr noalias nocapture readonly", "src"),
     ("ptr noalias", "out"),
@@ -41,15 +55,21 @@ ACT = [
     ("i64", "count"),
     ("ptr noalias", "event"),
 ]
-JUDGE = [("ptr noalias nocapture readonly", "src"), ("ptr noalias nocapture readonly", "row"), ("ptr noalias", "event")]
+JUDGE = [
+    ("ptr noalias nocapture readonly", "src"),
+    ("ptr noalias nocapture readonly", "row"),
+    ("ptr noalias", "event"),
+]
 CHECK = [("ptr nocapture readonly", "src"), ("ptr nocapture readonly", "old"), ("i64", "want")]
 SUSPECTS = [("ptr noalias nocapture readonly", "rows"), ("i64", "n"), ("i64", "want")]
 MEMO = ("ptr noalias", "memo")
 
 
 class ProgramCompiler:
-    """Builds the modules of one program: one for the search and, with symmetry, one for canonical forms.  Thus runs with and
-    without symmetry share the cached search module, which is the larger one."""
+    """Builds the modules of one program: one for the search and, with symmetry, one for canonical
+    forms.  Thus runs with and without symmetry share the cached search module, which is the larger
+    one.
+    """
 
     def __init__(
         self,
@@ -59,11 +79,18 @@ class ProgramCompiler:
         places: StateLayout | None = None,
         unoptimised: bool = False,
     ) -> None:
-        """places: a state layout to use instead of the default.  draft: the code will not be optimised."""
+        """places: a state layout to use instead of the default.
+
+        draft: the code will not be optimised.
+        """
         program = merge_properties(program)
-        self.program, self.module = program, ModuleBuilder(extracts=has_fast_bmi2(), shortcuts=shortcuts, unoptimised=unoptimised)
+        self.program = program
+        self.module = ModuleBuilder(
+            extracts=has_fast_bmi2(), shortcuts=shortcuts, unoptimised=unoptimised
+        )
         self.layout = places or state_layout(program.vars)
-        self.costs, self.unoptimised = CostModel(unoptimised=unoptimised), unoptimised
+        self.costs = CostModel(unoptimised=unoptimised)
+        self.unoptimised = unoptimised
         # Numbered alike in drafts and optimised code.
         self.sites = {site: i for i, site in enumerate(dict.fromkeys(_sites(program)))}
         self.settled = find_redundant_filters(program)
@@ -82,16 +109,20 @@ class ProgramCompiler:
             self._expand_without_memo()
         for i, a in enumerate(p.actions):
             self._action(f"act{i}", a.body, True, memo)
-        self._expand("successors" if memo else "expand", [f"act{i}" for i in range(len(p.actions))], memo)
+        self._expand(
+            "successors" if memo else "expand", [f"act{i}" for i in range(len(p.actions))], memo
+        )
         self._action("start", p.initial, False)
         self._expand("initial", ["start"])
         self._touched("touched", [q.expr for q in p.predicates])
         found = [self._text()]
         if self.sorts:
-            self.module, self.functions = (
-                ModuleBuilder(extracts=has_fast_bmi2(), shortcuts=self.module.shortcuts, unoptimised=self.unoptimised),
-                [],
+            self.module = ModuleBuilder(
+                extracts=has_fast_bmi2(),
+                shortcuts=self.module.shortcuts,
+                unoptimised=self.unoptimised,
             )
+            self.functions = []
             self._symmetry()
             found.append(self._text())
         return found
@@ -101,26 +132,40 @@ class ProgramCompiler:
 
     def _judge(self) -> None:
         fn = FunctionBuilder("judge", JUDGE, "void", "nounwind", "internal")
-        gen = ActionEmitter(fn, self.module, self.layout, self.costs, self.sites, self.program.steps)
-        gen.after, gen.cur = "%row", "%src"
+        gen = ActionEmitter(
+            fn, self.module, self.layout, self.costs, self.sites, self.program.steps
+        )
+        gen.after = "%row"
+        gen.cur = "%src"
         gen.judge()
         fn.ret("void")
         self.functions.append(fn)
 
     def _screen(self, exprs: list[Expr], lines: list[int]) -> None:
-        """Emits `screen` and `suspects`, which use the memo to avoid calls of `check`, if the predicates cost more than the
-        look-ups.  lines: the length of each predicate's code."""
+        """Emits `screen` and `suspects`, which use the memo to avoid calls of `check`, if the
+        predicates cost more than the look-ups.  lines: the length of each predicate's code.
+        """
         found = memos.groups(self.layout, exprs)
         covered = [n for k, n in enumerate(lines) if any(bits >> k & 1 for bits in found.values())]
         if sum(covered) > memos.SCREEN_LINES * len(found) and len(found) <= memos.MAX_GROUPS:
-            self.functions.append(fn := FunctionBuilder("screen", [*CHECK, MEMO], "i64", "nounwind"))
+            self.functions.append(
+                fn := FunctionBuilder("screen", [*CHECK, MEMO], "i64", "nounwind")
+            )
             memos.screen(fn, self.module, found)
-            self.functions.append(fn := FunctionBuilder("suspects", [*SUSPECTS, MEMO], "i64", "nounwind"))
+            self.functions.append(
+                fn := FunctionBuilder("suspects", [*SUSPECTS, MEMO], "i64", "nounwind")
+            )
             memos.suspects(fn, self.module, found, self.layout.words)
 
     def _expand_without_memo(self) -> None:
         self.functions.append(fn := FunctionBuilder("expand", EXPAND, "i64", "nounwind"))
-        fn.ret("i64 " + fn.new("call i64 @successors(ptr %src, ptr %out, i64 %cap, ptr %stats, ptr %result, ptr null) noinline"))
+        fn.ret(
+            "i64 "
+            + fn.new(
+                "call i64 @successors(ptr %src, ptr %out, i64 %cap, ptr %stats, ptr %result, "
+                "ptr null) noinline"
+            )
+        )
 
     def _action(self, name: str, body: tuple[Any, ...], is_step: bool, memo: bool = False) -> None:
         fn = FunctionBuilder(name, ACT + [MEMO] * memo, "i64", "nounwind", "internal")
@@ -147,8 +192,9 @@ class ProgramCompiler:
         self.functions.append(fn)
 
     def _expand(self, name: str, acts: list[str], memo: bool = False) -> None:
-        """Emits a function that calls the action functions `acts`.  It writes the statistics and `%result` only if the buffer was
-        large enough."""
+        """Emits a function that calls the action functions `acts`.  It writes the statistics and
+        `%result` only if the buffer was large enough.
+        """
         fn = FunctionBuilder(name, EXPAND + [MEMO] * memo, "i64", "nounwind")
         walking = self.walking and name != "initial"
         event = fn.alloca(4)
@@ -158,27 +204,44 @@ class ProgramCompiler:
         kept: list[Any] = [0]
         cut: list[Any] = [0]
         for a in acts:
-            args = f"ptr %src, ptr %out, i64 %cap, i64 {fn.num(rows)}, ptr {event}" + ", ptr %memo" * memo
+            args = (
+                f"ptr %src, ptr %out, i64 %cap, i64 {fn.num(rows)}, ptr {event}"
+                + ", ptr %memo" * memo
+            )
             rows = fn.new(f"call i64 @{a}({args})")
             counts.append(fn.load(event, 3) if memo or walking else rows)
             kept.append(rows)
             cut.append(fn.load(event, 0) if self.program.bound is not None else 0)
-        full, fits, done = fn.fresh("full"), fn.fresh("fits"), fn.fresh("done")
+        full = fn.fresh("full")
+        fits = fn.fresh("fits")
+        done = fn.fresh("done")
         fn.branch(fn.icmp("ule", rows, "%cap"), fits, full)
         fn.label(fits)
         if memo and acts:
-            idle, counted = fn.fresh("idle"), fn.fresh("counted")
+            idle = fn.fresh("idle")
+            counted = fn.fresh("counted")
             fn.branch(fn.new("icmp ne ptr %memo, null"), idle, counted)
             fn.label(idle)
             fn.store(fn.bin("sub", counts[-1], rows), "%memo")
             fn.label(counted)
         if walking:
-            fn.store(fn.zext(fn.icmp("ne", counts[-1], 0)), "%result", 3)  # a step that changes nothing is no deadlock
-            for i, (steps, changes) in enumerate(zip(_increments(fn, counts), _increments(fn, kept), strict=True)):
-                fn.store(fn.bin("or", changes, fn.bin("shl", fn.bin("sub", steps, changes), 32)), "%stats", i)
+            # a step that changes nothing is no deadlock
+            fn.store(fn.zext(fn.icmp("ne", counts[-1], 0)), "%result", 3)
+            for i, (steps, changes) in enumerate(
+                zip(_increments(fn, counts), _increments(fn, kept), strict=True)
+            ):
+                fn.store(
+                    fn.bin("or", changes, fn.bin("shl", fn.bin("sub", steps, changes), 32)),
+                    "%stats",
+                    i,
+                )
         elif name != "initial":
-            for i, (steps, outside) in enumerate(zip(_increments(fn, counts), _increments(fn, cut), strict=True)):
-                fn.store(fn.bin("add", fn.load("%stats", i), fn.bin("add", steps, outside)), "%stats", i)
+            for i, (steps, outside) in enumerate(
+                zip(_increments(fn, counts), _increments(fn, cut), strict=True)
+            ):
+                fn.store(
+                    fn.bin("add", fn.load("%stats", i), fn.bin("add", steps, outside)), "%stats", i
+                )
         self._report(fn, event, counts[-1] if name != "initial" else None)
         fn.jump(done)
         fn.label(full)
@@ -193,7 +256,8 @@ class ProgramCompiler:
         fn.store(fn.bin("or", fn.load("%result", 2), fn.load(event, 2)), "%result", 2)
         if count is None:
             return
-        stuck, done = fn.fresh("stuck"), fn.fresh("moves")
+        stuck = fn.fresh("stuck")
+        done = fn.fresh("moves")
         fn.branch(fn.icmp("eq", count, 0), stuck, done)
         fn.label(stuck)
         gen = ExpressionEmitter(fn, self.module, self.layout, self.costs)
@@ -201,20 +265,30 @@ class ProgramCompiler:
         fn.label(done)
 
     def _check(self, name: str, exprs: list[Expr]) -> list[int]:
-        """Emits a function whose result has bit k set if expression k is in `want` and true in `src`.  `old` is null, or a
-        predecessor in which the wanted expressions were false.  This method returns the lines of code of each expression."""
+        """Emits a function whose result has bit k set if expression k is in `want` and true in
+        `src`.  `old` is null, or a predecessor in which the wanted expressions were false.  This
+        method returns the lines of code of each expression.
+        """
         fn = FunctionBuilder(name, CHECK, "i64", "nounwind")
-        gen = Predicates(fn, self.module, self.layout, CostModel(PREDICATE_BUDGET, self.unoptimised))
-        rest, lines = [], [0] * len(exprs)
+        gen = Predicates(
+            fn, self.module, self.layout, CostModel(PREDICATE_BUDGET, self.unoptimised)
+        )
+        rest = []
+        lines = [0] * len(exprs)
         for k, e in enumerate(exprs):
             mark = len(fn.body)
             rest += [] if gen.evaluate_if_short(k, e) else [k]
             lines[k] = len(fn.body) - mark
         while rest:
-            k, mark = rest.pop(0), len(fn.body)
-            look, hit, after = fn.fresh("look"), fn.fresh("hit"), fn.fresh("after")
+            k = rest.pop(0)
+            mark = len(fn.body)
+            look = fn.fresh("look")
+            hit = fn.fresh("hit")
+            after = fn.fresh("after")
             defined = _sharing_condition(exprs, k) if k + 1 in rest else None
-            fn.branch(fn.icmp("ne", fn.bin("and", "%want", (3 if defined else 1) << k), 0), look, after)
+            fn.branch(
+                fn.icmp("ne", fn.bin("and", "%want", (3 if defined else 1) << k), 0), look, after
+            )
             fn.label(look)
             if defined:
                 fault = fn.fresh("fault")
@@ -235,9 +309,14 @@ class ProgramCompiler:
         return lines
 
     def _touched(self, name: str, exprs: list[Expr]) -> None:
-        """Emits a function whose result has bit k set if two states differ in a variable that expression k reads."""
+        """Emits a function whose result has bit k set if two states differ in a variable that
+        expression k reads.
+        """
         fn = FunctionBuilder(
-            name, [("ptr noalias nocapture readonly", "src"), ("ptr noalias nocapture readonly", "old")], "i64", "nounwind"
+            name,
+            [("ptr noalias nocapture readonly", "src"), ("ptr noalias nocapture readonly", "old")],
+            "i64",
+            "nounwind",
         )
         found: Any = 0
         alike: dict[tuple[int, ...], int] = {}
@@ -246,7 +325,9 @@ class ProgramCompiler:
             alike[where] = alike.get(where, 0) | 1 << k
         different = StateDiff(fn, "%src", "%old", self.layout.words)
         for where, bits in alike.items():
-            found = fn.bin("or", found, fn.select(fn.icmp("ne", different.among(where), 0), bits, 0))
+            found = fn.bin(
+                "or", found, fn.select(fn.icmp("ne", different.among(where), 0), bits, 0)
+            )
         fn.ret(f"i64 {fn.num(found)}")
         self.functions.append(fn)
 
@@ -264,7 +345,9 @@ class ProgramCompiler:
             if name == "key" and not unary(self.program.vars, self.sorts):
                 continue
             fn = FunctionBuilder(name, [src, *extra], "void", "nounwind")
-            gen = (Signatures if name == "refine" else Symmetry)(fn, self.module, self.layout, self.costs)
+            gen = (Signatures if name == "refine" else Symmetry)(
+                fn, self.module, self.layout, self.costs
+            )
             gen.sizes = self.sorts
             getattr(gen, name)()
             fn.ret("void")
@@ -282,9 +365,13 @@ def _sites(p: Program) -> Iterator[ErrorSite]:
 
 
 def _sharing_condition(exprs: list[Expr], k: int) -> If | None:
-    """Expression k + 1, if it is `c and …` and expression k is `not c`: c is then evaluated once for both."""
+    """Expression k + 1, if it is `c and …` and expression k is `not c`: c is then evaluated once
+    for both.
+    """
     e = exprs[k + 1] if k + 1 < len(exprs) else None
-    return e if isinstance(e, If) and e.orelse == FALSE and exprs[k] == apply("not", e.cond) else None
+    return (
+        e if isinstance(e, If) and e.orelse == FALSE and exprs[k] == apply("not", e.cond) else None
+    )
 
 
 def compile_program(
@@ -295,7 +382,10 @@ def compile_program(
     places: StateLayout | None = None,
     seconds: float = 0.0,
 ) -> MachineCode:
-    """Machine code for a program.  `seconds`: its expected running time, if known.  Raises TooWide."""
+    """Machine code for a program.
+
+    `seconds`: its expected running time, if known.  Raises TooWide.
+    """
     recipe, modules = generate_ir(program, symmetry, extra, shortcuts, places, unoptimised=True)
     drafted = recipe.skips_optimisation(seconds)
 
@@ -303,7 +393,10 @@ def compile_program(
         return generate_ir(program, symmetry, extra, shortcuts, places)[1]
 
     texts = modules if drafted else write()
-    return recipe.compiled([load_module(ir, drafted, name) for ir, name in zip(texts, recipe.modules, strict=True)], write)
+    return recipe.compiled(
+        [load_module(ir, drafted, name) for ir, name in zip(texts, recipe.modules, strict=True)],
+        write,
+    )
 
 
 def generate_ir(
@@ -315,20 +408,32 @@ def generate_ir(
     walking: bool = False,
     unoptimised: bool = False,
 ) -> tuple[Recipe, list[str]]:
-    """The modules of a program as LLVM IR.  `extra`: more functions like `check`, by name; `places`: a state layout to use
-    instead of the default; `draft`: the modules will not be optimised.  Raises TooWide.
+    """The modules of a program as LLVM IR.  `extra`: more functions like `check`, by name;
+    `places`: a state layout to use instead of the default; `draft`: the modules will not be
+    optimised.  Raises TooWide.
 
-    `walking`: for random walks.  `expand` leaves out successors that equal their source, and sets the statistics of each action
-    instead of adding to them: the lower 32 bits count its successors, the upper ones those that were left out."""
+    `walking`: for random walks.  `expand` leaves out successors that equal their source, and sets
+    the statistics of each action instead of adding to them: the lower 32 bits count its successors,
+    the upper ones those that were left out.
+    """
     compiler = ProgramCompiler(program, symmetry, shortcuts, places, unoptimised)
     compiler.walking = walking
     for name, exprs in (extra or {}).items():
         compiler.add_predicates(name, exprs)
     modules = compiler.build()
-    sites, sorts = sorted(compiler.sites, key=lambda s: compiler.sites[s]), tuple(compiler.sorts.values())
+    sites = sorted(compiler.sites, key=lambda s: compiler.sites[s])
+    sorts = tuple(compiler.sorts.values())
     functions = ("initial", *IMPROVED, *(extra or {}))
     lines = sum(ir.count("\n") for ir in modules)
-    recipe = Recipe(compiler.layout, sites, sorts, functions, tuple(map(hash_module, modules)), lines, unoptimised)
+    recipe = Recipe(
+        compiler.layout,
+        sites,
+        sorts,
+        functions,
+        tuple(map(hash_module, modules)),
+        lines,
+        unoptimised,
+    )
     return recipe, modules
 
 

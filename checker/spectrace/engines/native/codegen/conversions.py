@@ -1,4 +1,6 @@
-"""Conversions of values between types: does a value fit, and what is its representation in the other type?"""
+"""Conversions of values between types: does a value fit, and what is its representation in the
+other type?
+"""
 
 from __future__ import annotations
 
@@ -51,18 +53,21 @@ class Conversions(Slots):
         return True
 
     def _variant_fits(self, v: Val, t: types.Type) -> Bit:
-        into, flag = {r.name: r for r in variants(t)}, self.fn.alloca()
+        into = {r.name: r for r in variants(t)}
+        flag = self.fn.alloca()
         self.fn.store(0, flag)
         for r in self._each_variant(v, [r.name for r in variants(v.type) if r.name in into]):
             self.fn.store(self.fn.zext(self.fits(r, into[r.type.name])), flag)  # type: ignore[attr-defined]
         return self.fn.icmp("ne", self.fn.load(flag), 0)
 
     def _each_variant(self, v: Val, names: list[str]) -> Iterator[Val]:
-        """Yields the union's value as the record of each name.  The code that the caller then emits runs only for that
-        variant."""
+        """Yields the union's value as the record of each name.  The code that the caller then emits
+        runs only for that variant.
+        """
         done = self.fn.fresh("done")
         for name in names:
-            here, other = self.fn.fresh("here"), self.fn.fresh("other")
+            here = self.fn.fresh("here")
+            other = self.fn.fresh("other")
             self.fn.branch(self.is_variant(v, name), here, other)
             self.fn.label(here)
             yield self.project(v, name)
@@ -75,14 +80,21 @@ class Conversions(Slots):
         flag = self.fn.alloca()
         self.fn.store(1, flag)
         with self.each(v) as (x, _):
-            self.fn.store(self.fn.bin("and", self.fn.load(flag), self.fn.zext(self.fits(x, t))), flag)
+            self.fn.store(
+                self.fn.bin("and", self.fn.load(flag), self.fn.zext(self.fits(x, t))), flag
+            )
         return self.fn.icmp("ne", self.fn.load(flag), 0)
 
     def _all_fit_map(self, v: Val, n: int, t: types.Type) -> Bit:
         flag = self.fn.alloca()
         self.fn.store(1, flag)
         with self.fn.loop(n) as (i, _, _):
-            self.fn.store(self.fn.bin("and", self.fn.load(flag), self.fn.zext(self.fits(self.element(v, i), t))), flag)
+            self.fn.store(
+                self.fn.bin(
+                    "and", self.fn.load(flag), self.fn.zext(self.fits(self.element(v, i), t))
+                ),
+                flag,
+            )
         return self.fn.icmp("ne", self.fn.load(flag), 0)
 
     def convert(self, v: Val, t: types.Type) -> Val:
@@ -100,7 +112,11 @@ class Conversions(Slots):
         match v.type, t:
             case types.Int(), types.Int():
                 return Val(t, self.number(v, width(t)))
-            case (types.Bool(), types.Bool()) | (types.Enum(), types.Enum()) | (types.Sort(), types.Sort()):
+            case (
+                (types.Bool(), types.Bool())
+                | (types.Enum(), types.Enum())
+                | (types.Sort(), types.Sort())
+            ):
                 return Val(t, self.force(v).x)
             case types.Option(), types.Option():
                 return self._convert_option(v, t)
@@ -115,7 +131,9 @@ class Conversions(Slots):
             case types.Union(vs), types.Union(ws):
                 out = self.temp(t)
                 assert out.mem
-                for r in self._each_variant(v, [r.name for r in vs if r.name in {w.name for w in ws}]):
+                for r in self._each_variant(
+                    v, [r.name for r in vs if r.name in {w.name for w in ws}]
+                ):
                     self.store(out.mem, self.inject(t, self.convert(r, ws[t.index(r.type.name)])))  # type: ignore[attr-defined]
                 return self.loaded(out)
             case (types.Record(), types.Record()) | (types.Tuple(), types.Tuple()):
@@ -142,7 +160,8 @@ class Conversions(Slots):
             inner = self.raw(self.convert(self.payload(v), t.elem))
             return Val(t, self.fn.select(self.present(v), self.fn.bin("add", inner, 1), 0))
         out = self.temp(t)
-        some, done = self.fn.fresh("some"), self.fn.fresh("done")
+        some = self.fn.fresh("some")
+        done = self.fn.fresh("done")
         self.fn.branch(self.present(v), some, done)
         self.fn.label(some)
         assert out.mem

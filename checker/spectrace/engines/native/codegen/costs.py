@@ -1,4 +1,6 @@
-"""Estimates of code size, in nodes after unrolling, and the budgets that decide what is unrolled."""
+"""Estimates of code size, in nodes after unrolling, and the budgets that decide what is
+unrolled.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +15,9 @@ QUORUM_BUDGET = 1500  # quantifier over constant sets
 PREDICATE_BUDGET = 4000  # quantifier in a predicate, whose code is not repeated
 ACTION_BUDGET = 4000  # action
 
-DRAFT_SHARE = 0.1  # fraction of the budgets for unoptimised code, which then runs no slower and compiles in 2/3 of the time
+# fraction of the budgets for unoptimised code, which then runs no slower and compiles in 2/3 of the
+# time
+DRAFT_SHARE = 0.1
 
 STEP_BUDGET = 250  # most nodes of step properties that are inlined at each end of an action
 
@@ -22,7 +26,8 @@ class CostModel:
     """The cost of expressions and statements, memoised.  draft: the code will not be optimised."""
 
     def __init__(self, budget: int = EXPR_BUDGET, unoptimised: bool = False) -> None:
-        self.budget, self.unoptimised = budget, unoptimised
+        self.budget = budget
+        self.unoptimised = unoptimised
         self._known: dict[int, tuple[Any, int]] = {}
 
     def __call__(self, e: Any) -> int:
@@ -43,10 +48,13 @@ class CostModel:
             case ir.Quant():
                 return self(e.domain) + self.loop(e.domain, 1 + self(e.body), self.budget)
             case ir.SetOf() | ir.Fold():
-                return self(e.domain) + self.loop(e.domain, 3 + self(e.where) + self(e.body), self.budget)
+                return self(e.domain) + self.loop(
+                    e.domain, 3 + self(e.where) + self(e.body), self.budget
+                )
             case ir.Mapping():
                 assert isinstance(e.type, types.MapOf)
-                n, each = types.card(e.type.key), 2 + self(e.body)
+                n = types.card(e.type.key)
+                each = 2 + self(e.body)
                 return n * each if n * each <= self.budget else 8 + each
             case ir.Let():
                 return self(e.value) + self(e.body)
@@ -67,7 +75,8 @@ class CostModel:
         raise AssertionError(e)
 
     def _operator_cost(self, e: ir.Apply) -> int:
-        if e.op == "all" and types.card(e.attr) > MASK_BITS:  # too large to build as a value, but a loop can iterate over it
+        # too large to build as a value, but a loop can iterate over it
+        if e.op == "all" and types.card(e.attr) > MASK_BITS:
             return 2
         if layout(e.type).wide:
             return 8 + layout(e.type).words
@@ -82,7 +91,11 @@ class CostModel:
         if (isinstance(domain, ir.Apply) and domain.op == "all") or isinstance(domain, ir.Const):
             return self.times(domain) * max(1, each) <= budget
         assert isinstance(domain.type, types.Set | types.BagOf)
-        return isinstance(domain.type, types.Set) and self.times(domain) * (each + 2) <= budget and is_mask(domain.type)
+        return (
+            isinstance(domain.type, types.Set)
+            and self.times(domain) * (each + 2) <= budget
+            and is_mask(domain.type)
+        )
 
     def times(self, domain: ir.Expr) -> int:
         """The copies of the body in an unrolled loop."""

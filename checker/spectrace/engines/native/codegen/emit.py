@@ -1,7 +1,8 @@
 """LLVM IR as text: one function under construction, with constants folded as they are written.
 
-An operand is a Python int (a constant), a Python bool (an i1 constant), or a string (the name of an SSA value).  Numbers have 64
-bits by default.  Constants are equal if their low bits are: 2^64 - 1 and -1 are the same.
+An operand is a Python int (a constant), a Python bool (an i1 constant), or a string (the name of an
+SSA value).  Numbers have 64 bits by default.  Constants are equal if their low bits are: 2^64 - 1
+and -1 are the same.
 Invariant: after a terminator (jump, branch, return) the next line is a label.
 """
 
@@ -49,23 +50,43 @@ _COMPARE: dict[str, Callable[[int, int, int], bool]] = {
     "ult": lambda a, b, n: a & ones(n) < b & ones(n),
     "ule": lambda a, b, n: a & ones(n) <= b & ones(n),
 }
-_NEUTRAL_RIGHT = {("add", 0), ("sub", 0), ("mul", 1), ("or", 0), ("xor", 0), ("shl", 0), ("lshr", 0), ("udiv", 1), ("and", -1)}
+_NEUTRAL_RIGHT = {
+    ("add", 0),
+    ("sub", 0),
+    ("mul", 1),
+    ("or", 0),
+    ("xor", 0),
+    ("shl", 0),
+    ("lshr", 0),
+    ("udiv", 1),
+    ("and", -1),
+}
 
 
 class FunctionBuilder:
     """One LLVM function.  params: (type, name) pairs; ret: the return type."""
 
-    def __init__(self, name: str, params: list[tuple[str, str]], ret: str, attributes: str = "", linkage: str = "") -> None:
+    def __init__(
+        self,
+        name: str,
+        params: list[tuple[str, str]],
+        ret: str,
+        attributes: str = "",
+        linkage: str = "",
+    ) -> None:
         ps = ", ".join(f"{t} %{n}" for t, n in params)
         self.head = f"define {linkage} {ret} @{name}({ps}) {attributes} {{".replace("  ", " ")
-        self.name, self.returns = name, ret
+        self.name = name
+        self.returns = ret
         self.entry: list[str] = []
         self.body: list[str] = []
         self.count = 0
         self.open = True
 
     def text(self) -> str:
-        return "\n".join([self.head, "entry:", *self.entry, "  br label %start", "start:", *self.body, "}"])
+        return "\n".join(
+            [self.head, "entry:", *self.entry, "  br label %start", "start:", *self.body, "}"]
+        )
 
     # values
 
@@ -83,7 +104,8 @@ class FunctionBuilder:
 
     def bin(self, op: str, a: Num, b: Num, bits: int = 64) -> Num:
         """An operation on two numbers of `bits` bits."""
-        if isinstance(a, str) and (isinstance(b, str) or (1 < b < HALF and bits == 64)):  # the common case: nothing to simplify
+        # the common case: nothing to simplify
+        if isinstance(a, str) and (isinstance(b, str) or (1 < b < HALF and bits == 64)):
             return self.new(f"{op} i{bits} {a}, {b}")
         if isinstance(a, int):
             a = signed(a, bits)
@@ -115,12 +137,16 @@ class FunctionBuilder:
         return self.new(f"icmp {how} i{bits} {self.num(a, bits)}, {self.num(b, bits)}")
 
     def resized(self, x: Num, bits: int, to: int, sign: bool = True) -> Num:
-        """A number of `bits` bits truncated or extended to `to` bits, by its sign or, without `sign`, by zeros."""
+        """A number of `bits` bits truncated or extended to `to` bits, by its sign or, without
+        `sign`, by zeros.
+        """
         if isinstance(x, int):
             return signed(signed(x, bits) if sign else x & ones(bits), to)
         if bits == to:
             return x
-        return self.new(f"{'trunc' if to < bits else 'sext' if sign else 'zext'} i{bits} {x} to i{to}")
+        return self.new(
+            f"{'trunc' if to < bits else 'sext' if sign else 'zext'} i{bits} {x} to i{to}"
+        )
 
     def not1(self, a: Bit) -> Bit:
         return not a if isinstance(a, bool) else self.new(f"xor i1 {a}, true")
@@ -149,7 +175,13 @@ class FunctionBuilder:
     def select(self, c: Bit, a: Num, b: Num, bits: int = 64) -> Num:
         if isinstance(c, bool):
             return a if c else b
-        return a if a == b else self.new(f"select i1 {c}, i{bits} {self.num(a, bits)}, i{bits} {self.num(b, bits)}")
+        return (
+            a
+            if a == b
+            else self.new(
+                f"select i1 {c}, i{bits} {self.num(a, bits)}, i{bits} {self.num(b, bits)}"
+            )
+        )
 
     def select1(self, c: Bit, a: Bit, b: Bit) -> Bit:
         if isinstance(c, bool):
@@ -157,7 +189,11 @@ class FunctionBuilder:
         return self.new(f"select i1 {c}, i1 {self.bit(a)}, i1 {self.bit(b)}")
 
     def popcount(self, a: Num) -> Num:
-        return (a & ones(64)).bit_count() if isinstance(a, int) else self.new(f"call i64 @llvm.ctpop.i64(i64 {a})")
+        return (
+            (a & ones(64)).bit_count()
+            if isinstance(a, int)
+            else self.new(f"call i64 @llvm.ctpop.i64(i64 {a})")
+        )
 
     def trailing_zeros(self, a: Num) -> Num:
         assert isinstance(a, str)
@@ -182,7 +218,11 @@ class FunctionBuilder:
 
     def word(self, ptr: str, index: Num) -> str:
         """The address of a word."""
-        return ptr if index == 0 else self.new(f"getelementptr inbounds i64, ptr {ptr}, i64 {self.num(index)}")
+        return (
+            ptr
+            if index == 0
+            else self.new(f"getelementptr inbounds i64, ptr {ptr}, i64 {self.num(index)}")
+        )
 
     def load(self, ptr: str, index: Num = 0, bits: int = 64) -> str:
         return self.new(f"load i{bits}, ptr {self.word(ptr, index)}, align 8")
@@ -191,22 +231,31 @@ class FunctionBuilder:
         self.line(f"store i{bits} {self.num(value, bits)}, ptr {self.word(ptr, index)}, align 8")
 
     def copy(self, to: str, source: str, words: int, singly: int = 8) -> None:
-        """Copies words that do not overlap; up to `singly` one by one, so that LLVM knows their values."""
+        """Copies words that do not overlap; up to `singly` one by one, so that LLVM knows their
+        values.
+        """
         if words <= singly:
             for v, i in [(self.load(source, i), i) for i in range(words)]:
                 self.store(v, to, i)
         else:
-            self.line(f"call void @llvm.memcpy.p0.p0.i64(ptr align 8 {to}, ptr align 8 {source}, i64 {8 * words}, i1 false)")
+            self.line(
+                f"call void @llvm.memcpy.p0.p0.i64(ptr align 8 {to}, ptr align 8 {source}, "
+                f"i64 {8 * words}, i1 false)"
+            )
 
     def zero(self, to: str, words: int) -> None:
         if words <= 8:
             for i in range(words):
                 self.store(0, to, i)
         else:
-            self.line(f"call void @llvm.memset.p0.i64(ptr align 8 {to}, i8 0, i64 {8 * words}, i1 false)")
+            self.line(
+                f"call void @llvm.memset.p0.i64(ptr align 8 {to}, i8 0, i64 {8 * words}, i1 false)"
+            )
 
     def each_word(self, words: int, start: int = 0) -> Iterator[Num]:
-        """Yields the indices from `start` to `words`: as constants, or as one loop variable if there are many."""
+        """Yields the indices from `start` to `words`: as constants, or as one loop variable if
+        there are many.
+        """
         if words - start <= UNROLLED_WORDS:
             yield from range(start, words)
             return
@@ -214,7 +263,9 @@ class FunctionBuilder:
             yield i
 
     def total(self, op: str, words: int, value: Callable[[Num], Num], start: int = 0) -> Num:
-        """Folds `value(i)` over the indices from `start` to `words` with an operation whose identity is 0."""
+        """Folds `value(i)` over the indices from `start` to `words` with an operation whose
+        identity is 0.
+        """
         if words - start <= UNROLLED_WORDS:
             out: Num = 0
             for i in range(start, words):
@@ -281,10 +332,16 @@ class FunctionBuilder:
 
     @contextmanager
     def bits(self, first: Num, words: int = 1, ptr: str = "") -> Iterator[tuple[Num, str, str]]:
-        """A loop over the set bits of the word `first` and, if `words` > 1, of the words that follow it at `ptr`.  Words not yet
-        reached must not change.  Yields (number of the bit, label of the next iteration, label after the loop)."""
-        rest, base, at = self.alloca(), self.alloca(), self.alloca()
-        head, pick, more, nextw, done = (self.fresh(x) for x in ("head", "pick", "more", "next", "done"))
+        """A loop over the set bits of the word `first` and, if `words` > 1, of the words that
+        follow it at `ptr`.  Words not yet reached must not change.  Yields (number of the bit,
+        label of the next iteration, label after the loop).
+        """
+        rest = self.alloca()
+        base = self.alloca()
+        at = self.alloca()
+        head, pick, more, nextw, done = (
+            self.fresh(x) for x in ("head", "pick", "more", "next", "done")
+        )
         self.store(first, rest)
         self.store(0, base)
         self.store(0, at)

@@ -1,7 +1,8 @@
-"""Expressions → machine code: conditions become jumps, quantifiers become loops, and short loops are unrolled.
+"""Expressions → machine code: conditions become jumps, quantifiers become loops, and short loops
+are unrolled.
 
-In an unrolled loop every element is a constant, so most of the work is done at compile time.  Other loops go over set bits or
-slots.
+In an unrolled loop every element is a constant, so most of the work is done at compile time.  Other
+loops go over set bits or slots.
 """
 
 from __future__ import annotations
@@ -15,10 +16,21 @@ from spectrace.core.typed import ir, types
 from spectrace.core.typed.operators import TABLE
 from spectrace.core.typed.operators.table import TRUE, apply, number
 from spectrace.engines.native.codegen.costs import QUORUM_BUDGET, CostModel
-from spectrace.engines.native.codegen.domains import is_long_conversion, is_long_filter, match_subsets, simplify_full_set
+from spectrace.engines.native.codegen.domains import (
+    is_long_conversion,
+    is_long_filter,
+    match_subsets,
+    simplify_full_set,
+)
 from spectrace.engines.native.codegen.emit import Bit, FunctionBuilder
 from spectrace.engines.native.codegen.iteration_bounds import INTERRUPTIBLE
-from spectrace.engines.native.codegen.lanes import MAX_LINES, Lanes, Rows, evaluate_in_lanes, ranges_over_sets
+from spectrace.engines.native.codegen.lanes import (
+    MAX_LINES,
+    Lanes,
+    Rows,
+    evaluate_in_lanes,
+    ranges_over_sets,
+)
 from spectrace.engines.native.codegen.module import ModuleBuilder
 from spectrace.engines.native.codegen.numbers import width
 from spectrace.engines.native.codegen.operands import Mem, Val, in_memory
@@ -53,11 +65,16 @@ SAFE = {
 
 
 class ExpressionEmitter(Values):
-    """Expressions over a state in memory (`cur`), and for step properties the state after (`after`)."""
+    """Expressions over a state in memory (`cur`), and for step properties the state after
+    (`after`).
+    """
 
-    def __init__(self, fn: FunctionBuilder, module: ModuleBuilder, state: StateLayout, costs: CostModel) -> None:
+    def __init__(
+        self, fn: FunctionBuilder, module: ModuleBuilder, state: StateLayout, costs: CostModel
+    ) -> None:
         super().__init__(fn, module)
-        self.state, self.costs = state, costs
+        self.state = state
+        self.costs = costs
         self.cur = "%src"
         self.after = "%src"
         self.state_known = False  # does LLVM know enough of the state to remove most branches?
@@ -73,7 +90,9 @@ class ExpressionEmitter(Values):
                 return env[e.name]
             case ir.Read():
                 slot = self.state.slots[e.var]
-                return Val(e.type, mem=Mem(self.after if e.primed else self.cur, slot.word, slot.shift))
+                return Val(
+                    e.type, mem=Mem(self.after if e.primed else self.cur, slot.word, slot.shift)
+                )
             case ir.Apply() if (other := _fits_without_union(e)) is not None:
                 return self.value(other, env)
             case ir.Apply():
@@ -109,7 +128,9 @@ class ExpressionEmitter(Values):
         return out if isinstance(out, Val) else Val(e.type, out)
 
     def _select(self, c: Bit, a: Bit, b: Bit) -> Bit:
-        """A select, not an `and`: the side that is not chosen may be poison (a shift out of range)."""
+        """A select, not an `and`: the side that is not chosen may be poison (a shift out of
+        range).
+        """
         return a if a is b else self.fn.select1(c, a, b)
 
     def simple(self, e: ir.Expr) -> bool:
@@ -121,11 +142,21 @@ class ExpressionEmitter(Values):
                 return self.simple(e.cond) and self.simple(e.then) and self.simple(e.orelse)
             case ir.Apply():
                 safe = e.op in SAFE or (
-                    e.op == "index" and isinstance(e.args[0].type, types.MapOf) and types.is_scalar(e.args[1].type)
+                    e.op == "index"
+                    and isinstance(e.args[0].type, types.MapOf)
+                    and types.is_scalar(e.args[1].type)
                 )
-                return safe and not any(in_memory(a.type) for a in e.args) and all(map(self.simple, e.args))
+                return (
+                    safe
+                    and not any(in_memory(a.type) for a in e.args)
+                    and all(map(self.simple, e.args))
+                )
             case ir.Fit():
-                return self.simple(e.value) and _is_single_number(e.type) and _is_single_number(e.value.type)
+                return (
+                    self.simple(e.value)
+                    and _is_single_number(e.type)
+                    and _is_single_number(e.value.type)
+                )
         return False
 
     def _by_jumps(self, e: ir.Expr, env: Env) -> Val:
@@ -170,9 +201,20 @@ class ExpressionEmitter(Values):
             else:
                 self.insert(out, self.convert(self.value(e.body, inner), e.type.elem))  # type: ignore[attr-defined]
 
-        in_order = e.body == ir.Local(e.type.elem, e.name) and e.domain.type == e.type and not is_mask(e.type)
+        in_order = (
+            e.body == ir.Local(e.type.elem, e.name)
+            and e.domain.type == e.type
+            and not is_mask(e.type)
+        )
         rounds = self.module.rounds(e.where) + self.module.rounds(e.body)
-        self.each_in(e.domain, 3 + self.costs(e.where) + self.costs(e.body), self.costs.budget, env, body, rounds=rounds)
+        self.each_in(
+            e.domain,
+            3 + self.costs(e.where) + self.costs(e.body),
+            self.costs.budget,
+            env,
+            body,
+            rounds=rounds,
+        )
         return self.loaded(out)
 
     def _where(self, cond: ir.Expr, env: Env, more: str) -> None:
@@ -185,7 +227,10 @@ class ExpressionEmitter(Values):
         assert isinstance(e.type, types.MapOf)
         key = e.type.key
         if types.card(key) * (2 + self.costs(e.body)) <= self.costs.budget:
-            cells = [(i, self.value(e.body, {**env, e.name: self.constant(key, k)})) for i, k in enumerate(types.values(key))]
+            cells = [
+                (i, self.value(e.body, {**env, e.name: self.constant(key, k)}))
+                for i, k in enumerate(types.values(key))
+            ]
             return self.array(e.type, cells)
         out = self.temp(e.type)
         with self.fn.loop(types.card(key)) as (i, _, _):
@@ -199,7 +244,8 @@ class ExpressionEmitter(Values):
             out = self.temp(e.type)
             self._gather(e, out, env)
             return self.loaded(out)
-        acc, some = self._place_for(e), self.fn.alloca()
+        acc = self._place_for(e)
+        some = self.fn.alloca()
         self.fn.store(0, some)
         assert acc.mem
         if e.kind == "sum":
@@ -211,8 +257,19 @@ class ExpressionEmitter(Values):
             self._accumulate(e, acc, some, self.value(e.body, inner), more)
 
         rounds = self.module.rounds(e.where) + self.module.rounds(e.body)
-        self.each_in(e.domain, 5 + self.costs(e.where) + self.costs(e.body), self.costs.budget, env, body, rounds=rounds)
-        return Val(e.type, self.fn.load(acc.mem.ptr, bits=width(e.type))) if e.kind == "sum" else self.loaded(acc)
+        self.each_in(
+            e.domain,
+            5 + self.costs(e.where) + self.costs(e.body),
+            self.costs.budget,
+            env,
+            body,
+            rounds=rounds,
+        )
+        return (
+            Val(e.type, self.fn.load(acc.mem.ptr, bits=width(e.type)))
+            if e.kind == "sum"
+            else self.loaded(acc)
+        )
 
     def _gather(self, e: ir.Expr, out: Val, env: Env) -> None:
         """Adds the elements of a set or sequence to another one in memory."""
@@ -231,7 +288,14 @@ class ExpressionEmitter(Values):
         match e:
             case ir.SetOf() | ir.Fold(kind="union" | "concat"):
                 rounds = self.module.rounds(e.where) + self.module.rounds(e.body)
-                self.each_in(e.domain, 5 + self.costs(e.where) + self.costs(e.body), self.costs.budget, env, body, rounds=rounds)
+                self.each_in(
+                    e.domain,
+                    5 + self.costs(e.where) + self.costs(e.body),
+                    self.costs.budget,
+                    env,
+                    body,
+                    rounds=rounds,
+                )
             case ir.Apply(op="set" | "seq"):
                 for a in e.args:
                     add(out, self.convert(self.value(a, env), elem))
@@ -240,20 +304,30 @@ class ExpressionEmitter(Values):
                     add(out, self.convert(y, elem))
 
     def _place_for(self, e: ir.Fold) -> Val:
-        """Memory for the accumulator.  A sum is stored as a number, which may need more than its packed bits."""
-        return Val(e.type, mem=Mem(self.fn.alloca(width(e.type) // 64))) if e.kind == "sum" else self.temp(e.type)
+        """Memory for the accumulator.
+
+        A sum is stored as a number, which may need more than its packed bits.
+        """
+        return (
+            Val(e.type, mem=Mem(self.fn.alloca(width(e.type) // 64)))
+            if e.kind == "sum"
+            else self.temp(e.type)
+        )
 
     def _accumulate(self, e: ir.Fold, acc: Val, some: str, v: Val, more: str) -> None:
         assert acc.mem
         if e.kind == "sum":
             bits = width(e.type)
-            total = self.fn.bin("add", self.fn.load(acc.mem.ptr, bits=bits), self.number(v, bits), bits)
+            total = self.fn.bin(
+                "add", self.fn.load(acc.mem.ptr, bits=bits), self.number(v, bits), bits
+            )
             self.fn.store(total, acc.mem.ptr, bits=bits)
             return
         if e.kind == "only":
             self.write(acc, self.convert(v, e.type))
             return
-        test, take = self.fn.fresh("test"), self.fn.fresh("take")
+        test = self.fn.fresh("test")
+        take = self.fn.fresh("take")
         self.fn.branch(self.fn.icmp("eq", self.fn.load(some), 0), take, test)
         self.fn.label(test)
         old = Val(e.type, mem=acc.mem)
@@ -270,7 +344,8 @@ class ExpressionEmitter(Values):
             case ir.Const():
                 self.fn.jump(yes if e.value else no)
             case ir.If() if not self.simple(e):
-                then, orelse = self.fn.fresh("then"), self.fn.fresh("else")
+                then = self.fn.fresh("then")
+                orelse = self.fn.fresh("else")
                 first = yes if _is(e.then, True) else no if _is(e.then, False) else then
                 second = yes if _is(e.orelse, True) else no if _is(e.orelse, False) else orelse
                 self.branch(e.cond, first, second, env)
@@ -296,7 +371,14 @@ class ExpressionEmitter(Values):
                     self.branch(e.body, good, bad, inner)
 
                 budget = QUORUM_BUDGET if ranges_over_sets(e) else self.costs.budget
-                self.each_in(e.domain, 1 + self.costs(e.body), budget, env, body, rounds=self.module.rounds(e.body))
+                self.each_in(
+                    e.domain,
+                    1 + self.costs(e.body),
+                    budget,
+                    env,
+                    body,
+                    rounds=self.module.rounds(e.body),
+                )
                 self.fn.jump(end)
             case _:
                 self.fn.branch(self.bit(self.value(e, env)), yes, no)
@@ -311,15 +393,31 @@ class ExpressionEmitter(Values):
         return bit
 
     def lanes(self, rows: Rows) -> Lanes:
-        return Lanes(self.fn, self.state, self.cur, self.after, rows, self.module.extracts, self.costs.unoptimised)
+        return Lanes(
+            self.fn,
+            self.state,
+            self.cur,
+            self.after,
+            rows,
+            self.module.extracts,
+            self.costs.unoptimised,
+        )
 
     def _in_lanes(self, e: ir.Quant, env: Env) -> Bit | None:
-        return evaluate_in_lanes(self.lanes, e, {n: v.const.value for n, v in env.items() if v.const is not None}, self.costs(e))
+        return evaluate_in_lanes(
+            self.lanes,
+            e,
+            {n: v.const.value for n, v in env.items() if v.const is not None},
+            self.costs(e),
+        )
 
     def _over_sets(self, e: ir.Quant, env: Env) -> Bit | None:
-        """A quantifier over constant sets, unrolled: in each iteration the lanes are the elements of one set."""
+        """A quantifier over constant sets, unrolled: in each iteration the lanes are the elements
+        of one set.
+        """
         assert isinstance(e.domain, ir.Const) and isinstance(e.domain.type, types.Set)
-        t, mark = e.domain.type.elem, len(self.fn.body)
+        t = e.domain.type.elem
+        mark = len(self.fn.body)
         out: Bit = e.kind == "forall"
         for v in sorted(e.domain.value, key=lambda v: pack(t, v)):
             bit = self.flat(e.body, {**env, e.name: self.constant(t, v)})
@@ -349,11 +447,20 @@ class ExpressionEmitter(Values):
     # loops
 
     def each_in(
-        self, domain: ir.Expr, cost: int, budget: int, env: Env, body: Body, stable: bool = False, rounds: int = 0
+        self,
+        domain: ir.Expr,
+        cost: int,
+        budget: int,
+        env: Env,
+        body: Body,
+        stable: bool = False,
+        rounds: int = 0,
     ) -> None:
-        """Emits `body(element, label of the next iteration)` for every element of a domain.  cost: the size of the body; the loop
-        is unrolled if that fits `budget`.  stable: loop over a copy, because the body may write to the domain.  rounds: a bound
-        on the iterations of loops in the body.  Raises TooWide."""
+        """Emits `body(element, label of the next iteration)` for every element of a domain.  cost:
+        the size of the body; the loop is unrolled if that fits `budget`.  stable: loop over a copy,
+        because the body may write to the domain.  rounds: a bound on the iterations of loops in the
+        body.  Raises TooWide.
+        """
         if isinstance(domain, ir.Let):
             v = self.value(domain.value, env)
             env = {**env, domain.name: self.snapshot(v) if stable else self.loaded(v)}
@@ -361,10 +468,22 @@ class ExpressionEmitter(Values):
             return
         if is_long_conversion(domain):
             to = domain.type.elem  # type: ignore[attr-defined]
-            self.each_in(domain.value, cost, budget, env, lambda x, more: body(self.convert(x, to), more), stable, rounds)
+            self.each_in(
+                domain.value,
+                cost,
+                budget,
+                env,
+                lambda x, more: body(self.convert(x, to), more),
+                stable,
+                rounds,
+            )
             return
         domain = simplify_full_set(domain)
-        if isinstance(domain, ir.Apply) and domain.op == "all" and types.card(domain.attr) > MAX_ITERATIONS:
+        if (
+            isinstance(domain, ir.Apply)
+            and domain.op == "all"
+            and types.card(domain.attr) > MAX_ITERATIONS
+        ):
             why = TooWide(f"a loop over {types.card(domain.attr):,} values")
             why.span = domain.span
             raise why
@@ -384,11 +503,16 @@ class ExpressionEmitter(Values):
             self._looped(self.snapshot(d) if stable else d, body)
 
     def _each_subset(self, s: Val, t: types.Set, body: Body) -> None:
-        """Loops over the subsets of a set, as values of type t.  Bit k of a counter says whether element k is included."""
+        """Loops over the subsets of a set, as values of type t.
+
+        Bit k of a counter says whether element k is included.
+        """
         if is_mask(t) and not layout(t).wide:
             self._each_submask(self.convert(s, t), body)
             return
-        fn, s, left = self.fn, self.snapshot(s), self.fn.alloca()
+        fn = self.fn
+        s = self.snapshot(s)
+        left = self.fn.alloca()
         fn.store(1, left)
         with self.each(s):
             n = fn.load(left)
@@ -398,7 +522,8 @@ class ExpressionEmitter(Values):
             subset = self.temp(t)
             fn.store(i, left)
             with self.each(s) as (x, other):
-                bits, take = fn.load(left), fn.fresh("take")
+                bits = fn.load(left)
+                take = fn.fresh("take")
                 fn.store(fn.bin("lshr", bits, 1), left)
                 fn.branch(fn.icmp("ne", fn.bin("and", bits, 1), 0), take, other)
                 fn.label(take)
@@ -407,8 +532,10 @@ class ExpressionEmitter(Values):
 
     def _each_submask(self, s: Val, body: Body) -> None:
         """Loops over the submasks of a one-word mask."""
-        fn, t = self.fn, s.type
-        mask, at = self.num(s), fn.alloca()
+        fn = self.fn
+        t = s.type
+        mask = self.num(s)
+        at = fn.alloca()
         fn.store(0, at)
         head, more, done = (fn.fresh(x) for x in ("head", "more", "done"))
         fn.label(head)
@@ -419,7 +546,9 @@ class ExpressionEmitter(Values):
         fn.branch(fn.icmp("eq", after, 0), done, head)
         fn.label(done)
 
-    def _each_kept(self, e: ir.SetOf, cost: int, budget: int, env: Env, body: Body, rounds: int) -> None:
+    def _each_kept(
+        self, e: ir.SetOf, cost: int, budget: int, env: Env, body: Body, rounds: int
+    ) -> None:
         """The elements of a filter, one by one, without making the set."""
         cur = self.cur
 
@@ -442,7 +571,8 @@ class ExpressionEmitter(Values):
 
     def _check_stop(self) -> None:
         """Emits code that returns at once if the function should stop."""
-        end, go = self.fn.fresh("halt"), self.fn.fresh("go")
+        end = self.fn.fresh("halt")
+        go = self.fn.fresh("go")
         self.fn.branch(self._should_stop(), end, go)
         self.fn.label(end)
         self._leave()
@@ -465,7 +595,8 @@ class ExpressionEmitter(Values):
             d = self.value(domain, env)
             d = self.snapshot(d) if stable else self.loaded(d)
             for i in range(types.card(t)):
-                here, more = self.fn.fresh("here"), self.fn.fresh("more")
+                here = self.fn.fresh("here")
+                more = self.fn.fresh("more")
                 self.fn.branch(self.mask_bit(d, i), here, more)
                 self.fn.label(here)
                 body(self.constant(t, unrank(t, i)), more)
@@ -482,9 +613,11 @@ class ExpressionEmitter(Values):
             with self.each(d) as (x, more):
                 body(x, more)
             return
-        with self.fn.loop(self.length(d)) as (i, more, _):  # equal elements are adjacent: visit only the first
+        # equal elements are adjacent: visit only the first
+        with self.fn.loop(self.length(d)) as (i, more, _):
             x = self.element(d, i)
-            test, take = self.fn.fresh("test"), self.fn.fresh("take")
+            test = self.fn.fresh("test")
+            take = self.fn.fresh("take")
             self.fn.branch(self.fn.icmp("eq", i, 0), take, test)
             self.fn.label(test)
             self.fn.branch(self.equal(x, self.element(d, self.fn.bin("sub", i, 1))), more, take)
@@ -493,7 +626,9 @@ class ExpressionEmitter(Values):
 
 
 def _fits_without_union(e: ir.Apply) -> ir.Expr | None:
-    """`fits(s | {x})` for a set with a capacity, as a condition that does not build the union; None for other expressions."""
+    """`fits(s | {x})` for a set with a capacity, as a condition that does not build the union; None
+    for other expressions.
+    """
     match e:
         case ir.Apply(
             op="fits",
@@ -504,7 +639,9 @@ def _fits_without_union(e: ir.Apply) -> ir.Expr | None:
                 (x,) = new.args
                 if t.elem == elem == x.type and t.cap is not None and t.cap <= cap:  # type: ignore[operator]
                     inside = ir.Apply(types.BOOL, "in_set", (x, s))
-                    return ir.If(types.BOOL, apply("lt", apply("len", s), number(cap)), TRUE, inside)
+                    return ir.If(
+                        types.BOOL, apply("lt", apply("len", s), number(cap)), TRUE, inside
+                    )
     return None
 
 

@@ -1,9 +1,10 @@
 """`x := {e in x | …}`: filters a set in place.
 
-Actions of specs that discard messages end with such filters, so they run in nearly every transition.  A filter runs only if the
-step changed a variable that it reads (`find_redundant_filters`), and then handles a word of slots at a time.  If its condition reads a few
-fields of an element, it is evaluated for all their values at once (filter_tables.py), otherwise for each element.  Optimised code
-memoises the results (filter_memos.py).
+Actions of specs that discard messages end with such filters, so they run in nearly every
+transition.  A filter runs only if the step changed a variable that it reads
+(`find_redundant_filters`), and then handles a word of slots at a time.  If its condition reads a
+few fields of an element, it is evaluated for all their values at once (filter_tables.py), otherwise
+for each element.  Optimised code memoises the results (filter_memos.py).
 Invariant: the slots stay sorted, and those beyond the length are zero.
 """
 
@@ -20,7 +21,12 @@ from spectrace.core.typed.types import Set
 from spectrace.engines.native.codegen import filter_memos
 from spectrace.engines.native.codegen.emit import Num, ones
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
-from spectrace.engines.native.codegen.filter_tables import TruthTable, look_up_element, look_up_word, tabulate
+from spectrace.engines.native.codegen.filter_tables import (
+    TruthTable,
+    look_up_element,
+    look_up_word,
+    tabulate,
+)
 from spectrace.engines.native.codegen.operands import Val
 
 STRAIGHT_LINES = 80  # most code for a condition that is evaluated without jumps
@@ -35,16 +41,31 @@ def is_filter(s: Stmt) -> TypeGuard[Assign]:
     if not (isinstance(s, Assign) and not s.path and isinstance(e := s.value, SetOf)):
         return False
     own = isinstance(e.domain, Read) and e.domain.var == s.var and e.domain.type == e.type
-    return own and e.body == Local(e.body.type, e.name) and not free_names(e) - {""} and s.var not in reads(e.where)
+    return (
+        own
+        and e.body == Local(e.body.type, e.name)
+        and not free_names(e) - {""}
+        and s.var not in reads(e.where)
+    )
 
 
 def find_redundant_filters(program: Program) -> frozenset[Assign]:
-    """The filters that remove nothing from any state of the search: initially their set is empty, and every action that may
-    change a variable that they read ends with them (see core/instantiate/discard.py)."""
+    """The filters that remove nothing from any state of the search: initially their set is empty,
+    and every action that may change a variable that they read ends with them (see
+    core/instantiate/discard.py).
+    """
     found = {s for a in program.actions for s in a.body if is_filter(s)}
-    empty = [s for s in program.initial if isinstance(s, Assign) and s.value == Const(s.value.type, frozenset())]
-    start = {s.var for s in empty} - assigned_variables(s for s in program.initial if s not in empty)
-    return frozenset(f for f in found if f.var in start and all(_ends_with(f, a.body) for a in program.actions))
+    empty = [
+        s
+        for s in program.initial
+        if isinstance(s, Assign) and s.value == Const(s.value.type, frozenset())
+    ]
+    start = {s.var for s in empty} - assigned_variables(
+        s for s in program.initial if s not in empty
+    )
+    return frozenset(
+        f for f in found if f.var in start and all(_ends_with(f, a.body) for a in program.actions)
+    )
 
 
 def _ends_with(f: Assign, body: tuple[Stmt, ...]) -> bool:
@@ -57,7 +78,10 @@ def _ends_with(f: Assign, body: tuple[Stmt, ...]) -> bool:
 
 
 def write_filter(gen: ExpressionEmitter, e: Expr, place: Val, memo: bool) -> None:
-    """Replaces the set at a place by the result of the filter `e`.  memo: the function has the parameter `%memo`."""
+    """Replaces the set at a place by the result of the filter `e`.
+
+    memo: the function has the parameter `%memo`.
+    """
     assert isinstance(e, SetOf) and isinstance(e.type, Set) and place.mem
     how = layout(e.type)
     if is_mask(e.type):
@@ -74,7 +98,11 @@ def write_filter(gen: ExpressionEmitter, e: Expr, place: Val, memo: bool) -> Non
         return
     table = tabulate(gen, e, memo)
     by_word = _WordFilter(
-        e, how.array, table, filter_memos.memoise_by_element(gen, e, how.array) if memo and not table else None, memo
+        e,
+        how.array,
+        table,
+        filter_memos.memoise_by_element(gen, e, how.array) if memo and not table else None,
+        memo,
     )
     if not how.wide:
         shift = how.array.slot.shift
@@ -97,7 +125,9 @@ def _clear_failing(gen: ExpressionEmitter, e: SetOf, place: Val) -> None:
 
 @dataclass(frozen=True)
 class _WordFilter:
-    """Filters a word of slots: by a table of the condition, by memoised verdicts on its elements, or by evaluating it."""
+    """Filters a word of slots: by a table of the condition, by memoised verdicts on its elements,
+    or by evaluating it.
+    """
 
     e: SetOf
     array: Array
@@ -107,23 +137,40 @@ class _WordFilter:
 
     def is_straight(self, gen: ExpressionEmitter) -> bool:
         """Is its code free of loops?"""
-        return self.memo and gen.module.extracts and bool(self.verdicts or (self.table and self.array.per > MAX_SCALAR_SLOTS))
+        return (
+            self.memo
+            and gen.module.extracts
+            and bool(self.verdicts or (self.table and self.array.per > MAX_SCALAR_SLOTS))
+        )
 
     def __call__(self, gen: ExpressionEmitter, slots: Num, n: Num) -> tuple[Num, Num]:
-        """Filters the first n slots of the word `slots`.  Returns those that stay, moved together, and their number."""
-        fn, array = gen.fn, self.array
+        """Filters the first n slots of the word `slots`.
+
+        Returns those that stay, moved together, and their number.
+        """
+        fn = gen.fn
+        array = self.array
         kept = self.verdicts.staying(gen, slots, n) if self.verdicts else None
         if not self.is_straight(gen):
             return self._one_by_one(gen, slots, n, kept)
         if kept is None:
             assert self.table
-            bits = fn.bin("and", look_up_word(gen, self.table, slots, array), fn.bin("lshr", -1, fn.bin("sub", WORD, n)))
+            bits = fn.bin(
+                "and",
+                look_up_word(gen, self.table, slots, array),
+                fn.bin("lshr", -1, fn.bin("sub", WORD, n)),
+            )
             kept = fn.deposit(bits, filter_memos.lowest_bits(array))
         return fn.extract(slots, fn.bin("mul", kept, ones(array.bits))), fn.popcount(kept)
 
-    def _one_by_one(self, gen: ExpressionEmitter, slots: Num, n: Num, kept: Num | None) -> tuple[Num, Num]:
+    def _one_by_one(
+        self, gen: ExpressionEmitter, slots: Num, n: Num, kept: Num | None
+    ) -> tuple[Num, Num]:
         """kept: the lowest bit of each slot that stays, if that is known already."""
-        fn, array, out, left = gen.fn, self.array, gen.fn.alloca(), gen.fn.alloca()
+        fn = gen.fn
+        array = self.array
+        out = gen.fn.alloca()
+        left = gen.fn.alloca()
         fn.store(0, out)
         fn.store(0, left)
         with fn.loop(n) as (i, more, _):
@@ -133,9 +180,14 @@ class _WordFilter:
             if kept is not None:
                 bit: Num | None = fn.bin("and", fn.bin("lshr", kept, shift), 1)
             else:
-                bit = look_up_element(gen, self.table, raw) if self.table else _without_jumps(gen, self.e.where, env)
+                bit = (
+                    look_up_element(gen, self.table, raw)
+                    if self.table
+                    else _without_jumps(gen, self.e.where, env)
+                )
             if bit is None:
-                stay, bit = fn.fresh("stay"), 1
+                stay = fn.fresh("stay")
+                bit = 1
                 gen.branch(self.e.where, stay, more, env)
                 fn.label(stay)
             moved = fn.bin("shl", fn.bin("mul", raw, bit), fn.bin("mul", fn.load(left), array.bits))
@@ -155,11 +207,16 @@ def _without_jumps(gen: ExpressionEmitter, cond: Expr, env: dict[str, Val]) -> N
 
 
 def _mostly_one_word(gen: ExpressionEmitter, place: Val, by_word: _WordFilter) -> None:
-    """Filters a set inline if it fills only its first word, as most do.  For longer ones it calls a separate function, because
-    their code needs more registers."""
-    fn, words, n = gen.fn, gen.address(place), gen.length(place)
+    """Filters a set inline if it fills only its first word, as most do.  For longer ones it calls a
+    separate function, because their code needs more registers.
+    """
+    fn = gen.fn
+    words = gen.address(place)
+    n = gen.length(place)
     inner = filter_memos.create_helper(gen, "long", "void", "mask")
-    _by_words(inner, place, replace(by_word, table=by_word.table and replace(by_word.table, mask="%mask")))
+    _by_words(
+        inner, place, replace(by_word, table=by_word.table and replace(by_word.table, mask="%mask"))
+    )
     inner.fn.ret("void")
     one, several, done = (fn.fresh(x) for x in ("one", "several", "done"))
     fn.branch(fn.likely(fn.icmp("ule", n, by_word.array.per)), one, several)
@@ -169,18 +226,27 @@ def _mostly_one_word(gen: ExpressionEmitter, place: Val, by_word: _WordFilter) -
     gen.set_length(place, left)
     fn.jump(done)
     fn.label(several)
-    fn.line(f"call void @{inner.fn.name}(ptr %row, ptr %memo, i64 {fn.num(by_word.table.mask if by_word.table else 0)})")
+    fn.line(
+        f"call void @{inner.fn.name}(ptr %row, ptr %memo, i64 "
+        f"{fn.num(by_word.table.mask if by_word.table else 0)})"
+    )
     fn.label(done)
 
 
 def _by_words(gen: ExpressionEmitter, place: Val, by_word: _WordFilter) -> None:
     """Filters the used words one by one, and compacts the surviving slots."""
-    fn, array, words, n = gen.fn, by_word.array, gen.address(place), gen.length(place)
-    w, rest, left, to, filled = cells = [fn.alloca() for _ in range(5)]  # `filled` slots of word `to` are written
+    fn = gen.fn
+    array = by_word.array
+    words = gen.address(place)
+    n = gen.length(place)
+    # `filled` slots of word `to` are written
+    w, rest, left, to, filled = cells = [fn.alloca() for _ in range(5)]
     for cell in cells:
         fn.store(n if cell == rest else 0, cell)
     gen.set_length(place, 0)  # it may share the last word
-    head, body, first, append, more, done = (fn.fresh(x) for x in ("head", "body", "first", "append", "more", "done"))
+    head, body, first, append, more, done = (
+        fn.fresh(x) for x in ("head", "body", "first", "append", "more", "done")
+    )
     fn.label(head)
     fn.branch(fn.icmp("slt", 0, fn.load(rest)), body, done)
     fn.label(body)
@@ -195,7 +261,10 @@ def _by_words(gen: ExpressionEmitter, place: Val, by_word: _WordFilter) -> None:
     fn.label(append)
     fn.store(0, words, fn.load(w))
     both = fn.bin(
-        "shl", fn.resized(slots, WORD, 128, sign=False), fn.resized(fn.bin("mul", fn.load(filled), array.bits), WORD, 128), 128
+        "shl",
+        fn.resized(slots, WORD, 128, sign=False),
+        fn.resized(fn.bin("mul", fn.load(filled), array.bits), WORD, 128),
+        128,
     )
     low = fn.bin("and", fn.resized(both, 128, WORD), ones(array.per * array.bits))
     fn.store(fn.bin("or", fn.load(words, fn.load(to)), low), words, fn.load(to))
@@ -203,7 +272,8 @@ def _by_words(gen: ExpressionEmitter, place: Val, by_word: _WordFilter) -> None:
     over = fn.zext(fn.icmp("slt", array.per, total))
     fn.store(fn.bin("sub", total, fn.bin("mul", over, array.per)), filled)
     fn.store(fn.bin("add", fn.load(to), over), to)
-    high = fn.resized(fn.bin("lshr", both, array.per * array.bits, 128), 128, WORD)  # 0 unless the word overflowed
+    # 0 unless the word overflowed
+    high = fn.resized(fn.bin("lshr", both, array.per * array.bits, 128), 128, WORD)
     fn.store(fn.bin("or", fn.load(words, fn.load(to)), high), words, fn.load(to))
     fn.label(more)
     fn.store(fn.bin("add", fn.load(w), 1), w)
@@ -216,10 +286,13 @@ def _by_words(gen: ExpressionEmitter, place: Val, by_word: _WordFilter) -> None:
 def _compact_slots(gen: ExpressionEmitter, e: SetOf, place: Val) -> None:
     """Moves the slots that stay to the front, one by one."""
     fn = gen.fn
-    n, left = gen.length(place), fn.alloca()
+    n = gen.length(place)
+    left = fn.alloca()
     fn.store(0, left)
     with fn.loop(n) as (i, more, _):
-        x, stay, move = gen.element(place, i), fn.fresh("stay"), fn.fresh("move")
+        x = gen.element(place, i)
+        stay = fn.fresh("stay")
+        move = fn.fresh("move")
         gen.branch(e.where, stay, more, {e.name: x})
         fn.label(stay)
         to = fn.load(left)

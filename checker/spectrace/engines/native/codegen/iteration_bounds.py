@@ -1,4 +1,7 @@
-"""Upper bounds on the iterations of nested loops.  Loops that may take long poll the halt flag (searching/halt.py)."""
+"""Upper bounds on the iterations of nested loops.
+
+Loops that may take long poll the halt flag (searching/halt.py).
+"""
 
 from __future__ import annotations
 
@@ -38,7 +41,13 @@ class IterationBounds:
         """The bound for a loop over a domain whose body has `inside` iterations."""
         t = domain.type
         assert isinstance(t, Set | BagOf)
-        most = len(domain.value) if isinstance(domain, ir.Const) else t.cap if isinstance(t.cap, int) else card(t.elem)
+        most = (
+            len(domain.value)
+            if isinstance(domain, ir.Const)
+            else t.cap
+            if isinstance(t.cap, int)
+            else card(t.elem)
+        )
         return most * (1 + inside)
 
     def block(self, body: tuple[ir.Stmt, ...]) -> int:
@@ -46,11 +55,17 @@ class IterationBounds:
         total = 0
         for i, s in enumerate(body):
             if isinstance(s, ir.Choose):
-                return min(HUGE, total + self(s.domain) + self.loop(s.domain, self.block(body[i + 1 :])))
+                return min(
+                    HUGE, total + self(s.domain) + self.loop(s.domain, self.block(body[i + 1 :]))
+                )
             if isinstance(s, ir.ForAll):
                 total += self.loop(s.domain, self.block(s.body))
             elif isinstance(s, ir.IfStmt):
-                total += self(s.cond) + self.block((*s.then, *body[i + 1 :])) + self.block((*s.orelse, *body[i + 1 :]))
+                total += (
+                    self(s.cond)
+                    + self.block((*s.then, *body[i + 1 :]))
+                    + self.block((*s.orelse, *body[i + 1 :]))
+                )
                 return min(HUGE, total)
             else:
                 total += sum(self(x) for x in vars(s).values() if isinstance(x, ir.Expr))

@@ -1,11 +1,14 @@
-"""Quantifiers without jumps: a condition is evaluated for up to 64 values ("lanes") at once, with one bit for each.
+"""Quantifiers without jumps: a condition is evaluated for up to 64 values ("lanes") at once, with
+one bit for each.
 
-The compiler knows which bit of the state an atom like `sent Vote(a, b)` reads in each lane.  So the atom is a gather of bits: a
-shift if they are adjacent, else an instruction that extracts bits.  `not`, `and`, `or` and `implies` are operations on masks, and
-inner quantifiers are unrolled.  For a condition on a small part of the state, like `b <= ballot[a]`, the compiler evaluates the
-condition for each value of that part (with `meaning`), and the code selects among the results.
-Invariant: with n lanes, only the low n bits of a mask can be set.  A lane in which the condition is undefined has an arbitrary
-bit, never LLVM's `poison`, and is masked out.  Constant masks are in the normal form of `signed`.
+The compiler knows which bit of the state an atom like `sent Vote(a, b)` reads in each lane.  So the
+atom is a gather of bits: a shift if they are adjacent, else an instruction that extracts bits.
+`not`, `and`, `or` and `implies` are operations on masks, and inner quantifiers are unrolled.  For a
+condition on a small part of the state, like `b <= ballot[a]`, the compiler evaluates the condition
+for each value of that part (with `meaning`), and the code selects among the results.
+Invariant: with n lanes, only the low n bits of a mask can be set.  A lane in which the condition is
+undefined has an arbitrary bit, never LLVM's `poison`, and is masked out.  Constant masks are in the
+normal form of `signed`.
 """
 
 from __future__ import annotations
@@ -40,13 +43,17 @@ class NotInLanes(Exception):
     """A condition cannot be evaluated in lanes, or only with too much code."""
 
 
-def evaluate_in_lanes(make: Callable[[Rows], Lanes], q: Quant, known: dict[str, Value], limit: int) -> Bit | None:
-    """The truth value of a quantifier in branch-free code, or None if that is impossible or takes more than `limit` lines.
-    `known`: the names bound to constants."""
+def evaluate_in_lanes(
+    make: Callable[[Rows], Lanes], q: Quant, known: dict[str, Value], limit: int
+) -> Bit | None:
+    """The truth value of a quantifier in branch-free code, or None if that is impossible or takes
+    more than `limit` lines.  `known`: the names bound to constants.
+    """
     best: tuple[list[str], Bit] | None = None
     for rows, body, kind in _nests(_over_all(q), known):
         lanes = make(rows)
-        fn, mark = lanes.fn, lanes.start
+        fn = lanes.fn
+        mark = lanes.start
         try:
             found = lanes.mask(body, rows)
             bit = fn.icmp("eq", found, lanes.full) if kind == "forall" else fn.icmp("ne", found, 0)
@@ -63,11 +70,17 @@ def evaluate_in_lanes(make: Callable[[Rows], Lanes], q: Quant, known: dict[str, 
 
 def ranges_over_sets(q: Quant) -> bool:
     """Is it over constant sets, as quorums are?  Then the lanes are the elements of each set."""
-    return isinstance(q.domain, Const) and isinstance(q.domain.type, types.Set) and isinstance(q.domain.type.elem, types.Set)
+    return (
+        isinstance(q.domain, Const)
+        and isinstance(q.domain.type, types.Set)
+        and isinstance(q.domain.type.elem, types.Set)
+    )
 
 
 def _over_all(q: Quant) -> Quant:
-    """Rewrites a quantifier over a set as one over all values, guarded by membership, so that different sets share code."""
+    """Rewrites a quantifier over a set as one over all values, guarded by membership, so that
+    different sets share code.
+    """
     t = q.domain.type
     if isinstance(q.domain, Apply) and q.domain.op == "all":
         return q
@@ -75,14 +88,18 @@ def _over_all(q: Quant) -> Quant:
         return q
     inside = Apply(types.BOOL, "in_set", (Local(t.elem, q.name), q.domain))
     body = If(types.BOOL, inside, q.body, TRUE if q.kind == "forall" else Const(types.BOOL, False))
-    return Quant(types.BOOL, q.kind, q.name, Apply(types.Set(t.elem, None), "all", (), t.elem), body)
+    return Quant(
+        types.BOOL, q.kind, q.name, Apply(types.Set(t.elem, None), "all", (), t.elem), body
+    )
 
 
 def _nests(q: Quant, known: dict[str, Value]) -> Iterator[tuple[Rows, Expr, str]]:
-    """Yields (lanes, body, kind) for the quantifier alone, then together with each further directly nested one of the same kind.
-    The outermost variable changes fastest from lane to lane."""
+    """Yields (lanes, body, kind) for the quantifier alone, then together with each further directly
+    nested one of the same kind.  The outermost variable changes fastest from lane to lane.
+    """
     rows: Rows = {}
-    n, e = 1, q
+    n = 1
+    e = q
     while isinstance(e, Quant) and e.kind == q.kind:
         found = _domain(e.domain, known)
         if found is None or not found or n * len(found) > LANES:
@@ -98,7 +115,11 @@ def _domain(d: Expr, known: dict[str, Value]) -> list[Value] | None:
     """The values of a domain, in order; None if it depends on the state or is too large."""
     if isinstance(d, Apply) and d.op == "all":
         return list(types.values(d.attr)) if types.card(d.attr) <= LANES else None
-    if isinstance(d.type, types.Set) and free_names(d) <= known.keys() and largest_listed_set(d) <= FOLD_LIMIT:
+    if (
+        isinstance(d.type, types.Set)
+        and free_names(d) <= known.keys()
+        and largest_listed_set(d) <= FOLD_LIMIT
+    ):
         with suppress(EvaluationError):
             return sorted(evaluate(d, known), key=lambda v: pack(d.type.elem, v))  # type: ignore[attr-defined]
     return None
@@ -109,17 +130,32 @@ def _is_mask_set(t: types.Type) -> bool:
 
 
 class Lanes:
-    """Masks over some lanes.  `rows`: the value of each name in each lane; `now`, `after`: pointers to the states before and
-    after a step; `extract`: the machine has instructions that extract and deposit bits."""
+    """Masks over some lanes.  `rows`: the value of each name in each lane; `now`, `after`: pointers
+    to the states before and after a step; `extract`: the machine has instructions that extract and
+    deposit bits.
+    """
 
     def __init__(
-        self, fn: FunctionBuilder, state: StateLayout, now: str, after: str, rows: Rows, extract: bool, unoptimised: bool
+        self,
+        fn: FunctionBuilder,
+        state: StateLayout,
+        now: str,
+        after: str,
+        rows: Rows,
+        extract: bool,
+        unoptimised: bool,
     ) -> None:
-        self.fn, self.state, self.now, self.after, self.extract = fn, state, now, after, extract
-        self.splits = DRAFT_SPLITS if unoptimised else MAX_NODES  # remaining nesting depth of tabulations
+        self.fn = fn
+        self.state = state
+        self.now = now
+        self.after = after
+        self.extract = extract
+        # remaining nesting depth of tabulations
+        self.splits = DRAFT_SPLITS if unoptimised else MAX_NODES
         self.n = len(next(iter(rows.values())))
         self.full = signed(ones(self.n))
-        self.start, self.work = len(self.fn.body), 0
+        self.start = len(self.fn.body)
+        self.work = 0
         self.words: dict[tuple[bool, int], Num] = {}
         self.gathered: dict[tuple[Source, ...], Num] = {}
         self.frees: dict[int, tuple[Expr, frozenset[str]]] = {}
@@ -144,9 +180,13 @@ class Lanes:
                 return self.mask(subst(e.body, {e.name: e.value}), rows)
             case Quant():
                 return self.quantified(e, rows)
-            case Apply(op="in_set", args=(x, s)) if self.closed(x, rows) and self.known(s, rows) and _is_mask_set(s.type):
+            case Apply(op="in_set", args=(x, s)) if (
+                self.closed(x, rows) and self.known(s, rows) and _is_mask_set(s.type)
+            ):
                 return self.gather([self.inside(s, x, i, rows) for i in range(self.n)])
-            case Apply(op="eq", args=(a, b)) if a.type == b.type and self.known(a, rows) and self.known(b, rows):
+            case Apply(op="eq", args=(a, b)) if (
+                a.type == b.type and self.known(a, rows) and self.known(b, rows)
+            ):
                 if not layout(a.type).wide:
                     differ: Num = 0
                     for p, q in zip(self.planes(a, rows), self.planes(b, rows), strict=True):
@@ -196,7 +236,8 @@ class Lanes:
 
     def mux(self, c: Num, a: Num, b: Num) -> Num:
         """In each lane a if c, else b."""
-        fn, full = self.fn, self.full
+        fn = self.fn
+        full = self.full
         if a == b or c == full:
             return a
         if c == 0:
@@ -229,18 +270,27 @@ class Lanes:
 
     def elements(self, d: Expr, rows: Rows) -> Iterator[tuple[Value, Num]]:
         """The values that may be in a domain, and in which lanes they are."""
-        if not isinstance(d.type, types.Set) or (isinstance(d, Apply) and d.op == "all" and types.card(d.attr) > LANES):
+        if not isinstance(d.type, types.Set) or (
+            isinstance(d, Apply) and d.op == "all" and types.card(d.attr) > LANES
+        ):
             raise NotInLanes
         if isinstance(d, Apply) and d.op == "all":
             for v in types.values(d.attr):
                 yield v, self.full
         elif self.closed(d, rows):
-            sets: list[frozenset[Value]] = [frozenset() if s is UNDEFINED else s for s in self.evaluated(d, rows)]
+            sets: list[frozenset[Value]] = [
+                frozenset() if s is UNDEFINED else s for s in self.evaluated(d, rows)
+            ]
             for v in sorted(frozenset().union(*sets), key=lambda v: pack(d.type.elem, v)):  # type: ignore[attr-defined]
                 yield v, _lanes(i for i, s in enumerate(sets) if v in s)
         elif self.known(d, rows) and _is_mask_set(d.type) and types.card(d.type.elem) <= LANES:
             for v in types.values(d.type.elem):
-                yield v, self.gather([self.inside(d, Const(d.type.elem, v), i, rows) for i in range(self.n)])
+                yield (
+                    v,
+                    self.gather(
+                        [self.inside(d, Const(d.type.elem, v), i, rows) for i in range(self.n)]
+                    ),
+                )
         else:
             raise NotInLanes
 
@@ -277,7 +327,11 @@ class Lanes:
         if e.op == "index":
             assert isinstance(of.type, types.MapOf) and how.array
             key = self.evaluated(e.args[1], rows)[i]
-            slot = how.array.at(rank(of.type.key, key) if key is not UNDEFINED and types.is_member(key, of.type.key) else 0)
+            slot = how.array.at(
+                rank(of.type.key, key)
+                if key is not UNDEFINED and types.is_member(key, of.type.key)
+                else 0
+            )
         elif e.op == "the":
             assert isinstance(of.type, types.Option)
             slot = how.parts[1]
@@ -298,10 +352,14 @@ class Lanes:
     def planes(self, e: Expr, rows: Rows) -> list[Num]:
         """A narrow part of the state: for each of its bits the mask of lanes where it is set."""
         places = [self.place(e, i, rows) for i in range(self.n)]
-        return [self.gather([(p, w, s + j) for p, w, s in places]) for j in range(layout(e.type).bits)]
+        return [
+            self.gather([(p, w, s + j) for p, w, s in places]) for j in range(layout(e.type).bits)
+        ]
 
     def split(self, e: Expr, rows: Rows) -> Num:
-        """Tabulates a condition over the values of a small part of the state that it reads, and selects the entry."""
+        """Tabulates a condition over the values of a small part of the state that it reads, and
+        selects the entry.
+        """
         part = next(self.parts(e, rows), None)
         if part is None:
             raise NotInLanes
@@ -314,8 +372,9 @@ class Lanes:
         return self.select(planes, table)
 
     def parts(self, e: Expr, rows: Rows) -> Iterator[Expr]:
-        """The outermost subexpressions that are parts of the state at `known` positions.  Raises NotInLanes at one that has too
-        many values."""
+        """The outermost subexpressions that are parts of the state at `known` positions.  Raises
+        NotInLanes at one that has too many values.
+        """
         if self.known(e, rows):
             if layout(e.type).wide or types.card(e.type) > MAX_VALUES:
                 raise NotInLanes
@@ -325,13 +384,17 @@ class Lanes:
                 yield from self.parts(x, rows)
 
     def select(self, planes: list[Num], table: list[Num | None]) -> Num:
-        """In each lane the table entry whose index has the bits of the planes.  Entries of None are never selected."""
+        """In each lane the table entry whose index has the bits of the planes.
+
+        Entries of None are never selected.
+        """
         if not planes:
             return table[0] if table[0] is not None else 0
         half = len(table) // 2
         if all(m is None for m in table[half:]):
             return self.select(planes[:-1], table[:half])
-        low, high = self.select(planes[:-1], table[:half]), self.select(planes[:-1], table[half:])
+        low = self.select(planes[:-1], table[:half])
+        high = self.select(planes[:-1], table[half:])
         return self.mux(planes[-1], high, low)
 
     # gathering bits
@@ -351,8 +414,11 @@ class Lanes:
         lanes.pop(False, None)
         shapes = {tuple(i - where[0] for i in where) for where in lanes.values()}
         if len(lanes) == 1 and constant == 0 and len(sources) == len(next(iter(lanes.values()))):
-            return self.fn.bin("and", self.fn.bin("sub", 0, self._bit(next(iter(lanes)))), self.full)
-        if len(shapes) == 1 and len(shape := next(iter(shapes))) > 1:  # each bit is repeated in the same pattern
+            return self.fn.bin(
+                "and", self.fn.bin("sub", 0, self._bit(next(iter(lanes)))), self.full
+            )
+        # each bit is repeated in the same pattern
+        if len(shapes) == 1 and len(shape := next(iter(shapes))) > 1:
             firsts: list[Source] = [False] * len(sources)
             for s, where in lanes.items():
                 firsts[where[0]] = s
@@ -360,7 +426,11 @@ class Lanes:
             return self.fn.bin("or", many, constant)
         out: Num = constant
         for primed, word in dict.fromkeys(s[:2] for s in lanes if not isinstance(s, bool)):
-            pairs = [(i, s[2]) for i, s in enumerate(sources) if not isinstance(s, bool) and s[:2] == (primed, word)]
+            pairs = [
+                (i, s[2])
+                for i, s in enumerate(sources)
+                if not isinstance(s, bool) and s[:2] == (primed, word)
+            ]
             out = self.fn.bin("or", out, self._from_word(self.word(primed, word), pairs))
         return out
 
@@ -390,8 +460,10 @@ class Lanes:
         return out
 
     def _extracted(self, word: Num, run: list[tuple[int, int]]) -> Num:
-        bits, where = sum(1 << b for _, b in run), sum(1 << i for i, _ in run)
-        low, first = run[0][1], run[0][0]
+        bits = sum(1 << b for _, b in run)
+        where = sum(1 << i for i, _ in run)
+        low = run[0][1]
+        first = run[0][0]
         if bits >> low == (1 << len(run)) - 1:
             found = self.fn.bin("lshr", word, low)  # `deposit` ignores the higher bits
         else:

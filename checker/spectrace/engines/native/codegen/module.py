@@ -13,10 +13,12 @@ from spectrace.engines.native.codegen.shortcuts import ALL, Shortcuts
 
 @dataclass
 class ModuleBuilder:
-    """globals: the name of each constant that is too large for a register, by its text.  helpers, filters: functions made on
-    demand.  extracts: the processor has fast BMI2.  needs_jumps: the bound variables of the quantifiers that cannot be evaluated
-    without jumps.  halts: some loop checks whether it should stop.  tables: the number of tables in the memo.  filter_bytes: the
-    size of the tables of filters.  draft: the code will not be optimised."""
+    """globals: the name of each constant that is too large for a register, by its text.  helpers,
+    filters: functions made on demand.  extracts: the processor has fast BMI2.  needs_jumps: the
+    bound variables of the quantifiers that cannot be evaluated without jumps.  halts: some loop
+    checks whether it should stop.  tables: the number of tables in the memo.  filter_bytes: the
+    size of the tables of filters.  draft: the code will not be optimised.
+    """
 
     globals: dict[str, str] = field(default_factory=dict)
     helpers: dict[tuple[str, Any], FunctionBuilder] = field(default_factory=dict)
@@ -39,7 +41,9 @@ class ModuleBuilder:
         return self.globals[key]
 
     def text(self) -> list[str]:
-        lines = [f"{name} = internal constant {value}, align 8" for value, name in self.globals.items()]
+        lines = [
+            f"{name} = internal constant {value}, align 8" for value, name in self.globals.items()
+        ]
         lines += ["@halt = global i64 0, align 8"] if self.halts else []
         return lines + [f.text() for f in (*self.helpers.values(), *self.filters.values())]
 

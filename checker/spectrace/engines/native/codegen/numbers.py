@@ -1,7 +1,8 @@
 """Integers in registers: arithmetic and comparisons that are exact however large the numbers are.
 
-Every integer type has bounds, so each number gets a register that is wide enough: 64 bits or a multiple.  Operations use a
-register that fits their result, comparisons one that fits both sides, so nothing wraps.
+Every integer type has bounds, so each number gets a register that is wide enough: 64 bits or a
+multiple.  Operations use a register that fits their result, comparisons one that fits both sides,
+so nothing wraps.
 """
 
 from __future__ import annotations
@@ -58,14 +59,16 @@ class Numbers:
         """Compares two numbers.  how: "eq" for a == b, "slt" for a < b."""
         bits = max(width(a.type), width(b.type))
         if bits > WORD:  # the intervals may decide
-            (l1, h1), (l2, h2) = interval(a.type), interval(b.type)
+            (l1, h1) = interval(a.type)
+            (l2, h2) = interval(b.type)
             if h1 < l2 or h2 < l1:
                 return how == "slt" and h1 < l2
         return self.fn.icmp(how, self.number(a, bits), self.number(b, bits), bits)
 
     def offset(self, v: Val, t: Type) -> tuple[Bit, Num]:
         """Whether v lies in type t, and its offset from t's lower bound as 64 bits."""
-        (l1, h1), (lo, hi) = interval(v.type), interval(t)
+        (l1, h1) = interval(v.type)
+        (lo, hi) = interval(t)
         if h1 < lo or hi < l1:
             return False, 0
         bits = max(width(v.type), width(t))
@@ -75,7 +78,8 @@ class Numbers:
 
     def within_bounds(self, v: Val, t: Type) -> Bit:
         """Is it a number of type t?"""
-        (l1, h1), (lo, hi) = interval(v.type), interval(t)
+        (l1, h1) = interval(v.type)
+        (lo, hi) = interval(t)
         if h1 < lo or hi < l1:
             return False
         bits = max(width(v.type), width(t))
@@ -91,37 +95,60 @@ class Numbers:
         return self._divide(t, a, b)[1]
 
     def _divide(self, t: Type, a: Val, b: Val) -> tuple[Num, Num]:
-        fn, bits = self.fn, max(width(t), width(a.type), width(b.type), width(_negated(a.type)))
-        x, y = self.number(a, bits), self.number(b, bits)
+        fn = self.fn
+        bits = max(width(t), width(a.type), width(b.type), width(_negated(a.type)))
+        x = self.number(a, bits)
+        y = self.number(b, bits)
         if isinstance(x, int) and isinstance(y, int) and y:
             return x // y, x % y
-        y = fn.select(fn.icmp("eq", y, 0, bits), 1, y, bits)  # the result is not used, but a division by 0 would trap
+        # the result is not used, but a division by 0 would trap
+        y = fn.select(fn.icmp("eq", y, 0, bits), 1, y, bits)
         if bits > WORD:
             q = self._long_quotient(x, y, bits)
             r = fn.bin("sub", x, fn.bin("mul", q, y, bits), bits)
         else:
-            q, r = (fn.new(f"{op} i{bits} {fn.num(x, bits)}, {fn.num(y, bits)}") for op in ("sdiv", "srem"))
+            q, r = (
+                fn.new(f"{op} i{bits} {fn.num(x, bits)}, {fn.num(y, bits)}")
+                for op in ("sdiv", "srem")
+            )
         sign = fn.icmp("slt", fn.bin("xor", r, y, bits), 0, bits)
         off = fn.and1(fn.icmp("ne", r, 0, bits), sign)
-        rounded = fn.bin("sub", q, fn.zext(off, bits), bits), fn.bin("add", r, fn.select(off, y, 0, bits), bits)
+        rounded = (
+            fn.bin("sub", q, fn.zext(off, bits), bits),
+            fn.bin("add", r, fn.select(off, y, 0, bits), bits),
+        )
         return fn.resized(rounded[0], bits, width(t)), fn.resized(rounded[1], bits, width(t))
 
     def _long_quotient(self, x: Num, y: Num, bits: int) -> Num:
-        """x / y, rounded towards 0.  For 128 bits LLVM would call a library function that is not linked."""
-        fn, key = self.fn, ("divide", bits)
+        """x / y, rounded towards 0.
+
+        For 128 bits LLVM would call a library function that is not linked.
+        """
+        fn = self.fn
+        key = ("divide", bits)
         if key not in self.module.helpers:
             self.module.helpers[key] = _long_division(f"divide{bits}", bits)
         negative = [fn.icmp("slt", n, 0, bits) for n in (x, y)]
-        sizes = [fn.select(c, fn.bin("sub", 0, n, bits), n, bits) for c, n in zip(negative, (x, y), strict=True)]
-        q = fn.new(f"call i{bits} @divide{bits}({', '.join(f'i{bits} {fn.num(n, bits)}' for n in sizes)})")
+        sizes = [
+            fn.select(c, fn.bin("sub", 0, n, bits), n, bits)
+            for c, n in zip(negative, (x, y), strict=True)
+        ]
+        q = fn.new(
+            f"call i{bits} @divide{bits}({', '.join(f'i{bits} {fn.num(n, bits)}' for n in sizes)})"
+        )
         unlike = fn.icmp("ne", fn.zext(negative[0]), fn.zext(negative[1]))
         return fn.select(unlike, fn.bin("sub", 0, q, bits), q, bits)
 
 
 def _long_division(name: str, bits: int) -> FunctionBuilder:
-    """A function that divides two nonnegative numbers: with one instruction if both fit in 64 bits, else bit by bit."""
-    fn = FunctionBuilder(name, [(f"i{bits}", "x"), (f"i{bits}", "y")], f"i{bits}", "nounwind", "internal")
-    short, long = fn.fresh("short"), fn.fresh("long")
+    """A function that divides two nonnegative numbers: with one instruction if both fit in 64 bits,
+    else bit by bit.
+    """
+    fn = FunctionBuilder(
+        name, [(f"i{bits}", "x"), (f"i{bits}", "y")], f"i{bits}", "nounwind", "internal"
+    )
+    short = fn.fresh("short")
+    long = fn.fresh("long")
     fn.branch(fn.icmp("ult", fn.bin("or", "%x", "%y", bits), 1 << WORD, bits), short, long)
     fn.label(short)
     q = fn.bin("udiv", fn.resized("%x", bits, WORD), fn.resized("%y", bits, WORD))
@@ -133,7 +160,12 @@ def _long_division(name: str, bits: int) -> FunctionBuilder:
     with fn.loop(bits):
         x = fn.load(todo, bits=bits)
         fn.store(fn.bin("shl", x, 1, bits), todo, bits=bits)
-        r = fn.bin("or", fn.bin("shl", fn.load(rest, bits=bits), 1, bits), fn.bin("lshr", x, bits - 1, bits), bits)
+        r = fn.bin(
+            "or",
+            fn.bin("shl", fn.load(rest, bits=bits), 1, bits),
+            fn.bin("lshr", x, bits - 1, bits),
+            bits,
+        )
         fits = fn.icmp("ule", "%y", r, bits)
         fn.store(fn.bin("sub", r, fn.select(fits, "%y", 0, bits), bits), rest, bits=bits)
         doubled = fn.bin("shl", fn.load(found, bits=bits), 1, bits)

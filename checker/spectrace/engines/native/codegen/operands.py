@@ -1,6 +1,7 @@
 """Operands of machine code: typed values in registers and memory.
 
-bool is an i1, int its actual number (numbers.py), everything else its packed bits (core/lower/layout.py).
+bool is an i1, int its actual number (numbers.py), everything else its packed bits
+(core/lower/layout.py).
 Invariant: memory that a value points to does not change while the value is in use.
 """
 
@@ -17,7 +18,9 @@ from spectrace.engines.native.codegen.emit import Num
 
 @dataclass(frozen=True)
 class Mem:
-    """A memory location: a pointer to words, a word offset, and a bit offset from the low end of that word."""
+    """A memory location: a pointer to words, a word offset, and a bit offset from the low end of
+    that word.
+    """
 
     ptr: str
     word: Num = 0
@@ -26,7 +29,10 @@ class Mem:
 
 @dataclass(frozen=True)
 class Val:
-    """A typed value, in a register (`x`) or in memory (`mem`).  `const`: its value, if known at compile time."""
+    """A typed value, in a register (`x`) or in memory (`mem`).
+
+    `const`: its value, if known at compile time.
+    """
 
     type: types.Type
     x: Any = None

@@ -1,4 +1,6 @@
-"""Values in registers and in memory: loads, stores, constants, and the parts of records, tuples, options and unions."""
+"""Values in registers and in memory: loads, stores, constants, and the parts of records, tuples,
+options and unions.
+"""
 
 from __future__ import annotations
 
@@ -19,13 +21,16 @@ class Packed(Numbers):
     """Generates code for the packed bits of values."""
 
     def __init__(self, fn: FunctionBuilder, module: ModuleBuilder) -> None:
-        self.fn, self.module = fn, module
+        self.fn = fn
+        self.module = module
 
     def not1(self, a: Val) -> Bit:
         return self.fn.not1(self.bit(a))
 
     def num(self, v: Val) -> Num:
-        """A 64-bit register with the value of an int that fits, or with the packed bits of any other type except bool."""
+        """A 64-bit register with the value of an int that fits, or with the packed bits of any
+        other type except bool.
+        """
         if isinstance(v.type, types.Int):
             return self.number(v, WORD)
         x = self.force(v).x
@@ -62,7 +67,15 @@ class Packed(Numbers):
         if isinstance(t, types.Int):
             assert isinstance(t.lo, int)
             bits = width(t)
-            return Val(t, self.fn.bin("add", self.fn.resized(raw, max(WORD, layout(t).bits), bits, sign=False), t.lo, bits))
+            return Val(
+                t,
+                self.fn.bin(
+                    "add",
+                    self.fn.resized(raw, max(WORD, layout(t).bits), bits, sign=False),
+                    t.lo,
+                    bits,
+                ),
+            )
         return Val(t, raw)
 
     def raw(self, v: Val) -> Num:
@@ -73,7 +86,12 @@ class Packed(Numbers):
         if isinstance(v.type, types.Int):
             assert isinstance(v.type.lo, int)
             bits = width(v.type)
-            return self.fn.resized(self.fn.bin("sub", x, v.type.lo, bits), bits, max(WORD, layout(v.type).bits), sign=False)
+            return self.fn.resized(
+                self.fn.bin("sub", x, v.type.lo, bits),
+                bits,
+                max(WORD, layout(v.type).bits),
+                sign=False,
+            )
         assert isinstance(x, int | str)
         return x
 
@@ -100,7 +118,10 @@ class Packed(Numbers):
             self.store_bits(m, how.bits, self.raw(v))
 
     def address(self, v: Val) -> str:
-        """The address of the first word of a wide value.  A number in a register is stored first."""
+        """The address of the first word of a wide value.
+
+        A number in a register is stored first.
+        """
         m = v.mem or self.copied(v).mem
         assert m
         return self.fn.word(m.ptr, m.word)
@@ -130,14 +151,17 @@ class Packed(Numbers):
         return out
 
     def loaded(self, v: Val) -> Val:
-        """The value loaded into a register if it is narrow or a number; otherwise the value as it is."""
+        """The value loaded into a register if it is narrow or a number; otherwise the value as it
+        is.
+        """
         return v if in_memory(v.type) else self.force(v)
 
     def constant(self, t: types.Type, v: Value) -> Val:
         """A constant."""
         if isinstance(t, types.Int):
             return Val(t, v, const=Const(t, v))
-        known, words = Const(t, v), pack(t, v)
+        known = Const(t, v)
+        words = pack(t, v)
         if layout(t).wide:
             return Val(t, mem=Mem(self.module.constant(words)), const=known)
         return Val(t, bool(v) if isinstance(t, types.Bool) else signed(words[0]), const=known)
@@ -145,7 +169,14 @@ class Packed(Numbers):
     def at(self, v: Val, word: Num, shift: Num, t: types.Type) -> Val:
         """The part of type t at this word and bit offset in a value."""
         if v.mem is not None:
-            return Val(t, mem=Mem(v.mem.ptr, self.fn.bin("add", v.mem.word, word), self.fn.bin("add", v.mem.shift, shift)))
+            return Val(
+                t,
+                mem=Mem(
+                    v.mem.ptr,
+                    self.fn.bin("add", v.mem.word, word),
+                    self.fn.bin("add", v.mem.shift, shift),
+                ),
+            )
         bits, _ = packed_size(t)
         raw = self.fn.bin("and", self.fn.bin("lshr", self.num(v), shift), ones(bits))
         return self.decode(raw, t)
@@ -172,13 +203,17 @@ class Packed(Numbers):
             return fn.bin("add", fn.bin("mul", i, a.words), a.slot.word), 0
         if a.n <= a.per:
             return a.slot.word, fn.bin("add", fn.bin("mul", i, a.bits), a.slot.shift)
-        return fn.bin("add", fn.bin("udiv", i, a.per), a.slot.word), fn.bin("mul", fn.bin("urem", i, a.per), a.bits)
+        return fn.bin("add", fn.bin("udiv", i, a.per), a.slot.word), fn.bin(
+            "mul", fn.bin("urem", i, a.per), a.bits
+        )
 
     def product(self, t: types.Type, xs: tuple[Val, ...]) -> Val:
         """A record or tuple of these parts."""
         how = layout(t)
         if not how.wide:
-            return Val(t, self.join([(self.raw(x), s.shift) for x, s in zip(xs, how.parts, strict=True)]))
+            return Val(
+                t, self.join([(self.raw(x), s.shift) for x, s in zip(xs, how.parts, strict=True)])
+            )
         out = self.temp(t)
         for i, x in enumerate(xs):
             m = self.part(out, i).mem

@@ -1,4 +1,7 @@
-"""Predicates → machine code: which are true in a new state?  Only parts that the last step may have changed are evaluated."""
+"""Predicates → machine code: which are true in a new state?
+
+Only parts that the last step may have changed are evaluated.
+"""
 
 from __future__ import annotations
 
@@ -18,9 +21,14 @@ SPLIT_COST = 40  # predicates from this cost on are evaluated in pieces
 
 
 class Predicates(ExpressionEmitter):
-    """The body of a function that evaluates predicates in `%src`.  `%old` is the state before the step, or null."""
+    """The body of a function that evaluates predicates in `%src`.
 
-    def __init__(self, fn: FunctionBuilder, module: ModuleBuilder, state: StateLayout, costs: CostModel) -> None:
+    `%old` is the state before the step, or null.
+    """
+
+    def __init__(
+        self, fn: FunctionBuilder, module: ModuleBuilder, state: StateLayout, costs: CostModel
+    ) -> None:
         super().__init__(fn, module, state, costs)
         self.found = fn.alloca()
         fn.store(0, self.found)
@@ -30,14 +38,17 @@ class Predicates(ExpressionEmitter):
         self.different = StateDiff(fn, "%src", old, state.words)
 
     def evaluate_if_short(self, k: int, e: Expr) -> bool:
-        """Evaluates a short predicate into bit k of the result without jumps, even if it is not wanted: a mispredicted jump costs
-        more.  False if it is too long."""
+        """Evaluates a short predicate into bit k of the result without jumps, even if it is not
+        wanted: a mispredicted jump costs more.  False if it is too long.
+        """
         mark = len(self.fn.body)
         bit = self.flat(self.miniscoped(e), {})
         if bit is None or len(self.fn.body) - mark > ALWAYS_LINES:
             del self.fn.body[mark:]
             return False
-        self.fn.store(self.fn.bin("or", self.fn.load(self.found), self.fn.select(bit, 1 << k, 0)), self.found)
+        self.fn.store(
+            self.fn.bin("or", self.fn.load(self.found), self.fn.select(bit, 1 << k, 0)), self.found
+        )
         return True
 
     def miniscoped(self, e: Expr) -> Expr:
@@ -48,7 +59,8 @@ class Predicates(ExpressionEmitter):
 
     def jump_if_true(self, e: Expr, hit: str) -> None:
         """Jumps to `hit` if the predicate is true."""
-        e, mark = self.miniscoped(e), len(self.fn.body)
+        e = self.miniscoped(e)
+        mark = len(self.fn.body)
         bit = self.flat(e, {})
         if bit is not None and len(self.fn.body) - mark <= STRAIGHT_LINES:
             after = self.fn.fresh("next")
@@ -56,7 +68,11 @@ class Predicates(ExpressionEmitter):
             self.fn.label(after)
             return
         del self.fn.body[mark:]
-        found = split_disjunction(e) if self.costs(e) >= SPLIT_COST and self.module.shortcuts.pieces else [e]
+        found = (
+            split_disjunction(e)
+            if self.costs(e) >= SPLIT_COST and self.module.shortcuts.pieces
+            else [e]
+        )
         for piece in found:
             after = self.fn.fresh("next")
             if len(found) > 1:

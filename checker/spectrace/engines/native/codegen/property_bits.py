@@ -1,6 +1,8 @@
-"""Assigns the properties of a program to the bits of one word, which is all that the kernels report.
+"""Assigns the properties of a program to the bits of one word, which is all that the kernels
+report.
 
-If there are too many, the last invariants share a bit, and so do the last step properties.  The last
+If there are too many, the last invariants share a bit, and so do the last step properties.  The
+last
 `reachable` properties get none.  ../shared_bits.py tells them apart after the search.
 """
 
@@ -53,7 +55,9 @@ def merge_properties(program: Program) -> Program:
     """The program with one predicate, and one step property, for each bit."""
     if not has_shared_bits(program):
         return program
-    predicates = [_any_predicate([program.predicates[i] for i in bit]) for bit in predicate_bits(program)]
+    predicates = [
+        _any_predicate([program.predicates[i] for i in bit]) for bit in predicate_bits(program)
+    ]
     steps = [_all_steps([program.steps[i] for i in bit]) for bit in step_bits(program)]
     return replace(program, predicates=tuple(predicates), steps=tuple(steps))
 

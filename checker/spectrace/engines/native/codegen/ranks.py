@@ -1,6 +1,7 @@
 """Equality and order of values, their ranks (positions among the values of their type), and arrays.
 
-Generated code may unrank an invalid rank as long as the result is unused; the result is then arbitrary.
+Generated code may unrank an invalid rank as long as the result is unused; the result is then
+arbitrary.
 """
 
 from __future__ import annotations
@@ -30,7 +31,9 @@ class Ranks(Packed):
         if not how.wide:
             return self.fn.icmp("eq", self.num(a), self.num(b))
         x, y = self.address(a), self.address(b)
-        return self.fn.icmp("eq", self.fn.total("or", how.words, lambda i: self.fn.differ(x, y, i)), 0)
+        return self.fn.icmp(
+            "eq", self.fn.total("or", how.words, lambda i: self.fn.differ(x, y, i)), 0
+        )
 
     def _xor(self, a: Bit, b: Bit) -> Bit:
         if isinstance(a, bool):
@@ -51,7 +54,8 @@ class Ranks(Packed):
                 return self.fn.and1(self.present(b), some)
         out: Bit = False
         for i in reversed(range(len(part_types(a.type)))):
-            x, y = self.part(a, i), self.part(b, i)
+            x = self.part(a, i)
+            y = self.part(b, i)
             out = self.fn.or1(self.less(x, y), self.fn.and1(self.equal(x, y), out))
         return out
 
@@ -66,7 +70,9 @@ class Ranks(Packed):
                 inner = self.fn.bin("add", self.rank(self.payload(v)), 1)
                 return self.fn.select(self.present(v), inner, 0)
             case types.Record() | types.Tuple():
-                return self._rank_of_parts([self.part(v, i) for i in range(len(part_types(v.type)))])
+                return self._rank_of_parts(
+                    [self.part(v, i) for i in range(len(part_types(v.type)))]
+                )
             case types.MapOf(k, _):
                 return self._rank_of_parts([self.element(v, i) for i in range(types.card(k))])
             case _ if is_tabled(v.type):
@@ -83,10 +89,14 @@ class Ranks(Packed):
                 return out
             case types.Seq(e, int(cap)):
                 digits = self._rank_of_parts([self.element(v, i) for i in range(cap)])
-                n, base, offset = self.length(v), 0, digits
+                n = self.length(v)
+                base = 0
+                offset = digits
                 for i in range(cap):
                     base += types.card(e) ** i
-                    offset = self.fn.select(self.fn.icmp("eq", n, i + 1), self.fn.bin("add", digits, base), offset)
+                    offset = self.fn.select(
+                        self.fn.icmp("eq", n, i + 1), self.fn.bin("add", digits, base), offset
+                    )
                 return offset
         raise AssertionError(v.type)
 
@@ -117,11 +127,24 @@ class Ranks(Packed):
         return out
 
     def of_rank(self, i: Num, t: types.Type) -> Val:
-        """`unrank` for a rank known to be valid.  Optimised code uses a look-up table instead of divisions."""
-        if self.module.unoptimised or types.is_scalar(t) or layout(t).wide or not 1 < types.card(t) <= LISTED_RANKS:
+        """`unrank` for a rank known to be valid.
+
+        Optimised code uses a look-up table instead of divisions.
+        """
+        if (
+            self.module.unoptimised
+            or types.is_scalar(t)
+            or layout(t).wide
+            or not 1 < types.card(t) <= LISTED_RANKS
+        ):
             return self.unrank(i, t)
         packed = [pack(t, unrank(t, k))[0] for k in range(types.card(t))]
-        return self.decode(i if packed == list(range(len(packed))) else self.fn.load(self.module.constant(packed), i), t)
+        return self.decode(
+            i
+            if packed == list(range(len(packed)))
+            else self.fn.load(self.module.constant(packed), i),
+            t,
+        )
 
     def unrank(self, i: Num, t: types.Type) -> Val:
         """The value of rank i."""
@@ -144,10 +167,15 @@ class Ranks(Packed):
             case types.Set():
                 return Val(t, i)
             case types.Union(vs):
-                base, out = 0, None
+                base = 0
+                out = None
                 for v in vs:
                     here = self.inject(t, self.unrank(self.fn.bin("sub", i, base), v))
-                    out = here if out is None else self.choose(self.fn.icmp("slt", i, base), out, here)
+                    out = (
+                        here
+                        if out is None
+                        else self.choose(self.fn.icmp("slt", i, base), out, here)
+                    )
                     base += types.card(v)
                 assert out
                 return out
@@ -156,7 +184,9 @@ class Ranks(Packed):
                 base = 1
                 for n in range(1, cap + 1):
                     xs = self._parts_of_rank(self.fn.bin("sub", i, base), [e] * n)
-                    out = self.choose(self.fn.icmp("slt", i, base), out, self.seq_literal(t, tuple(xs)))
+                    out = self.choose(
+                        self.fn.icmp("slt", i, base), out, self.seq_literal(t, tuple(xs))
+                    )
                     base += types.card(e) ** n
                 return out
         raise AssertionError(t)

@@ -1,7 +1,8 @@
 """Divides the condition of a filter among the processes that may receive an element.
 
-Whether a message can be discarded depends on the variables of all processes, but each receiver's verdict depends only on its
-own variables.  These are few bits, so the verdicts fit in a table (filter_memos.py).
+Whether a message can be discarded depends on the variables of all processes, but each receiver's
+verdict depends only on its own variables.  These are few bits, so the verdicts fit in a table
+(filter_memos.py).
 """
 
 from __future__ import annotations
@@ -23,8 +24,9 @@ UNDIVIDED_BITS = 12  # a condition that reads at most this many bits is not divi
 class Receivers:
     """footprints: for each receiver, the bits of the state that its verdict depends on.
 
-    field: the field of an element that names its only receiver.  broadcast: the condition is `not forall receiver. …`, so an
-    element stays if some receiver keeps it.  With neither, the whole condition counts as one receiver.
+    field: the field of an element that names its only receiver.  broadcast: the condition is
+    `not forall receiver. …`, so an element stays if some receiver keeps it.  With neither, the
+    whole condition counts as one receiver.
     """
 
     footprints: list[Footprint]
@@ -41,7 +43,9 @@ def find_divisions(state: StateLayout, e: ir.SetOf) -> list[Receivers]:
     whole = Receivers([footprint(state, e.where)])
     if whole.key_bits[0] <= UNDIVIDED_BITS:
         return [whole]
-    return sorted([whole, *_addressed(state, e), *_broadcast(state, e)], key=lambda found: max(found.key_bits))
+    return sorted(
+        [whole, *_addressed(state, e), *_broadcast(state, e)], key=lambda found: max(found.key_bits)
+    )
 
 
 def _is_small_sort(t: types.Type) -> bool:
@@ -52,7 +56,13 @@ def _addressed(state: StateLayout, e: ir.SetOf) -> Iterator[Receivers]:
     if isinstance(e.body.type, types.Record) and not binds(e.where, e.name):
         for name, t in e.body.type.fields:
             if _is_small_sort(t):
-                yield Receivers([footprint(state, _with_field(e, name, ir.Const(t, v))) for v in types.values(t)], field=name)
+                yield Receivers(
+                    [
+                        footprint(state, _with_field(e, name, ir.Const(t, v)))
+                        for v in types.values(t)
+                    ],
+                    field=name,
+                )
 
 
 def _with_field(e: ir.SetOf, name: str, value: ir.Const) -> ir.Expr:
@@ -68,13 +78,18 @@ def get_field_name(e: ir.SetOf, x: ir.Expr) -> str | None:
 def _broadcast(state: StateLayout, e: ir.SetOf) -> Iterator[Receivers]:
     if q := find_receiver_quantifier(e.where):
         t = q.domain.type.elem  # type: ignore[attr-defined]
-        yield Receivers([footprint(state, subst(q.body, {q.name: ir.Const(t, v)})) for v in types.values(t)], broadcast=True)
+        yield Receivers(
+            [footprint(state, subst(q.body, {q.name: ir.Const(t, v)})) for v in types.values(t)],
+            broadcast=True,
+        )
 
 
 def find_receiver_quantifier(cond: ir.Expr) -> ir.Quant | None:
     """The quantifier of a condition `not forall receiver. …`."""
     match cond:
-        case ir.Apply(op="not", args=(ir.Quant(kind="forall", domain=ir.Apply(op="all", attr=t)) as q,)) if _is_small_sort(t):
+        case ir.Apply(
+            op="not", args=(ir.Quant(kind="forall", domain=ir.Apply(op="all", attr=t)) as q,)
+        ) if _is_small_sort(t):
             return q
     return None
 

@@ -7,9 +7,11 @@ from spectrace.base.fast_dataclass import dataclass
 
 @dataclass(frozen=True)
 class Shortcuts:
-    """certain: leave out checks that cannot fail.  sinking: move quantifiers inwards.  lanes: evaluate quantifiers without jumps.
-    filters: filter sets in place, and only if a step changed a variable that the filter reads.  pieces: evaluate only the parts
-    of a property whose variables have changed.  touched: skip properties none of whose variables have changed."""
+    """certain: leave out checks that cannot fail.  sinking: move quantifiers inwards.  lanes:
+    evaluate quantifiers without jumps.  filters: filter sets in place, and only if a step changed a
+    variable that the filter reads.  pieces: evaluate only the parts of a property whose variables
+    have changed.  touched: skip properties none of whose variables have changed.
+    """
 
     certain: bool = True
     sinking: bool = True

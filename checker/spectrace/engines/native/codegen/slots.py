@@ -1,7 +1,7 @@
 """The elements of sets, bags and sequences: loops over them, membership, insertion and removal.
 
-A set of few possible elements is a mask, one bit for each.  Other sets, and bags, have a length and sorted slots; the slots
-beyond the length are zero.
+A set of few possible elements is a mask, one bit for each.  Other sets, and bags, have a length and
+sorted slots; the slots beyond the length are zero.
 """
 
 from __future__ import annotations
@@ -28,27 +28,40 @@ class Slots(Ranks):
         return self.fn.and1(inside, hit)
 
     def _rank_in(self, x: Val, elem: types.Type) -> tuple[Bit, Num]:
-        """Whether x is of the element type, and its rank in that type.  Only numbers can be outside."""
+        """Whether x is of the element type, and its rank in that type.
+
+        Only numbers can be outside.
+        """
         return self.offset(x, elem) if isinstance(elem, types.Int) else (True, self.rank(x))
 
     def mask_bit(self, s: Val, at: Num) -> Bit:
         """Is bit `at` of a mask set?"""
         how = layout(s.type)
         if not how.wide:
-            word, shift = self.num(s), at
+            word = self.num(s)
+            shift = at
         else:
-            word, shift = self.fn.load(self.address(s), self.fn.bin("lshr", at, 6)), self.fn.bin("and", at, 63)
+            word = self.fn.load(self.address(s), self.fn.bin("lshr", at, 6))
+            shift = self.fn.bin("and", at, 63)
         return self.fn.icmp("ne", self.fn.bin("and", self.fn.bin("lshr", word, shift), 1), 0)
 
     def set_bit(self, s: Val, at: Num, on: bool = True) -> None:
         """Sets or clears bit `at` of a mask in memory."""
-        m, fn = s.mem, self.fn
+        m = s.mem
+        fn = self.fn
         assert m
-        word, shift = m.word, fn.bin("add", m.shift, at)
+        word = m.word
+        shift = fn.bin("add", m.shift, at)
         if layout(s.type).wide:
-            word, shift = fn.bin("add", m.word, fn.bin("lshr", at, 6)), fn.bin("and", at, 63)
-        old, bit = fn.load(m.ptr, word), fn.bin("shl", 1, shift)
-        fn.store(fn.bin("or", old, bit) if on else fn.bin("and", old, fn.bin("xor", bit, -1)), m.ptr, word)
+            word = fn.bin("add", m.word, fn.bin("lshr", at, 6))
+            shift = fn.bin("and", at, 63)
+        old = fn.load(m.ptr, word)
+        bit = fn.bin("shl", 1, shift)
+        fn.store(
+            fn.bin("or", old, bit) if on else fn.bin("and", old, fn.bin("xor", bit, -1)),
+            m.ptr,
+            word,
+        )
 
     def insert(self, s: Val, x: Val) -> None:
         """Adds an element to a set or bag in memory."""
@@ -65,7 +78,10 @@ class Slots(Ranks):
             self._call_slots("remove", s, x)
 
     def append(self, s: Val, x: Val) -> None:
-        """Writes an element after the last one.  For a set it must be larger than all others, so that the slots stay sorted."""
+        """Writes an element after the last one.
+
+        For a set it must be larger than all others, so that the slots stay sorted.
+        """
         n = self.length(s)
         self.put(s, n, x)
         self.set_length(s, self.fn.bin("add", n, 1))
@@ -76,7 +92,8 @@ class Slots(Ranks):
 
     def truncate(self, s: Val, kept: Num, n: Num) -> None:
         """Removes the slots kept..n-1."""
-        cut, done = self.fn.fresh("cut"), self.fn.fresh("done")
+        cut = self.fn.fresh("cut")
+        done = self.fn.fresh("done")
         self.fn.branch(self.fn.icmp("eq", kept, n), done, cut)
         self.fn.label(cut)
         nothing = self.temp(s.type.elem)  # type: ignore[attr-defined]
@@ -88,8 +105,9 @@ class Slots(Ranks):
 
     @contextmanager
     def each(self, v: Val) -> Iterator[tuple[Val, str]]:
-        """A loop over the elements of a set, bag (as often as they occur) or sequence: yields (element, label of the next
-        iteration)."""
+        """A loop over the elements of a set, bag (as often as they occur) or sequence: yields
+        (element, label of the next iteration).
+        """
         if isinstance(v.type, types.Set) and is_mask(v.type):
             how = layout(v.type)
             ptr = self.address(v) if how.wide else ""
@@ -107,11 +125,13 @@ class Slots(Ranks):
     def _across_words(self, v: Val, m: Mem, array: Array) -> Iterator[tuple[Val, str]]:
         """`each` for slots in several words, without divisions."""
         fn = self.fn
-        word, shift = fn.alloca(), fn.alloca()
+        word = fn.alloca()
+        shift = fn.alloca()
         fn.store(m.word, word)
         fn.store(0, shift)
         with fn.loop(self.length(v)) as (_, more, _):
-            at, by = fn.load(word), fn.load(shift)
+            at = fn.load(word)
+            by = fn.load(shift)
             last = fn.icmp("eq", by, (array.per - 1) * array.bits)
             fn.store(fn.bin("add", at, fn.zext(last)), word)
             fn.store(fn.select(last, 0, fn.bin("add", by, array.bits)), shift)
@@ -125,7 +145,9 @@ class Slots(Ranks):
         found = self.fn.alloca()
         self.fn.store(0, found)
         with self.each(s) as (y, _):
-            self.fn.store(self.fn.bin("add", self.fn.load(found), self.fn.zext(self.equal(y, x))), found)
+            self.fn.store(
+                self.fn.bin("add", self.fn.load(found), self.fn.zext(self.equal(y, x))), found
+            )
         return self.fn.load(found)
 
     def _call_slots(self, what: str, s: Val, x: Val) -> None:
@@ -133,7 +155,9 @@ class Slots(Ranks):
         name = self._helper(what, s.type)
         how = layout(s.type)
         arg = f"ptr {self.address(x if layout(x.type).wide else self.copied(x))}"
-        if how.wide or (s.mem.shift == 0 and how.words == 1 and s.mem.word == 0 and self._on_stack(s)):
+        if how.wide or (
+            s.mem.shift == 0 and how.words == 1 and s.mem.word == 0 and self._on_stack(s)
+        ):
             self.fn.line(f"call void @{name}(ptr {self.fn.word(s.mem.ptr, s.mem.word)}, {arg})")
             return
         own = self.copied(s)
@@ -148,12 +172,17 @@ class Slots(Ranks):
         key = (what, t)
         if key not in self.module.helpers:
             fn = FunctionBuilder(
-                f"{what}{len(self.module.helpers)}", [("ptr", "c"), ("ptr", "x")], "void", "nounwind", "internal"
+                f"{what}{len(self.module.helpers)}",
+                [("ptr", "c"), ("ptr", "x")],
+                "void",
+                "nounwind",
+                "internal",
             )
             self.module.helpers[key] = fn
             inner = Slots(fn, self.module)
             elem = t.elem  # type: ignore[attr-defined]
-            c, x = Val(t, mem=Mem("%c")), Val(elem, mem=Mem("%x"))
+            c = Val(t, mem=Mem("%c"))
+            x = Val(elem, mem=Mem("%x"))
             x = x if layout(elem).wide else inner.force(x)
             (inner._insert if what == "insert" else inner._remove)(c, x)
             fn.ret("void")
@@ -161,7 +190,8 @@ class Slots(Ranks):
 
     def _insert(self, c: Val, x: Val) -> None:
         """Sorted insertion; into a set only if it is not there yet."""
-        fn, array = self.fn, layout(c.type).array
+        fn = self.fn
+        array = layout(c.type).array
         if array and array.per > 1 and array.bits:
             self._insert_by_words(c, self.raw(x), array)
             return
@@ -175,7 +205,8 @@ class Slots(Ranks):
         fn.label(room)
         at = fn.alloca()
         fn.store(n, at)
-        head, more = fn.fresh("head"), fn.fresh("more")
+        head = fn.fresh("head")
+        more = fn.fresh("more")
         fn.label(head)
         i = fn.load(at)
         fn.branch(fn.icmp("ne", i, 0), more, put)
@@ -193,13 +224,24 @@ class Slots(Ranks):
         fn.label(end)
 
     def _insert_by_words(self, c: Val, x: Num, array: Array) -> None:
-        """Sorted insertion where a word has several slots: all of them are compared with the element at once (SWAR)."""
-        fn, bits, per = self.fn, array.bits, array.per
+        """Sorted insertion where a word has several slots: all of them are compared with the
+        element at once (SWAR).
+        """
+        fn = self.fn
+        bits = array.bits
+        per = array.per
         assert c.mem
-        words, n, full = c.mem.ptr, self.length(c), ones(per * bits)
+        words = c.mem.ptr
+        n = self.length(c)
+        full = ones(per * bits)
         width = WORD if layout(c.type).wide else per * bits  # a narrow value may share its word
-        head, test, on, found, add, carry, end = (fn.fresh(s) for s in ("head", "test", "on", "found", "add", "carry", "end"))
-        w, rest, pushed = fn.alloca(), fn.alloca(), fn.alloca()  # `rest` slots are in use from word `w` on
+        head, test, on, found, add, carry, end = (
+            fn.fresh(s) for s in ("head", "test", "on", "found", "add", "carry", "end")
+        )
+        # `rest` slots are in use from word `w` on
+        w = fn.alloca()
+        rest = fn.alloca()
+        pushed = fn.alloca()
         fn.store(0, w)
         fn.store(n, rest)
 
@@ -207,7 +249,9 @@ class Slots(Ranks):
             return self.load_bits(Mem(words, fn.load(w), array.slot.shift), width)
 
         def write(word: Num) -> None:
-            self.store_bits(Mem(words, fn.load(w), array.slot.shift), width, fn.bin("and", word, full))
+            self.store_bits(
+                Mem(words, fn.load(w), array.slot.shift), width, fn.bin("and", word, full)
+            )
 
         def last(word: Num) -> Num:
             return fn.bin("and", fn.bin("lshr", word, (per - 1) * bits), ones(bits))
@@ -231,14 +275,22 @@ class Slots(Ranks):
         used = fn.select(fn.icmp("slt", fn.load(rest), per), fn.load(rest), per - 1)
         at = self._first_not_less(word, x, used, array)
         there = fn.icmp("eq", fn.bin("and", fn.bin("lshr", word, at), ones(bits)), x)
-        known = fn.and1(there, fn.icmp("slt", at, fn.bin("mul", fn.load(rest), bits))) if isinstance(c.type, types.Set) else False
+        known = (
+            fn.and1(there, fn.icmp("slt", at, fn.bin("mul", fn.load(rest), bits)))
+            if isinstance(c.type, types.Set)
+            else False
+        )
         fn.branch(known, counted := fn.fresh("counted"), add)
         fn.label(add)
         before = fn.bin("and", word, fn.bin("sub", fn.bin("shl", 1, at), 1))
         write(self.join([(before, 0), (x, at), (fn.bin("xor", word, before), bits)]))
         fn.store(last(word), pushed)
         fn.label(carry)
-        fn.branch(fn.icmp("sle", per, fn.load(rest)) if array.n > per else False, further := fn.fresh("further"), counted)
+        fn.branch(
+            fn.icmp("sle", per, fn.load(rest)) if array.n > per else False,
+            further := fn.fresh("further"),
+            counted,
+        )
         fn.label(further)
         advance()
         word = slots()
@@ -250,14 +302,25 @@ class Slots(Ranks):
         fn.label(end)
 
     def _first_not_less(self, word: Num, x: Num, most: Num, array: Array) -> Num:
-        """The bit offset of the first slot in a word that is not less than x, capped at the offset of slot `most`."""
-        fn, lows = self.fn, sum(1 << i * array.bits for i in range(array.per))
-        tops, xs = lows << array.bits - 1, fn.bin("mul", x, lows)
-        below_top = fn.bin("sub", fn.bin("or", word, tops), fn.bin("and", xs, ~tops))  # no slot borrows from the next
+        """The bit offset of the first slot in a word that is not less than x, capped at the offset
+        of slot `most`.
+        """
+        fn = self.fn
+        lows = sum(1 << i * array.bits for i in range(array.per))
+        tops = lows << array.bits - 1
+        xs = fn.bin("mul", x, lows)
+        # no slot borrows from the next
+        below_top = fn.bin("sub", fn.bin("or", word, tops), fn.bin("and", xs, ~tops))
         differ = fn.bin("xor", word, xs)
-        not_less = fn.bin("or", fn.bin("and", differ, word), fn.bin("and", fn.bin("xor", differ, -1), below_top))
+        not_less = fn.bin(
+            "or", fn.bin("and", differ, word), fn.bin("and", fn.bin("xor", differ, -1), below_top)
+        )
         stop = fn.bin("shl", 1 << array.bits - 1, fn.bin("mul", most, array.bits))
-        return fn.bin("sub", fn.trailing_zeros(fn.bin("or", fn.bin("and", not_less, tops), stop)), array.bits - 1)
+        return fn.bin(
+            "sub",
+            fn.trailing_zeros(fn.bin("or", fn.bin("and", not_less, tops), stop)),
+            array.bits - 1,
+        )
 
     def _packed_less(self, a: Val, b: Val) -> Bit:
         """The order of slots: by packed words, the last word being the most significant."""
@@ -265,10 +328,14 @@ class Slots(Ranks):
         if not how.wide:
             return self.fn.icmp("ult", self.raw(a), self.raw(b))
         out: Bit = False
-        pa, pb = self.address(a), self.address(b)
+        pa = self.address(a)
+        pb = self.address(b)
         for i in range(how.words):
-            x, y = self.fn.load(pa, i), self.fn.load(pb, i)
-            out = self.fn.or1(self.fn.icmp("ult", x, y), self.fn.and1(self.fn.icmp("eq", x, y), out))
+            x = self.fn.load(pa, i)
+            y = self.fn.load(pb, i)
+            out = self.fn.or1(
+                self.fn.icmp("ult", x, y), self.fn.and1(self.fn.icmp("eq", x, y), out)
+            )
         return out
 
     def _remove(self, c: Val, x: Val) -> None:
@@ -277,7 +344,9 @@ class Slots(Ranks):
         n = self.length(c)
         at = fn.alloca()
         fn.store(0, at)
-        head, test, on, close, body, done, end = (fn.fresh(s) for s in ("head", "test", "on", "close", "body", "done", "end"))
+        head, test, on, close, body, done, end = (
+            fn.fresh(s) for s in ("head", "test", "on", "close", "body", "done", "end")
+        )
         fn.label(head)
         i = fn.load(at)
         fn.branch(fn.icmp("slt", i, n), test, end)

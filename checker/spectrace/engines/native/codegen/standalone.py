@@ -8,7 +8,11 @@ from spectrace.engines.native.codegen.module import ModuleBuilder
 
 def render_module(module: ModuleBuilder, *functions: FunctionBuilder) -> str:
     """The functions and what they need, as LLVM IR."""
-    head = [DECLARATIONS, "declare i64 @llvm.umin.i64(i64, i64)", *([EXTRACTING] if module.extracts else [])]
+    head = [
+        DECLARATIONS,
+        "declare i64 @llvm.umin.i64(i64, i64)",
+        *([EXTRACTING] if module.extracts else []),
+    ]
     return "\n".join([*head, *(fn.text() for fn in functions), *module.text()])
 
 

@@ -1,8 +1,10 @@
-"""Symmetry in machine code: the functions of a spec from which kernels/canon.py computes canonical forms.
+"""Symmetry in machine code: the functions of a spec from which kernels/canon.py computes canonical
+forms.
 
-The elements of all sorts are numbered consecutively.  `permute` renames them.  `key` gives the exact local state of each element,
-if no fact mentions two elements; otherwise `refine` is needed (signatures.py).  All three are derived from the types alone, which
-suffices because specs cannot name an identity.
+The elements of all sorts are numbered consecutively.  `permute` renames them.  `key` gives the
+exact local state of each element, if no fact mentions two elements; otherwise `refine` is needed
+(signatures.py).  All three are derived from the types alone, which suffices because specs cannot
+name an identity.
 """
 
 from __future__ import annotations
@@ -63,14 +65,17 @@ class Identities(ExpressionEmitter):
         assert isinstance(v.type, Option)
         if not is_number(v.type):
             return self.payload(v)
-        return self.decode(self.fn.bin("sub", self.num(v), self.fn.zext(self.present(v))), v.type.elem)
+        return self.decode(
+            self.fn.bin("sub", self.num(v), self.fn.zext(self.present(v))), v.type.elem
+        )
 
     def variants(self, v: Val) -> Iterator[tuple[int, Val]]:
         """Generates a branch for each variant of a union: yields its index and its record."""
         assert isinstance(v.type, Union)
         done = self.fn.fresh("done")
         for i, r in enumerate(v.type.variants):
-            yes, no = self.fn.fresh("yes"), self.fn.fresh("no")
+            yes = self.fn.fresh("yes")
+            no = self.fn.fresh("no")
             self.fn.branch(self.is_variant(v, r.name), yes, no)
             self.fn.label(yes)
             yield i, self.project(v, r.name)
@@ -88,7 +93,8 @@ class Symmetry(Identities):
         """Writes the renamed state to %out."""
         self.fn.zero("%out", self.state.words)
         for name in self.state.types:
-            v, to = self.var(name, "%src"), self.var(name, "%out")
+            v = self.var(name, "%src")
+            to = self.var(name, "%out")
             assert to.mem
             self.store(to.mem, self.renamed(v))
 
@@ -101,7 +107,9 @@ class Symmetry(Identities):
             case Sort():
                 return Val(t, self.fn.load("%perm", self.element_of(v)))
             case Option():
-                return self.choose(self.present(v), self.wrap(self.renamed(self.payload_or_any(v)), t), v)
+                return self.choose(
+                    self.present(v), self.wrap(self.renamed(self.payload_or_any(v)), t), v
+                )
             case Record() | Tuple():
                 return self._renamed_product(v)
             case Union():
@@ -111,7 +119,12 @@ class Symmetry(Identities):
                 return self.loaded(out)
             case Set(Sort() as sort, _) if is_mask(t) and card(sort) <= MAX_UNROLLED:
                 bits = [self.fn.zext(self.mask_bit(v, i)) for i in range(card(sort))]
-                return Val(t, self.join([(bit, self.num(self.renamed(Val(sort, i)))) for i, bit in enumerate(bits)]))
+                return Val(
+                    t,
+                    self.join(
+                        [(bit, self.num(self.renamed(Val(sort, i)))) for i, bit in enumerate(bits)]
+                    ),
+                )
             case MapOf():
                 out = self.temp(t)
                 with self.fn.loop(card(t.key)) as (i, _, _):
@@ -131,13 +144,29 @@ class Symmetry(Identities):
         return self.loaded(out)
 
     def _renamed_product(self, v: Val) -> Val:
-        how, parts = layout(v.type), part_types(v.type)
+        how = layout(v.type)
+        parts = part_types(v.type)
         if how.wide:
-            return self.product(v.type, tuple(self.renamed(self.part(v, i)) for i in range(len(parts))))
+            return self.product(
+                v.type, tuple(self.renamed(self.part(v, i)) for i in range(len(parts)))
+            )
         v, changed = self.force(v), [i for i, part in enumerate(parts) if has_identities(part)]
-        kept = self.fn.bin("and", self.num(v), ~sum(ones(layout(parts[i]).bits) << how.parts[i].shift for i in changed))
+        kept = self.fn.bin(
+            "and",
+            self.num(v),
+            ~sum(ones(layout(parts[i]).bits) << how.parts[i].shift for i in changed),
+        )
         return Val(
-            v.type, self.join([(kept, 0), *((self.raw(self.renamed(self.part(v, i))), how.parts[i].shift) for i in changed)])
+            v.type,
+            self.join(
+                [
+                    (kept, 0),
+                    *(
+                        (self.raw(self.renamed(self.part(v, i))), how.parts[i].shift)
+                        for i in changed
+                    ),
+                ]
+            ),
         )
 
     # key
@@ -164,7 +193,10 @@ class Symmetry(Identities):
                 return [(1, self.fn.zext(self.set_member(me, v)))]
             case Set(Record(_, fs) as r, _) if me.type in [f for _, f in fs]:
                 rest = Record("", tuple(f for f in fs if f[1] != me.type))
-                return [(1, self.fn.zext(self.set_member(self._record(r, x, rest, me), v))) for x in values(rest)]
+                return [
+                    (1, self.fn.zext(self.set_member(self._record(r, x, rest, me), v)))
+                    for x in values(rest)
+                ]
         return []
 
     def _record(self, r: Record, rest: object, shape: Record, me: Val) -> Val:
@@ -180,8 +212,9 @@ class Symmetry(Identities):
 
 
 def unary(types: dict[str, Type], sorts: dict[str, int]) -> bool:
-    """Can `key` be used?  Each fact in a state (an entry of a map, an element of a set) must mention at most one identity, and
-    all facts about one identity must fit in a word."""
+    """Can `key` be used?  Each fact in a state (an entry of a map, an element of a set) must
+    mention at most one identity, and all facts about one identity must fit in a word.
+    """
     widths = dict.fromkeys(sorts, 0)
     for t in types.values():
         found = sorts_in(t)
@@ -206,7 +239,11 @@ def _local_bits(t: Type, s: Sort) -> int | None:
         case Set(Record(_, fs), _) if is_mask(t):
             mine = [f for _, f in fs if f == s]
             rest = [f for _, f in fs if f != s]
-            if len(mine) == 1 and not any(sorts_in(f) for f in rest) and all(is_scalar(f) for f in rest):
+            if (
+                len(mine) == 1
+                and not any(sorts_in(f) for f in rest)
+                and all(is_scalar(f) for f in rest)
+            ):
                 n = 1
                 for f in rest:
                     n *= card(f)

@@ -1,7 +1,8 @@
 """Finds step properties that an action cannot violate, because it writes only certain variables.
 
-For example, `len(log) <= len(log')` holds for every action that leaves `log` alone.  This is decided by rewriting: variables that
-are not written lose their primes, and often the property then simplifies to `true`.
+For example, `len(log) <= len(log')` holds for every action that leaves `log` alone.  This is
+decided by rewriting: variables that are not written lose their primes, and often the property then
+simplifies to `true`.
 """
 
 from __future__ import annotations
@@ -15,17 +16,29 @@ from spectrace.core.typed.traversal import assigned_variables, rewrite, subst
 
 MAX_NODES = 2000  # budget for rewriting; a larger property is checked after every step
 
-REFLEXIVE = {"eq": TRUE, "le": TRUE, "ge": TRUE, "subset": TRUE, "ne": FALSE, "lt": FALSE, "gt": FALSE}
+REFLEXIVE = {
+    "eq": TRUE,
+    "le": TRUE,
+    "ge": TRUE,
+    "subset": TRUE,
+    "ne": FALSE,
+    "lt": FALSE,
+    "gt": FALSE,
+}
 
 
 def find_affected(steps: tuple[StepCheck, ...], body: tuple[Stmt, ...]) -> tuple[StepCheck, ...]:
-    """The step properties to check after this action: none if it can violate none, otherwise all."""
+    """The step properties to check after this action: none if it can violate none, otherwise
+    all.
+    """
     written = assigned_variables(body)
     return () if all(is_unaffected(step, written) for step in steps) else steps
 
 
 def is_unaffected(step: StepCheck, written: set[str]) -> bool:
-    """Is a step property true, and defined, after each step that changes no more than these variables?"""
+    """Is a step property true, and defined, after each step that changes no more than these
+    variables?
+    """
     work = 0
 
     def simpler(e: Expr) -> Expr:
@@ -34,11 +47,14 @@ def is_unaffected(step: StepCheck, written: set[str]) -> bool:
         match e:
             case Read(var=var, primed=True) if var not in written:
                 return replace(e, primed=False)
-            case Let(name=name, value=value, body=body):  # programs are total, so an unused value can be dropped
+            # programs are total, so an unused value can be dropped
+            case Let(name=name, value=value, body=body):
                 return e if work > MAX_NODES else rewrite(subst(body, {name: value}), simpler)
             case Apply(op="not", args=(Const(value=x),)):
                 return FALSE if x else TRUE
-            case Apply(op="slice", args=(whole, Const(value=0), Apply(op="len", args=(of,)))) if whole == of:
+            case Apply(op="slice", args=(whole, Const(value=0), Apply(op="len", args=(of,)))) if (
+                whole == of
+            ):
                 return whole
             case Apply(op=op, args=(a, b)) if op in REFLEXIVE and a == b:
                 return REFLEXIVE[op]
@@ -52,11 +68,15 @@ def is_unaffected(step: StepCheck, written: set[str]) -> bool:
                 return e.then
             case Quant(kind="forall", body=Const(value=True)):
                 return TRUE
-            case Quant(kind="forall", domain=all_, body=Apply(op="in_set", args=(Local(name=name), among))):
+            case Quant(
+                kind="forall", domain=all_, body=Apply(op="in_set", args=(Local(name=name), among))
+            ):
                 return TRUE if name == e.name and among == all_ else e
         return e
 
-    return all(rewrite(e, simpler) == TRUE for e in (step.expr, *(check.cond for check in step.checks)))
+    return all(
+        rewrite(e, simpler) == TRUE for e in (step.expr, *(check.cond for check in step.checks))
+    )
 
 
 __all__ = ["find_affected", "is_unaffected"]

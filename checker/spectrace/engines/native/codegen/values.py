@@ -1,4 +1,5 @@
-"""Operators on collections in machine code.  The `native` column of the operator table calls the methods of `Values`.
+"""Operators on collections in machine code.  The `native` column of the operator table calls the
+methods of `Values`.
 
 Operators are total: faults have been checked before.
 """
@@ -18,17 +19,24 @@ class Values(Conversions):
     def set_merge(self, op: str, t: types.Set, a: Val, b: Val) -> Val:
         if not is_mask(t):
             return self._merge_slots(op, t, a, b)
-        a, b = self.convert(a, types.Set(t.elem)), self.convert(b, types.Set(t.elem))
+        a = self.convert(a, types.Set(t.elem))
+        b = self.convert(b, types.Set(t.elem))
         if not layout(t).wide:
             return Val(t, self._merge(op, self.num(a), self.num(b)))
-        out, x, y = self.temp(t, zero=False), self.address(a), self.address(b)
+        out = self.temp(t, zero=False)
+        x = self.address(a)
+        y = self.address(b)
         assert out.mem
         for i in self.fn.each_word(layout(t).words):
             self.fn.store(self._merge(op, self.fn.load(x, i), self.fn.load(y, i)), out.mem.ptr, i)
         return out
 
     def _merge(self, op: str, a: Num, b: Num) -> Num:
-        return self.fn.bin("and", a, self.fn.bin("xor", b, -1)) if op == "andnot" else self.fn.bin(op, a, b)
+        return (
+            self.fn.bin("and", a, self.fn.bin("xor", b, -1))
+            if op == "andnot"
+            else self.fn.bin(op, a, b)
+        )
 
     def _merge_slots(self, op: str, t: types.Set, a: Val, b: Val) -> Val:
         out = self.temp(t)
@@ -60,14 +68,22 @@ class Values(Conversions):
         return self.replaced(c, lambda out: self.element(out, at), x)
 
     def seq_concat(self, t: types.Seq, a: Val, b: Val) -> Val:
-        how, fn = layout(t), self.fn
-        n, m = self.length(a), self.length(b)
+        how = layout(t)
+        fn = self.fn
+        n = self.length(a)
+        m = self.length(b)
         if not how.wide:
             assert how.array
-            front, back = self._packed_elements(a), self._packed_elements(b)
+            front = self._packed_elements(a)
+            back = self._packed_elements(b)
             shifted = fn.bin("shl", back, fn.bin("mul", n, how.array.bits))
             body = fn.bin("or", front, shifted)
-            return Val(t, self.join([(fn.bin("add", n, m), how.parts[0].shift), (body, how.array.slot.shift)]))
+            return Val(
+                t,
+                self.join(
+                    [(fn.bin("add", n, m), how.parts[0].shift), (body, how.array.slot.shift)]
+                ),
+            )
         out = self.temp(t)
         self._append(out, a, 0, 0, n)
         self._append(out, b, n, 0, m)
@@ -75,9 +91,13 @@ class Values(Conversions):
         return out
 
     def _append(self, out: Val, source: Val, to: Num, start: Num, n: Num) -> None:
-        """Copies n elements of `source`, beginning at index `start`, into `out`, beginning at index `to`."""
+        """Copies n elements of `source`, beginning at index `start`, into `out`, beginning at index
+        `to`.
+        """
         with self.fn.loop(n) as (i, _, _):
-            self.put(out, self.fn.bin("add", to, i), self.element(source, self.fn.bin("add", start, i)))
+            self.put(
+                out, self.fn.bin("add", to, i), self.element(source, self.fn.bin("add", start, i))
+            )
 
     def _packed_elements(self, v: Val) -> Num:
         """The elements of a narrow sequence, without its length."""
@@ -87,12 +107,16 @@ class Values(Conversions):
         return self.fn.bin("and", raw, ones(array.bits * array.n))
 
     def seq_slice(self, t: types.Seq, s: Val, a: Val, b: Val) -> Val:
-        how, fn = layout(t), self.fn
-        start, n = self.num(a), fn.bin("sub", self.num(b), self.num(a))
+        how = layout(t)
+        fn = self.fn
+        start = self.num(a)
+        n = fn.bin("sub", self.num(b), self.num(a))
         if not how.wide:
             assert how.array
             bits = how.array.bits
-            shifted = fn.bin("lshr", self._packed_elements(s), self._clamped(fn.bin("mul", start, bits)))
+            shifted = fn.bin(
+                "lshr", self._packed_elements(s), self._clamped(fn.bin("mul", start, bits))
+            )
             keep = fn.bin("sub", fn.bin("shl", 1, fn.bin("mul", n, bits)), 1)
             kept = fn.bin("and", shifted, keep)
             return Val(t, self.join([(n, how.parts[0].shift), (kept, how.array.slot.shift)]))
@@ -102,7 +126,11 @@ class Values(Conversions):
         return out
 
     def _clamped(self, shift: Num) -> Num:
-        return shift if isinstance(shift, int) and shift < WORD else self.fn.bin("and", shift, WORD - 1)
+        return (
+            shift
+            if isinstance(shift, int) and shift < WORD
+            else self.fn.bin("and", shift, WORD - 1)
+        )
 
     def bag_count(self, b: Val, x: Val) -> Num:
         return self.occurrences(b, x)
@@ -117,7 +145,8 @@ class Values(Conversions):
 
     def bag_remove(self, t: types.BagOf, b: Val, x: Val) -> Val:
         out = self.copied(b)
-        self.remove(out, self.convert(x, t.elem))  # an element that does not fit the type cannot be in the bag
+        # an element that does not fit the type cannot be in the bag
+        self.remove(out, self.convert(x, t.elem))
         return self.loaded(out)
 
 

@@ -1,4 +1,6 @@
-"""Runs LLVM in a subprocess for long modules: a process can be killed at a time limit, a call into LLVM cannot."""
+"""Runs LLVM in a subprocess for long modules: a process can be killed at a time limit, a call into
+LLVM cannot.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +24,14 @@ def compile_in_subprocess(ir: str, thorough: bool) -> bytes:
     """Object code for a module.  thorough: optimise it."""
     if ir.count("\n") < SUBPROCESS_LINES * (1 if thorough else DRAFT_FACTOR):
         return compile_ir(ir, thorough)
-    command = [sys.executable, "-P", "-c", CHILD_SCRIPT, "thorough" if thorough else "quick", *sys.path]
+    command = [
+        sys.executable,
+        "-P",
+        "-c",
+        CHILD_SCRIPT,
+        "thorough" if thorough else "quick",
+        *sys.path,
+    ]
     try:
         done = subprocess.run(command, input=ir.encode(), capture_output=True, check=True)
     except subprocess.CalledProcessError as failure:

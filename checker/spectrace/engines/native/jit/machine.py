@@ -8,7 +8,8 @@ from typing import Any
 import llvmlite
 import llvmlite.binding as llvm
 
-SLOW_BMI2 = ("bdver4", "znver1", "znver2")  # LLVM's names of processors on which these instructions take up to 300 cycles
+# LLVM's names of processors on which these instructions take up to 300 cycles
+SLOW_BMI2 = ("bdver4", "znver1", "znver2")
 
 
 @cache
@@ -25,9 +26,14 @@ def _target() -> Any:
 
 
 def create_target_machine(opt: int = 2) -> Any:
-    """A target machine for this processor with all its features.  Not cached, since threads may compile at the same time."""
+    """A target machine for this processor with all its features.
+
+    Not cached, since threads may compile at the same time.
+    """
     name, features = _processor()
-    return _target().create_target_machine(cpu=name, features=features, opt=opt, codemodel="jitdefault")
+    return _target().create_target_machine(
+        cpu=name, features=features, opt=opt, codemodel="jitdefault"
+    )
 
 
 def has_bmi2() -> bool:
@@ -41,7 +47,10 @@ def has_fast_bmi2() -> bool:
 
 
 def compile_ir(ir: str, thorough: bool = True) -> bytes:
-    """Object code for a module.  Without `thorough` it compiles in a tenth of the time, and the code runs half as fast."""
+    """Object code for a module.
+
+    Without `thorough` it compiles in a tenth of the time, and the code runs half as fast.
+    """
     target = create_target_machine(2 if thorough else 0)
     module = llvm.parse_assembly(ir)
     module.verify()
@@ -67,7 +76,9 @@ def emit_object_code(ir: str) -> bytes:
 
 def create_engine(code: bytes) -> Any:
     """An engine with this object code; None if it is damaged."""
-    target, empty = _target().create_target_machine(), llvm.parse_assembly("")  # it only links, so any processor will do
+    # it only links, so any processor will do
+    target = _target().create_target_machine()
+    empty = llvm.parse_assembly("")
     try:
         engine = llvm.create_mcjit_compiler(empty, target)
         engine.remove_module(empty)  # compiling it would take longer than linking

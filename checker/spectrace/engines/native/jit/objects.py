@@ -1,6 +1,8 @@
-"""LLVM IR → machine code in memory, cached between runs (base/cache.py) under a hash of the IR, compiler and processor.
+"""LLVM IR → machine code in memory, cached between runs (base/cache.py) under a hash of the IR,
+compiler and processor.
 
-A module is first compiled without optimisation (a "draft"), which takes a tenth of the time and gives code that is half as fast.
+A module is first compiled without optimisation (a "draft"), which takes a tenth of the time and
+gives code that is half as fast.
 """
 
 from __future__ import annotations
@@ -15,11 +17,11 @@ from spectrace.engines.native.jit.machine import create_engine, machine_key
 
 
 def load_module(ir: str, unoptimised: bool = False, name: str | None = None) -> tuple[Any, bool]:
-    """An engine with the module's machine code, and whether that is optimised.  Keep the engine as long as its addresses are
-    used.
+    """An engine with the module's machine code, and whether that is optimised.  Keep the engine as
+    long as its addresses are used.
 
-    draft: do not optimise; optimised code is still used if it is cached.  name: the cache name, so that optimised code can be
-    stored under the name of its draft.
+    draft: do not optimise; optimised code is still used if it is cached.  name: the cache name, so
+    that optimised code can be stored under the name of its draft.
     """
     name = name or hash_module(ir)
     known = load_cached_module(name, unoptimised)
@@ -48,7 +50,9 @@ def load_cached_module(name: str, unoptimised: bool) -> tuple[Any, bool] | None:
 
 
 def _key(name: str, thorough: bool) -> str:
-    """Optimised code may be named after its draft, which other versions may optimise differently: its key has the version."""
+    """Optimised code may be named after its draft, which other versions may optimise differently:
+    its key has the version.
+    """
     return f"{machine_key()} {thorough and code_version()} {name}"
 
 

@@ -1,7 +1,7 @@
 """Caches an instance's lowered program and recipe between runs (checker/spectrace/base/cache.py).
 
-Lowering a program and generating its modules, only to find their machine code in the cache, would take most of the time of a
-small check.
+Lowering a program and generating its modules, only to find their machine code in the cache, would
+take most of the time of a small check.
 """
 
 from __future__ import annotations

@@ -1,10 +1,11 @@
 """The inner loops of the native search, over one partition of the states.
 
-Every kernel takes an array `p` of the fields in fields.py: addresses, sizes and counters of a partition.  It returns to Python
-when its budget is spent, a level ends, or it needs more memory.
+Every kernel takes an array `p` of the fields in fields.py: addresses, sizes and counters of a
+partition.  It returns to Python when its budget is spent, a level ends, or it needs more memory.
 
-A state is a row of `WORDS` words.  `ARENA` holds all rows in breadth-first order, and is also the queue.  `PARENTS` holds the
-global number of each state's predecessor (local number * PARTS + partition).  `TABLE` finds rows (table.py).
+A state is a row of `WORDS` words.  `ARENA` holds all rows in breadth-first order, and is also the
+queue.  `PARENTS` holds the global number of each state's predecessor (local number * PARTS +
+partition).  `TABLE` finds rows (table.py).
 """
 
 import numpy as np
@@ -12,16 +13,32 @@ from numba import njit
 
 from . import fields as f
 from .insertion import MASK_ROWS, W1, W2, W3, W4, hash_all, insert_batch, record_expansion
-from .instructions import call3, call5, call6, fill32, fold, get, get32, load, lowest, prefetch, put, put32, store
+from .instructions import (
+    call3,
+    call5,
+    call6,
+    fill32,
+    fold,
+    get,
+    get32,
+    load,
+    lowest,
+    prefetch,
+    put,
+    put32,
+    store,
+)
 from .kernel_code import kernel
 from .table import CALLED, INLINED, MULTIPLIER, SEED, copy, differ, digest, group_of, less, owner
 
-TOP_SHIFT = np.uint64(65 - f.RECENT_ROWS.bit_length())  # keeps the upper bits of a product, which are the best mixed
+# keeps the upper bits of a product, which are the best mixed
+TOP_SHIFT = np.uint64(65 - f.RECENT_ROWS.bit_length())
 
 
 @kernel("int64(int64[::1], int64, int64, int64, int64)")
 def sweep(p, check, want, first, last):
-    """The mask of the predicates that `check` finds true in some of the states first..last-1.  Ends early once all of
+    """The mask of the predicates that `check` finds true in some of the states first..last-1.  Ends
+    early once all of
     `want` are found.
     """
     hit = 0
@@ -34,12 +51,13 @@ def sweep(p, check, want, first, last):
     return hit
 
 
-# -- the search ------------------------------------------------------------------------------------------------------------
+# the search
 
 
 @njit(**INLINED)
 def cache_slot(recent, mask, row, words):
-    """The address of a row's slot in the cache `recent`, by a hash that is cheaper than `digest`.  `mask`: the greatest
+    """The address of a row's slot in the cache `recent`, by a hash that is cheaper than `digest`.
+    `mask`: the greatest
     index.
     """
     mixed = get(row, words - 1) if words & 1 else SEED
@@ -58,8 +76,12 @@ def is_new(place, row, words):
 
 @njit(**CALLED)
 def canonise(p, out, n):
-    """Replace the rows at `out` by canonical ones, without recent duplicates; returns how many are left."""
-    words, mask, kept = p[f.WORDS], p[f.RECENT_MASK], 0
+    """Replace the rows at `out` by canonical ones, without recent duplicates; returns how many are
+    left.
+    """
+    words = p[f.WORDS]
+    mask = p[f.RECENT_MASK]
+    kept = 0
     for k in range(n):
         if load(p[f.HALT], 0):
             break
@@ -72,7 +94,10 @@ def canonise(p, out, n):
 
 @njit(**INLINED)
 def set_parents(parents, first, n, parent):
-    """Sets the parent of `n` rows of the batch.  Also writes beyond them, to avoid a short loop with an unpredictable end."""
+    """Sets the parent of `n` rows of the batch.
+
+    Also writes beyond them, to avoid a short loop with an unpredictable end.
+    """
     fill32(parents, first, parent)
     for k in range(f.PARENTS_AT_ONCE, n, f.PARENTS_AT_ONCE):
         fill32(parents, first + k, parent)
@@ -80,14 +105,23 @@ def set_parents(parents, first, n, parent):
 
 @njit(**INLINED)
 def drop_recent(p, rows, parents, n, first, last, words):
-    """Drop recent duplicates among the `n` rows of the batch, and hash the others; returns how many are left.
+    """Drop recent duplicates among the `n` rows of the batch, and hash the others; returns how many
+    are left.
 
-    The sources first..last-1 are put into the cache first, so that a step that changes nothing is a duplicate.  The work is
-    split into three short loops, because a load may have to wait until the addresses of all earlier stores are known.
+    The sources first..last-1 are put into the cache first, so that a step that changes nothing is a
+    duplicate.  The work is split into three short loops, because a load may have to wait until the
+    addresses of all earlier stores are known.
     """
-    hashes, places, recent, mask = p[f.HASHES], p[f.PLACES], p[f.RECENT], p[f.RECENT_MASK]
-    width, arena, table, fill = 8 * words, p[f.ARENA], p[f.TABLE], 0
-    bits = p[f.BITS] if p[f.PARTS] == 1 else 1  # with several partitions, most prefetches would be wasted
+    hashes = p[f.HASHES]
+    places = p[f.PLACES]
+    recent = p[f.RECENT]
+    mask = p[f.RECENT_MASK]
+    width = 8 * words
+    arena = p[f.ARENA]
+    table = p[f.TABLE]
+    fill = 0
+    # with several partitions, most prefetches would be wasted
+    bits = p[f.BITS] if p[f.PARTS] == 1 else 1
     for source in range(first, last):
         copy(arena + source * width, cache_slot(recent, mask, arena + source * width, words), words)
     for k in range(n):
@@ -124,10 +158,17 @@ def drop_recent_sized(p, rows, parents, n, first, last):
 
 @njit(**CALLED)
 def route(p, n):
-    """Move the `n` rows of the batch to the lanes of their partitions; those of this partition stay, at the front."""
-    words, hashes, lanes, parts, me = p[f.WORDS], p[f.HASHES], p[f.LANES], p[f.PARTS], p[f.ME]
+    """Move the `n` rows of the batch to the lanes of their partitions; those of this partition
+    stay, at the front.
+    """
+    words = p[f.WORDS]
+    hashes = p[f.HASHES]
+    lanes = p[f.LANES]
+    parts = p[f.PARTS]
+    me = p[f.ME]
     own = lanes + 8 * f.LANE_WORDS * me
-    rows, parents = load(own, 0), load(own, 1)
+    rows = load(own, 0)
+    parents = load(own, 1)
     for j in range(n):
         mixed = get(hashes, j)
         target = owner(mixed, parts)
@@ -156,7 +197,13 @@ def save_counters(p):
 @njit(**CALLED)
 def next_level(p):
     """At the end of a level: start the next one, unless Python has to act first."""
-    if p[f.PARTS] > 1 or p[f.HAS_EVENT] or p[f.COUNT] == p[f.END] or p[f.DEPTH] == p[f.LAST] or p[f.ENDED] == f.MAX_ENDS:
+    if (
+        p[f.PARTS] > 1
+        or p[f.HAS_EVENT]
+        or p[f.COUNT] == p[f.END]
+        or p[f.DEPTH] == p[f.LAST]
+        or p[f.ENDED] == f.MAX_ENDS
+    ):
         return f.LEVEL_DONE
     save_counters(p)
     store(p[f.ENDS], p[f.ENDED], p[f.COUNT])
@@ -179,13 +226,25 @@ def lane_may_overflow(p):
 
 @kernel("int64(int64[::1])")
 def explore(p):
-    """Expand sources of this partition, insert the successors it owns, route the others. Returns why it stopped."""
-    width, cap, event, me, parts = 8 * p[f.WORDS], p[f.CAP], p[f.EVENT], p[f.ME], p[f.PARTS]
-    expand, memo, stats, batch = p[f.SUCCESSORS], p[f.MEMO], p[f.STATS], p[f.BATCH_ROWS]
+    """Expand sources of this partition, insert the successors it owns, route the others. Returns
+    why it stopped.
+    """
+    width = 8 * p[f.WORDS]
+    cap = p[f.CAP]
+    event = p[f.EVENT]
+    me = p[f.ME]
+    parts = p[f.PARTS]
+    expand = p[f.SUCCESSORS]
+    memo = p[f.MEMO]
+    stats = p[f.STATS]
+    batch = p[f.BATCH_ROWS]
     direct = parts == 1 and (p[f.WORDS] > f.NARROW_WORDS or p[f.COMPARED] < p[f.WORDS])
     own = p[f.LANES] + 8 * f.LANE_WORDS * me
-    rows, parents = load(own, 0), load(own, 1)
-    source, budget, status = p[f.SOURCE], p[f.BUDGET], f.RUNNING
+    rows = load(own, 0)
+    parents = load(own, 1)
+    source = p[f.SOURCE]
+    budget = p[f.BUDGET]
+    status = f.RUNNING
     while status == f.RUNNING:
         if source == p[f.END]:
             status = next_level(p)
@@ -198,9 +257,14 @@ def explore(p):
             status = f.LANE_FULL
         if status != f.RUNNING:
             break
-        fill, end, transitions, work, first = np.int64(0), p[f.END], 0, 0, source
+        fill = np.int64(0)
+        end = p[f.END]
+        transitions = 0
+        work = 0
+        first = source
         while source < end and fill < batch and work < f.BATCH_WORK:
-            row, out = p[f.ARENA] + source * width, rows + fill * width
+            row = p[f.ARENA] + source * width
+            out = rows + fill * width
             cut = load(event, 0)
             store(event, 1, 0)
             store(event, 2, 0)
@@ -210,13 +274,16 @@ def explore(p):
                 p[f.NEED] = n
                 status = f.BUFFER_FULL
                 break
-            cut, steps = load(event, 0) - cut, n + load(memo, 0)
+            cut = load(event, 0) - cut
+            steps = n + load(memo, 0)
             transitions += steps + cut
             work += steps + 1
             if steps == 0 or (load(event, 1) | load(event, 2)) != 0:
                 record_expansion(p, source, steps, cut)
             if p[f.CANON]:
-                copy(row, cache_slot(p[f.RECENT_RAW], p[f.RECENT_MASK], row, p[f.WORDS]), p[f.WORDS])
+                copy(
+                    row, cache_slot(p[f.RECENT_RAW], p[f.RECENT_MASK], row, p[f.WORDS]), p[f.WORDS]
+                )
                 n = canonise(p, out, n)
             set_parents(parents, fill, n, source * parts + me)
             fill += n
@@ -224,12 +291,20 @@ def explore(p):
             if load(p[f.HALT], 0):
                 break
         if load(p[f.HALT], 0):
-            source, status = first, f.BUDGET_SPENT
+            source = first
+            status = f.BUDGET_SPENT
             break
         if direct:
             hash_all(p, rows, fill, p[f.WORDS], p[f.COMPARED])
         else:  # optimised code has already dropped the steps that change nothing
-            fill = drop_recent_sized(p, rows, parents, fill, first if expand == p[f.EXPAND] or p[f.CANON] else source, source)
+            fill = drop_recent_sized(
+                p,
+                rows,
+                parents,
+                fill,
+                first if expand == p[f.EXPAND] or p[f.CANON] else source,
+                source,
+            )
         if parts > 1:
             fill = route(p, fill)
         insert_batch(p, rows, parents, fill)
@@ -237,16 +312,19 @@ def explore(p):
         p[f.TRANSITIONS] += transitions
         if p[f.FULL]:
             status = f.STATE_LIMIT
-    p[f.SOURCE], p[f.BUDGET] = source, budget
+    p[f.SOURCE] = source
+    p[f.BUDGET] = budget
     return status
 
 
 @kernel("int64(int64[::1], int64, int64)")
 def predecessor(p, n, target):
-    """The first of the rows 0..n-1 with a step to the row `target`.  -1: there is none, or the search was halted.  -2: the
-    successor buffer is too small.
+    """The first of the rows 0..n-1 with a step to the row `target`.  -1: there is none, or the
+    search was halted.  -2: the successor buffer is too small.
     """
-    words, out, cap = p[f.WORDS], p[f.OUT], p[f.CAP]
+    words = p[f.WORDS]
+    out = p[f.OUT]
+    cap = p[f.CAP]
     for state in range(n):
         if load(p[f.HALT], 0):
             break
@@ -264,10 +342,13 @@ def predecessor(p, n, target):
 
 @kernel("int64(int64[::1], int64, int64, int64, int64)")
 def least_predecessor(p, first, last, target, least):
-    """The least of the rows first..last-1 that are less than the row `least` and have a step to the row `target`.  -1 and
+    """The least of the rows first..last-1 that are less than the row `least` and have a step to the
+    row `target`.  -1 and
     -2 mean the same as for `predecessor`.
     """
-    words, out, found = p[f.WORDS], p[f.OUT], -1
+    words = p[f.WORDS]
+    out = p[f.OUT]
+    found = -1
     for state in range(first, last):
         row = p[f.ARENA] + 8 * words * state
         if not less(row, least, words):
@@ -283,15 +364,21 @@ def least_predecessor(p, first, last, target, least):
             if load(p[f.HALT], 0):
                 return -1
             if not differ(after, target, words):
-                found, least = state, row
+                found = state
+                least = row
                 break
     return found
 
 
 @kernel("int64(int64[::1], int64)")
 def absorb(p, lane):
-    """Inserts the rows of an incoming lane, from CURSOR on.  Returns RUNNING when the lane is empty."""
-    width, fill, batch = 8 * p[f.WORDS], load(lane, 2), p[f.BATCH_ROWS]
+    """Inserts the rows of an incoming lane, from CURSOR on.
+
+    Returns RUNNING when the lane is empty.
+    """
+    width = 8 * p[f.WORDS]
+    fill = load(lane, 2)
+    batch = p[f.BATCH_ROWS]
     while p[f.CURSOR] < fill:
         if load(p[f.HALT], 0):
             return f.BUDGET_SPENT
@@ -311,12 +398,14 @@ def absorb(p, lane):
 
 @kernel("int64(int64[::1], int64, int64, int64[::1], int64)")
 def distribute(p, first, last, counts, new_ids):
-    """Distributes the states first..last-1 of the only partition to `len(counts)` new partitions, in order.
+    """Distributes the states first..last-1 of the only partition to `len(counts)` new partitions,
+    in order.
 
-    `counts`: the number of states in each new partition.  `new_ids`: the address of an array with the new id of every old
-    state.  Returns `last`, or the first state whose lane was full.
+    `counts`: the number of states in each new partition.  `new_ids`: the address of an array with
+    the new id of every old state.  Returns `last`, or the first state whose lane was full.
     """
-    words, parts = p[f.WORDS], len(counts)
+    words = p[f.WORDS]
+    parts = len(counts)
     for state in range(first, last):
         row = p[f.ARENA] + 8 * words * state
         target = owner(digest(row, words), parts)

@@ -1,7 +1,9 @@
-"""Sorted rows of words, and their blocks on disk: the inner loops of the search from disk (searching/external.py).
+"""Sorted rows of words, and their blocks on disk: the inner loops of the search from disk
+(searching/external.py).
 
-Rows are sorted lexicographically by words.  A block stores each word as its XOR with the same word of the previous row, without
-leading zero bytes: first all lengths, in half a byte each, then the bytes.  For each block, the index has its first and
+Rows are sorted lexicographically by words.  A block stores each word as its XOR with the same word
+of the previous row, without leading zero bytes: first all lengths, in half a byte each, then the
+bytes.  For each block, the index has its first and
 last row, its offset in the file, its size in bytes, and its number of rows.
 """
 
@@ -14,12 +16,15 @@ from .kernel_code import kernel
 from .table import CALLED, INLINED, copy, differ, less
 from .unaligned import bytes_of, get_byte, get_word, put_byte, put_word
 
-ONE, ZERO = np.uint64(1), np.uint64(0)
+ONE = np.uint64(1)
+ZERO = np.uint64(0)
 MULTIPLIER = np.uint64(0x9E3779B97F4A7C15)
-MERGE_RATIO = 16  # up to this ratio of new rows to stored ones, both lists are merged; above it, each stored row is searched
+# up to this ratio of new rows to stored ones, both lists are merged; above it, each stored row is
+# searched
+MERGE_RATIO = 16
 
 
-# -- order -----------------------------------------------------------------------------------------------------------------
+# order
 
 
 @njit(**INLINED)
@@ -52,7 +57,10 @@ def insertion_sort(rows, n, words, spare):
 
 @njit(**CALLED)
 def group_by_digit(rows, n, words, digit, ends, places):
-    """Groups rows in place by one byte, and writes the ends of the groups to `ends`.  False if all rows agree in it."""
+    """Groups rows in place by one byte, and writes the ends of the groups to `ends`.
+
+    False if all rows agree in it.
+    """
     width = 8 * words
     for d in range(DIGITS):
         ends[d] = 0
@@ -77,14 +85,20 @@ def group_by_digit(rows, n, words, digit, ends, places):
 
 @kernel("int64(int64, int64, int64, int64, int64[:, ::1], int64[:, ::1])")
 def sort(rows, n, words, spare, groups, todo):
-    """Sorts rows in place (MSD radix sort).  Scratch: `spare` for one row, `groups` with 2 rows of DIGITS, `todo` for
-    n // SHORT_RUN + 1 unsorted groups."""
+    """Sorts rows in place (MSD radix sort).  Scratch: `spare` for one row, `groups` with 2 rows of
+    DIGITS, `todo` for
+    n // SHORT_RUN + 1 unsorted groups.
+    """
     width = 8 * words
     left = 1
-    todo[0, 0], todo[0, 1], todo[0, 2] = 0, n, 0
+    todo[0, 0] = 0
+    todo[0, 1] = n
+    todo[0, 2] = 0
     while left:
         left -= 1
-        first, size, digit = todo[left, 0], todo[left, 1], todo[left, 2]
+        first = todo[left, 0]
+        size = todo[left, 1]
+        digit = todo[left, 2]
         start = rows + first * width
         if size <= SHORT_RUN:
             insertion_sort(start, size, words, spare)
@@ -97,7 +111,9 @@ def sort(rows, n, words, spare, groups, todo):
         for d in range(DIGITS):
             end = groups[0, d]
             if end - begin > SHORT_RUN:
-                todo[left, 0], todo[left, 1], todo[left, 2] = first + begin, end - begin, digit + 1
+                todo[left, 0] = first + begin
+                todo[left, 1] = end - begin
+                todo[left, 2] = digit + 1
                 left += 1
             elif end - begin > 1:
                 insertion_sort(start + begin * width, end - begin, words, spare)
@@ -107,7 +123,9 @@ def sort(rows, n, words, spare, groups, todo):
 
 @njit(**CALLED)
 def lower_bound(rows, first, last, words, row):
-    """The first of the sorted rows first..last-1 that is not less than `row`; `last` if there is none."""
+    """The first of the sorted rows first..last-1 that is not less than `row`; `last` if there is
+    none.
+    """
     while first < last:
         middle = (first + last) >> 1
         if less(rows + 8 * words * middle, row, words):
@@ -126,17 +144,22 @@ def count_less(rows, n, words, row):
 @kernel("int64(int64, int64, int64, int64, int64, int64)")
 def merge(a, n, b, m, words, out):
     """Write the rows of two sorted lists to `out`, each once; returns how many there are."""
-    i, j, k, width = 0, 0, 0, 8 * words
+    i = 0
+    j = 0
+    k = 0
+    width = 8 * words
     if words == 1:
         while i < n and j < m:
-            x, y = get(a, i), get(b, j)
+            x = get(a, i)
+            y = get(b, j)
             put(out, k, x if x < y else y)
             i += np.int64(x <= y)
             j += np.int64(y <= x)
             k += 1
     else:
         while i < n and j < m:
-            x, y = a + i * width, b + j * width
+            x = a + i * width
+            y = b + j * width
             if less(x, y, words):
                 copy(x, out + k * width, words)
                 i += 1
@@ -154,7 +177,7 @@ def merge(a, n, b, m, words, out):
     return k
 
 
-# -- blocks ----------------------------------------------------------------------------------------------------------------
+# blocks
 
 
 @njit(**CALLED)
@@ -201,8 +224,12 @@ def unpack_block(block, n, words, out):
 
 @kernel("int64(int64, int64, int64, int64, int64, int64)")
 def pack(rows, n, words, most, out, index):
-    """Write rows as blocks of up to `most`, with their index; offsets count from `out` on.  Returns the number of bytes."""
-    at, width = out, 8 * words
+    """Write rows as blocks of up to `most`, with their index; offsets count from `out` on.
+
+    Returns the number of bytes.
+    """
+    at = out
+    width = 8 * words
     for first in range(0, n, most):
         size = most if n - first > most else n - first
         end = pack_block(rows + first * width, size, words, at)
@@ -211,18 +238,24 @@ def pack(rows, n, words, most, out, index):
         store(index + 2 * width, OFFSET, at - out)
         store(index + 2 * width, BYTES, end - at)
         store(index + 2 * width, ROWS, size)
-        at, index = end, index + 2 * width + 24
+        at = end
+        index = index + 2 * width + 24
     return at - out
 
 
 @kernel("int64(int64, int64, int64, int64, int64, int64)")
 def unpack(data, start, index, blocks, words, out):
-    """Writes the rows of some blocks to `out`; returns their number.  `data`: the content of the file from offset `start` on."""
-    n, width = 0, 8 * words
+    """Writes the rows of some blocks to `out`; returns their number.
+
+    `data`: the content of the file from offset `start` on.
+    """
+    n = 0
+    width = 8 * words
     for _ in range(blocks):
         size = load(index + 2 * width, ROWS)
         unpack_block(data + load(index + 2 * width, OFFSET) - start, size, words, out + n * width)
-        n, index = n + size, index + 2 * width + 24
+        n = n + size
+        index = index + 2 * width + 24
     return n
 
 
@@ -244,7 +277,10 @@ def checksum_of(block, size):
 
 @kernel("int64(int64, int64, int64, int64, int64, int64)")
 def checksums(data, start, index, blocks, words, update):
-    """Counts the blocks that differ from their checksums; `update` sets these in the index.  `data`: as for `unpack`."""
+    """Counts the blocks that differ from their checksums; `update` sets these in the index.
+
+    `data`: as for `unpack`.
+    """
     different = 0
     for block in range(blocks):
         entry = index + block * (16 * words + 24) + 16 * words
@@ -258,8 +294,11 @@ def checksums(data, start, index, blocks, words, update):
 
 @kernel("int64(int64, int64, int64, int64, int64, int64)")
 def candidate_blocks(index, blocks, words, rows, n, found):
-    """Write the numbers of the blocks that can contain some of these sorted rows to `found`; returns how many there are."""
-    count, width = 0, 8 * words
+    """Write the numbers of the blocks that can contain some of these sorted rows to `found`;
+    returns how many there are.
+    """
+    count = 0
+    width = 8 * words
     for block in range(blocks):
         first = index + block * (2 * width + 24)
         if less(first + width, rows, words) or less(rows + (n - 1) * width, first, words):
@@ -274,7 +313,8 @@ def candidate_blocks(index, blocks, words, rows, n, found):
 @njit(**CALLED)
 def mark(rows, i, last, words, known, n, marks):
     """Mark those of the sorted rows i..last-1 that are among the `n` sorted rows at `known`."""
-    width, j = 8 * words, 0
+    width = 8 * words
+    j = 0
     if last - i > MERGE_RATIO * n:
         for j in range(n):
             i = lower_bound(rows, i, last, words, known + j * width)
@@ -282,7 +322,8 @@ def mark(rows, i, last, words, known, n, marks):
                 marks[i] = 1
     elif words == 1:
         while i < last and j < n:
-            x, y = get(rows, i), get(known, j)
+            x = get(rows, i)
+            y = get(known, j)
             marks[i] |= np.uint8(x == y)
             i += np.int64(x <= y)
             j += np.int64(y <= x)
@@ -294,17 +335,22 @@ def mark(rows, i, last, words, known, n, marks):
                 j += 1
             else:
                 marks[i] = 1
-                i, j = i + 1, j + 1
+                i = i + 1
+                j = j + 1
 
 
 @kernel("int64(int64, int64, int64, int64, int64, int64, int64, uint8[::1], int64)")
 def mark_known(data, start, index, blocks, words, rows, n, marks, room):
-    """Marks those of `n` sorted rows that occur in some blocks.  `data`: as for `unpack`.  `room`: scratch for one block."""
+    """Marks those of `n` sorted rows that occur in some blocks.
+
+    `data`: as for `unpack`.  `room`: scratch for one block.
+    """
     width = 8 * words
     for _ in range(blocks):
         size = load(index + 2 * width, ROWS)
         unpack_block(data + load(index + 2 * width, OFFSET) - start, size, words, room)
-        first, last = lower_bound(rows, 0, n, words, index), lower_bound(rows, 0, n, words, index + width)
+        first = lower_bound(rows, 0, n, words, index)
+        last = lower_bound(rows, 0, n, words, index + width)
         mark(rows, first, last + 1 if last < n else n, words, room, size, marks)
         index += 2 * width + 24
     return 0
@@ -313,7 +359,8 @@ def mark_known(data, start, index, blocks, words, rows, n, marks, room):
 @kernel("int64(int64, int64, int64, uint8[::1])")
 def drop(rows, n, words, marks):
     """Remove the marked rows; returns how many are left."""
-    kept, width = 0, 8 * words
+    kept = 0
+    width = 8 * words
     for i in range(n):
         copy(rows + i * width, rows + kept * width, words)
         kept += 1 - np.int64(marks[i])

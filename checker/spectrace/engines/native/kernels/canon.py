@@ -1,13 +1,16 @@
-"""The canonical form of a state under the product of the symmetric groups of its sorts: exact, without trying n! orders.
+"""The canonical form of a state under the product of the symmetric groups of its sorts: exact,
+without trying n! orders.
 
-If no fact mentions two elements, each element has a `key`, and sorting by keys suffices.  Otherwise McKay's scheme: colour
-refinement, then a search tree of individualised elements, whose leaves are permuted states; the least leaf is the form.  A branch
-is pruned only if an automorphism maps it to an earlier one: an exchange of two elements that changes nothing (twins), or the
-quotient of two leaves with the same image.  Colours are hashes that only order the tree, so a collision costs time, not
-exactness.  Invariant: each step depends on the state only up to renaming.  Numbers of elements break ties only between equivalent
-branches.
+If no fact mentions two elements, each element has a `key`, and sorting by keys suffices.  Otherwise
+McKay's scheme: colour refinement, then a search tree of individualised elements, whose leaves are
+permuted states; the least leaf is the form.  A branch is pruned only if an automorphism maps it to
+an earlier one: an exchange of two elements that changes nothing (twins), or the quotient of two
+leaves with the same image.  Colours are hashes that only order the tree, so a collision costs time,
+not exactness.  Invariant: each step depends on the state only up to renaming.  Numbers of elements
+break ties only between equivalent branches.
 
-`canonical(row, out, plan)` is a C function (`out` may be `row`).  Each thread has its own plan (searching/plan.py).
+`canonical(row, out, plan)` is a C function (`out` may be `row`).  Each thread has its own plan
+(searching/plan.py).
 """
 
 import numpy as np
@@ -19,7 +22,9 @@ from .kernel_code import kernel
 
 _HALF = np.uint64(32)
 _MULTIPLIER = np.uint64(0xD6E8FEB86659FD93)
-ZERO, ONE = np.int64(0), np.int64(1)  # typed, or Numba would compile a function for each literal
+# typed, or Numba would compile a function for each literal
+ZERO = np.int64(0)
+ONE = np.int64(1)
 _SALT = np.uint64(0x9E3779B97F4A7C15)
 
 _CALLED = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "numpy"}
@@ -48,17 +53,22 @@ def copy_words(source, target, n):
         put(target, i, get(source, i))
 
 
-# -- colours and cells -----------------------------------------------------------------------------------------------------
+# colours and cells
 
 
 @njit(**_CALLED)
 def sort_cells(plan, colours, order):
-    """Sorts the elements of each sort by colour, in `order`, which may start in any order.  Returns the number of cells."""
+    """Sorts the elements of each sort by colour, in `order`, which may start in any order.
+
+    Returns the number of cells.
+    """
     cells = 0
     for s in range(load(plan, f.SORTS)):
-        first, last = load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)
+        first = load(load(plan, f.OFFSETS), s)
+        last = load(load(plan, f.OFFSETS), s + 1)
         for i in range(first + 1, last):
-            element, j = get(order, i), i
+            element = get(order, i)
+            j = i
             colour = get(colours, np.int64(element))
             while j > first and get(colours, load(order, j - 1)) > colour:
                 put(order, j, get(order, j - 1))
@@ -71,8 +81,12 @@ def sort_cells(plan, colours, order):
 
 @njit(**_CALLED)
 def refine(plan, row, colours, order, cells):
-    """Refines the colouring until the number of cells stops growing, and returns that number.  `cells`: the current one."""
-    n, signs = load(plan, f.ELEMENTS), load(plan, f.SIGNATURES)
+    """Refines the colouring until the number of cells stops growing, and returns that number.
+
+    `cells`: the current one.
+    """
+    n = load(plan, f.ELEMENTS)
+    signs = load(plan, f.SIGNATURES)
     while cells < n:
         for e in range(n):
             put(signs, e, np.uint64(0))
@@ -90,8 +104,10 @@ def refine(plan, row, colours, order, cells):
 def cell_end(plan, depth, first, last):
     """The end of the cell that starts at `first` in the order of this depth; at most `last`."""
     n = load(plan, f.ELEMENTS)
-    colours, order = load(plan, f.COLOURS) + 8 * n * depth, load(plan, f.ORDER) + 8 * n * depth
-    colour, end = get(colours, load(order, first)), first + 1
+    colours = load(plan, f.COLOURS) + 8 * n * depth
+    order = load(plan, f.ORDER) + 8 * n * depth
+    colour = get(colours, load(order, first))
+    end = first + 1
     while end < last and get(colours, load(order, end)) == colour:
         end += 1
     return end
@@ -99,7 +115,10 @@ def cell_end(plan, depth, first, last):
 
 @njit(**_CALLED)
 def are_twins(plan, row, a, b, offset):
-    """Is the state unchanged if two elements of the sort at `offset` are swapped?  PERM is the identity before and after."""
+    """Is the state unchanged if two elements of the sort at `offset` are swapped?
+
+    PERM is the identity before and after.
+    """
     perm = load(plan, f.PERM)
     store(perm, a, b - offset)
     store(perm, b, a - offset)
@@ -111,13 +130,17 @@ def are_twins(plan, row, a, b, offset):
 
 @njit(**_CALLED)
 def find_twins(plan, row):
-    """Sets TWIN: for each element, the first one in its root cell that it can be swapped with without changing the state."""
-    twin, order = load(plan, f.TWIN), load(plan, f.ORDER)
+    """Sets TWIN: for each element, the first one in its root cell that it can be swapped with
+    without changing the state.
+    """
+    twin = load(plan, f.TWIN)
+    order = load(plan, f.ORDER)
     for s in range(load(plan, f.SORTS)):
         for e in range(load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)):
             store(load(plan, f.PERM), e, e - load(load(plan, f.OFFSETS), s))
     for s in range(load(plan, f.SORTS)):
-        offset, last = load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)
+        offset = load(load(plan, f.OFFSETS), s)
+        last = load(load(plan, f.OFFSETS), s + 1)
         first = offset
         while first < last:
             end = cell_end(plan, ZERO, first, last)
@@ -134,13 +157,20 @@ def find_twins(plan, row):
 
 @njit(**_CALLED)
 def choose_cell(plan, depth):
-    """Chooses the target cell of this node: the first smallest cell that is not all twins.  False if the node is a leaf."""
-    n, best = load(plan, f.ELEMENTS), load(plan, f.ELEMENTS) + 1
-    order, twin = load(plan, f.ORDER) + 8 * n * depth, load(plan, f.TWIN)
+    """Chooses the target cell of this node: the first smallest cell that is not all twins.
+
+    False if the node is a leaf.
+    """
+    n = load(plan, f.ELEMENTS)
+    best = load(plan, f.ELEMENTS) + 1
+    order = load(plan, f.ORDER) + 8 * n * depth
+    twin = load(plan, f.TWIN)
     for s in range(load(plan, f.SORTS)):
-        first, last = load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)
+        first = load(load(plan, f.OFFSETS), s)
+        last = load(load(plan, f.OFFSETS), s + 1)
         while first < last:
-            end, alike = cell_end(plan, depth, first, last), True
+            end = cell_end(plan, depth, first, last)
+            alike = True
             for i in range(first + 1, end):
                 alike &= get(twin, load(order, i)) == get(twin, load(order, first))
             if not alike and end - first < best:
@@ -152,7 +182,7 @@ def choose_cell(plan, depth):
     return best <= n
 
 
-# -- orbits: at each depth, a forest of elements known to be equivalent with the choices above fixed ------------------------
+# orbits: at each depth, a forest of elements known to be equivalent with the choices above fixed
 
 
 @njit(**_INLINED)
@@ -166,7 +196,8 @@ def root_of(orbit, e):
 def seen_before(plan, depth, i):
     """Is the element at position i of the target cell equivalent to one before it?"""
     n = load(plan, f.ELEMENTS)
-    order, orbit = load(plan, f.ORDER) + 8 * n * depth, load(plan, f.ORBIT) + 8 * n * depth
+    order = load(plan, f.ORDER) + 8 * n * depth
+    orbit = load(plan, f.ORBIT) + 8 * n * depth
     mine = root_of(orbit, load(order, i))
     j = load(load(plan, f.FIRST), depth)
     while j < i and root_of(orbit, load(order, j)) != mine:
@@ -176,19 +207,26 @@ def seen_before(plan, depth, i):
 
 @njit(**_CALLED)
 def join_orbits(plan, depth, leaf):
-    """Records the automorphism between the current leaf and a stored one with the same image; returns the depth to go on at."""
-    n, perm, inverse = load(plan, f.ELEMENTS), load(plan, f.PERM), load(plan, f.INVERSE)
+    """Records the automorphism between the current leaf and a stored one with the same image;
+    returns the depth to go on at.
+    """
+    n = load(plan, f.ELEMENTS)
+    perm = load(plan, f.PERM)
+    inverse = load(plan, f.INVERSE)
     kept = load(plan, f.LEAF_PERM) + 8 * n * leaf
     for s in range(load(plan, f.SORTS)):
-        offset, end = load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)
+        offset = load(load(plan, f.OFFSETS), s)
+        end = load(load(plan, f.OFFSETS), s + 1)
         for e in range(offset, end):
             store(inverse, offset + load(kept, e), e)
-        for e in range(offset, end):  # from here on `perm` holds the automorphism, on the numbers of all elements
+        # from here on `perm` holds the automorphism, on the numbers of all elements
+        for e in range(offset, end):
             store(perm, e, load(inverse, offset + load(perm, e)))
     for d in range(depth):
         orbit = load(plan, f.ORBIT) + 8 * n * d
         for e in range(n):
-            a, b = root_of(orbit, e), root_of(orbit, load(perm, e))
+            a = root_of(orbit, e)
+            b = root_of(orbit, load(perm, e))
             store(orbit, a if a > b else b, a if a < b else b)
         if seen_before(plan, d, load(load(plan, f.NEXT), d) - 1):
             return d
@@ -198,12 +236,15 @@ def join_orbits(plan, depth, leaf):
     return depth - 1
 
 
-# -- the tree --------------------------------------------------------------------------------------------------------------
+# the tree
 
 
 @njit(**_CALLED)
 def set_permutation(plan, order):
-    """Sets PERM to the permutation that puts the elements in this order.  False if that is the identity."""
+    """Sets PERM to the permutation that puts the elements in this order.
+
+    False if that is the identity.
+    """
     moved = 0
     for s in range(load(plan, f.SORTS)):
         first = load(load(plan, f.OFFSETS), s)
@@ -215,16 +256,20 @@ def set_permutation(plan, order):
 
 @njit(**_CALLED)
 def store_leaf(plan, leaf):
-    n, words = load(plan, f.ELEMENTS), load(plan, f.WORDS)
+    n = load(plan, f.ELEMENTS)
+    words = load(plan, f.WORDS)
     copy_words(load(plan, f.PERM), load(plan, f.LEAF_PERM) + 8 * n * leaf, n)
     copy_words(load(plan, f.IMAGE), load(plan, f.LEAF_IMAGE) + 8 * words * leaf, words)
 
 
 @njit(**_CALLED)
 def visit_leaf(plan, row, depth, leaves):
-    """Compare a leaf with the stored ones; returns the depth at which the search continues.  `leaves`: the number of earlier
-    leaves."""
-    words, image, kept = load(plan, f.WORDS), load(plan, f.IMAGE), load(plan, f.LEAF_IMAGE)
+    """Compare a leaf with the stored ones; returns the depth at which the search continues.
+    `leaves`: the number of earlier leaves.
+    """
+    words = load(plan, f.WORDS)
+    image = load(plan, f.IMAGE)
+    kept = load(plan, f.LEAF_IMAGE)
     set_permutation(plan, load(plan, f.ORDER) + 8 * load(plan, f.ELEMENTS) * depth)
     call3(load(plan, f.PERMUTE), row, load(plan, f.PERM), image)
     if leaves == 0:
@@ -243,14 +288,18 @@ def visit_leaf(plan, row, depth, leaves):
 
 @njit(**_CALLED)
 def descend(plan, row, depth):
-    """Individualise the next element of the target cell that is not equivalent to an earlier one; False if none is left."""
-    n, i = load(plan, f.ELEMENTS), load(load(plan, f.NEXT), depth)
+    """Individualise the next element of the target cell that is not equivalent to an earlier one;
+    False if none is left.
+    """
+    n = load(plan, f.ELEMENTS)
+    i = load(load(plan, f.NEXT), depth)
     while i < load(load(plan, f.LAST), depth) and seen_before(plan, depth, i):
         i += 1
     store(load(plan, f.NEXT), depth, i + 1)
     if i >= load(load(plan, f.LAST), depth):
         return False
-    colours, order = load(plan, f.COLOURS) + 8 * n * depth, load(plan, f.ORDER) + 8 * n * depth
+    colours = load(plan, f.COLOURS) + 8 * n * depth
+    order = load(plan, f.ORDER) + 8 * n * depth
     copy_words(colours, colours + 8 * n, n)
     copy_words(order, order + 8 * n, n)
     copy_words(load(plan, f.TWIN), load(plan, f.ORBIT) + 8 * n * (depth + 1), n)
@@ -275,10 +324,14 @@ def refine_root(plan, row):
 
 @njit(**_CALLED)
 def search_tree(plan, row):
-    """Searches depth first from the root.  Afterwards the second stored leaf has the least image."""
+    """Searches depth first from the root.
+
+    Afterwards the second stored leaf has the least image.
+    """
     find_twins(plan, row)
     copy_words(load(plan, f.TWIN), load(plan, f.ORBIT), load(plan, f.ELEMENTS))
-    depth, leaves = ZERO, ZERO
+    depth = ZERO
+    leaves = ZERO
     if not choose_cell(plan, depth):
         visit_leaf(plan, row, depth, leaves)
         return
@@ -295,7 +348,8 @@ def search_tree(plan, row):
 @kernel("int64(int64, int64, int64)")
 def canonical(row, out, plan):
     """Write the canonical form of `row` to `out`."""
-    words, image = load(plan, f.WORDS), load(plan, f.IMAGE)
+    words = load(plan, f.WORDS)
+    image = load(plan, f.IMAGE)
     if load(plan, f.FORGET):
         call3(load(plan, f.FORGET), row, load(plan, f.REDUCED), load(plan, f.TABLES))
         row = load(plan, f.REDUCED)

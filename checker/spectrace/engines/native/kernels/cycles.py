@@ -1,8 +1,11 @@
-"""Kernels that find fair cycles in the state graph (graph.py): strongly connected components, fairness, and paths to them.
+"""Kernels that find fair cycles in the state graph (graph.py): strongly connected components,
+fairness, and paths to them.
 
-A property of the form `forall x` is checked for all its cases at once.  A node is a state with one case, and has the number
-state * cases + case.  It has one successor for each edge of its state: moves[turn, case] is the case after that edge.
-E. A. Emerson and A. P. Sistla, Utilizing symmetry when model checking under fairness assumptions, 1995.
+A property of the form `forall x` is checked for all its cases at once.  A node is a state with one
+case, and has the number state * cases + case.  It has one successor for each edge of its state:
+moves[turn, case] is the case after that edge.
+E. A. Emerson and A. P. Sistla, Utilizing symmetry when model checking under fairness assumptions,
+1995.
 """
 
 import numpy as np
@@ -27,13 +30,14 @@ def node_after(targets, turns, moves, edge, case):
     return target * moves.shape[1] + moves[turns[edge], case]
 
 
-# -- components ------------------------------------------------------------------------------------------------------------
+# components
 
 
 @njit(**CALLED)
 def has_self_loop(ends, targets, turns, moves, node):
     """Does an edge lead from a node to itself?"""
-    state, case = node // moves.shape[1], node % moves.shape[1]
+    state = node // moves.shape[1]
+    case = node % moves.shape[1]
     found = False
     for edge in range(ends[state], ends[state + 1]):
         found |= node_after(targets, turns, moves, edge, case) == node
@@ -41,35 +45,66 @@ def has_self_loop(ends, targets, turns, moves, node):
 
 
 @kernel(
-    "int64(int64[::1], int32[::1], int32[::1], int32[:, ::1], int32[::1], int32, int32[::1], int32[::1], int32[::1], int32[::1],"
+    "int64(int64[::1], int32[::1], int32[::1], int32[:, ::1], int32[::1], int32, int32[::1], "
+    "int32[::1], int32[::1], int32[::1],"
     " int64[::1], int32[::1], int32[::1], int64[::1])"
 )
-def components(ends, targets, turns, moves, zone, here, todo, low, pending, members, bounds, path, indices, next_edges):
-    """Finds the strongly connected components that have an edge, among the nodes `todo`.  Edges are followed only to nodes with
-    zone[node] == here, which must be exactly those in `todo`.
+def components(
+    ends,
+    targets,
+    turns,
+    moves,
+    zone,
+    here,
+    todo,
+    low,
+    pending,
+    members,
+    bounds,
+    path,
+    indices,
+    next_edges,
+):
+    """Finds the strongly connected components that have an edge, among the nodes `todo`.  Edges are
+    followed only to nodes with zone[node] == here, which must be exactly those in `todo`.
 
-    Component i is members[bounds[i]:bounds[i + 1]]; returns how many there are.  Afterwards `low` identifies a node's component.
-    `path`, `indices`, `next_edges`: the stack of the depth-first search.
-    D. J. Pearce, A space-efficient algorithm for finding strongly connected components, 2016."""
-    steps, waiting, found, filled, index, number, cases = 0, 0, 0, 0, 1, len(zone), moves.shape[1]
+    Component i is members[bounds[i]:bounds[i + 1]]; returns how many there are.  Afterwards `low`
+    identifies a node's component.  `path`, `indices`, `next_edges`: the stack of the depth-first
+    search.
+    D. J. Pearce, A space-efficient algorithm for finding strongly connected components, 2016.
+    """
+    steps = 0
+    waiting = 0
+    found = 0
+    filled = 0
+    index = 1
+    number = len(zone)
+    cases = moves.shape[1]
     for node in todo:
         low[node] = 0
     bounds[0] = 0
     for start in todo:
         if low[start]:
             continue
-        path[0], indices[0], next_edges[0], steps = start, index, ends[start // cases], 1
+        path[0] = start
+        indices[0] = index
+        next_edges[0] = ends[start // cases]
+        steps = 1
         low[start] = index
         index += 1
         while steps:
-            node, edge, deeper = np.int64(path[steps - 1]), next_edges[steps - 1], False
+            node = np.int64(path[steps - 1])
+            edge = next_edges[steps - 1]
+            deeper = False
             state, case = (node, np.int64(0)) if cases == 1 else (node // cases, node % cases)
             while edge < ends[state + 1] and not deeper:
                 target = node_after(targets, turns, moves, edge, case)
                 if target >= 0 and zone[target] == here:
                     if low[target] == 0:  # this edge is visited again after the target
                         next_edges[steps - 1] = edge
-                        path[steps], indices[steps], next_edges[steps] = target, index, ends[target // cases]
+                        path[steps] = target
+                        indices[steps] = index
+                        next_edges[steps] = ends[target // cases]
                         low[target] = index
                         index += 1
                         steps += 1
@@ -84,7 +119,8 @@ def components(ends, targets, turns, moves, zone, here, todo, low, pending, memb
                 pending[waiting] = node
                 waiting += 1
                 continue
-            first, mine = filled, low[node]
+            first = filled
+            mine = low[node]
             members[filled] = node
             filled += 1
             while waiting and mine <= low[pending[waiting - 1]]:
@@ -95,7 +131,9 @@ def components(ends, targets, turns, moves, zone, here, todo, low, pending, memb
                 low[members[i]] = number
             index -= filled - first
             number -= 1
-            if filled - first == 1 and not (len(turns) and has_self_loop(ends, targets, turns, moves, node)):
+            if filled - first == 1 and not (
+                len(turns) and has_self_loop(ends, targets, turns, moves, node)
+            ):
                 filled = first
             else:
                 found += 1
@@ -103,18 +141,23 @@ def components(ends, targets, turns, moves, zone, here, todo, low, pending, memb
     return found
 
 
-# -- fairness --------------------------------------------------------------------------------------------------------------
+# fairness
 #
-# A way is an action with the values of its parameters.  With symmetry, each edge renames the identities in it.  `frames` maps the
-# identities of each node of a component to those of its first node.  A cycle may rename one way to another.  Such ways form a
-# class, and fairness treats them alike.
+# A way is an action with the values of its parameters.  With symmetry, each edge renames the
+# identities in it.  `frames` maps the identities of each node of a component to those of its first
+# node.  A cycle may rename one way to another.  Such ways form a class, and fairness treats them
+# alike.
 
 
 @njit(**INLINED)
 def reset(facts, way, component):
     """Resets the facts about a way for a new component."""
-    facts[way, g.COMPONENT], facts[way, g.CLASS], facts[way, g.SEEN] = component, way, -1
-    facts[way, g.SIZE], facts[way, g.ENABLED], facts[way, g.TAKEN] = 1, 0, 0
+    facts[way, g.COMPONENT] = component
+    facts[way, g.CLASS] = way
+    facts[way, g.SEEN] = -1
+    facts[way, g.SIZE] = 1
+    facts[way, g.ENABLED] = 0
+    facts[way, g.TAKEN] = 0
 
 
 @njit(**INLINED)
@@ -128,7 +171,8 @@ def class_of(facts, way):
 @njit(**CALLED)
 def as_swaps(names, scratch, swaps):
     """Writes a permutation to `swaps` as adjacent transpositions; returns their number."""
-    n, count = len(names), 0
+    n = len(names)
+    count = 0
     for i in range(n):
         scratch[i] = names[i]
     for i in range(1, n):
@@ -151,10 +195,13 @@ def renamed(exchanged, way, swaps, count):
 
 @njit(**CALLED)
 def merge_classes(facts, exchanged, swaps, count):
-    """Merges the classes of ways that a permutation maps to each other; returns the number of merges."""
+    """Merges the classes of ways that a permutation maps to each other; returns the number of
+    merges.
+    """
     fewer = 0
     for way in range(len(facts)):
-        a, b = class_of(facts, way), class_of(facts, renamed(exchanged, way, swaps, count))
+        a = class_of(facts, way)
+        b = class_of(facts, renamed(exchanged, way, swaps, count))
         if a != b:
             facts[max(a, b), g.CLASS] = min(a, b)
             fewer += 1
@@ -163,7 +210,10 @@ def merge_classes(facts, exchanged, swaps, count):
 
 @njit(**CALLED)
 def was_merged(names, merged, component):
-    """Was `merge_classes` already called for this permutation in this component?  Adds it to the cache `merged`."""
+    """Was `merge_classes` already called for this permutation in this component?
+
+    Adds it to the cache `merged`.
+    """
     if len(names) > MAX_PACKED:
         return False
     packed = np.uint64(0)
@@ -194,17 +244,25 @@ def find_classes(
     component,
     scratch,
 ):
-    """Computes the frames of a component's nodes, and its classes of ways.  `fewest`: the number of orbits of ways, a lower
-    bound on the number of classes."""
-    n, cases, classes = permutations.shape[1], moves.shape[1], len(facts)
-    names, sorting, swaps = scratch[0, :n], scratch[1], scratch[2]
+    """Computes the frames of a component's nodes, and its classes of ways.  `fewest`: the number of
+    orbits of ways, a lower bound on the number of classes.
+    """
+    n = permutations.shape[1]
+    cases = moves.shape[1]
+    classes = len(facts)
+    names = scratch[0, :n]
+    sorting = scratch[1]
+    swaps = scratch[2]
     for way in range(classes):
         reset(facts, way, component)
     for node in nodes:
         frames[node, n] = 0
     for x in range(n):
         frames[nodes[0], x] = x
-    frames[nodes[0], n], queue[0], head, tail = 1, nodes[0], 0, 1
+    frames[nodes[0], n] = 1
+    queue[0] = nodes[0]
+    head = 0
+    tail = 1
     while head < tail:
         node = np.int64(queue[head])
         head += 1
@@ -223,7 +281,9 @@ def find_classes(
                 for x in range(n):
                     names[frames[node, x]] = frames[target, permutations[turn, x]]
                 if not was_merged(names, merged, component):
-                    classes -= merge_classes(facts, exchanged, swaps, as_swaps(names, sorting, swaps))
+                    classes -= merge_classes(
+                        facts, exchanged, swaps, as_swaps(names, sorting, swaps)
+                    )
     for way in range(len(facts)):
         facts[way, g.SIZE] = 0
     for way in range(len(facts)):
@@ -232,16 +292,44 @@ def find_classes(
 
 @njit(**CALLED)
 def count_enabled(
-    parts, firsts, q, zone, low, ends, targets, turns, moves, nodes, ways, slots, strong, frames, facts, exchanged, scratch, at
+    parts,
+    firsts,
+    q,
+    zone,
+    low,
+    ends,
+    targets,
+    turns,
+    moves,
+    nodes,
+    ways,
+    slots,
+    strong,
+    frames,
+    facts,
+    exchanged,
+    scratch,
+    at,
 ):
-    """For each class of ways, counts the nodes of a component where it is enabled, and notes whether it is taken.  Returns
-    a status.  Without strong fairness, it stops as soon as every class is taken, or disabled somewhere."""
-    cases, words, component, missed = moves.shape[1], parts[0, WORDS], at[g.EXAMINED], 0
-    named, sorting, swaps, count = frames.shape[1] > 1, scratch[1], scratch[2], 0
+    """For each class of ways, counts the nodes of a component where it is enabled, and notes
+    whether it is taken.  Returns
+    a status.  Without strong fairness, it stops as soon as every class is taken, or disabled
+    somewhere.
+    """
+    cases = moves.shape[1]
+    words = parts[0, WORDS]
+    component = at[g.EXAMINED]
+    missed = 0
+    named = frames.shape[1] > 1
+    sorting = scratch[1]
+    swaps = scratch[2]
+    count = 0
     at[g.CLASSES] = 0
     for i in range(len(nodes)):
-        node, k = np.int64(nodes[i]), 0
-        state, case = node // cases, node % cases
+        node = np.int64(nodes[i])
+        k = 0
+        state = node // cases
+        case = node % cases
         while state >= firsts[k + 1]:
             k += 1
         p = parts[k]
@@ -261,11 +349,18 @@ def count_enabled(
             fair = load(row, q[g.FAIR])
             if not fair:
                 continue
-            way = renamed(exchanged, entry_of(row + 8 * q[g.LABEL], q[g.LABEL_WORDS], ways, slots, len(ways)), swaps, count)
+            way = renamed(
+                exchanged,
+                entry_of(row + 8 * q[g.LABEL], q[g.LABEL_WORDS], ways, slots, len(ways)),
+                swaps,
+                count,
+            )
             if facts[way, g.COMPONENT] != component:
                 reset(facts, way, component)
             mine = class_of(facts, way)
-            if facts[mine, g.TAKEN] or (fair == 1 and facts[mine, g.ENABLED] < facts[mine, g.SIZE] * i):
+            if facts[mine, g.TAKEN] or (
+                fair == 1 and facts[mine, g.ENABLED] < facts[mine, g.SIZE] * i
+            ):
                 continue
             if facts[mine, g.ENABLED] == 0:
                 facts[mine, g.FAIRNESS] = fair
@@ -275,7 +370,9 @@ def count_enabled(
                 facts[way, g.SEEN] = node
                 facts[mine, g.ENABLED] += 1
             target = node_after(targets, turns, moves, edge, case)
-            facts[mine, g.TAKEN] = target >= 0 and zone[target] == zone[node] and low[target] == low[node]
+            facts[mine, g.TAKEN] = (
+                target >= 0 and zone[target] == zone[node] and low[target] == low[node]
+            )
         kept = 0
         for j in range(at[g.CLASSES] if i == 0 else missed):
             mine = facts[j, g.FOUND] if i == 0 else facts[j, g.LISTED]
@@ -290,12 +387,36 @@ def count_enabled(
 
 
 @njit(**CALLED)
-def remove_unfair(parts, firsts, q, zone, moves, nodes, ways, slots, frames, facts, exchanged, scratch, next_zone, remaining, at):
-    """Removes the nodes of a component that enable a strongly fair class that is never taken; lists the rest in `remaining`."""
-    cases, words = moves.shape[1], parts[0, WORDS]
-    named, sorting, swaps, count = frames.shape[1] > 1, scratch[1], scratch[2], 0
+def remove_unfair(
+    parts,
+    firsts,
+    q,
+    zone,
+    moves,
+    nodes,
+    ways,
+    slots,
+    frames,
+    facts,
+    exchanged,
+    scratch,
+    next_zone,
+    remaining,
+    at,
+):
+    """Removes the nodes of a component that enable a strongly fair class that is never taken; lists
+    the rest in `remaining`.
+    """
+    cases = moves.shape[1]
+    words = parts[0, WORDS]
+    named = frames.shape[1] > 1
+    sorting = scratch[1]
+    swaps = scratch[2]
+    count = 0
     for i in range(len(nodes)):
-        node, k, broken = np.int64(nodes[i]), 0, False
+        node = np.int64(nodes[i])
+        k = 0
+        broken = False
         state = node // cases
         while state >= firsts[k + 1]:
             k += 1
@@ -305,7 +426,9 @@ def remove_unfair(parts, firsts, q, zone, moves, nodes, ways, slots, frames, fac
         for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
             if load(row, q[g.FAIR]) == 2 and differ(row, q[g.ROW], words):
                 way = entry_of(row + 8 * q[g.LABEL], q[g.LABEL_WORDS], ways, slots, len(ways))
-                broken |= facts[class_of(facts, renamed(exchanged, way, swaps, count)), g.TAKEN] == 0
+                broken |= (
+                    facts[class_of(facts, renamed(exchanged, way, swaps, count)), g.TAKEN] == 0
+                )
         zone[node] = -1 if broken else next_zone
         if not broken:
             remaining[at[g.REMAINING]] = node
@@ -313,9 +436,12 @@ def remove_unfair(parts, firsts, q, zone, moves, nodes, ways, slots, frames, fac
 
 
 @kernel(
-    "int64(int64[:, ::1], int64[::1], int64[::1], uint8[::1], int32[::1], int32[::1], int64[::1], int32[::1], int32[::1],"
-    " int32[:, ::1], int32[:, ::1], int32[::1], int64[::1], int64, int32, int64[:, ::1], int64[::1], int64, int64,"
-    " uint8[:, ::1], int32[::1], int64[:, ::1], int32[:, ::1], int64[:, ::1], int32[:, ::1], int32[::1], int64[::1])"
+    "int64(int64[:, ::1], int64[::1], int64[::1], uint8[::1], int32[::1], int32[::1], "
+    "int64[::1], int32[::1], int32[::1],"
+    " int32[:, ::1], int32[:, ::1], int32[::1], int64[::1], int64, int32, int64[:, ::1], "
+    "int64[::1], int64, int64,"
+    " uint8[:, ::1], int32[::1], int64[:, ::1], int32[:, ::1], int64[:, ::1], int32[:, ::1], "
+    "int32[::1], int64[::1])"
 )
 def mark_fair(
     parts,
@@ -346,15 +472,16 @@ def mark_fair(
     remaining,
     at,
 ):
-    """Finds the components that have a node marked VISITS and that a fair behaviour can stay in for ever.  Their nodes get the
-    mark ENDLESS and a negative zone.
+    """Finds the components that have a node marked VISITS and that a fair behaviour can stay in for
+    ever.  Their nodes get the mark ENDLESS and a negative zone.
 
-    If only strong fairness rules a component out, a part of it may still be fair: its nodes are listed in `remaining`, with
-    the zone `next_zone`.  `strong`: some action is strongly fair.
+    If only strong fairness rules a component out, a part of it may still be fair: its nodes are
+    listed in `remaining`, with the zone `next_zone`.  `strong`: some action is strongly fair.
     """
     for number in range(at[g.AT], count):
         at[g.AT] = number
-        nodes, visited = members[bounds[number] : bounds[number + 1]], False
+        nodes = members[bounds[number] : bounds[number + 1]]
+        visited = False
         for node in nodes:
             visited |= marks[node] & g.VISITS != 0
         if not visited:
@@ -405,10 +532,26 @@ def mark_fair(
             continue
         broken = False
         for i in range(at[g.CLASSES]):
-            broken |= facts[facts[i, g.FOUND], g.FAIRNESS] == 2 and not facts[facts[i, g.FOUND], g.TAKEN]
+            broken |= (
+                facts[facts[i, g.FOUND], g.FAIRNESS] == 2 and not facts[facts[i, g.FOUND], g.TAKEN]
+            )
         if broken:
             remove_unfair(
-                parts, firsts, q, zone, moves, nodes, ways, slots, frames, facts, exchanged, scratch, next_zone, remaining, at
+                parts,
+                firsts,
+                q,
+                zone,
+                moves,
+                nodes,
+                ways,
+                slots,
+                frames,
+                facts,
+                exchanged,
+                scratch,
+                next_zone,
+                remaining,
+                at,
             )
             continue
         at[g.MARKED] += 1
@@ -418,13 +561,14 @@ def mark_fair(
     return g.DONE
 
 
-# -- names -----------------------------------------------------------------------------------------------------------------
+# names
 
 
 @kernel("int64(int32[:, ::1], int32[:, ::1], int32[:, ::1], int32[:, ::1])")
 def rename_all(permutations, exchanged, scratch, moves):
-    """Sets moves[turn, x] to the image of case x under permutation number `turn`.  exchanged[x, i]: the image of x when the
-    elements i and i + 1 are swapped."""
+    """Sets moves[turn, x] to the image of case x under permutation number `turn`.  exchanged[x, i]:
+    the image of x when the elements i and i + 1 are swapped.
+    """
     for turn in range(len(permutations)):
         count = as_swaps(permutations[turn], scratch[1], scratch[2])
         for thing in range(len(exchanged)):
@@ -432,19 +576,27 @@ def rename_all(permutations, exchanged, scratch, moves):
     return 0
 
 
-# -- paths to components ---------------------------------------------------------------------------------------------------
+# paths to components
 
 
 @kernel(
-    "int64(int64[::1], int32[::1], int32[::1], int32[:, ::1], uint8[::1], int32[::1], int64[::1], int32[::1], int32[::1],"
+    "int64(int64[::1], int32[::1], int32[::1], int32[:, ::1], uint8[::1], int32[::1], "
+    "int64[::1], int32[::1], int32[::1],"
     " int64[::1])"
 )
 def nearest(ends, targets, turns, moves, marks, order, levels, before, queue, found):
-    """Finds the nearest nodes marked STOPS or ENDLESS, by paths from BEGINS within STAYS.  Returns their number.
+    """Finds the nearest nodes marked STOPS or ENDLESS, by paths from BEGINS within STAYS.  Returns
+    their number.
 
-    `order`: the states, sorted by depth; `levels`: where each depth ends in it.  `before`: for each node its predecessor + 1, or
-    -1 at the start of a path."""
-    head, tail, first, level, count, cases = 0, 0, np.int64(0), 0, 0, moves.shape[1]
+    `order`: the states, sorted by depth; `levels`: where each depth ends in it.  `before`: for each
+    node its predecessor + 1, or -1 at the start of a path.
+    """
+    head = 0
+    tail = 0
+    first = np.int64(0)
+    level = 0
+    count = 0
+    cases = moves.shape[1]
     while level < len(levels) or head < tail:
         if level < len(levels):
             for i in range(first * cases, levels[level] * cases):

@@ -1,4 +1,7 @@
-"""Constants shared by the search and its kernels.  An array of 64-bit words, indexed by FIELDS, describes a partition."""
+"""Constants shared by the search and its kernels.
+
+An array of 64-bit words, indexed by FIELDS, describes a partition.
+"""
 
 import numpy as np
 
@@ -6,32 +9,47 @@ import numpy as np
 FIELDS = (
     # the compiled spec
     "WORDS",  # words of a state
-    "EXPAND", "CHECK", "TOUCHED", "CANON", "PLAN",  # addresses of its functions, and of the plan for CANON
+    # addresses of its functions, and of the plan for CANON
+    "EXPAND", "CHECK", "TOUCHED", "CANON", "PLAN",
     "WANT", "DEADLOCK",  # mask of the predicates to look for; whether a deadlock is an event
     # the partition
     "ME", "PARTS",  # its number; the number of partitions
     "ARENA", "ARENAS", "PARENTS", "TABLE",  # addresses; ARENAS lists the arenas of all partitions
-    "BITS", "MAX_PROBE",  # log2 of the number of groups in the table; the greatest distance of an entry from its home group
-    "COUNT", "ROOM", "QUOTA", "FULL",  # rows stored, rows that fit, rows allowed; whether more than QUOTA were found
+    # log2 of the number of groups in the table; the greatest distance of an entry from its home
+    # group
+    "BITS", "MAX_PROBE",
+    # rows stored, rows that fit, rows allowed; whether more than QUOTA were found
+    "COUNT", "ROOM", "QUOTA", "FULL",
     # the current level
     "SOURCE", "END",  # the next row to expand; the first row of the next level
     "DEPTH", "LAST",  # its number; the last level to expand
     "ENDS", "ENDED",  # the ends of the levels that the kernel has finished, and their number
     # buffers
-    "OUT", "CAP", "NEED",  # the successors of one state; how many fit; how many there were, if they did not fit
+    # the successors of one state; how many fit; how many there were, if they did not fit
+    "OUT", "CAP", "NEED",
     "BATCH_ROWS", "HASHES",  # the size of a batch; its hashes
-    "RECENT", "RECENT_RAW", "RECENT_MASK",  # caches of recent rows, after and before canonisation; their greatest index
-    "LANES", "LANE_ROOM", "CURSOR",  # the lanes to all partitions; rows that fit in one; the read position in an incoming lane
+    # caches of recent rows, after and before canonisation; their greatest index
+    "RECENT", "RECENT_RAW", "RECENT_MASK",
+    # the lanes to all partitions; rows that fit in one; the read position in an incoming lane
+    "LANES", "LANE_ROOM", "CURSOR",
     # results
-    "STATS", "EVENT",  # transitions of each action; (cut, fault, step properties, terminal) of one expansion
-    "EVENT_STATES", "HAS_EVENT",  # for each event, its least state + 1; whether any event is recorded
+    # transitions of each action; (cut, fault, step properties, terminal) of one expansion
+    "STATS", "EVENT",
+    # for each event, its least state + 1; whether any event is recorded
+    "EVENT_STATES", "HAS_EVENT",
     "TRANSITIONS", "BUDGET",  # transitions so far; transitions left for this call
-    "LEVEL_COUNTERS", "ACTIONS",  # transitions (all, cut, of each action) as of the last level; the number of actions
+    # transitions (all, cut, of each action) as of the last level; the number of actions
+    "LEVEL_COUNTERS", "ACTIONS",
 
-    "HALT",  # address of a flag that is 1 when the search must stop at once; results of the spec's functions are then invalid
-    "SUCCESSORS", "SCREEN", "SUSPECTS", "MEMO",  # the spec's functions that take a memo, and the memo's address
+    # address of a flag that is 1 when the search must stop at once; results of the spec's functions
+    # are then invalid
+    "HALT",
+    # the spec's functions that take a memo, and the memo's address
+    "SUCCESSORS", "SCREEN", "SUSPECTS", "MEMO",
     "COMPARED",  # the number of leading words that decide whether two rows are the same state
-    "PLACES", "SLOTS",  # two buffers with an address for each row of a batch: of a stored row, and of a slot of the table
+    # two buffers with an address for each row of a batch: of a stored row, and of a slot of the
+    # table
+    "PLACES", "SLOTS",
 )
 (
     WORDS, EXPAND, CHECK, TOUCHED, CANON, PLAN, WANT, DEADLOCK, ME, PARTS,
@@ -49,12 +67,14 @@ FIELDS = (
 RUNNING, BUDGET_SPENT, LEVEL_DONE, ARENA_FULL, BUFFER_FULL, LANE_FULL, STATE_LIMIT = range(7)
 # fmt: on
 
-BATCH = 512  # successors that are looked up together, to overlap cache misses; fewer if they are wide
+# successors that are looked up together, to overlap cache misses; fewer if they are wide
+BATCH = 512
 NARROW_WORDS = 4  # up to this many words, a row is cheaper to compare and copy than to look up
 PARENTS_AT_ONCE = 24  # parents that are written with one vector store
 BATCH_WORK = 4096  # expanded states and successors per batch, duplicates included
 RECENT_ROWS = 1 << 15  # size of the cache of recent successors; fewer if they are wide
-MEMO_WORDS = 1 << 20  # size of the memo for guards and properties; only the words in use take memory
+# size of the memo for guards and properties; only the words in use take memory
+MEMO_WORDS = 1 << 20
 FILTER_MEMO_BYTES = 1 << 25  # size of the tables of filters, which follow the memo
 MAX_ENDS = 1024  # levels that one call may finish
 NO_PARENT = 0xFFFFFFFF

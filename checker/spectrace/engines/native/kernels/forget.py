@@ -1,7 +1,9 @@
-"""Replaces a row by the representative of all rows with the same future (see core/typed/reduction.py).
+"""Replaces a row by the representative of all rows with the same future (see
+core/typed/reduction.py).
 
-For each process, a hash table maps its local state to a representative, and to the messages that it can still use.  Messages that
-no process can use are removed.  The tables are built in ../reduction_tables.py.
+For each process, a hash table maps its local state to a representative, and to the messages that it
+can still use.  Messages that no process can use are removed.  The tables are built in
+../reduction_tables.py.
 """
 
 import numpy as np
@@ -22,9 +24,12 @@ _NONE = np.uint64(0)
 @njit(**INLINED)
 def filter_list(out, kept, p):
     """Removes the messages without a bit in `kept` from a network that is stored as a list."""
-    per, bits, size = load(p, f.PER_WORD), load(p, f.ELEMENT_BITS), load(p, f.ELEMENT_WORDS)
+    per = load(p, f.PER_WORD)
+    bits = load(p, f.ELEMENT_BITS)
+    size = load(p, f.ELEMENT_WORDS)
     ones = _ALL >> np.uint64(64 - bits) if per else _ALL
-    count, left = get(out, load(p, f.LENGTH_WORD)) >> np.uint64(load(p, f.LENGTH_SHIFT)), 0
+    count = get(out, load(p, f.LENGTH_WORD)) >> np.uint64(load(p, f.LENGTH_SHIFT))
+    left = 0
     n = np.int64(count & np.uint64((1 << load(p, f.LENGTH_BITS)) - 1))
     for k in range(n):
         word = load(p, f.FIRST_WORD) + (k // per if per else k * size)
@@ -66,8 +71,12 @@ def filter_list(out, kept, p):
 
 @kernel("int64(int64, int64, int64)")
 def forget(row, out, tables):
-    """Writes the representative of `row` to `out`, which holds two rows and LIST_MASK_WORDS more words."""
-    words, kept, room = load(tables, f.WIDTH), out + 8 * load(tables, f.WIDTH), load(tables, f.MASK_WORDS)
+    """Writes the representative of `row` to `out`, which holds two rows and LIST_MASK_WORDS more
+    words.
+    """
+    words = load(tables, f.WIDTH)
+    kept = out + 8 * load(tables, f.WIDTH)
+    room = load(tables, f.MASK_WORDS)
     for w in range(words):
         put(out, w, get(row, w))
     for w in range(room):
@@ -75,7 +84,9 @@ def forget(row, out, tables):
     sure = True
     for i in range(load(tables, f.PROCESSES)):
         p = load(tables, f.PROCESS_RECORDS) + 8 * f.PROCESS_FIELDS * i
-        n, at, masks = load(p, f.KEY_SIZE), load(p, f.KEY_WORDS), load(p, f.KEY_MASKS)
+        n = load(p, f.KEY_SIZE)
+        at = load(p, f.KEY_WORDS)
+        masks = load(p, f.KEY_MASKS)
         mixed = _MULTIPLIER
         for k in range(n):
             mixed = (mixed ^ (get(row, load(at, k)) & get(masks, k))) * _MULTIPLIER
@@ -99,7 +110,9 @@ def forget(row, out, tables):
         for k in range(n):
             put(out, load(at, k), get(out, load(at, k)) ^ get(entry, 1 + n + k))
         for w in range(room):
-            put(kept, w, get(kept, w) | get(load(tables, f.USEFUL_MASKS) + 8 * room * (keep - 1), w))
+            put(
+                kept, w, get(kept, w) | get(load(tables, f.USEFUL_MASKS) + 8 * room * (keep - 1), w)
+            )
     for w in range(words):
         put(out, w, get(out, w) & (get(kept, w) | ~get(load(tables, f.REMOVABLE), w)))
     for i in range(load(tables, f.LISTS) if sure else 0):
@@ -109,17 +122,23 @@ def forget(row, out, tables):
 
 @kernel("int64(int64[::1], int64, int64, int64, int64, int64)")
 def first_stuck(p, first, last, terminal, stats, event):
-    """The first of the states first..last-1 that no step changes and that is not terminal; -1: there is none, -2: halted.
+    """The first of the states first..last-1 that no step changes and that is not terminal; -1:
+    there is none, -2: halted.
 
-    It is only a candidate for a deadlock: the reduction may have removed a step that changes nothing.
+    It is only a candidate for a deadlock: the reduction may have removed a step that changes
+    nothing.
     `stats`, `event`: scratch for `expand`.
     """
-    words, out, form = p[WORDS], p[OUT], p[OUT] + 8 * p[WORDS] * p[CAP]
+    words = p[WORDS]
+    out = p[OUT]
+    form = p[OUT] + 8 * p[WORDS] * p[CAP]
     for state in range(first, last):
         if load(p[HALT], 0):
             return -2
-        row, cut = p[ARENA] + 8 * words * state, load(event, 0)
-        n, moves = call5(p[EXPAND], row, out, p[CAP], stats, event), load(event, 0) != cut
+        row = p[ARENA] + 8 * words * state
+        cut = load(event, 0)
+        n = call5(p[EXPAND], row, out, p[CAP], stats, event)
+        moves = load(event, 0) != cut
         for k in range(n):
             if moves:
                 break

@@ -10,15 +10,17 @@
     LISTS, LIST_RECORDS,  # the number of networks that are stored as lists, and their records
 ) = range(8)
 
-# The record of a process has a hash table of its local states.  An entry: the index in USEFUL_MASKS + 1 (0: empty), the key,
-# and the XOR of the key with its representative.
+# The record of a process has a hash table of its local states.  An entry: the index in USEFUL_MASKS
+# + 1 (0: empty), the key, and the XOR of the key with its representative.
 (
-    KEY_SIZE, KEY_WORDS, KEY_MASKS,  # how many words of a row hold the local state, which ones, and which of their bits
+    # how many words of a row hold the local state, which ones, and which of their bits
+    KEY_SIZE, KEY_WORDS, KEY_MASKS,
     LOCAL_SLOTS, LOCAL_TABLE,
     PROCESS_FIELDS,
 ) = range(6)
 
-# The record of a list has a hash table of its messages.  An entry: the number of the message + 1 (0: empty), and its words.
+# The record of a list has a hash table of its messages.  An entry: the number of the message + 1
+# (0: empty), and its words.
 (
     LENGTH_WORD, LENGTH_SHIFT, LENGTH_BITS,
     FIRST_WORD, FIRST_SHIFT,  # where the elements begin

@@ -1,12 +1,16 @@
-"""Kernels that build the state graph for liveness checking.  The search keeps only states, so successors are computed again.
+"""Kernels that build the state graph for liveness checking.  The search keeps only states, so
+successors are computed again.
 
-`q` describes the labelled program (liveness/edges.py).  After each successor, that program writes the way that was taken
-(the action with its parameter values), and its fairness (0: none, 1: weak, 2: strong).  Every step that changes a state is
-an edge.  The edges of state n are targets[ends[n]:ends[n + 1]], in the order of the successors; the target -1 is outside
+`q` describes the labelled program (liveness/edges.py).  After each successor, that program writes
+the way that was taken
+(the action with its parameter values), and its fairness (0: none, 1: weak, 2: strong).  Every step
+that changes a state is
+an edge.  The edges of state n are targets[ends[n]:ends[n + 1]], in the order of the successors; the
+target -1 is outside
 the graph.
 
-With symmetry, a state stands for its orbit.  turns[edge] is the number of the permutation that made the target canonical: the
-identity x of the source is permutations[turn, x] in the target.
+With symmetry, a state stands for its orbit.  turns[edge] is the number of the permutation that made
+the target canonical: the identity x of the source is permutations[turn, x] in the target.
 """
 
 import numpy as np
@@ -19,13 +23,15 @@ from .instructions import call3, call5, get, load, lowest, prefetch, put, store,
 from .kernel_code import kernel
 from .table import CALLED, INLINED, LOW, copy, differ, digest, group_of, owner, seek
 
-# -- what is true in the states --------------------------------------------------------------------------------------------
+# what is true in the states
 
 
 @kernel("int64(int64[::1], int64, int64, int64, int64, int64[:, ::1], uint8[:, ::1])")
 def evaluate_cases(p, check, bit, row, place, cases, found):
-    """Evaluates two predicates, bits `bit` and `bit + 1` of `check`, for each state of a partition and each case.  Returns the
-    number of states done.  A case is written into a copy of the state, at word `place`.  `row`: the address for that copy."""
+    """Evaluates two predicates, bits `bit` and `bit + 1` of `check`, for each state of a partition
+    and each case.  Returns the number of states done.  A case is written into a copy of the state,
+    at word `place`.  `row`: the address for that copy.
+    """
     for state in range(len(found)):
         if load(p[HALT], 0):
             return state
@@ -37,15 +43,24 @@ def evaluate_cases(p, check, bit, row, place, cases, found):
     return len(found)
 
 
-# -- edges -----------------------------------------------------------------------------------------------------------------
+# edges
 
 
 @njit(**CALLED)
 def expand(p, q, state, filled):
-    """Writes the successors of a state of this partition to OUT, after `filled` rows; returns their number."""
+    """Writes the successors of a state of this partition to OUT, after `filled` rows; returns their
+    number.
+    """
     copy(p[ARENA] + 8 * p[WORDS] * state, q[g.ROW], p[WORDS])
     store(q[g.EVENT], 1, 0)
-    return call5(q[g.EXPAND], q[g.ROW], q[g.OUT] + 8 * q[g.WIDTH] * filled, q[g.CAP] - filled, q[g.STATS], q[g.EVENT])
+    return call5(
+        q[g.EXPAND],
+        q[g.ROW],
+        q[g.OUT] + 8 * q[g.WIDTH] * filled,
+        q[g.CAP] - filled,
+        q[g.STATS],
+        q[g.EVENT],
+    )
 
 
 @kernel("int64(int64[::1], int64[::1], int64)")
@@ -71,13 +86,17 @@ def slot_of(rows, number, slots):
 
 @njit(**CALLED)
 def entry_of(key, words, rows, slots, known):
-    """The number of a key in a table of rows; a new key is added.  -1 if the table is full.  `known`: the rows in use."""
+    """The number of a key in a table of rows; a new key is added.
+
+    -1 if the table is full.  `known`: the rows in use.
+    """
     mixed = np.uint64(0)
     for i in range(words):
         mixed = mix(mixed, load(key, i))
     slot = np.int64(mixed & np.uint64(len(slots) - 1))
     while slots[slot]:
-        number, alike = slots[slot] - 1, True
+        number = slots[slot] - 1
+        alike = True
         for i in range(words):
             alike &= rows[number, i] == load(key, i)
         if alike:
@@ -106,7 +125,10 @@ def rehash(old, rows, slots):
 
 @kernel("int64(int64, int64[:, ::1], int64[::1], int64, int32[::1])")
 def merge(first, rows, slots, known, numbers):
-    """Adds the rows at the address `first` to a table, and writes their `numbers`.  Returns the new size of the table."""
+    """Adds the rows at the address `first` to a table, and writes their `numbers`.
+
+    Returns the new size of the table.
+    """
     for i in range(len(numbers)):
         numbers[i] = entry_of(first + 8 * rows.shape[1] * i, rows.shape[1], rows, slots, known)
         known = max(known, numbers[i] + 1)
@@ -115,8 +137,9 @@ def merge(first, rows, slots, known, numbers):
 
 @njit(**CALLED)
 def canonise(p, q, row, edge, slot, turns, permutations, turn_slots, at):
-    """The address of the canonical form of a successor.  0: an earlier edge has the same successor, and ROWS refers to that edge.
-    -1: the table of permutations is full."""
+    """The address of the canonical form of a successor.  0: an earlier edge has the same successor,
+    and ROWS refers to that edge.  -1: the table of permutations is full.
+    """
     words = p[WORDS]
     recent = q[g.RECENT] + (np.int64(digest(row, words)) & q[g.RECENT_MASK]) * 8 * (words + 1)
     known = load(recent, words) - 1
@@ -125,7 +148,13 @@ def canonise(p, q, row, edge, slot, turns, permutations, turn_slots, at):
         return 0
     form = q[g.FORMS] + 8 * words * slot
     call3(p[CANON], row, form, p[PLAN])
-    turn = entry_of(last_permutation(p[PLAN]), permutations.shape[1], permutations, turn_slots, at[g.PERMUTATIONS])
+    turn = entry_of(
+        last_permutation(p[PLAN]),
+        permutations.shape[1],
+        permutations,
+        turn_slots,
+        at[g.PERMUTATIONS],
+    )
     if turn < 0:
         return -1
     at[g.PERMUTATIONS] = max(at[g.PERMUTATIONS], turn + 1)
@@ -146,9 +175,11 @@ def find_targets(parts, firsts, q, first, last, targets, turns):
         entry = get(group, lowest(tagged(group, mixed)) & 7)
         prefetch(parts[k, ARENA] + (np.int64(entry & LOW) - 1) * 8 * words)
     for slot in range(last - first):
-        edge, row = first + slot, load(q[g.ROWS], slot)
+        edge = first + slot
+        row = load(q[g.ROWS], slot)
         if row < 0:
-            targets[edge], turns[edge] = targets[-1 - row], turns[-1 - row]
+            targets[edge] = targets[-1 - row]
+            turns[edge] = turns[-1 - row]
             continue
         mixed = get(q[g.HASHES], slot)
         k = owner(mixed, len(parts))
@@ -157,21 +188,32 @@ def find_targets(parts, firsts, q, first, last, targets, turns):
 
 
 @kernel(
-    "int64(int64[:, ::1], int64[::1], int64[::1], int64, int64[::1], int32[::1], int32[::1], uint8[::1], int64[:, ::1],"
+    "int64(int64[:, ::1], int64[::1], int64[::1], int64, int64[::1], int32[::1], int32[::1], "
+    "uint8[::1], int64[:, ::1],"
     " int64[::1], int64[:, ::1], int64[::1], int64[::1])"
 )
-def find_edges(parts, firsts, q, k, ends, targets, turns, idle, ways, way_slots, permutations, turn_slots, at):
-    """Computes the edges from the states of partition k.  Marks in `idle` the states without a fair step, and collects the ways
-    of fair actions.  Returns a status."""
-    p, begin = parts[k], firsts[k]
-    words, width, symmetric = p[WORDS], 8 * q[g.WIDTH], p[CANON] != 0
+def find_edges(
+    parts, firsts, q, k, ends, targets, turns, idle, ways, way_slots, permutations, turn_slots, at
+):
+    """Computes the edges from the states of partition k.  Marks in `idle` the states without a fair
+    step, and collects the ways of fair actions.  Returns a status.
+    """
+    p = parts[k]
+    begin = firsts[k]
+    words = p[WORDS]
+    width = 8 * q[g.WIDTH]
+    symmetric = p[CANON] != 0
     state = at[g.AT]
     while state < firsts[k + 1]:
-        at[g.AT], first, edge, filled = state, ends[state], ends[state], 0
+        at[g.AT] = state
+        first = ends[state]
+        edge = ends[state]
+        filled = 0
         while state < firsts[k + 1] and filled < g.BATCH:
             if load(p[HALT], 0):
                 return g.HALTED
-            n, free = expand(p, q, state - begin, filled), True
+            n = expand(p, q, state - begin, filled)
+            free = True
             if n > q[g.CAP] - filled:
                 if filled:
                     break
@@ -182,13 +224,17 @@ def find_edges(parts, firsts, q, k, ends, targets, turns, idle, ways, way_slots,
                     continue
                 if load(row, q[g.FAIR]):
                     free = False
-                    way = entry_of(row + 8 * q[g.LABEL], q[g.LABEL_WORDS], ways, way_slots, at[g.LABELS])
+                    way = entry_of(
+                        row + 8 * q[g.LABEL], q[g.LABEL_WORDS], ways, way_slots, at[g.LABELS]
+                    )
                     if way < 0:
                         return g.LABELS_FULL
                     at[g.LABELS] = max(at[g.LABELS], way + 1)
                 form = row
                 if symmetric:
-                    form = canonise(p, q, row, edge, edge - first, turns, permutations, turn_slots, at)
+                    form = canonise(
+                        p, q, row, edge, edge - first, turns, permutations, turn_slots, at
+                    )
                     if form < 0:
                         return g.PERMUTATIONS_FULL
                 if form:
@@ -207,17 +253,21 @@ def find_edges(parts, firsts, q, k, ends, targets, turns, idle, ways, way_slots,
     return g.DONE
 
 
-# -- paths -----------------------------------------------------------------------------------------------------------------
+# paths
 
 
 @kernel("int64(int64[::1], int64[::1], int64[::1], int32[::1])")
 def find_depths(parents, firsts, heads, depth):
-    """Computes the depth of all states.  `heads`: the next state of each partition; their states are sorted by depth."""
+    """Computes the depth of all states.
+
+    `heads`: the next state of each partition; their states are sorted by depth.
+    """
     left = len(depth)
     while left:
         for k in range(len(heads)):
             while heads[k] < firsts[k + 1]:
-                parent, home = parents[heads[k]], 0
+                parent = parents[heads[k]]
+                home = 0
                 if parent != NO_PARENT:
                     while parent >= firsts[home + 1]:
                         home += 1
@@ -231,8 +281,9 @@ def find_depths(parents, firsts, heads, depth):
 
 @kernel("int64(int64[::1], int32[::1], uint8[::1], int64[::1], int32[::1], int32[::1])")
 def mark_reaching(ends, targets, marks, starts, sources, queue):
-    """Marks as ENDLESS each state that can reach one marked VISITS; returns their number.  The reversed edges are built in
-    `starts` and `sources`."""
+    """Marks as ENDLESS each state that can reach one marked VISITS; returns their number.  The
+    reversed edges are built in `starts` and `sources`.
+    """
     n = len(marks)
     for edge in range(ends[n]):
         if targets[edge] >= 0:

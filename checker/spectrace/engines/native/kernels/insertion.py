@@ -26,19 +26,26 @@ from .instructions import (
 )
 from .table import CALLED, HIGH, INLINED, LOW, copy, differ, digest, group_of, less
 
-# Common row sizes, for which the innermost loop is specialised.  Typed, or Numba would compile a function for each literal.
+# Common row sizes, for which the innermost loop is specialised.  Typed, or Numba would compile a
+# function for each literal.
 W1, W2, W3, W4 = (np.int64(n) for n in (1, 2, 3, 4))
 
 MASK_ROWS = 60  # rows of a batch that are handled together, with one bit each in a mask
 
 
-# -- events ----------------------------------------------------------------------------------------------------------------
+# events
 
 
 @njit(**INLINED)
 def record_event(p, place, state):
-    """Record an event.  The least row of a level represents it, so the result does not depend on the order of the search."""
-    words, arena, best = p[f.WORDS], p[f.ARENA], p[f.EVENT_STATES]
+    """Record an event.
+
+    The least row of a level represents it, so the result does not depend on the order of the
+    search.
+    """
+    words = p[f.WORDS]
+    arena = p[f.ARENA]
+    best = p[f.EVENT_STATES]
     kept = load(best, place) - 1
     if kept < 0 or less(arena + 8 * words * state, arena + 8 * words * kept, words):
         store(best, place, state + 1)
@@ -61,17 +68,20 @@ def record_expansion(p, source, successors, cut):
     fault = load(event, 1)
     record_events(p, f.STEPS, load(event, 2), source)
     if fault:
-        record_event(p, f.FAULTS + (fault - 1 if fault <= f.MAX_FAULTS else f.MAX_FAULTS - 1), source)
+        record_event(
+            p, f.FAULTS + (fault - 1 if fault <= f.MAX_FAULTS else f.MAX_FAULTS - 1), source
+        )
     elif successors == 0 and cut == 0 and load(event, 3) == 0 and p[f.DEADLOCK]:
         record_event(p, f.DEADLOCKS, source)
 
 
-# -- new states ------------------------------------------------------------------------------------------------------------
+# new states
 
 
 @njit(**INLINED)
 def parent_row(p, parent):
-    """The address of a parent's row; 0 if there is none, or if symmetry hides what the step changed.
+    """The address of a parent's row; 0 if there is none, or if symmetry hides what the step
+    changed.
 
     No wanted predicate is true in the parent, or the search would have ended there.
     """
@@ -86,8 +96,11 @@ def parent_row(p, parent):
 @njit(**INLINED)
 def hash_all(p, rows, n, words, compared):
     """Puts the hashes of `n` rows into HASHES, and prefetches their groups."""
-    hashes, table, bits = p[f.HASHES], p[f.TABLE], p[f.BITS]
-    if f.NARROW_WORDS < compared <= BLOCK_WORDS:  # here LLVM removes the branches and loops of `digest`
+    hashes = p[f.HASHES]
+    table = p[f.TABLE]
+    bits = p[f.BITS]
+    # here LLVM removes the branches and loops of `digest`
+    if f.NARROW_WORDS < compared <= BLOCK_WORDS:
         for j in range(n):
             put(hashes, j, digest(rows + j * 8 * words, compared))
     else:
@@ -99,14 +112,21 @@ def hash_all(p, rows, n, words, compared):
 
 @njit(**CALLED)
 def prefetch_rows(p, n):
-    """For each of the `n` hashes in HASHES, put into SLOTS the first slot of its group that has its tag or is vacant, and into
-    PLACES the address of that slot's row (of the arena, if the slot is vacant).
+    """For each of the `n` hashes in HASHES, put into SLOTS the first slot of its group that has its
+    tag or is vacant, and into PLACES the address of that slot's row (of the arena, if the slot is
+    vacant).
 
-    The caller has prefetched the groups; this prefetches the rows.  Prefetches belong in short loops: each waits for the
-    translation of its address, and the processor translates several at once only if they follow each other closely.
+    The caller has prefetched the groups; this prefetches the rows.  Prefetches belong in short
+    loops: each waits for the translation of its address, and the processor translates several at
+    once only if they follow each other closely.
     """
-    arena, table, hashes, bits, width = p[f.ARENA], p[f.TABLE], p[f.HASHES], p[f.BITS], 8 * p[f.WORDS]
-    places, slots = p[f.PLACES], p[f.SLOTS]
+    arena = p[f.ARENA]
+    table = p[f.TABLE]
+    hashes = p[f.HASHES]
+    bits = p[f.BITS]
+    width = 8 * p[f.WORDS]
+    places = p[f.PLACES]
+    slots = p[f.SLOTS]
     for j in range(n):
         mixed = get(hashes, j)
         group = table + group_of(mixed, bits)
@@ -125,12 +145,19 @@ def prefetch_rows(p, n):
 @njit(**CALLED)
 def free_slot(p, row, mixed):
     """The address of the slot for a new row; 0 if the table has the row."""
-    table, width, mask = p[f.TABLE], 8 * p[f.WORDS], (f.GROUP_BYTES << p[f.BITS]) - 1
-    offset, away = group_of(mixed, p[f.BITS]), 0
+    table = p[f.TABLE]
+    width = 8 * p[f.WORDS]
+    mask = (f.GROUP_BYTES << p[f.BITS]) - 1
+    offset = group_of(mixed, p[f.BITS])
+    away = 0
     while True:
         alike = tagged(table + offset, mixed)
         while alike:
-            if not differ(p[f.ARENA] + (np.int64(get(table + offset, lowest(alike)) & LOW) - 1) * width, row, p[f.COMPARED]):
+            if not differ(
+                p[f.ARENA] + (np.int64(get(table + offset, lowest(alike)) & LOW) - 1) * width,
+                row,
+                p[f.COMPARED],
+            ):
                 return np.int64(0)
             alike &= alike - 1
         free = vacant(table + offset)
@@ -145,24 +172,39 @@ def free_slot(p, row, mixed):
 def insert(p, rows, parents, n, words, compared):
     """Insert the `n` rows whose hashes are in HASHES, after `prefetch_rows`.
 
-    Known rows are filtered out first, without branches, which would be mispredicted.  Groups fill from the front, so if the
-    slot of a row is still vacant, its group has not changed and the row is new.
+    Known rows are filtered out first, without branches, which would be mispredicted.  Groups fill
+    from the front, so if the slot of a row is still vacant, its group has not changed and the row
+    is new.
     """
-    arena, count, quota, width = p[f.ARENA], p[f.COUNT], p[f.QUOTA], 8 * words
-    hashes, places, slots, stored = p[f.HASHES], p[f.PLACES], p[f.SLOTS], p[f.PARENTS]
+    arena = p[f.ARENA]
+    count = p[f.COUNT]
+    quota = p[f.QUOTA]
+    width = 8 * words
+    hashes = p[f.HASHES]
+    places = p[f.PLACES]
+    slots = p[f.SLOTS]
+    stored = p[f.PARENTS]
     for start in range(0, n, MASK_ROWS):
-        new, last = 0, (start + MASK_ROWS if start + MASK_ROWS < n else n) - 1
+        new = 0
+        last = (start + MASK_ROWS if start + MASK_ROWS < n else n) - 1
         if f.NARROW_WORDS < compared <= BLOCK_WORDS:  # the same, without the branches of `differ`
             for j in range(last, start - 1, -1):
-                new += new + (np.int64(load(places, j) == arena) | differ_block(load(places, j), rows + j * width, compared))
+                new += new + (
+                    np.int64(load(places, j) == arena)
+                    | differ_block(load(places, j), rows + j * width, compared)
+                )
         else:
             for j in range(start, last + 1):
                 likely = load(places, j)
-                new |= np.int64((likely == arena) | (differ(likely, rows + j * width, compared) != 0)) << (j - start)
+                new |= np.int64(
+                    (likely == arena) | (differ(likely, rows + j * width, compared) != 0)
+                ) << (j - start)
         while new:
             j = start + lowest(new)
             new &= new - 1
-            mixed, row, slot = get(hashes, j), rows + j * width, load(slots, j)
+            mixed = get(hashes, j)
+            row = rows + j * width
+            slot = load(slots, j)
             if load(slot, 0):
                 slot = free_slot(p, row, mixed)
                 if slot == 0:
@@ -179,16 +221,28 @@ def insert(p, rows, parents, n, words, compared):
 
 @njit(**INLINED)
 def evaluate(p, first):
-    """Evaluates the wanted predicates in the states from `first` on.  A SCREEN other than CHECK calls TOUCHED itself."""
+    """Evaluates the wanted predicates in the states from `first` on.
+
+    A SCREEN other than CHECK calls TOUCHED itself.
+    """
     width = 8 * p[f.WORDS]
     for start in range(first, p[f.COUNT], MASK_ROWS):
         n = MASK_ROWS if start + MASK_ROWS < p[f.COUNT] else p[f.COUNT] - start
-        suspects = call4(p[f.SUSPECTS], p[f.ARENA] + start * width, n, p[f.WANT], p[f.MEMO]) if p[f.SUSPECTS] else (1 << n) - 1
+        suspects = (
+            call4(p[f.SUSPECTS], p[f.ARENA] + start * width, n, p[f.WANT], p[f.MEMO])
+            if p[f.SUSPECTS]
+            else (1 << n) - 1
+        )
         while suspects:
             state = start + lowest(suspects)
             suspects &= suspects - 1
-            row, old = p[f.ARENA] + state * width, parent_row(p, get32(p[f.PARENTS], state))
-            want = p[f.WANT] & call2(p[f.TOUCHED], row, old) if old and p[f.SCREEN] == p[f.CHECK] else p[f.WANT]
+            row = p[f.ARENA] + state * width
+            old = parent_row(p, get32(p[f.PARENTS], state))
+            want = (
+                p[f.WANT] & call2(p[f.TOUCHED], row, old)
+                if old and p[f.SCREEN] == p[f.CHECK]
+                else p[f.WANT]
+            )
             hits = call4(p[f.SCREEN], row, old, want, p[f.MEMO]) if want else 0
             if hits:
                 record_events(p, f.PREDICATES, hits, state)

@@ -1,5 +1,5 @@
-"""Numba intrinsics for raw memory: loads, stores, prefetch, comparisons of several words at once, a 128-bit multiplication,
-and calls of C functions by their address.
+"""Numba intrinsics for raw memory: loads, stores, prefetch, comparisons of several words at once, a
+128-bit multiplication, and calls of C functions by their address.
 """
 
 from __future__ import annotations
@@ -17,7 +17,8 @@ from .fields import PARENTS_AT_ONCE
 
 _I8, _I32, _I64, _I128 = (ir.IntType(bits) for bits in (8, 32, 64, 128))
 BLOCK_WORDS = 12  # most words that are compared or hashed without a loop
-_NH_KEY = list(struct.unpack("<24i", shake_128(b"spectrace").digest(8 * BLOCK_WORDS)))  # the same on every machine
+# the same on every machine
+_NH_KEY = list(struct.unpack("<24i", shake_128(b"spectrace").digest(8 * BLOCK_WORDS)))
 
 
 def _pointer(builder: Any, base: Any, index: Any, kind: Any) -> Any:
@@ -98,7 +99,11 @@ def fill32(_context: Any, base: Any, index: Any, value: Any) -> Any:
 
     def emit(context: Any, builder: Any, _s: Any, args: Any) -> Any:
         every = _splat(builder, builder.trunc(args[2], _I32), PARENTS_AT_ONCE)
-        builder.store(every, builder.bitcast(_pointer(builder, args[0], args[1], _I32), every.type.as_pointer()), align=4)
+        builder.store(
+            every,
+            builder.bitcast(_pointer(builder, args[0], args[1], _I32), every.type.as_pointer()),
+            align=4,
+        )
         return context.get_dummy_value()
 
     return types.void(types.int64, types.int64, types.int64), emit
@@ -136,7 +141,9 @@ def differ2(_context: Any, a: Any, b: Any) -> Any:
     """0 if the 2 words at these addresses are equal."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
-        different = builder.icmp_unsigned("!=", _load_vector(builder, args[0], 2), _load_vector(builder, args[1], 2))
+        different = builder.icmp_unsigned(
+            "!=", _load_vector(builder, args[0], 2), _load_vector(builder, args[1], 2)
+        )
         return builder.zext(builder.bitcast(different, ir.IntType(2)), _I64)
 
     return types.int64(types.int64, types.int64), emit
@@ -146,7 +153,9 @@ def _covering(builder: Any, base: Any, words: Any) -> list[Any]:
     """Three vectors of four words that cover 4 to BLOCK_WORDS words at `base`; they may overlap."""
     last = builder.sub(words, _I64(4))
     starts = (_I64(0), builder.lshr(last, _I64(1)), last)
-    return [_load_vector(builder, builder.add(base, builder.shl(start, _I64(3))), 4) for start in starts]
+    return [
+        _load_vector(builder, builder.add(base, builder.shl(start, _I64(3))), 4) for start in starts
+    ]
 
 
 @intrinsic
@@ -154,8 +163,13 @@ def differ_block(_context: Any, a: Any, b: Any, words: Any) -> Any:
     """0 if the 4 to BLOCK_WORDS words at these addresses are equal, else 1."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
-        different = reduce(builder.or_, map(builder.xor, _covering(builder, args[0], args[2]), _covering(builder, *args[1:])))
-        some = builder.bitcast(builder.icmp_unsigned("!=", different, ir.Constant(different.type, None)), ir.IntType(4))
+        different = reduce(
+            builder.or_,
+            map(builder.xor, _covering(builder, args[0], args[2]), _covering(builder, *args[1:])),
+        )
+        some = builder.bitcast(
+            builder.icmp_unsigned("!=", different, ir.Constant(different.type, None)), ir.IntType(4)
+        )
         return builder.zext(builder.icmp_unsigned("!=", some, some.type(0)), _I64)
 
     return types.int64(types.int64, types.int64, types.int64), emit
@@ -163,18 +177,25 @@ def differ_block(_context: Any, a: Any, b: Any, words: Any) -> Any:
 
 @intrinsic
 def hash_block(_context: Any, base: Any, words: Any) -> Any:
-    """The NH hash of 4 to BLOCK_WORDS words (Black et al., UMAC, 1999): a key is added to each half of a word, and the products
-    of the halves are summed."""
+    """The NH hash of 4 to BLOCK_WORDS words (Black et al., UMAC, 1999): a key is added to each half
+    of a word, and the products of the halves are summed.
+    """
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
-        halves, whole = ir.VectorType(_I32, 8), ir.VectorType(_I64, 4)
-        low, half = ir.Constant(whole, [0xFFFFFFFF] * 4), ir.Constant(whole, [32] * 4)
+        halves = ir.VectorType(_I32, 8)
+        whole = ir.VectorType(_I64, 4)
+        low = ir.Constant(whole, [0xFFFFFFFF] * 4)
+        half = ir.Constant(whole, [32] * 4)
         products = []
         for i, vector in enumerate(_covering(builder, *args)):
-            keyed = builder.add(builder.bitcast(vector, halves), ir.Constant(halves, _NH_KEY[8 * i : 8 * i + 8]))
+            keyed = builder.add(
+                builder.bitcast(vector, halves), ir.Constant(halves, _NH_KEY[8 * i : 8 * i + 8])
+            )
             keyed = builder.bitcast(keyed, whole)
             products.append(builder.mul(builder.and_(keyed, low), builder.lshr(keyed, half)))
-        total = builder.module.declare_intrinsic("llvm.vector.reduce.add.v4i64", (), ir.FunctionType(_I64, [whole]))
+        total = builder.module.declare_intrinsic(
+            "llvm.vector.reduce.add.v4i64", (), ir.FunctionType(_I64, [whole])
+        )
         return builder.call(total, [reduce(builder.add, products)])
 
     return types.uint64(types.int64, types.int64), emit
@@ -207,11 +228,18 @@ def fold(_context: Any, a: Any, b: Any) -> Any:
 
 
 def _with_tag(builder: Any, base: Any, mixed: Any) -> Any:
-    """Which of the 8 aligned words at `base` have the upper half of `mixed`, as a vector of bits."""
+    """Which of the 8 aligned words at `base` have the upper half of `mixed`, as a vector of
+    bits.
+    """
     vector = ir.VectorType(_I32, 16)
     halves = builder.load(builder.inttoptr(base, vector.as_pointer()), typ=vector, align=64)
-    tags = builder.shuffle_vector(halves, halves, ir.Constant(ir.VectorType(_I32, 8), list(range(1, 16, 2))))  # little-endian
-    return builder.icmp_unsigned("==", tags, _splat(builder, builder.trunc(builder.lshr(mixed, _I64(32)), _I32), 8))
+    # little-endian
+    tags = builder.shuffle_vector(
+        halves, halves, ir.Constant(ir.VectorType(_I32, 8), list(range(1, 16, 2)))
+    )
+    return builder.icmp_unsigned(
+        "==", tags, _splat(builder, builder.trunc(builder.lshr(mixed, _I64(32)), _I32), 8)
+    )
 
 
 def _mask(builder: Any, bits: Any) -> Any:
@@ -243,7 +271,9 @@ def tagged_or_vacant(_context: Any, base: Any, mixed: Any) -> Any:
     """`tagged` | `vacant`."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
-        return _mask(builder, builder.or_(_with_tag(builder, *args), _with_tag(builder, args[0], _I64(0))))
+        return _mask(
+            builder, builder.or_(_with_tag(builder, *args), _with_tag(builder, args[0], _I64(0)))
+        )
 
     return types.int64(types.int64, types.uint64), emit
 
@@ -259,7 +289,9 @@ def lowest(_context: Any, mask: Any) -> Any:
 
 
 def _call(arity: int) -> Any:
-    """Call the C function at an address with `arity` words; the result is a word (meaningless if it returns void)."""
+    """Call the C function at an address with `arity` words; the result is a word (meaningless if it
+    returns void).
+    """
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
         kind = ir.FunctionType(_I64, [_I64] * arity)

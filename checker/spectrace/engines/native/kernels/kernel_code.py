@@ -1,8 +1,8 @@
 """Calls functions that Numba has compiled, without Numba.
 
-The kernels of a file are C functions.  Their LLVM IR is kept in the folder `read_generated_ir` beside it, so only the choice of
-instructions is left to do on the user's machine, and the object code is cached (base/cache.py).  Numba is needed only after a
-change of the sources.
+The kernels of a file are C functions.  Their LLVM IR is kept in the folder `read_generated_ir`
+beside it, so only the choice of instructions is left to do on the user's machine, and the object
+code is cached (base/cache.py).  Numba is needed only after a change of the sources.
 """
 
 from __future__ import annotations
@@ -27,13 +27,21 @@ from spectrace.base.exits import Error
 from spectrace.engines.native.jit.machine import create_engine, emit_object_code, machine_key
 
 HERE = Path(__file__).parent
-IMPORT = re.compile(rb"^from (?:\. import |\.|spectrace\.checker\.engines\.native\.kernels\.)?(\w+)", re.MULTILINE)
+IMPORT = re.compile(
+    rb"^from (?:\. import |\.|spectrace\.checker\.engines\.native\.kernels\.)?(\w+)", re.MULTILINE
+)
 NOT_COMPILED = {b"kernel_code"}  # imported files that do not affect the compiled code
-MADE_FROM = "; made from "  # starts the first line of a generated file; a hash of the sources follows
+# starts the first line of a generated file; a hash of the sources follows
+MADE_FROM = "; made from "
 
 
 # The environment for Numba, which must not use features of this machine's processor.
-SETTINGS = {"NUMBA_OPT": "0", "NUMBA_CPU_NAME": "generic", "NUMBA_CPU_FEATURES": "", "PYTHONHASHSEED": "0"}
+SETTINGS = {
+    "NUMBA_OPT": "0",
+    "NUMBA_CPU_NAME": "generic",
+    "NUMBA_CPU_FEATURES": "",
+    "PYTHONHASHSEED": "0",
+}
 CHILD_SCRIPT = """
 import gc, sys
 gc.disable()
@@ -52,7 +60,10 @@ class KernelDefinition:
 
 
 def kernel(signature: str) -> Callable[[Callable[..., Any]], KernelDefinition]:
-    """Declares a kernel.  It takes integers and contiguous arrays of them, and returns a 64-bit integer."""
+    """Declares a kernel.
+
+    It takes integers and contiguous arrays of them, and returns a 64-bit integer.
+    """
     return lambda function: KernelDefinition(function, signature)
 
 
@@ -69,7 +80,11 @@ class KernelModule:
         function = ctypes.CFUNCTYPE(ctypes.c_int64)(self.address(name))
 
         def call(*args: Any) -> int:
-            words = [w for a in args for w in ((a.ctypes.data, *a.shape) if isinstance(a, np.ndarray) else (int(a),))]
+            words = [
+                w
+                for a in args
+                for w in ((a.ctypes.data, *a.shape) if isinstance(a, np.ndarray) else (int(a),))
+            ]
             return int(function(*map(ctypes.c_int64, words)))
 
         setattr(self, name, call)
@@ -108,7 +123,9 @@ class KernelModule:
         return create_engine(known) if known else None
 
     def _compiled(self, key: str, made_from: str) -> Any:
-        code = emit_object_code(read_generated_ir(self._source, made_from) or compile_with_numba(self._source))
+        code = emit_object_code(
+            read_generated_ir(self._source, made_from) or compile_with_numba(self._source)
+        )
         cache.write(key, code)
         return create_engine(code)
 
@@ -120,8 +137,15 @@ def hash_sources(source: Path) -> str:
     for path in todo:
         if path not in texts:
             texts[path] = path.read_bytes().replace(b"\r\n", b"\n")  # a checkout may have either
-            names = [name.decode() for name in IMPORT.findall(texts[path]) if name not in NOT_COMPILED]
-            todo += [file for name in names for folder in (path.parent, HERE) if (file := folder / f"{name}.py").exists()]
+            names = [
+                name.decode() for name in IMPORT.findall(texts[path]) if name not in NOT_COMPILED
+            ]
+            todo += [
+                file
+                for name in names
+                for folder in (path.parent, HERE)
+                if (file := folder / f"{name}.py").exists()
+            ]
     return hashlib.sha256(b"\0".join(texts.values())).hexdigest()
 
 
@@ -141,9 +165,13 @@ def read_generated_ir(source: Path, made_from: str) -> str | None:
 def compile_with_numba(source: Path) -> str:
     """Compiles a file with kernels to LLVM IR.  Raises Error if Numba is not installed."""
     if importlib.util.find_spec("numba") is None:
-        raise Error(f"{source} was changed, and only Numba can compile it: python -m pip install numba")
+        raise Error(
+            f"{source} was changed, and only Numba can compile it: python -m pip install numba"
+        )
     command = [sys.executable, "-P", "-c", CHILD_SCRIPT, str(source), *sys.path]
-    return subprocess.run(command, env={**os.environ, **SETTINGS}, stdout=subprocess.PIPE, check=True).stdout.decode()
+    return subprocess.run(
+        command, env={**os.environ, **SETTINGS}, stdout=subprocess.PIPE, check=True
+    ).stdout.decode()
 
 
 _KERNELS: dict[str, KernelModule] = {}

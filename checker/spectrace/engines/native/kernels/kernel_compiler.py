@@ -1,11 +1,13 @@
-"""Kernels → LLVM IR for any processor, by Numba.  Only developers need it: the IR is in the repository (kernel_code.py).
+"""Kernels → LLVM IR for any processor, by Numba.  Only developers need it: the IR is in the
+repository (kernel_code.py).
 
-In Numba's own calling convention a function takes a result pointer, an exception pointer, and seven words for each array.  A
-wrapper turns each kernel into a C function of 64-bit integers.  All other functions become internal, and unused ones are
-removed.
+In Numba's own calling convention a function takes a result pointer, an exception pointer, and seven
+words for each array.  A wrapper turns each kernel into a C function of 64-bit integers.  All other
+functions become internal, and unused ones are removed.
 
-Numba must not optimise for the processor of this machine, so it needs the environment that kernel_code.py gives it.  On the
-user's machine only instruction selection remains; more passes there give no speed-up.
+Numba must not optimise for the processor of this machine, so it needs the environment that
+kernel_code.py gives it.  On the user's machine only instruction selection remains; more passes
+there give no speed-up.
 """
 
 from __future__ import annotations
@@ -25,7 +27,8 @@ from .kernel_code import HERE, KernelDefinition
 WORD = 64
 OPTIONS: Any = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "numpy"}
 NO_DESTRUCTOR = "define void @NRT_MemInfo_call_dtor(ptr) { ret void }"  # kernels allocate no arrays
-# Comments, metadata and newer attributes: only some LLVM versions can parse them, and instruction selection does not need them.
+# Comments, metadata and newer attributes: only some LLVM versions can parse them, and instruction
+# selection does not need them.
 ANNOTATIONS = re.compile(
     r"^(?:;|source_filename|target |attributes |!|.* void @llvm\.lifetime\.).*\n|^\n| +; preds = .*|, !\w[\w.]* !\d+"
     r"| (?:local_)?unnamed_addr| ?\b(?:captures|range)\([^)]*\)| #\d+(?=$| \{$)",
@@ -45,15 +48,23 @@ def ir_of(source: str) -> str:
             compiled.compile(kernel.signature)
             (result,) = compiled.overloads.values()
             whole.link_in(llvm.parse_assembly(_without_python(result.library.get_llvm_str())))
-            whole.link_in(llvm.parse_assembly(_wrapper(name, result.fndesc.llvm_func_name, result.signature.args)))
+            whole.link_in(
+                llvm.parse_assembly(
+                    _wrapper(name, result.fndesc.llvm_func_name, result.signature.args)
+                )
+            )
             exported.append(name)
     for defined in whole.functions:
         if not defined.is_declaration and defined.name not in exported:
             defined.linkage = "internal"
     _optimise(whole)
-    missing = [f.name for f in whole.functions if f.is_declaration and not f.name.startswith("llvm.")]
+    missing = [
+        f.name for f in whole.functions if f.is_declaration and not f.name.startswith("llvm.")
+    ]
     assert not missing, missing
-    return re.sub(r"^(define .*) {$", r"\1 nounwind {", ANNOTATIONS.sub("", str(whole)), flags=re.MULTILINE)
+    return re.sub(
+        r"^(define .*) {$", r"\1 nounwind {", ANNOTATIONS.sub("", str(whole)), flags=re.MULTILINE
+    )
 
 
 def _module(source: Path) -> Any:
@@ -70,17 +81,23 @@ def versions() -> str:
 
 
 def _without_python(ir: str) -> str:
-    """Makes Numba's per-function environment globals internal, and removes the stores that report exceptions."""
+    """Makes Numba's per-function environment globals internal, and removes the stores that report
+    exceptions.
+    """
     alone = re.sub(r"^(@_ZN08NumbaEnv\S+ = )common ", r"\1internal ", ir, flags=re.MULTILINE)
     return re.sub(r"^  store .*!numba_exception_output.*\n", "", alone, flags=re.MULTILINE)
 
 
 def _optimise(module: Any) -> None:
-    """Runs the optimisations that need no knowledge of the processor and do not make the code longer."""
+    """Runs the optimisations that need no knowledge of the processor and do not make the code
+    longer.
+    """
     llvm.initialize_native_target()
     target = llvm.Target.from_default_triple().create_target_machine(cpu="generic", features="")
     options = llvm.create_pipeline_tuning_options(speed_level=2)
-    options.loop_unrolling = options.loop_interleaving = options.loop_vectorization = options.slp_vectorization = False
+    options.loop_unrolling = options.loop_interleaving = options.loop_vectorization = (
+        options.slp_vectorization
+    ) = False
     builder = llvm.create_pass_builder(target, options)
     builder.getModulePassManager().run(module, builder)
     passes = llvm.create_new_module_pass_manager()
@@ -92,7 +109,10 @@ def _optimise(module: Any) -> None:
 
 
 def _wrapper(name: str, native: str, kinds: Sequence[Any]) -> str:
-    """The IR of a C function `name` that calls Numba's function `native`.  An array is passed as its address and shape."""
+    """The IR of a C function `name` that calls Numba's function `native`.
+
+    An array is passed as its address and shape.
+    """
     from numba import types
 
     params: list[str] = []
@@ -107,7 +127,14 @@ def _wrapper(name: str, native: str, kinds: Sequence[Any]) -> str:
             for d in range(kind.ndim - 1, 0, -1):
                 lines.append(f"%s{i}.{d} = mul i64 {shape[d]}, {strides[0]}")
                 strides.insert(0, f"%s{i}.{d}")
-            args += ["ptr null", "ptr null", "i64 0", f"i64 {item}", f"ptr %a{i}", *(f"i64 {x}" for x in (*shape, *strides))]
+            args += [
+                "ptr null",
+                "ptr null",
+                "i64 0",
+                f"i64 {item}",
+                f"ptr %a{i}",
+                *(f"i64 {x}" for x in (*shape, *strides)),
+            ]
         elif kind.bitwidth < WORD:
             params.append(f"i64 %w{i}")
             lines.append(f"%a{i} = trunc i64 %w{i} to i{kind.bitwidth}")

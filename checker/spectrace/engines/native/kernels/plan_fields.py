@@ -3,13 +3,17 @@
 # fmt: off
 # From OFFSETS on, each field is the address of an array.
 (
-    WORDS, SORTS, ELEMENTS,  # the number of words in a row, of sorts, and of the elements of all sorts
-    REFINE, PERMUTE, KEY, FORGET, TABLES,  # addresses of functions (0: absent), and of the tables for FORGET
+    # the number of words in a row, of sorts, and of the elements of all sorts
+    WORDS, SORTS, ELEMENTS,
+    # addresses of functions (0: absent), and of the tables for FORGET
+    REFINE, PERMUTE, KEY, FORGET, TABLES,
     OFFSETS,  # the number of each sort's first element, then ELEMENTS
-    SIGNATURES, PERM, INVERSE, IMAGE, TWIN,  # scratch for one state; IMAGE is the state permuted by PERM
+    # scratch for one state; IMAGE is the state permuted by PERM
+    SIGNATURES, PERM, INVERSE, IMAGE, TWIN,
     LEAF_IMAGE, LEAF_PERM,  # IMAGE and PERM of each stored leaf
     COLOURS, ORDER, ORBIT,  # for each depth of the search tree, an entry per element
-    CHOSEN, FIRST, LAST, NEXT,  # for each depth: the individualised element; the target cell's start, end and next position
+    # for each depth: the individualised element; the target cell's start, end and next position
+    CHOSEN, FIRST, LAST, NEXT,
     REDUCED,  # the output of FORGET
     FIELDS,
 ) = range(25)

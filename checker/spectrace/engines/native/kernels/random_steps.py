@@ -1,7 +1,9 @@
 """The hot loop of `simulate`: random walks by the compiled functions of a spec.
 
-First an action is chosen among those that can change the state, by weight, then one of its steps that do.  So an action
-with many parameter values is not chosen more often.  The walk with number n depends on the seed and n alone.
+First an action is chosen among those that can change the state, by weight, then one of its steps
+that do.  So an action
+with many parameter values is not chosen more often.  The walk with number n depends on the seed and
+n alone.
 """
 
 import numpy as np
@@ -29,7 +31,8 @@ def record_reached(q, seen):
         seen &= seen - 1
         if load(q[f.LEAST_STEPS], k) > q[f.AT]:
             store(q[f.LEAST_STEPS], k, q[f.AT])
-    worst, rest = np.int64(0), q[f.WATCH]
+    worst = np.int64(0)
+    rest = q[f.WATCH]
     while rest:
         k = lowest(rest)
         rest &= rest - 1
@@ -40,12 +43,18 @@ def record_reached(q, seen):
 
 @njit(**INLINED)
 def choose(q):
-    """The index of a random successor; -1 if there is none, or all have the weight 0.  Counts the step for its action.
+    """The index of a random successor; -1 if there is none, or all have the weight 0.  Counts the
+    step for its action.
 
     No branch depends on which actions are enabled: in a random walk it would be mispredicted.
     """
-    actions, stats, weights, sums, ever = q[f.ACTIONS], q[f.STATS], q[f.WEIGHTS], q[f.SUMS], q[f.STATS_UNION]
-    total = np.uint64(0)  # the sum of the weights in the upper half, of the successors in the lower one
+    actions = q[f.ACTIONS]
+    stats = q[f.STATS]
+    weights = q[f.WEIGHTS]
+    sums = q[f.SUMS]
+    ever = q[f.STATS_UNION]
+    # the sum of the weights in the upper half, of the successors in the lower one
+    total = np.uint64(0)
     for i in range(actions):
         put(sums, i, total)
         put(ever, i, get(ever, i) | get(stats, i))
@@ -55,7 +64,8 @@ def choose(q):
         return np.int64(-1)
     drawn = mix_bits(np.uint64(q[f.RANDOM]) + GOLDEN)
     q[f.RANDOM] = np.int64(drawn)
-    point, action = np.uint64(random_below(drawn >> HALF, total >> HALF)) << HALF | LOW, np.int64(-1)
+    point = np.uint64(random_below(drawn >> HALF, total >> HALF)) << HALF | LOW
+    action = np.int64(-1)
     for i in range(actions):
         action += np.int64(get(sums, i) <= point)
     store(q[f.TAKEN], action, load(q[f.TAKEN], action) + 1)
@@ -64,8 +74,15 @@ def choose(q):
 
 @kernel("int64(int64[::1], int64)")
 def run_walks(q, last):
-    """Continues the current walk, and runs the following ones before number `last`.  Returns a status."""
-    words, row, out, event, stats = q[f.WORDS], q[f.ROW], q[f.OUT], q[f.EVENT], q[f.STATS]
+    """Continues the current walk, and runs the following ones before number `last`.
+
+    Returns a status.
+    """
+    words = q[f.WORDS]
+    row = q[f.ROW]
+    out = q[f.OUT]
+    event = q[f.EVENT]
+    stats = q[f.STATS]
     while True:
         if load(q[f.HALT], 0):
             return f.HALTED
@@ -74,7 +91,8 @@ def run_walks(q, last):
                 return f.DONE
             drawn = mix_bits(np.uint64(q[f.SEED]) + np.uint64(q[f.WALK] + 1) * GOLDEN)
             copy(q[f.INITIAL] + 8 * words * random_below(drawn >> HALF, q[f.INITIALS]), row, words)
-            q[f.RANDOM], q[f.AT] = np.int64(drawn), 0
+            q[f.RANDOM] = np.int64(drawn)
+            q[f.AT] = 0
         if q[f.RECORD]:
             copy(row, q[f.RECORD] + 8 * words * q[f.AT], words)
         if q[f.AT]:  # the wanted predicates were false in the previous state

@@ -1,7 +1,9 @@
-"""The kernel that checks refinement: does the mapping turn each step of an instance into a step of the abstract one?
+"""The kernel that checks refinement: does the mapping turn each step of an instance into a step of
+the abstract one?
 
-The finished search has kept only states, so their successors are computed again.  `p` describes the states, and `q` the functions
-of both specs with their buffers.  Abstract steps that were confirmed are kept in a hash table.
+The finished search has kept only states, so their successors are computed again.  `p` describes the
+states, and `q` the functions of both specs with their buffers.  Abstract steps that were confirmed
+are kept in a hash table.
 """
 
 import numpy as np
@@ -16,7 +18,10 @@ from .table import CALLED, MULTIPLIER, copy, differ, digest
 
 @njit(**CALLED)
 def image(p, q, row, which):
-    """Maps a row to its abstract row, and returns the address of that.  `which`: the slot of IMAGES to use."""
+    """Maps a row to its abstract row, and returns the address of that.
+
+    `which`: the slot of IMAGES to use.
+    """
     found = q[f.IMAGES] + 16 * q[f.WIDTH] * which
     copy(row, q[f.ROW], p[WORDS])
     call5(q[f.MAP], q[f.ROW], found, 1, q[f.STATS], q[f.EVENT])
@@ -59,20 +64,24 @@ def rehash(p, q, slots, at):
 
 @kernel("int64(int64[::1], int64[::1], int32[::1], int64[::1])")
 def check_steps(p, q, slots, at):
-    """Looks for a step that maps to no abstract step; returns a status.  `at`: the next state, the number of known abstract
-    steps, the buffer size needed, and the number of states."""
-    words, width = p[WORDS], q[f.WIDTH] - p[WORDS]
+    """Looks for a step that maps to no abstract step; returns a status.  `at`: the next state, the
+    number of known abstract steps, the buffer size needed, and the number of states.
+    """
+    words = p[WORDS]
+    width = q[f.WIDTH] - p[WORDS]
     for state in range(at[0], at[3]):
         at[0] = state
         if get(p[HALT], 0):
             return f.HALTED
-        row, before = p[ARENA] + 8 * words * state, 0
+        row = p[ARENA] + 8 * words * state
+        before = 0
         n = call5(q[f.EXPAND], row, q[f.OUT], q[f.CAP], q[f.STATS], q[f.EVENT])
         if n > q[f.CAP]:
             at[2] = n
             return f.BUFFER_FULL
         for i in range(n):
-            after, changed = q[f.OUT] + 8 * words * i, np.uint64(0)
+            after = q[f.OUT] + 8 * words * i
+            changed = np.uint64(0)
             for word in range(words):
                 changed |= (get(row, word) ^ get(after, word)) & get(q[f.READ], word)
             if changed == 0:
@@ -87,7 +96,10 @@ def check_steps(p, q, slots, at):
                 continue
             if 2 * at[1] >= len(slots):
                 return f.TABLE_FULL
-            m, same = call5(q[f.ABSTRACT], before, q[f.ABSTRACT_OUT], q[f.ABSTRACT_CAP], q[f.STATS], q[f.EVENT]), False
+            m = call5(
+                q[f.ABSTRACT], before, q[f.ABSTRACT_OUT], q[f.ABSTRACT_CAP], q[f.STATS], q[f.EVENT]
+            )
+            same = False
             if m > q[f.ABSTRACT_CAP]:
                 at[2] = m
                 return f.ABSTRACT_FULL

@@ -1,16 +1,30 @@
 """Rows of words, and the hash table that finds them.
 
-`TABLE` uses open addressing and maps rows to local numbers; an entry is (upper half of the hash | number + 1).  Entries are in
-groups of eight, filled from the front, which one vector instruction compares; a full group overflows into the next one.  The
-*upper* bits of the hash select the group, so a table can be doubled in place, in one pass, without reading the arena.
-Invariant: each row is in the arena once, and the table finds it.  Rows are equal if their words are, not only their tags.
+`TABLE` uses open addressing and maps rows to local numbers; an entry is (upper half of the hash |
+number + 1).  Entries are in groups of eight, filled from the front, which one vector instruction
+compares; a full group overflows into the next one.  The *upper* bits of the hash select the group,
+so a table can be doubled in place, in one pass, without reading the arena.  Invariant: each row is
+in the arena once, and the table finds it.  Rows are equal if their words are, not only their tags.
 """
 
 import numpy as np
 from numba import njit
 
 from .fields import ARENA, BITS, COMPARED, GROUP, GROUP_BYTES, MAX_PROBE, NARROW_WORDS, TABLE, WORDS
-from .instructions import BLOCK_WORDS, copy2, copy4, differ2, differ_block, fold, get, hash_block, lowest, put, tagged, vacant
+from .instructions import (
+    BLOCK_WORDS,
+    copy2,
+    copy4,
+    differ2,
+    differ_block,
+    fold,
+    get,
+    hash_block,
+    lowest,
+    put,
+    tagged,
+    vacant,
+)
 from .kernel_code import kernel
 
 HALF = np.uint64(32)
@@ -26,12 +40,14 @@ CALLED = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "
 INLINED = {"forceinline": True, **CALLED}
 
 
-# -- rows ------------------------------------------------------------------------------------------------------------------
+# rows
 
 
 @njit(**INLINED)
 def mix_bits(word):
-    """A bijection on 64-bit words in which each input bit affects all output bits (multiply, shift, xor)."""
+    """A bijection on 64-bit words in which each input bit affects all output bits (multiply, shift,
+    xor).
+    """
     word = (word ^ (word >> HALF)) * MULTIPLIER
     word = (word ^ (word >> HALF)) * MULTIPLIER
     return word ^ (word >> HALF)
@@ -42,7 +58,8 @@ def digest(row, words):
     """The hash of a row; its upper half, the tag, is never 0."""
     mixed = SEED
     if words > NARROW_WORDS:
-        last = words - BLOCK_WORDS if words > BLOCK_WORDS else 0  # the last block may overlap the one before
+        # the last block may overlap the one before
+        last = words - BLOCK_WORDS if words > BLOCK_WORDS else 0
         i = 0
         while i < last:
             mixed = fold(mixed ^ hash_block(row + 8 * i, BLOCK_WORDS), MULTIPLIER)
@@ -64,9 +81,11 @@ def owner(mixed, parts):
 @njit(**INLINED)
 def differ(a, b, words):
     """0 if two rows are equal."""
-    different, i = np.int64(0), 0
+    different = np.int64(0)
+    i = 0
     if words >= 4:
-        last = words - BLOCK_WORDS if words > BLOCK_WORDS else 0  # the last block may overlap the one before
+        # the last block may overlap the one before
+        last = words - BLOCK_WORDS if words > BLOCK_WORDS else 0
         while i < last:
             different |= differ_block(a + 8 * i, b + 8 * i, BLOCK_WORDS)
             i += BLOCK_WORDS
@@ -102,14 +121,18 @@ def less(a, b, words):
 
 @njit(**INLINED)
 def group_of(mixed, bits):
-    """Offset in the table of the group where a search for this hash begins; the table has 2**bits groups."""
+    """Offset in the table of the group where a search for this hash begins; the table has 2**bits
+    groups.
+    """
     return np.int64(mixed >> np.uint64(64 - bits)) * GROUP_BYTES
 
 
 @njit(**CALLED)
 def add_entry(table, bits, entry):
     """Adds the entry of a new row.  Returns how many groups it lies beyond its home group."""
-    offset, mask, away = group_of(entry, bits), (GROUP_BYTES << bits) - 1, 0
+    offset = group_of(entry, bits)
+    mask = (GROUP_BYTES << bits) - 1
+    away = 0
     free = vacant(table + offset)
     while free == 0:
         offset = (offset + GROUP_BYTES) & mask
@@ -127,12 +150,14 @@ def entry_count(group):
 
 @njit(**CALLED)
 def split_group(table, bits, group):
-    """Moves the entries of a group of the old table to two groups of the new one, which has 2**bits groups.  Returns the
-    greatest probe distance.
+    """Moves the entries of a group of the old table to two groups of the new one, which has 2**bits
+    groups.  Returns the greatest probe distance.
     """
     farthest = 0
-    old, even = table + group * GROUP_BYTES, table + 2 * group * GROUP_BYTES
-    in_even, in_odd = entry_count(even), entry_count(even + GROUP_BYTES)
+    old = table + group * GROUP_BYTES
+    even = table + 2 * group * GROUP_BYTES
+    in_even = entry_count(even)
+    in_odd = entry_count(even + GROUP_BYTES)
     for i in range(GROUP):
         entry = get(old, i)
         if entry == 0:
@@ -143,7 +168,8 @@ def split_group(table, bits, group):
         if odd < 0 or odd > 1 or fill == GROUP:  # overflowed from another group, or into the next
             away = add_entry(table, bits, entry)
             farthest = away if away > farthest else farthest
-            in_even, in_odd = entry_count(even), entry_count(even + GROUP_BYTES)
+            in_even = entry_count(even)
+            in_odd = entry_count(even + GROUP_BYTES)
         else:
             put(even + odd * GROUP_BYTES, fill, entry)
             in_odd += odd
@@ -153,13 +179,18 @@ def split_group(table, bits, group):
 
 @kernel("int64(int64[::1], int64, int64)")
 def double_table(p, held, room):
-    """Doubles the table in place, from its end: an entry of group g moves to about 2g, which holds only moved entries.
+    """Doubles the table in place, from its end: an entry of group g moves to about 2g, which holds
+    only moved entries.
 
-    That fails only for g < 2 * MAX_PROBE, and for entries that wrapped around.  These are first moved to `held`, and
+    That fails only for g < 2 * MAX_PROBE, and for entries that wrapped around.  These are first
+    moved to `held`, and
     inserted last.  Returns 0, or the words that `held` needs if its `room` is too small.
     """
-    table, bits = p[TABLE], p[BITS]
-    groups, far, farthest = 1 << bits, p[MAX_PROBE], 0
+    table = p[TABLE]
+    bits = p[BITS]
+    groups = 1 << bits
+    far = p[MAX_PROBE]
+    farthest = 0
     low = 2 * far + 2 if 2 * far + 2 < groups else groups
     if low * GROUP > room:
         return low * GROUP
@@ -173,14 +204,16 @@ def double_table(p, held, room):
         if get(held, slot):
             away = add_entry(table, bits + 1, get(held, slot))
             farthest = away if away > farthest else farthest
-    p[BITS], p[MAX_PROBE] = bits + 1, farthest
+    p[BITS] = bits + 1
+    p[MAX_PROBE] = farthest
     return 0
 
 
 @njit(**CALLED)
 def seek(table, bits, arena, words, compared, row, mixed):
     """The local number of the row with this hash, or -1."""
-    mask, offset = (GROUP_BYTES << bits) - 1, group_of(mixed, bits)
+    mask = (GROUP_BYTES << bits) - 1
+    offset = group_of(mixed, bits)
     while True:
         alike = tagged(table + offset, mixed)
         while alike:

@@ -8,7 +8,8 @@ from llvmlite import ir
 from numba import types
 from numba.extending import intrinsic
 
-_I8, _I64 = ir.IntType(8), ir.IntType(64)
+_I8 = ir.IntType(8)
+_I64 = ir.IntType(64)
 
 
 @intrinsic
@@ -16,7 +17,9 @@ def get_byte(_context: Any, address: Any) -> Any:
     """The byte at an address."""
 
     def emit(_c: Any, builder: Any, _s: Any, args: Any) -> Any:
-        return builder.zext(builder.load(builder.inttoptr(args[0], _I8.as_pointer()), typ=_I8, align=1), _I64)
+        return builder.zext(
+            builder.load(builder.inttoptr(args[0], _I8.as_pointer()), typ=_I8, align=1), _I64
+        )
 
     return types.int64(types.int64), emit
 
@@ -26,7 +29,9 @@ def put_byte(_context: Any, address: Any, value: Any) -> Any:
     """Store the lowest byte of a number."""
 
     def emit(context: Any, builder: Any, _s: Any, args: Any) -> Any:
-        builder.store(builder.trunc(args[1], _I8), builder.inttoptr(args[0], _I8.as_pointer()), align=1)
+        builder.store(
+            builder.trunc(args[1], _I8), builder.inttoptr(args[0], _I8.as_pointer()), align=1
+        )
         return context.get_dummy_value()
 
     return types.void(types.int64, types.int64), emit

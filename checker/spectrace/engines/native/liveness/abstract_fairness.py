@@ -1,7 +1,7 @@
 """Checks the fairness conditions of abstract specs over the states that a search has found.
 
-There are far fewer abstract states and steps than concrete ones, so the definition can evaluate the fairness conditions once for
-each distinct one.
+There are far fewer abstract states and steps than concrete ones, so the definition can evaluate the
+fairness conditions once for each distinct one.
 """
 
 from __future__ import annotations
@@ -26,12 +26,20 @@ from spectrace.engines.refinement import report_refinement_violation, run_refine
 from spectrace.engines.results import Limits, Result, Trace
 
 
-def check_abstract_fairness(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
-    """Checks the fairness of the abstract specs after a search that found no violation, and updates its result.
+def check_abstract_fairness(
+    exploration: Exploration, result: Result, limits: Limits | None
+) -> Result:
+    """Checks the fairness of the abstract specs after a search that found no violation, and updates
+    its result.
 
-    A fairness condition may refer to a single identity, so the states are needed without symmetry reduction.
+    A fairness condition may refer to a single identity, so the states are needed without symmetry
+    reduction.
     """
-    plain = Exploration(exploration.instance, symmetry=False, deadlock=False) if exploration.symmetry else exploration
+    plain = (
+        Exploration(exploration.instance, symmetry=False, deadlock=False)
+        if exploration.symmetry
+        else exploration
+    )
 
     def look() -> Result:
         again = plain.run(remaining_limits(result, limits)) if plain is not exploration else result
@@ -41,7 +49,11 @@ def check_abstract_fairness(exploration: Exploration, result: Result, limits: Li
         with enforce_deadline(plain.end), plain.search.halting():
             edges = LivenessGraph(plain)
             for r in exploration.instance.refinements:
-                trace = AbstractFairnessChecker(edges, r).counterexample() if any(a.fair for a in r.abstract.actions) else None
+                trace = (
+                    AbstractFairnessChecker(edges, r).counterexample()
+                    if any(a.fair for a in r.abstract.actions)
+                    else None
+                )
                 if trace is not None:
                     return report_refinement_violation(result, r, trace)
         return conclude_liveness(result)
@@ -53,7 +65,9 @@ def check_abstract_fairness(exploration: Exploration, result: Result, limits: Li
             plain.close()
 
 
-def representatives(instance: Instance, conditions: Iterable[FairnessCondition]) -> Iterator[FairnessCondition]:
+def representatives(
+    instance: Instance, conditions: Iterable[FairnessCondition]
+) -> Iterator[FairnessCondition]:
     """The conditions up to renaming of identities: symmetric ones have the same verdict."""
     ordered = sorted(conditions, key=lambda p: p.order)
     return skip_symmetric(instance, ordered, key=lambda p: (p.process, p.action, p.strong, p.given))
@@ -63,30 +77,45 @@ class AbstractFairnessChecker:
     """Checks the fairness of one abstract spec."""
 
     def __init__(self, edges: LivenessGraph, r: BoundRefinement) -> None:
-        self.edges, self.conditions = edges, AbstractFairness(r)
+        self.edges = edges
+        self.conditions = AbstractFairness(r)
         check = RefinementChecker(edges.exploration, r)
         f = RefinementFunctions(check)
-        found = [check.images(part, f, np.arange(part.count, dtype=np.int64)) for part in edges.partitions]
+        found = [
+            check.images(part, f, np.arange(part.count, dtype=np.int64))
+            for part in edges.partitions
+        ]
         rows, self.image = np.unique(np.concatenate(found), axis=0, return_inverse=True)
         self.image = self.image.reshape(-1)
         self.states = [check.abstract.layout.unpack([int(w) for w in row]) for row in rows]
         sources = np.repeat(self.image, np.diff(edges.ends))
-        self.pairs, self.pair = np.unique(sources * len(rows) + self.image[edges.targets], return_inverse=True)
+        self.pairs, self.pair = np.unique(
+            sources * len(rows) + self.image[edges.targets], return_inverse=True
+        )
 
     def counterexample(self) -> Trace | None:
         """A short fair behaviour that breaks a fairness condition of the abstract spec."""
         possible = [self.conditions.possible(s) for s in self.states]
         steps = [divmod(int(x), len(self.states)) for x in self.pairs]
-        met = [self.conditions.met(self.states[a], self.states[b]) if a != b else frozenset() for a, b in steps]
-        for p in representatives(self.edges.instance, frozenset[FairnessCondition]().union(*possible)):
-            trace = self._lasso(p, np.array([p in x for x in possible]), np.array([p in x for x in met], bool))
+        met = [
+            self.conditions.met(self.states[a], self.states[b]) if a != b else frozenset()
+            for a, b in steps
+        ]
+        for p in representatives(
+            self.edges.instance, frozenset[FairnessCondition]().union(*possible)
+        ):
+            trace = self._lasso(
+                p, np.array([p in x for x in possible]), np.array([p in x for x in met], bool)
+            )
             if trace is not None:
                 return trace
         return None
 
     def _lasso(self, p: FairnessCondition, possible: Any, met: Any) -> Trace | None:
-        """A fair behaviour that violates the abstract fairness condition p by never taking a step that fulfils it.  possible: for
-        each abstract state, whether p is enabled.  met: for each abstract step, whether it fulfils p."""
+        """A fair behaviour that violates the abstract fairness condition p by never taking a step
+        that fulfils it.  possible: for each abstract state, whether p is enabled.  met: for each
+        abstract step, whether it fulfils p.
+        """
         enabled = possible[self.image]
         stays = np.ones(len(enabled), bool) if p.strong else enabled
         marks = (stays * (g.BEGINS | g.STAYS) | enabled * g.VISITS).astype(np.uint8)

@@ -1,4 +1,7 @@
-"""Recomputes the outgoing edges of the states of one partition (kernels/graph.py).  Each partition can have its own thread."""
+"""Recomputes the outgoing edges of the states of one partition (kernels/graph.py).
+
+Each partition can have its own thread.
+"""
 
 from __future__ import annotations
 
@@ -12,9 +15,12 @@ from spectrace.engines.native.kernels import graph_fields as g
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.searching.memory import Region, address_of
 
-GRAPH_KERNELS, CYCLE_KERNELS = get_kernels("graph"), get_kernels("cycles")
+GRAPH_KERNELS = get_kernels("graph")
+CYCLE_KERNELS = get_kernels("cycles")
 
-FAIR, WAY = "fair#", "way#"  # variables of a labelled program (see edges.py)
+# variables of a labelled program (see edges.py)
+FAIR = "fair#"
+WAY = "way#"
 FIRST_CAP = 4 * g.BATCH  # initial capacity of the successor buffer
 FIRST_ROOM = 1 << 10  # initial capacity of the tables of ways and of permutations
 RECENT_ROWS = 1 << 12  # size of a cache of successors, to avoid canonising one repeatedly
@@ -26,7 +32,8 @@ class RowTable:
     """A hash table that numbers distinct rows of words, for the kernels."""
 
     def __init__(self, words: int) -> None:
-        self.words, self.count = words, 0
+        self.words = words
+        self.count = 0
         self.rows, self.slots = self._room(FIRST_ROOM)
 
     def _room(self, rows: int) -> tuple[Array, Array]:
@@ -43,22 +50,37 @@ class RowTable:
         while len(self.rows) < self.count + other.count:
             self.grow(self.count)
         numbers = np.zeros(other.count, np.int32)
-        self.count = GRAPH_KERNELS.merge(address_of(other.rows), self.rows, self.slots, self.count, numbers)
+        self.count = GRAPH_KERNELS.merge(
+            address_of(other.rows), self.rows, self.slots, self.count, numbers
+        )
         return numbers
 
 
 class LabelledActions:
-    """The actions of a labelled program as the kernels call them, with buffers for one thread.  `words`: the words of a state
-    without its labels.  `symmetric`: successors are made canonical."""
+    """The actions of a labelled program as the kernels call them, with buffers for one thread.
+    `words`: the words of a state without its labels.  `symmetric`: successors are made
+    canonical.
+    """
 
-    def __init__(self, expand: int, actions: int, places: StateLayout, words: int, symmetric: bool) -> None:
-        self.places, self.words, self.symmetric = places, words, symmetric
+    def __init__(
+        self, expand: int, actions: int, places: StateLayout, words: int, symmetric: bool
+    ) -> None:
+        self.places = places
+        self.words = words
+        self.symmetric = symmetric
         self.q = q = np.zeros(g.Q_FIELDS, np.int64)
-        self.row, self.stats = np.zeros(places.words, np.uint64), np.zeros(max(1, actions), np.int64)
-        self.event, self.recent = np.zeros(4, np.int64), np.zeros(RECENT_ROWS * (words + 1), np.uint64)
-        q[g.EXPAND], q[g.WIDTH], q[g.RECENT_MASK] = expand, places.words, RECENT_ROWS - 1
-        q[g.ROW], q[g.STATS], q[g.EVENT], q[g.RECENT] = map(address_of, (self.row, self.stats, self.event, self.recent))
-        q[g.FAIR], q[g.LABEL] = places.slots[FAIR].word, places.slots[WAY].word
+        self.row = np.zeros(places.words, np.uint64)
+        self.stats = np.zeros(max(1, actions), np.int64)
+        self.event = np.zeros(4, np.int64)
+        self.recent = np.zeros(RECENT_ROWS * (words + 1), np.uint64)
+        q[g.EXPAND] = expand
+        q[g.WIDTH] = places.words
+        q[g.RECENT_MASK] = RECENT_ROWS - 1
+        q[g.ROW], q[g.STATS], q[g.EVENT], q[g.RECENT] = map(
+            address_of, (self.row, self.stats, self.event, self.recent)
+        )
+        q[g.FAIR] = places.slots[FAIR].word
+        q[g.LABEL] = places.slots[WAY].word
         q[g.LABEL_WORDS] = places.words - places.slots[WAY].word
         self.enlarge(FIRST_CAP)
 
@@ -67,20 +89,27 @@ class LabelledActions:
         self.out = np.zeros((cap + 1) * self.places.words, np.uint64)
         self.looked_up = np.zeros((2, cap), np.uint64)
         self.forms = np.zeros(cap * self.words if self.symmetric else 0, np.uint64)
-        self.q[g.OUT], self.q[g.CAP], self.q[g.FORMS] = address_of(self.out), cap, address_of(self.forms)
+        self.q[g.OUT], self.q[g.CAP], self.q[g.FORMS] = (
+            address_of(self.out),
+            cap,
+            address_of(self.forms),
+        )
         self.q[g.HASHES], self.q[g.ROWS] = map(address_of, self.looked_up)
 
 
 class EdgeCollector:
-    """The edges from the states of one partition, indexed by global state number.  `most`: an upper bound on the number of
-    edges."""
+    """The edges from the states of one partition, indexed by global state number.  `most`: an upper
+    bound on the number of edges.
+    """
 
     def __init__(self, caller: LabelledActions, states: int, most: int, elements: int) -> None:
-        self.caller, self.ends = caller, np.zeros(states + 1, np.int64)
+        self.caller = caller
+        self.ends = np.zeros(states + 1, np.int64)
         self.memory = [Region(4 * (most + 1), 4 * (most + 1)) for _ in range(1 + caller.symmetric)]
         self.targets, *turns = (m.view(np.int32, most + 1) for m in self.memory)
         self.turns = turns[0] if turns else np.zeros(0, np.int32)
-        self.ways, self.permutations = RowTable(int(caller.q[g.LABEL_WORDS])), RowTable(max(1, elements))
+        self.ways = RowTable(int(caller.q[g.LABEL_WORDS]))
+        self.permutations = RowTable(max(1, elements))
 
     def run(self, parts: Array, firsts: Array, part: int, idle: Array) -> None:
         """Computes the edges.  Ends early if the search is halted."""
@@ -96,7 +125,8 @@ class EdgeCollector:
                 self.caller.enlarge(2 * int(at[g.NEED]))
             else:
                 (self.ways if status == g.LABELS_FULL else self.permutations).grow()
-        self.ways.count, self.permutations.count = int(at[g.LABELS]), int(at[g.PERMUTATIONS])
+        self.ways.count = int(at[g.LABELS])
+        self.permutations.count = int(at[g.PERMUTATIONS])
         last = self.ends[firsts[part + 1]]
         self.targets, self.turns = self.targets[:last], self.turns[:last]
 

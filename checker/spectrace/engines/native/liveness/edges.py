@@ -1,7 +1,9 @@
-"""The state graph for liveness checking, rebuilt from the states that a search has found.  See kernels/graph.py.
+"""The state graph for liveness checking, rebuilt from the states that a search has found.  See
+kernels/graph.py.
 
-Fairness refers to a "way" of an action: the action with the values of its parameters.  So the actions are compiled again as a
-labelled program, which writes the way into extra variables after each successor's state.
+Fairness refers to a "way" of an action: the action with the values of its parameters.  So the
+actions are compiled again as a labelled program, which writes the way into extra variables after
+each successor's state.
 """
 
 from __future__ import annotations
@@ -28,7 +30,14 @@ from spectrace.core.typed.renaming import close_under_renamings
 from spectrace.core.typed.values import Id, Rec
 from spectrace.engines.native.codegen.compile import compile_program
 from spectrace.engines.native.kernels import fields as k
-from spectrace.engines.native.liveness.edge_collector import FAIR, GRAPH_KERNELS, WAY, Array, EdgeCollector, LabelledActions
+from spectrace.engines.native.liveness.edge_collector import (
+    FAIR,
+    GRAPH_KERNELS,
+    WAY,
+    Array,
+    EdgeCollector,
+    LabelledActions,
+)
 from spectrace.engines.native.run import Exploration
 
 DEGREE = types.Int(0, 2)
@@ -37,19 +46,24 @@ MAX_WAYS = 50_000  # ways of actions, including their images under renaming
 
 
 class TooManyPermutations(Exception):
-    """Tracking identities through the symmetry-reduced graph would cost more than exploring without symmetry."""
+    """Tracking identities through the symmetry-reduced graph would cost more than exploring without
+    symmetry.
+    """
 
 
 def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple[int, Fairness]]]:
-    """The program whose fair steps are labelled with their way; its state layout, including the labels; and for each kind of
-    label, the index of the action and its fairness."""
+    """The program whose fair steps are labelled with their way; its state layout, including the
+    labels; and for each kind of label, the index of the action and its fairness.
+    """
     kinds: list[tuple[int, Fairness, ProgramAction, types.Record]] = []
     for n, (a, lowered) in enumerate(zip(program.instance.actions, program.actions, strict=True)):
         for f in a.fair:
             fields = () if f.joint else tuple((str(i), e.type) for i, e in enumerate(lowered.way))
             kinds.append((n, f, lowered, types.Record(f"way {len(kinds)}", fields)))
     union = types.Union((types.Record("no way", ()), *(record for *_, record in kinds)))
-    actions = [low for a, low in zip(program.instance.actions, program.actions, strict=True) if not a.fair]
+    actions = [
+        low for a, low in zip(program.instance.actions, program.actions, strict=True) if not a.fair
+    ]
     for _, f, lowered, record in kinds:
         way = ir.Apply(record, "record", () if f.joint else lowered.way, record)
         labels = (
@@ -64,18 +78,34 @@ def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple
     return bare_program(program, places, tuple(actions)), places, [(n, f) for n, f, *_ in kinds]
 
 
-def bare_program(program: Program, places: StateLayout, actions: tuple[ProgramAction, ...] = ()) -> Program:
+def bare_program(
+    program: Program, places: StateLayout, actions: tuple[ProgramAction, ...] = ()
+) -> Program:
     """A program of these actions and variables, without initial states and properties."""
-    return replace(program, vars=places.types, initial=(), actions=actions, predicates=(), steps=(), bound=None, terminal=FALSE)
+    return replace(
+        program,
+        vars=places.types,
+        initial=(),
+        actions=actions,
+        predicates=(),
+        steps=(),
+        bound=None,
+        terminal=FALSE,
+    )
 
 
 class LivenessGraph:
-    """The graph of the states that a search has found.  See kernels/graph.py for what the arrays mean."""
+    """The graph of the states that a search has found.
+
+    See kernels/graph.py for what the arrays mean.
+    """
 
     def __init__(self, exploration: Exploration, own: bool = False) -> None:
         """own: build only the edges of actions and handlers, not those of faults."""
         assert exploration.search and exploration.outcome and not exploration.forgetting
-        self.exploration, self.search, self.instance = exploration, exploration.search, exploration.instance
+        self.exploration = exploration
+        self.search = exploration.search
+        self.instance = exploration.instance
         self.partitions = exploration.search.partitions
         self.parts = np.stack([part.p for part in self.partitions])
         self.firsts = np.array([0, *accumulate(part.count for part in self.partitions)], np.int64)
@@ -86,23 +116,35 @@ class LivenessGraph:
         self._ways: dict[bytes, Rec] = {}
         if own:
             mine = [a.kind in ("action", "handler") for a in self.instance.actions]
-            actions = tuple(a for a, is_mine in zip(self.program.actions, mine, strict=True) if is_mine)
+            actions = tuple(
+                a for a, is_mine in zip(self.program.actions, mine, strict=True) if is_mine
+            )
             program = replace(program, actions=actions)
         if len(self.elements) > MAX_ELEMENTS:
             raise TooManyPermutations
         self.size = self.peak = 0  # bytes of the edges; the most bytes in use at one time
         expand = self.compile(program, self.places)["expand"]
         callers = [
-            LabelledActions(expand, len(program.actions), self.places, self.words, self.symmetric) for _ in self.partitions
+            LabelledActions(expand, len(program.actions), self.places, self.words, self.symmetric)
+            for _ in self.partitions
         ]
         self.caller = callers[0]
-        self._build(callers, exploration.outcome.transitions * max([1, *(len(a.fair) for a in self.instance.actions)]))
+        self._build(
+            callers,
+            exploration.outcome.transitions
+            * max([1, *(len(a.fair) for a in self.instance.actions)]),
+        )
 
-    def compile(self, program: Program, places: StateLayout, extra: dict[str, list[ir.Expr]] | None = None) -> dict[str, int]:
+    def compile(
+        self, program: Program, places: StateLayout, extra: dict[str, list[ir.Expr]] | None = None
+    ) -> dict[str, int]:
         """The addresses of the functions of a program."""
-        found = compile_program(program, False, extra, places=places, seconds=self.exploration.seconds)
+        found = compile_program(
+            program, False, extra, places=places, seconds=self.exploration.seconds
+        )
         self.search.halt_with(found.halts)
-        self.exploration.compiled.engines += found.engines  # kept alive: the search writes to their halt flags
+        # kept alive: the search writes to their halt flags
+        self.exploration.compiled.engines += found.engines
         return found.addresses
 
     # ── building the edges ──
@@ -112,7 +154,9 @@ class LivenessGraph:
         return self.exploration.symmetry
 
     def need(self, size: int) -> None:
-        """Raises MemoryLimitExceeded if `size` bytes do not fit beside the edges within the memory limit of the search."""
+        """Raises MemoryLimitExceeded if `size` bytes do not fit beside the edges within the memory
+        limit of the search.
+        """
         size += self.size
         if size > sum(part.memory - part.used_bytes for part in self.partitions):
             raise MemoryLimitExceeded
@@ -123,7 +167,9 @@ class LivenessGraph:
         several = len(callers) > 1
         self.need((9 + 8 * several) * self.count + 4 * (1 + self.symmetric) * (1 + several) * most)
         self.idle = np.zeros(self.count, np.uint8)
-        surveys = [EdgeCollector(caller, self.count, most, len(self.elements)) for caller in callers]
+        surveys = [
+            EdgeCollector(caller, self.count, most, len(self.elements)) for caller in callers
+        ]
 
         def run(part: int) -> None:
             surveys[part].run(self.parts, self.firsts, part, self.idle)
@@ -132,17 +178,29 @@ class LivenessGraph:
             list((pool.map if pool else map)(run, range(len(surveys))))
         self.search.check_halt(True)
         first, *others = surveys
-        self.ways, found = first.ways, first.permutations
-        self.ends, self.targets, self.turns = first.ends, first.targets, first.turns
+        self.ways = first.ways
+        found = first.permutations
+        self.ends = first.ends
+        self.targets = first.targets
+        self.turns = first.turns
         if others:
             for part, other in enumerate(others, 1):
                 self.ways.merge(other.ways)
-                numbers, (begin, end) = found.merge(other.permutations), self.firsts[part : part + 2] + 1
+                numbers = found.merge(other.permutations)
+                (begin, end) = self.firsts[part : part + 2] + 1
                 self.ends[begin:end] = other.ends[begin:end] + self.ends[begin - 1]
                 other.turns = numbers[other.turns]
-            self.targets, self.turns = (np.concatenate([getattr(s, name) for s in surveys]) for name in ("targets", "turns"))
-        self.size = self.peak = sum(x.nbytes for x in (self.ends, self.idle, self.targets, self.turns))
-        offsets = np.repeat(self._offsets, list(self.instance.sorts.values())) if self.symmetric else np.zeros(1, np.int64)
+            self.targets, self.turns = (
+                np.concatenate([getattr(s, name) for s in surveys]) for name in ("targets", "turns")
+            )
+        self.size = self.peak = sum(
+            x.nbytes for x in (self.ends, self.idle, self.targets, self.turns)
+        )
+        offsets = (
+            np.repeat(self._offsets, list(self.instance.sorts.values()))
+            if self.symmetric
+            else np.zeros(1, np.int64)
+        )
         self.permutations = np.ascontiguousarray(found.rows[: found.count] + offsets, np.int32)
 
     @property
@@ -165,7 +223,9 @@ class LivenessGraph:
     def state(self, state: int) -> State:
         """The values of the variables."""
         part, local = self.place(state)
-        return self.exploration.compiled.layout.unpack([int(w) for w in self.partitions[part].rows()[local]])
+        return self.exploration.compiled.layout.unpack(
+            [int(w) for w in self.partitions[part].rows()[local]]
+        )
 
     @property
     def sources(self) -> Array:
@@ -175,8 +235,13 @@ class LivenessGraph:
     @cached_property
     def parents(self) -> Array:
         """The state from which the search found each one, or NO_PARENT."""
-        parents, n = np.concatenate([part.parent_ids() for part in self.partitions]).astype(np.int64), len(self.partitions)
-        return parents if n == 1 else np.where(parents == k.NO_PARENT, parents, self.firsts[parents % n] + parents // n)
+        parents = np.concatenate([part.parent_ids() for part in self.partitions]).astype(np.int64)
+        n = len(self.partitions)
+        return (
+            parents
+            if n == 1
+            else np.where(parents == k.NO_PARENT, parents, self.firsts[parents % n] + parents // n)
+        )
 
     @cached_property
     def order(self) -> tuple[Array, Array]:
@@ -192,7 +257,11 @@ class LivenessGraph:
     @cached_property
     def elements(self) -> list[Id]:
         """The identities, in the order in which the search numbers them; none without symmetry."""
-        return [Id(sort, i) for sort, size in self.instance.sorts.items() for i in range(size)] if self.symmetric else []
+        return (
+            [Id(sort, i) for sort, size in self.instance.sorts.items() for i in range(size)]
+            if self.symmetric
+            else []
+        )
 
     @property
     def _offsets(self) -> list[int]:
@@ -200,7 +269,9 @@ class LivenessGraph:
 
     @cached_property
     def neighbours(self) -> list[dict[Id, Id]]:
-        """The adjacent transpositions: each identity but the last swapped with the next (empty if their sorts differ)."""
+        """The adjacent transpositions: each identity but the last swapped with the next (empty if
+        their sorts differ).
+        """
         pairs = zip(self.elements, self.elements[1:], strict=False)
         return [{a: b, b: a} if a.sort == b.sort else {} for a, b in pairs]
 
@@ -208,14 +279,19 @@ class LivenessGraph:
         """Decodes a row of the table of ways."""
         key = row.tobytes()
         if key not in self._ways:
-            self._ways[key] = read(np.frombuffer(key, np.uint64).tolist(), 0, 0, self.places.types[WAY])
+            self._ways[key] = read(
+                np.frombuffer(key, np.uint64).tolist(), 0, 0, self.places.types[WAY]
+            )
         return self._ways[key]
 
     @cached_property
     def exchanged(self) -> tuple[list[Rec], Array]:
-        """The ways of fair actions in order of their numbers, closed under renaming; and for each way, the number of its image
-        under each adjacent transposition."""
-        ways, numbers = close_under_renamings(map(self.way, self.ways.rows[: self.ways.count]), self.neighbours, MAX_WAYS)
+        """The ways of fair actions in order of their numbers, closed under renaming; and for each
+        way, the number of its image under each adjacent transposition.
+        """
+        ways, numbers = close_under_renamings(
+            map(self.way, self.ways.rows[: self.ways.count]), self.neighbours, MAX_WAYS
+        )
         if len(numbers) < len(ways):
             raise TooManyPermutations
         return ways, np.array(numbers, np.int32).reshape(len(ways), len(self.neighbours))
@@ -230,8 +306,10 @@ class LivenessGraph:
         """The edges from a state, each with the fair way that it takes."""
         part, local = self.place(state)
         count = GRAPH_KERNELS.successors(self.partitions[part].p, self.caller.q, local)
-        fair, way = self.places.slots[FAIR].word, self.places.slots[WAY].word
+        fair = self.places.slots[FAIR].word
+        way = self.places.slots[WAY].word
         rows = self.caller.out.reshape(-1, self.places.words)[:count]
-        changed = rows[(rows[:, : self.words] != self.caller.row[: self.words]).any(axis=1)]  # a copy
+        # a copy
+        changed = rows[(rows[:, : self.words] != self.caller.row[: self.words]).any(axis=1)]
         for edge, row in enumerate(changed, int(self.ends[state])):
             yield edge, self.way(row[way:]) if row[fair] else None

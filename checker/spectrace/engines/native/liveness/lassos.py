@@ -1,4 +1,6 @@
-"""Finds fair lassos in the graph of the states that a search has found: a path to a state, and a fair cycle from there."""
+"""Finds fair lassos in the graph of the states that a search has found: a path to a state, and a
+fair cycle from there.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +9,12 @@ from functools import cached_property
 
 import numpy as np
 
-from spectrace.core.semantics.lasso import MAX_EXHAUSTIVE_STEPS, CycleSearch, Lasso, find_shortest_lasso
+from spectrace.core.semantics.lasso import (
+    MAX_EXHAUSTIVE_STEPS,
+    CycleSearch,
+    Lasso,
+    find_shortest_lasso,
+)
 from spectrace.core.typed.renaming import find_orbits
 from spectrace.engines.native.kernels import graph_fields as g
 from spectrace.engines.native.kernels.fields import NO_PARENT
@@ -24,20 +31,28 @@ class LassoFinder:
     """The fair lassos of a graph."""
 
     def __init__(self, edges: LivenessGraph) -> None:
-        self.edges, self.search = edges, edges.search
+        self.edges = edges
+        self.search = edges.search
 
     def find(
-        self, marks: Array, moves: Array = NO_MOVES, left_out: Array | None = None, may_begin_in_cycle: bool = False
+        self,
+        marks: Array,
+        moves: Array = NO_MOVES,
+        left_out: Array | None = None,
+        may_begin_in_cycle: bool = False,
     ) -> tuple[Lasso, GraphWalk] | None:
-        """A short lasso that starts in a node marked BEGINS, then stays in nodes marked STAYS, and visits a node marked VISITS
-        infinitely often.
+        """A short lasso that starts in a node marked BEGINS, then stays in nodes marked STAYS, and
+        visits a node marked VISITS infinitely often.
 
-        `marks`: one for each node; modified in place.  `moves`: see kernels/cycles.py.  `left_out`: for each edge, whether the
-        lasso must avoid it once it has begun.  Such an edge still counts as enabled for fairness.
+        `marks`: one for each node; modified in place.  `moves`: see kernels/cycles.py.  `left_out`:
+        for each edge, whether the lasso must avoid it once it has begun.  Such an edge still counts
+        as enabled for fairness.
         `may_begin_in_cycle`: see `Shape`.
         """
         edges = self.edges
-        targets = edges.targets if left_out is None else np.where(left_out, np.int32(-1), edges.targets)
+        targets = (
+            edges.targets if left_out is None else np.where(left_out, np.int32(-1), edges.targets)
+        )
         idle = edges.idle if moves.shape[1] == 1 else np.repeat(edges.idle, moves.shape[1])
         marks[(idle != 0) & (marks & (g.STAYS | g.VISITS) == g.STAYS | g.VISITS)] |= g.STOPS
         zone = np.where(marks & g.STAYS, np.int32(1), np.int32(-1))
@@ -57,15 +72,18 @@ class LassoFinder:
 
         stems = self._stems(marks, targets, moves, walk)
         early_stems = self._early_stems(marks, walk) if may_begin_in_cycle else ()
-        found = find_shortest_lasso(stems, cycle, early_stems, lambda n: bool(marks[walk.node(n)] & g.BEGINS))
+        found = find_shortest_lasso(
+            stems, cycle, early_stems, lambda n: bool(marks[walk.node(n)] & g.BEGINS)
+        )
         return None if found is None else (found, walk)
 
     # ── fair components ──
 
     @cached_property
     def _exchanged(self) -> tuple[Array, int]:
-        """The image of each way of an action under each adjacent transposition, and the number of orbits of ways.  The table
-        has no columns if all orbits are trivial."""
+        """The image of each way of an action under each adjacent transposition, and the number of
+        orbits of ways.  The table has no columns if all orbits are trivial.
+        """
         if self.edges.symmetric:
             _, exchanged = self.edges.exchanged
             fewest = len(find_orbits(exchanged.tolist()))
@@ -74,22 +92,42 @@ class LassoFinder:
         return np.zeros((self.edges.ways.count, 0), np.int32), self.edges.ways.count
 
     def _mark_fair(self, marks: Array, zone: Array, targets: Array, moves: Array) -> None:
-        """Marks the nodes that a fair behaviour can visit infinitely often, by refining strongly connected components."""
-        edges, n = self.edges, len(zone)
+        """Marks the nodes that a fair behaviour can visit infinitely often, by refining strongly
+        connected components.
+        """
+        edges = self.edges
+        n = len(zone)
         exchanged, fewest = self._exchanged
-        strong, named = any(f.strong for _, f in edges.kinds), fewest < len(exchanged)
-        low, pending, members = np.zeros(n, np.int32), np.empty(n, np.int32), np.empty(n, np.int32)
+        strong = any(f.strong for _, f in edges.kinds)
+        named = fewest < len(exchanged)
+        low = np.zeros(n, np.int32)
+        pending = np.empty(n, np.int32)
+        members = np.empty(n, np.int32)
         bounds = np.empty(n // (1 if edges.symmetric else 2) + 2, np.int64)
         scratch = np.empty(n, np.int32), np.empty(n, np.int32), np.empty(n, np.int64)
         width = 1 + len(edges.elements) if named else 1
         edges.need((NODE_BYTES + width) * n)
         memory = Region(n * width, n * width)
         frames = memory.view(np.uint8, n * width).reshape(n, width)
-        facts, merged = np.zeros((len(exchanged), g.COLUMNS), np.int64), np.zeros((g.MERGED_ROWS, 2), np.int64)
-        todo, here, at = np.flatnonzero(zone == 1).astype(np.int32), 1, np.zeros(g.AT_FIELDS, np.int64)
+        facts = np.zeros((len(exchanged), g.COLUMNS), np.int64)
+        merged = np.zeros((g.MERGED_ROWS, 2), np.int64)
+        todo = np.flatnonzero(zone == 1).astype(np.int32)
+        here = 1
+        at = np.zeros(g.AT_FIELDS, np.int64)
         while len(todo):
             count = CYCLE_KERNELS.components(
-                edges.ends, targets, edges.turns, moves, zone, here, todo, low, pending, members, bounds, *scratch
+                edges.ends,
+                targets,
+                edges.turns,
+                moves,
+                zone,
+                here,
+                todo,
+                low,
+                pending,
+                members,
+                bounds,
+                *scratch,
             )
             again = np.empty(len(todo), np.int32)
             at[g.AT] = at[g.REMAINING] = 0
@@ -100,29 +138,44 @@ class LassoFinder:
             ):  # fmt: skip
                 self.search.check_halt(status == g.BUFFER_FULL)
                 edges.caller.enlarge(2 * int(at[g.NEED]))
-            todo, here = again[: at[g.REMAINING]], here + 1
+            todo = again[: at[g.REMAINING]]
+            here = here + 1
 
     # ── stems ──
 
-    def _stems(self, marks: Array, targets: Array, moves: Array, walk: GraphWalk) -> Iterator[list[int]]:
+    def _stems(
+        self, marks: Array, targets: Array, moves: Array, walk: GraphWalk
+    ) -> Iterator[list[int]]:
         """Short paths to the nearest nodes where a fair behaviour can stay forever."""
-        edges, n, cases = self.edges, len(marks), moves.shape[1]
+        edges = self.edges
+        n = len(marks)
+        cases = moves.shape[1]
         if not (marks & (g.STOPS | g.RECURRENT)).any():
             return
-        before, queue, found = np.zeros(n, np.int32), np.empty(n, np.int32), np.zeros(MAX_EXHAUSTIVE_STEPS, np.int64)
-        count = CYCLE_KERNELS.nearest(edges.ends, targets, edges.turns, moves, marks, *edges.order, before, queue, found)
+        before = np.zeros(n, np.int32)
+        queue = np.empty(n, np.int32)
+        found = np.zeros(MAX_EXHAUSTIVE_STEPS, np.int64)
+        count = CYCLE_KERNELS.nearest(
+            edges.ends, targets, edges.turns, moves, marks, *edges.order, before, queue, found
+        )
         for end in found[:count]:
             node, way = int(end), list[int]()  # edges
             while before[node] > 0:
                 last = int(before[node]) - 1
                 way.append(
-                    next(e for e in self._between(last // cases, node // cases, targets) if walk.node_after(last, e) == node)
+                    next(
+                        e
+                        for e in self._between(last // cases, node // cases, targets)
+                        if walk.node_after(last, e) == node
+                    )
                 )
                 node = last
             yield self._stem(node, way, walk)
 
     def _early_stems(self, marks: Array, walk: GraphWalk) -> Iterator[list[int]]:
-        """Shortest paths to the nodes that a fair behaviour can visit infinitely often, whatever they pass on the way."""
+        """Shortest paths to the nodes that a fair behaviour can visit infinitely often, whatever
+        they pass on the way.
+        """
         order, _ = self.edges.order
         is_endless = marks.reshape(-1, walk.cases)[order] & g.RECURRENT
         for position in np.flatnonzero(is_endless)[:MAX_EXHAUSTIVE_STEPS]:
@@ -130,7 +183,9 @@ class LassoFinder:
             yield self._stem(int(order[rank]) * walk.cases + case, [], walk)
 
     def _stem(self, node: int, way: list[int], walk: GraphWalk) -> list[int]:
-        """A shortest path to a node, continued by the edges of `way`, which lists the last one first."""
+        """A shortest path to a node, continued by the edges of `way`, which lists the last one
+        first.
+        """
         edges = self.edges
         state, case = divmod(node, walk.cases)
         while (parent := int(edges.parents[state])) != NO_PARENT:

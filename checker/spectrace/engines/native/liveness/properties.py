@@ -1,4 +1,6 @@
-"""Checks liveness and `recoverable` properties over the graph of the states that a search has found."""
+"""Checks liveness and `recoverable` properties over the graph of the states that a search has
+found.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +21,12 @@ from spectrace.core.typed.model import Temporal
 from spectrace.core.typed.renaming import close_under_renamings, find_orbits
 from spectrace.core.typed.symmetry import skip_symmetric
 from spectrace.core.typed.traversal import subst
-from spectrace.engines.liveness import conclude_liveness, mark_unfinished, remaining_limits, report_liveness_violation
+from spectrace.engines.liveness import (
+    conclude_liveness,
+    mark_unfinished,
+    remaining_limits,
+    report_liveness_violation,
+)
 from spectrace.engines.native.jit.compiled import MAX_PREDICATES
 from spectrace.engines.native.kernels import graph_fields as g
 from spectrace.engines.native.kernels.fields import NO_PARENT
@@ -32,7 +39,9 @@ from spectrace.engines.results import Result, Trace
 
 
 def check_liveness(exploration: Exploration, result: Result) -> Result:
-    """Checks the temporal properties after a search that found no violation, and updates its result."""
+    """Checks the temporal properties after a search that found no violation, and updates its
+    result.
+    """
     try:
         with enforce_deadline(exploration.end):
             return LivenessChecker(exploration).result(result)
@@ -51,7 +60,11 @@ def _without_symmetry(exploration: Exploration, result: Result) -> Result:
     plain = Exploration(exploration.instance, symmetry=False, deadlock=False)
     try:
         again = plain.run(remaining_limits(result, exploration.limits))
-        return mark_unfinished(result, again.stopped_by) if again.stopped_by is not None else check_liveness(plain, result)
+        return (
+            mark_unfinished(result, again.stopped_by)
+            if again.stopped_by is not None
+            else check_liveness(plain, result)
+        )
     finally:
         plain.close()
 
@@ -61,7 +74,9 @@ class LivenessChecker:
 
     def __init__(self, exploration: Exploration) -> None:
         assert exploration.search
-        self.exploration, self.search, self.instance = exploration, exploration.search, exploration.instance
+        self.exploration = exploration
+        self.search = exploration.search
+        self.instance = exploration.instance
 
     def result(self, result: Result) -> Result:
         started = time.perf_counter()
@@ -71,7 +86,9 @@ class LivenessChecker:
                 if trace is not None:
                     return report_liveness_violation(result, t, trace)
         result.seconds["endless"] = time.perf_counter() - started
-        result.peak_memory_bytes = max(result.peak_memory_bytes, self.search.used_bytes + self.edges.peak)
+        result.peak_memory_bytes = max(
+            result.peak_memory_bytes, self.search.used_bytes + self.edges.peak
+        )
         return conclude_liveness(result)
 
     def counterexample(self, t: Temporal) -> Trace | None:
@@ -89,42 +106,70 @@ class LivenessChecker:
 
     @cached_property
     def _truths(self) -> tuple[StateLayout, dict[str, int]]:
-        """Compiles the conditions of all properties.  Returns a layout with extra slots for the variables of the outer
-        `forall`, and the addresses of the functions."""
-        base, low = state_layout(self.exploration.program.vars), Lowering(self.instance)
-        words, slots, types, functions = base.words, dict(base.slots), dict(base.types), dict[str, list[ir.Expr]]()
+        """Compiles the conditions of all properties.  Returns a layout with extra slots for the
+        variables of the outer `forall`, and the addresses of the functions.
+        """
+        base = state_layout(self.exploration.program.vars)
+        low = Lowering(self.instance)
+        words = base.words
+        slots = dict(base.slots)
+        types = dict(base.types)
+        functions = dict[str, list[ir.Expr]]()
         for n, t in enumerate(self.instance.temporal):
             names: dict[str, ir.Expr] = {}
             for name, domain in t.binders:
                 kind, var = domain.type.elem, f"{name} of {t.name}"  # type: ignore[attr-defined]
                 names[name] = ir.Read(kind, var)
-                slots[var], types[var] = Slot(words, 0), kind
+                slots[var] = Slot(words, 0)
+                types[var] = kind
                 words += layout(kind).words if layout(kind).wide else 1
             both = [low.total(subst(e, names)) for e in (t.first, t.then or t.first)]
             functions.setdefault(f"truths{2 * n // MAX_PREDICATES}", []).extend(both)
         places = StateLayout(words, slots, types)
-        return places, self.edges.compile(bare_program(self.exploration.program, places), places, functions)
+        return places, self.edges.compile(
+            bare_program(self.exploration.program, places), places, functions
+        )
 
     def marks(self, t: Temporal, envs: list[Env]) -> Array:
-        """The marks (kernels/graph_fields.py) of each state, for each valuation of the outer `forall`."""
-        (places, functions), n = self._truths, self.instance.temporal.index(t)
+        """The marks (kernels/graph_fields.py) of each state, for each valuation of the outer
+        `forall`.
+        """
+        (places, functions) = self._truths
+        n = self.instance.temporal.index(t)
         names = [f"{name} of {t.name}" for name, _ in t.binders]
-        given = [[w for var, v in zip(names, env.values(), strict=True) for w in pack(places.types[var], v)] for env in envs]
+        given = [
+            [
+                w
+                for var, v in zip(names, env.values(), strict=True)
+                for w in pack(places.types[var], v)
+            ]
+            for env in envs
+        ]
         values = np.array(given, np.uint64).astype(np.int64).reshape(len(envs), -1)
-        row, place = np.zeros(places.words, np.uint64), places.slots[names[0]].word if names else 0
+        row = np.zeros(places.words, np.uint64)
+        place = places.slots[names[0]].word if names else 0
         truth = np.zeros((self.edges.count, len(envs)), np.uint8)
-        function, bit = functions[f"truths{2 * n // MAX_PREDICATES}"], 2 * n % MAX_PREDICATES
+        function = functions[f"truths{2 * n // MAX_PREDICATES}"]
+        bit = 2 * n % MAX_PREDICATES
         for part, first in zip(self.edges.partitions, self.edges.firsts, strict=False):
             mine = truth[first : first + part.count]
             self.search.check_halt(
-                GRAPH_KERNELS.evaluate_cases(part.p, function, bit, address_of(row), place, values, mine) == part.count
+                GRAPH_KERNELS.evaluate_cases(
+                    part.p, function, bit, address_of(row), place, values, mine
+                )
+                == part.count
             )
         if t.kind == "recoverable":
             return np.where(truth & 1, g.STAYS | g.VISITS, g.STAYS).astype(np.uint8)
-        shape, marks = SHAPES[t.kind], np.zeros(4, np.uint8)
+        shape = SHAPES[t.kind]
+        marks = np.zeros(4, np.uint8)
         for bits in range(4):
             now = bool(bits & 1), bool(bits & 2)
-            marks[bits] = g.STAYS * shape.stays(*now) | g.BEGINS * shape.begins(*now) | g.VISITS * shape.visits(*now)
+            marks[bits] = (
+                g.STAYS * shape.stays(*now)
+                | g.BEGINS * shape.begins(*now)
+                | g.VISITS * shape.visits(*now)
+            )
         found: Array = marks[truth]
         if shape.initially:
             found[self.edges.parents != NO_PARENT] &= ~g.BEGINS
@@ -133,8 +178,10 @@ class LivenessChecker:
     # ── liveness ──
 
     def cases(self, t: Temporal) -> Iterator[tuple[list[Env], Array]]:
-        """Yields groups of valuations of the outer `forall`, each with its `moves`: how permutations map the valuations to each
-        other (see kernels/cycles.py).  With symmetry a group is a whole orbit; without, one representative of an orbit."""
+        """Yields groups of valuations of the outer `forall`, each with its `moves`: how
+        permutations map the valuations to each other (see kernels/cycles.py).  With symmetry a
+        group is a whole orbit; without, one representative of an orbit.
+        """
         if not self.exploration.symmetry:
             yield from (([env], NO_MOVES) for env in representatives(self.instance, t))
             return
@@ -142,7 +189,9 @@ class LivenessChecker:
         found, numbers = close_under_renamings(envs, self.edges.neighbours)
         for orbit in find_orbits(numbers):
             moves = np.zeros((len(self.edges.permutations), len(orbit)), np.int32)
-            exchanged = np.searchsorted(orbit, np.array([numbers[n] for n in orbit])).astype(np.int32)
+            exchanged = np.searchsorted(orbit, np.array([numbers[n] for n in orbit])).astype(
+                np.int32
+            )
             CYCLE_KERNELS.rename_all(self.edges.permutations, exchanged, self.edges.scratch, moves)
             yield [envs[found[n]] for n in orbit], moves
 
@@ -150,7 +199,8 @@ class LivenessChecker:
         """A short counterexample."""
         early = SHAPES[t.kind].may_begin_in_cycle
         every = (
-            self.lassos.find(self.marks(t, envs).reshape(-1), moves, may_begin_in_cycle=early) for envs, moves in self.cases(t)
+            self.lassos.find(self.marks(t, envs).reshape(-1), moves, may_begin_in_cycle=early)
+            for envs, moves in self.cases(t)
         )
         found = [x for x in every if x is not None]
         if not found:
@@ -167,20 +217,31 @@ class LivenessChecker:
         return self.edges if own else LivenessGraph(self.exploration, own=True)
 
     def _unrecoverable(self, t: Temporal) -> Trace | None:
-        """A shortest behaviour to a state from which the condition of the `recoverable` property is unreachable."""
-        edges, marks = self._own_edges, self.marks(t, [{}]).reshape(-1)
+        """A shortest behaviour to a state from which the condition of the `recoverable` property is
+        unreachable.
+        """
+        edges = self._own_edges
+        marks = self.marks(t, [{}]).reshape(-1)
         cut_steps = np.flatnonzero(edges.targets < 0)  # the way back may lead through one
         marks[np.searchsorted(edges.ends, cut_steps, "right") - 1] |= g.VISITS
-        starts, sources = np.zeros(edges.count + 1, np.int64), np.empty(len(edges.targets), np.int32)
+        starts = np.zeros(edges.count + 1, np.int64)
+        sources = np.empty(len(edges.targets), np.int32)
         queue = np.empty(edges.count, np.int32)
-        if GRAPH_KERNELS.mark_reaching(edges.ends, edges.targets, marks, starts, sources, queue) == edges.count:
+        if (
+            GRAPH_KERNELS.mark_reaching(edges.ends, edges.targets, marks, starts, sources, queue)
+            == edges.count
+        ):
             return None
         order, _ = edges.order
-        return self.exploration.trace(edges.search_id(int(order[np.flatnonzero(marks[order] & g.RECURRENT == 0)[0]])))
+        return self.exploration.trace(
+            edges.search_id(int(order[np.flatnonzero(marks[order] & g.RECURRENT == 0)[0]]))
+        )
 
 
 def representatives(instance: Instance, t: Temporal) -> Iterator[Env]:
-    """The valuations of the outer `forall`, up to renaming of identities: symmetric ones have the same verdict."""
+    """The valuations of the outer `forall`, up to renaming of identities: symmetric ones have the
+    same verdict.
+    """
     return skip_symmetric(instance, quantifier_cases(t), key=lambda env: tuple(env.values()))
 
 

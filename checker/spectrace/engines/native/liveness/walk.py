@@ -1,7 +1,7 @@
 """Walks through the graph of the states that a search has found.
 
-With symmetry a state in the graph stands for its orbit, and identities change their names from step to step.  A walk undoes these
-renamings, so it is a real behaviour.
+With symmetry a state in the graph stands for its orbit, and identities change their names from step
+to step.  A walk undoes these renamings, so it is a real behaviour.
 """
 
 from __future__ import annotations
@@ -22,16 +22,23 @@ from spectrace.engines.native.liveness.edge_collector import Array
 from spectrace.engines.native.liveness.edges import LivenessGraph
 from spectrace.engines.results import Trace
 
-Place = tuple[int, tuple[int, ...], int]  # (state, the walk's name for each identity in it, case of the property)
+# (state, the walk's name for each identity in it, case of the property)
+Place = tuple[int, tuple[int, ...], int]
 
 
 class GraphWalk:
-    """Follows edges from one `Place` to the next, and numbers the places in the order visited.  Its methods take and return
-    places as these numbers.  `targets`, `moves`: see kernels/graph.py and kernels/cycles.py."""
+    """Follows edges from one `Place` to the next, and numbers the places in the order visited.  Its
+    methods take and return places as these numbers.  `targets`, `moves`: see kernels/graph.py and
+    kernels/cycles.py.
+    """
 
     def __init__(self, edges: LivenessGraph, targets: Array, moves: Array) -> None:
-        self.edges, self.targets, self.moves, self.cases = edges, targets, moves, int(moves.shape[1])
-        self.places, self.numbers = list[Place](), dict[Place, int]()
+        self.edges = edges
+        self.targets = targets
+        self.moves = moves
+        self.cases = int(moves.shape[1])
+        self.places = list[Place]()
+        self.numbers = dict[Place, int]()
         self.known: dict[int, list[tuple[int | None, frozenset[FairnessCondition]]]] = {}
         self.conditions: dict[tuple[Rec, tuple[int, ...]], frozenset[FairnessCondition]] = {}
         self.states: dict[int, State] = {}
@@ -48,7 +55,8 @@ class GraphWalk:
 
     def after(self, n: int, edge: int) -> int:
         """The place to which an edge leads."""
-        (_, names, case), target = self.places[n], int(self.edges.targets[edge])
+        (_, names, case) = self.places[n]
+        target = int(self.edges.targets[edge])
         if not names:
             return self.number((target, names, case))
         turn = int(self.edges.turns[edge])
@@ -74,7 +82,8 @@ class GraphWalk:
 
     def following(self, n: int) -> Iterator[int]:
         """The places to which steps lead."""
-        self.edges.search.check_halt(True)  # the search for a cycle may take long, and Ctrl-C only sets a flag
+        # the search for a cycle may take long, and Ctrl-C only sets a flag
+        self.edges.search.check_halt(True)
         first, last = self.edges.ends[self.places[n][0] :][:2].tolist()
         return (self.after(n, edge) for edge in range(first, last) if self.targets[edge] >= 0)
 
@@ -88,13 +97,18 @@ class GraphWalk:
     def _steps(self, n: int) -> Iterator[tuple[int | None, frozenset[FairnessCondition]]]:
         state, names, _ = self.places[n]
         for edge, way in self.edges.steps(state):
-            yield None if self.targets[edge] < 0 else self.after(n, edge), self._fulfilled(way, names)
+            yield (
+                None if self.targets[edge] < 0 else self.after(n, edge),
+                self._fulfilled(way, names),
+            )
 
     def _fulfilled(self, way: Rec | None, names: tuple[int, ...]) -> frozenset[FairnessCondition]:
         if way is None:
             return frozenset()
         if (way, names) not in self.conditions:
-            self.conditions[way, names] = frozenset([self.edges.condition(rename_identities(way, self._renaming(names)))])
+            self.conditions[way, names] = frozenset(
+                [self.edges.condition(rename_identities(way, self._renaming(names)))]
+            )
         return self.conditions[way, names]
 
     def _renaming(self, names: tuple[int, ...]) -> dict[Id, Id]:
@@ -105,28 +119,42 @@ class GraphWalk:
         if state not in self.states:
             self.states[state] = self.edges.state(state)
         how = self._renaming(names)
-        return {var: rename_identities(v, how) for var, v in self.states[state].items()} if how else self.states[state]
+        return (
+            {var: rename_identities(v, how) for var, v in self.states[state].items()}
+            if how
+            else self.states[state]
+        )
 
     def same(self, a: int, b: int) -> bool:
         """Are the states at two places equal?"""
         return a == b or (self.places[a][0] == self.places[b][0] and self.state(a) == self.state(b))
 
     def trace(self, lasso: Lasso) -> Trace:
-        """The lasso replayed by the definition.  Identities are renumbered in the order in which the steps mention them."""
+        """The lasso replayed by the definition.
+
+        Identities are renumbered in the order in which the steps mention them.
+        """
         found = replay_lasso(self.edges.instance, lasso, self.state)
         if not self.edges.symmetric:
             return found
-        seen = [x for s in found for x in identities_in((tuple(v for _, v in s.binders), s.received))]
+        seen = [
+            x for s in found for x in identities_in((tuple(v for _, v in s.binders), s.received))
+        ]
         names = display_names(self.edges.instance, found.initial, seen)
 
         def renamed_condition(p: FairnessCondition) -> FairnessCondition:
             return replace(p, given=rename_identities(p.given, names))
 
         fair = {renamed_condition(p): why for p, why in lasso.fair.items()}
-        cycle = [(n, frozenset(map(renamed_condition, conditions_met))) for n, conditions_met in lasso.cycle]
+        cycle = [
+            (n, frozenset(map(renamed_condition, conditions_met)))
+            for n, conditions_met in lasso.cycle
+        ]
         other = Lasso(lasso.stem, cycle, fair)
         return replay_lasso(
-            self.edges.instance, other, lambda n: {var: rename_identities(v, names) for var, v in self.state(n).items()}
+            self.edges.instance,
+            other,
+            lambda n: {var: rename_identities(v, names) for var, v in self.state(n).items()},
         )
 
 

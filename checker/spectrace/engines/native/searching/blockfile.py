@@ -1,6 +1,8 @@
-"""Append-only files of sorted rows, in blocks that can be read independently (see kernels/blocks.py).
+"""Append-only files of sorted rows, in blocks that can be read independently (see
+kernels/blocks.py).
 
-Invariant: an index that `put` returned stays valid.  Several threads may read and add at the same time.  The index has
+Invariant: an index that `put` returned stays valid.  Several threads may read and add at the same
+time.  The index has
 a checksum of each block, which is verified whenever the block is read.
 """
 
@@ -45,17 +47,28 @@ def sort(rows: Rows) -> None:
     if words == 1:
         rows[:, 0].sort()
         return
-    spare, groups = np.zeros(words, np.uint64), np.zeros((2, b.DIGITS), np.int64)
-    BLOCK_KERNELS.sort(address_of(rows), n, words, address_of(spare), groups, np.empty((n // b.SHORT_RUN + 1, 3), np.int64))
+    spare = np.zeros(words, np.uint64)
+    groups = np.zeros((2, b.DIGITS), np.int64)
+    BLOCK_KERNELS.sort(
+        address_of(rows),
+        n,
+        words,
+        address_of(spare),
+        groups,
+        np.empty((n // b.SHORT_RUN + 1, 3), np.int64),
+    )
 
 
 def merge_rows(pieces: Iterable[Rows], words: int) -> Rows:
     """Merges sorted lists and removes duplicates.  The result may alias one of the inputs."""
     todo = sorted((rows for rows in pieces if len(rows)), key=len)
     while len(todo) > 1:
-        first, second = todo.pop(0), todo.pop(0)
+        first = todo.pop(0)
+        second = todo.pop(0)
         out = np.empty((len(first) + len(second), words), np.uint64)
-        n = BLOCK_KERNELS.merge(address_of(first), len(first), address_of(second), len(second), words, address_of(out))
+        n = BLOCK_KERNELS.merge(
+            address_of(first), len(first), address_of(second), len(second), words, address_of(out)
+        )
         todo.append(out[:n])
     return todo[0] if todo else np.empty((0, words), np.uint64)
 
@@ -66,7 +79,10 @@ def count_less(rows: Rows, row: Rows) -> int:
 
 
 def open_file(path: Path) -> int:
-    """Opens a file for reading and writing, creating it if necessary.  Returns its descriptor.  Raises OSError."""
+    """Opens a file for reading and writing, creating it if necessary.
+
+    Returns its descriptor.  Raises OSError.
+    """
     return os.open(path, os.O_RDWR | os.O_CREAT, 0o666)
 
 
@@ -75,15 +91,23 @@ def write(file: int, data: NDArray[Any], at: int) -> None:
     rest = memoryview(data.reshape(-1).view(np.uint8).data)
     while rest:
         written = os.pwrite(file, rest, at)
-        rest, at = rest[written:], at + written
+        rest = rest[written:]
+        at = at + written
 
 
 def pack_rows(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
-    """Packs sorted rows into blocks.  Returns the bytes, and an index with offsets relative to their start."""
-    (n, words), most = rows.shape, block_rows(rows.shape[1])
+    """Packs sorted rows into blocks.
+
+    Returns the bytes, and an index with offsets relative to their start.
+    """
+    (n, words) = rows.shape
+    most = block_rows(rows.shape[1])
     index = np.empty((-(-n // most), 2 * words + 3), np.uint64)
     data = np.empty(n * words * 8 + n * words // 2 + len(index) + PADDING, np.uint8)
-    size = BLOCK_KERNELS.pack(address_of(rows), n, words, most, address_of(data), address_of(index)) + PADDING
+    size = (
+        BLOCK_KERNELS.pack(address_of(rows), n, words, most, address_of(data), address_of(index))
+        + PADDING
+    )
     BLOCK_KERNELS.checksums(address_of(data), 0, address_of(index), len(index), words, True)
     data[size - PADDING : size] = 0
     return data[:size], index
@@ -97,10 +121,18 @@ def without_checksums(index: Index) -> Index:
 
 
 class BlockFile:
-    """A file of blocks.  size: its valid length in bytes; the rest is truncated.  spare: bytes to leave free on the disk."""
+    """A file of blocks.
+
+    size: its valid length in bytes; the rest is truncated.  spare: bytes to leave free on the
+    disk.
+    """
 
     def __init__(self, path: Path, words: int, size: int = 0, spare: int = 0) -> None:
-        self.path, self.words, self.size, self.spare, self.most = path, words, size, spare, block_rows(words)
+        self.path = path
+        self.words = words
+        self.size = size
+        self.spare = spare
+        self.most = block_rows(words)
         self._file = open_file(path)
         self._lock = threading.Lock()
         os.ftruncate(self._file, size)
@@ -118,7 +150,8 @@ class BlockFile:
         if self.spare and shutil.disk_usage(self.path.parent).free < self.spare + len(data):
             raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(self.path))
         with self._lock:
-            at, self.size = self.size, self.size + len(data)
+            at = self.size
+            self.size = self.size + len(data)
         write(self._file, data, at)
         placed = index.copy()
         placed[:, 2 * self.words + b.OFFSET] += np.uint64(at)
@@ -135,24 +168,37 @@ class BlockFile:
         n = 0
         for data, start, some in self._spans(index):
             to = address + 8 * self.words * n
-            n += BLOCK_KERNELS.unpack(address_of(data), start, address_of(some), len(some), self.words, to)
+            n += BLOCK_KERNELS.unpack(
+                address_of(data), start, address_of(some), len(some), self.words, to
+            )
         return n
 
     def mark(self, index: Index, rows: Rows, marks: NDArray[np.uint8]) -> None:
         """Sets `marks` for each of the sorted rows that occurs in these blocks.  Raises OSError."""
         found = np.empty(len(index), np.int64)
         given = address_of(rows), len(rows)
-        count = BLOCK_KERNELS.candidate_blocks(address_of(index), len(index), self.words, *given, address_of(found))
+        count = BLOCK_KERNELS.candidate_blocks(
+            address_of(index), len(index), self.words, *given, address_of(found)
+        )
         room = np.empty((self.most, self.words), np.uint64)
         for data, start, some in self._spans(index[found[:count]]):
             BLOCK_KERNELS.mark_known(
-                address_of(data), start, address_of(some), len(some), self.words, *given, marks, address_of(room)
+                address_of(data),
+                start,
+                address_of(some),
+                len(some),
+                self.words,
+                *given,
+                marks,
+                address_of(room),
             )
 
     def add_checksums(self, index: Index) -> None:
         """Completes an index that was read from a file.  Raises OSError, Unusable."""
         for data, start, some in self._unverified_spans(index):
-            BLOCK_KERNELS.checksums(address_of(data), start, address_of(some), len(some), self.words, True)
+            BLOCK_KERNELS.checksums(
+                address_of(data), start, address_of(some), len(some), self.words, True
+            )
 
     def verify(self, index: Index) -> None:
         """Raises Unusable if one of these blocks is damaged."""
@@ -160,9 +206,14 @@ class BlockFile:
             pass
 
     def _spans(self, index: Index) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
-        """Reads nearby blocks together.  Yields the bytes, their offset in the file, and the index of their blocks."""
+        """Reads nearby blocks together.
+
+        Yields the bytes, their offset in the file, and the index of their blocks.
+        """
         for data, start, some in self._unverified_spans(index):
-            if BLOCK_KERNELS.checksums(address_of(data), start, address_of(some), len(some), self.words, False):
+            if BLOCK_KERNELS.checksums(
+                address_of(data), start, address_of(some), len(some), self.words, False
+            ):
                 raise damage_error(self.path)
             yield data, start, some
 

@@ -1,6 +1,7 @@
 """Checksums of the files of a search, and the error for a file that does not match its own.
 
-A single changed bit can turn a violation into `holds`, so nothing that was stored is used unchecked.
+A single changed bit can turn a violation into `holds`, so nothing that was stored is used
+unchecked.
 """
 
 from __future__ import annotations
@@ -20,11 +21,17 @@ class CheckpointError(Error):
 
 
 def damage_error(path: Path, how: str = "its checksum does not match") -> CheckpointError:
-    return CheckpointError(f"{path} is damaged: {how}", "restore the folder from a copy, or start the search again in a new one")
+    return CheckpointError(
+        f"{path} is damaged: {how}",
+        "restore the folder from a copy, or start the search again in a new one",
+    )
 
 
 def checksum_of_file(path: Path, start: int, end: int, previous: int = 0) -> int:
-    """The CRC-32 of a range of bytes, continued from that of the bytes before it.  Raises CheckpointError, OSError."""
+    """The CRC-32 of a range of bytes, continued from that of the bytes before it.
+
+    Raises CheckpointError, OSError.
+    """
     checksum = previous
     with path.open("rb") as file:
         file.seek(start)
@@ -38,7 +45,10 @@ def checksum_of_file(path: Path, start: int, end: int, previous: int = 0) -> int
 
 
 def verify_file(path: Path, size: int, expected: int | None) -> int:
-    """Returns the CRC-32 of the first `size` bytes.  `expected` is None in earlier formats.  Raises CheckpointError, OSError."""
+    """Returns the CRC-32 of the first `size` bytes.
+
+    `expected` is None in earlier formats.  Raises CheckpointError, OSError.
+    """
     checksum = checksum_of_file(path, 0, size)
     if expected not in (None, checksum):
         raise damage_error(path)

@@ -1,10 +1,12 @@
 """The search from disk, for states that do not fit into memory.
 
-Each finished level is sorted and stored in blocks (levels.py).  Threads read the last level in chunks.  Each inserts successors
-into its own partition, which holds nothing else, and writes them sorted to a file when its memory is full.  At the end of
+Each finished level is sorted and stored in blocks (levels.py).  Threads read the last level in
+chunks.  Each inserts successors into its own partition, which holds nothing else, and writes them
+sorted to a file when its memory is full.  At the end of
 the level all these lists are merged, and states of earlier levels are dropped.
 
-Invariant: counts, events and paths are those of a search in memory.  A path is found backwards, level by level.
+Invariant: counts, events and paths are those of a search in memory.  A path is found backwards,
+level by level.
 """
 
 from __future__ import annotations
@@ -23,18 +25,39 @@ from numpy.typing import NDArray
 
 from spectrace.base.limits import Limits, Progress
 from spectrace.engines.native.kernels import fields as k
-from spectrace.engines.native.searching.blockfile import BLOCK_KERNELS, BlockFile, Index, block_rows, count_less, merge_rows, sort
+from spectrace.engines.native.searching.blockfile import (
+    BLOCK_KERNELS,
+    BlockFile,
+    Index,
+    block_rows,
+    count_less,
+    merge_rows,
+    sort,
+)
 from spectrace.engines.native.searching.findings import Findings, SearchCounters
 from spectrace.engines.native.searching.levels import DiskLevels
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import FIRST_BITS, FORGET_KERNELS, KERNELS, Kernel, Partition, Rows
-from spectrace.engines.native.searching.search import PROGRESS_SECONDS, REPORTED_LEVELS, SearchOutcome, path_backwards
+from spectrace.engines.native.searching.partition import (
+    FIRST_BITS,
+    FORGET_KERNELS,
+    KERNELS,
+    Kernel,
+    Partition,
+    Rows,
+)
+from spectrace.engines.native.searching.search import (
+    PROGRESS_SECONDS,
+    REPORTED_LEVELS,
+    SearchOutcome,
+    path_backwards,
+)
 from spectrace.engines.native.searching.states import StateStore
 
 CHUNK = 1 << 16  # states that a thread reads at once; fewer with little memory
 MERGE_STATES = 1 << 21  # states that a thread merges at once; fewer with little memory
 SUCCESSOR_SHARE = 0.75  # fraction of the memory for successors; the rest is for merging
-BUFFER_FACTOR = 4  # each thread needs this multiple of its buffers as memory; with less, fewer threads run
+# each thread needs this multiple of its buffers as memory; with less, fewer threads run
+BUFFER_FACTOR = 4
 SLICE_TRANSITIONS = 1 << 20  # transitions between checks of the limits
 PARALLEL_LEVEL = 1 << 16  # level size from which several threads are faster
 
@@ -75,7 +98,8 @@ class FileRun:
     """A sorted list of states in a block file."""
 
     def __init__(self, file: BlockFile, index: Index) -> None:
-        self.file, self.index = file, index
+        self.file = file
+        self.index = index
         self.firsts = np.ascontiguousarray(index[:, : file.words])
 
     def samples(self, _: int) -> Rows:
@@ -88,14 +112,19 @@ class FileRun:
         first = 0 if low is None else max(0, count_less(self.firsts, low) - 1)
         last = len(self.firsts) if high is None else count_less(self.firsts, high)
         rows = self.file.rows(self.index[first:last])
-        return rows[0 if low is None else count_less(rows, low) : None if high is None else count_less(rows, high)]
+        return rows[
+            0 if low is None else count_less(rows, low) : None
+            if high is None
+            else count_less(rows, high)
+        ]
 
 
 class DiskSearch(StateStore):
     """A search from disk.  Call `run` once; then the states can be read until `close`.
 
-    memory: its limit in bytes.  known: the counters and witnesses from before the last level was expanded.  better: as for
-    `Search`."""
+    memory: its limit in bytes.  known: the counters and witnesses from before the last level was
+    expanded.  better: as for `Search`.
+    """
 
     def __init__(
         self,
@@ -110,34 +139,61 @@ class DiskSearch(StateStore):
         better: tuple[float, Callable[[], Kernel]] | None = None,
     ) -> None:
         super().__init__(kernel, int(SUCCESSOR_SHARE * memory))
-        threads = max(1, min(threads, int(SUCCESSOR_SHARE * memory) // (BUFFER_FACTOR * self._parts[0].buffer_bytes)))
+        threads = max(
+            1,
+            min(
+                threads,
+                int(SUCCESSOR_SHARE * memory) // (BUFFER_FACTOR * self._parts[0].buffer_bytes),
+            ),
+        )
         self._share = self._parts[0].memory = int(SUCCESSOR_SHARE * memory) // threads
-        self.limits, self.threads, self.levels, self.progress, self.clock = limits, threads, levels, progress, clock
-        self._end, self._cpu, self.better = clock.end, clock.cpu, better
-        self._parts += [Partition(kernel, 0, 1, self._share, halt=self._halt.cell) for _ in range(threads - 1)]
-        words, rows = kernel.words, block_rows(kernel.words)
+        self.limits = limits
+        self.threads = threads
+        self.levels = levels
+        self.progress = progress
+        self.clock = clock
+        self._end = clock.end
+        self._cpu = clock.cpu
+        self.better = better
+        self._parts += [
+            Partition(kernel, 0, 1, self._share, halt=self._halt.cell) for _ in range(threads - 1)
+        ]
+        words = kernel.words
+        rows = block_rows(kernel.words)
         self._blocks = max(1, min(CHUNK, self._share // (256 * words)) // rows)  # blocks in a chunk
         self._chunk = self._blocks * rows
-        self._merge_rows = max(rows, min(MERGE_STATES, int(memory - SUCCESSOR_SHARE * memory) // threads // (64 * words)))
+        self._merge_rows = max(
+            rows,
+            min(MERGE_STATES, int(memory - SUCCESSOR_SHARE * memory) // threads // (64 * words)),
+        )
         self._runs = BlockFile(levels.folder.path / "runs", words, 0, levels.folder.spare)
         self._run_indices: list[Index] = []
-        self._before, self._known = known, known  # counters at the start, and after the last finished level
+        # counters at the start, and after the last finished level
+        self._before = known
+        self._known = known
         self._found = Findings(kernel.stop, kernel.watch)
         self._rows_by_id: list[tuple[Rows, int]] = []  # states that have an id, with their depths
-        witnesses = {which: (self._new_id(row, depth), depth) for which, (row, depth) in known.witnesses.items()}
+        witnesses = {
+            which: (self._new_id(row, depth), depth)
+            for which, (row, depth) in known.witnesses.items()
+        }
         self._found.restore(witnesses)
-        self._event_rows: dict[int, tuple[int, ...]] = {}  # the least state for each event in this level
+        # the least state for each event in this level
+        self._event_rows: dict[int, tuple[int, ...]] = {}
         self._lock = threading.Lock()
         self._pool = ThreadPoolExecutor(threads)
         self._todo: Iterator[Index] = iter(())
         self._left = self._merged = 0  # states of this level still to expand; new states found
-        self._exhausted, self._peak, self._reported = False, 0, time.perf_counter()
+        self._exhausted = False
+        self._peak = 0
+        self._reported = time.perf_counter()
 
     # -- running
 
     def take(self, levels: Iterable[Iterable[Rows]]) -> str | None:
-        """Stores the first levels.  Their rows may be sorted in place.  Returns the limit or interrupt that stopped it, or
-        None."""
+        """Stores the first levels.  Their rows may be sorted in place.  Returns the limit or
+        interrupt that stopped it, or None.
+        """
         with self._halt(self._end):
             return self._unless_stopped(partial(self._take, levels))
 
@@ -207,14 +263,17 @@ class DiskSearch(StateStore):
     def _expand(self, level: int) -> None:
         """Finds the successors of all states of a level."""
         index = self.levels.level(level)
-        self._left, self._merged = self.levels.sizes[level], 0
+        self._left = self.levels.sizes[level]
+        self._merged = 0
         self._todo = (index[i : i + self._blocks] for i in range(0, len(index), self._blocks))
         for part in self._parts:
             part.put(DEPTH=level, LAST=level, WANT=self._found.want)
         self._each(self._work, self._parts if self._left >= PARALLEL_LEVEL else self._parts[:1])
 
     def _each(self, work: Callable[[Any], Any], items: Iterable[Any]) -> list[Any]:
-        """Calls a function for each item in the thread pool, while the calling thread reports progress."""
+        """Calls a function for each item in the thread pool, while the calling thread reports
+        progress.
+        """
         todo = [self._pool.submit(work, item) for item in items]
         while wait(todo, PROGRESS_SECONDS).not_done:
             self._report()
@@ -273,13 +332,20 @@ class DiskSearch(StateStore):
         part.clear(self._chunk, part.bits)
 
     def _put(self, file: BlockFile, rows: Rows) -> Index:
-        return np.concatenate([file.put(rows[i : i + self._merge_rows]) for i in range(0, len(rows), self._merge_rows)])
+        return np.concatenate(
+            [
+                file.put(rows[i : i + self._merge_rows])
+                for i in range(0, len(rows), self._merge_rows)
+            ]
+        )
 
     # -- merging
 
     def _lists(self) -> list[MemoryRun | FileRun]:
         """The sorted lists of all successors."""
-        lists: list[MemoryRun | FileRun] = [FileRun(self._runs, index) for index in self._run_indices]
+        lists: list[MemoryRun | FileRun] = [
+            FileRun(self._runs, index) for index in self._run_indices
+        ]
         self._run_indices = []
         return lists + [MemoryRun(part.rows()[self._chunk :]) for part in self._parts]
 
@@ -289,7 +355,11 @@ class DiskSearch(StateStore):
         self._runs.cut()
         return np.concatenate(found)
 
-    def _in_ranges(self, lists: list[MemoryRun | FileRun], work: Callable[[tuple[Callable[[], Rows], ...]], Any]) -> list[Any]:
+    def _in_ranges(
+        self,
+        lists: list[MemoryRun | FileRun],
+        work: Callable[[tuple[Callable[[], Rows], ...]], Any],
+    ) -> list[Any]:
         """Splits the sorted lists into common key ranges, and calls `work` for each range."""
         self._note_peak()
         distance = self.levels.file.most
@@ -338,9 +408,11 @@ class DiskSearch(StateStore):
         return len(self._rows_by_id) - 1
 
     def _current_counters(self) -> SearchCounters:
-        parts, before = self._parts, self._before
+        parts = self._parts
+        before = self._before
         witnesses = {
-            which: ([int(w) for w in self._rows_by_id[i][0]], depth) for which, (i, depth) in self._found.witnesses.items()
+            which: ([int(w) for w in self._rows_by_id[i][0]], depth)
+            for which, (i, depth) in self._found.witnesses.items()
         }
         return SearchCounters(
             before.transitions + sum(part.transitions for part in parts),
@@ -352,7 +424,9 @@ class DiskSearch(StateStore):
 
     def _outcome(self, stopped: str | None) -> SearchOutcome:
         self._note_peak()
-        now, distinct, most = self._current_counters(), self.levels.distinct, self.limits.max_states
+        now = self._current_counters()
+        distinct = self.levels.distinct
+        most = self.limits.max_states
         return SearchOutcome(
             distinct=distinct if most is None else min(distinct, most),
             transitions=now.transitions,
@@ -377,12 +451,23 @@ class DiskSearch(StateStore):
         now = time.perf_counter()
         if self.progress and now - self._reported >= PROGRESS_SECONDS:
             self._reported = now
-            sizes, depth = self.levels.sizes, max(0, len(self.levels.sizes) - 1)
+            sizes = self.levels.sizes
+            depth = max(0, len(self.levels.sizes) - 1)
             transitions = self._before.transitions + sum(part.transitions for part in self._parts)
-            states, seconds = self.levels.distinct + self._merged, now - self.clock.began
+            states = self.levels.distinct + self._merged
+            seconds = now - self.clock.began
             disk = self.levels.used_bytes + self._runs.size
             self.progress(
-                Progress(states, transitions, self._left, depth, seconds, self.used_bytes, tuple(sizes[-REPORTED_LEVELS:]), disk)
+                Progress(
+                    states,
+                    transitions,
+                    self._left,
+                    depth,
+                    seconds,
+                    self.used_bytes,
+                    tuple(sizes[-REPORTED_LEVELS:]),
+                    disk,
+                )
             )
 
     # -- the states
@@ -411,7 +496,9 @@ class DiskSearch(StateStore):
             return found
 
         self._halt.clear()
-        return path_backwards(self.kernel, self._share, self.levels.sizes, *self._rows_by_id[state_id], least)
+        return path_backwards(
+            self.kernel, self._share, self.levels.sizes, *self._rows_by_id[state_id], least
+        )
 
     def row(self, state_id: int) -> Rows:
         return self._rows_by_id[state_id][0]
@@ -419,11 +506,18 @@ class DiskSearch(StateStore):
     def _predecessor(self, level: int, row: Rows) -> Rows | None:
         """The first state of a level with a step to this one, if there is one."""
         for part in self._parts:
-            part.recent[:] = self.levels.file.rows(self.levels.level(level)[:1])[0]  # any known state other than `row`
-        index, size = self.levels.level(level), len(self._parts) * self._blocks
+            # any known state other than `row`
+            part.recent[:] = self.levels.file.rows(self.levels.level(level)[:1])[0]
+        index = self.levels.level(level)
+        size = len(self._parts) * self._blocks
         for first in range(0, len(index), size):
-            chunks = [index[i : i + self._blocks] for i in range(first, min(len(index), first + size), self._blocks)]
-            for found in self._pool.map(partial(self._predecessor_in_chunk, row), self._parts, chunks):
+            chunks = [
+                index[i : i + self._blocks]
+                for i in range(first, min(len(index), first + size), self._blocks)
+            ]
+            for found in self._pool.map(
+                partial(self._predecessor_in_chunk, row), self._parts, chunks
+            ):
                 if found is not None:
                     return found
         return None
@@ -458,26 +552,33 @@ class DiskSearch(StateStore):
             yield self.levels.file.rows(self.levels.index[i : i + self._blocks])
 
     def sweep(self, check_address: int, want: int) -> int:
-        hit, part = 0, self._parts[0]
+        hit = 0
+        part = self._parts[0]
         with self.halting():
             for i in range(0, len(self.levels.index), self._blocks):
                 if hit & want == want:
                     break
-                n = self.levels.file.read(self.levels.index[i : i + self._blocks], part.arena.address)
+                n = self.levels.file.read(
+                    self.levels.index[i : i + self._blocks], part.arena.address
+                )
                 hit |= KERNELS.sweep(part.p, check_address, want & ~hit, 0, n)
                 self.check_halt(True)
         return hit
 
     def has_deadlock(self, terminal_address: int, depth: int | None) -> bool:
-        part = max(self._parts, key=lambda part: part.cap)  # its buffer is large enough for the successors of any state
-        stats, event = np.zeros_like(part.stats), np.zeros(4, np.int64)
+        # its buffer is large enough for the successors of any state
+        part = max(self._parts, key=lambda part: part.cap)
+        stats = np.zeros_like(part.stats)
+        event = np.zeros(4, np.int64)
         expanded = len(self.levels.sizes) - (not self._exhausted)
         with self.halting():
             for level in range(expanded if depth is None else min(depth + 1, expanded)):
                 index = self.levels.level(level)
                 for i in range(0, len(index), self._blocks):
                     n = self.levels.file.read(index[i : i + self._blocks], part.arena.address)
-                    found = FORGET_KERNELS.first_stuck(part.p, 0, n, terminal_address, address_of(stats), address_of(event))
+                    found = FORGET_KERNELS.first_stuck(
+                        part.p, 0, n, terminal_address, address_of(stats), address_of(event)
+                    )
                     self.check_halt(found != -2)
                     if found >= 0:
                         return True

@@ -16,8 +16,8 @@ _PLACES = (
 
 @dataclass(frozen=True)
 class SearchEvent:
-    """Why a search stopped: kind "predicate" | "deadlock" | "fault" | "step"; `which` is the number of the predicate, step
-    property or fault site.
+    """Why a search stopped: kind "predicate" | "deadlock" | "fault" | "step"; `which` is the number
+    of the predicate, step property or fault site.
 
     `state_id` is the state, or the source of the step; -1 for a fault in an initial value.
     """
@@ -32,8 +32,10 @@ class SearchEvent:
 class SearchCounters:
     """What a search needs to resume, beside the levels.
 
-    stats: the transitions of each action.  cut: the steps that the bound cut.  outside: the initial states that the bound
-    excludes.  witnesses: for each predicate, the row of a state in which it is true, and its depth."""
+    stats: the transitions of each action.  cut: the steps that the bound cut.  outside: the initial
+    states that the bound excludes.  witnesses: for each predicate, the row of a state in which it
+    is true, and its depth.
+    """
 
     transitions: int = 0
     stats: list[int] = field(default_factory=list)
@@ -43,10 +45,14 @@ class SearchCounters:
 
 
 class Findings:
-    """The events and witnesses found so far.  stop, watch: masks of predicates, as in `Kernel`; want: those still looked for."""
+    """The events and witnesses found so far.
+
+    stop, watch: masks of predicates, as in `Kernel`; want: those still looked for.
+    """
 
     def __init__(self, stop: int, watch: int) -> None:
-        self.stop, self.want = stop, stop | watch
+        self.stop = stop
+        self.want = stop | watch
         self.events: list[SearchEvent] = []
         self.witnesses: dict[int, tuple[int, int]] = {}
 
@@ -56,7 +62,9 @@ class Findings:
         self.want &= ~sum(1 << which for which in witnesses)
 
     def add(self, place: int, state: int, level: int) -> None:
-        """Adds the event or witness that the kernels recorded at this index of EVENT_STATES while they expanded `level`."""
+        """Adds the event or witness that the kernels recorded at this index of EVENT_STATES while
+        they expanded `level`.
+        """
         kind, which = next((kind, place - first) for kind, first in _PLACES if place >= first)
         if kind != "predicate":
             self.events.append(SearchEvent(kind, which, state, level))

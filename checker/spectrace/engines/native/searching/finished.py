@@ -1,4 +1,5 @@
-"""The finished levels of a search that has ended, for a later search that continues from them with another state layout.
+"""The finished levels of a search that has ended, for a later search that continues from them with
+another state layout.
 
 States are numbered as in a checkpoint: level by level, and within a level partition by partition.
 """
@@ -22,7 +23,8 @@ from spectrace.engines.native.searching.partition import Partition, Rows
 
 CONVERT = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 6)
 PIECE_BYTES = 1 << 22  # size of the rows that are converted at once
-OVERHEAD_BYTES = 40  # bytes for a state beside its row, at most: its parent, its share of the table, its new id
+# bytes for a state beside its row, at most: its parent, its share of the table, its new id
+OVERHEAD_BYTES = 40
 
 
 class CarryFailed(Exception):
@@ -32,26 +34,51 @@ class CarryFailed(Exception):
 class FinishedLevels:
     """The rows and parents of the partitions of a search, without their hash tables."""
 
-    def __init__(self, parts: list[Partition], ends: list[list[int]], known: SavedLevels, took: tuple[float, float]) -> None:
-        """ends[level][p]: how many states partition p has at the end of that level.  known: the counters and the witnesses, whose
-        states are given by their ids; its own `ends` is ignored.  took: the wall-clock and CPU seconds of the search."""
+    def __init__(
+        self,
+        parts: list[Partition],
+        ends: list[list[int]],
+        known: SavedLevels,
+        took: tuple[float, float],
+    ) -> None:
+        """ends[level][p]: how many states partition p has at the end of that level.  known: the
+        counters and the witnesses, whose states are given by their ids; its own `ends` is ignored.
+        took: the wall-clock and CPU seconds of the search.
+        """
         self.took = took
-        self.rows, self.parents = [part.rows() for part in parts], [part.parent_ids() for part in parts]
+        self.rows = [part.rows() for part in parts]
+        self.parents = [part.parent_ids() for part in parts]
         self.ends = ends
-        witnesses = {which: (self._number(state), depth) for which, (state, depth) in known.witnesses.items()}
-        self.saved = SavedLevels(list(map(sum, ends)), known.transitions, known.stats, known.cut, known.outside, witnesses)
+        witnesses = {
+            which: (self._number(state), depth) for which, (state, depth) in known.witnesses.items()
+        }
+        self.saved = SavedLevels(
+            list(map(sum, ends)),
+            known.transitions,
+            known.stats,
+            known.cut,
+            known.outside,
+            witnesses,
+        )
 
     @property
     def used_bytes(self) -> int:
-        return sum(rows.nbytes + parents.nbytes for rows, parents in zip(self.rows, self.parents, strict=True))
+        return sum(
+            rows.nbytes + parents.nbytes
+            for rows, parents in zip(self.rows, self.parents, strict=True)
+        )
 
     def close(self) -> None:
         """Frees the memory, even if this object is still referenced."""
-        self.rows, self.parents = [], []
+        self.rows = []
+        self.parents = []
 
     def _offsets(self, level: int) -> list[int]:
-        """For each partition, what to add to the local number of a state in this level to get its global number."""
-        lasts, firsts = self.ends[level], self.ends[level - 1] if level else [0] * len(self.rows)
+        """For each partition, what to add to the local number of a state in this level to get its
+        global number.
+        """
+        lasts = self.ends[level]
+        firsts = self.ends[level - 1] if level else [0] * len(self.rows)
         return [sum(lasts[:me]) + sum(firsts[me + 1 :]) for me in range(len(lasts))]
 
     def _number(self, state: int) -> int:
@@ -59,25 +86,38 @@ class FinishedLevels:
         return place + self._offsets(bisect_right(self.ends, place, key=itemgetter(me)))[me]
 
     def pieces(self, most: int) -> Iterator[tuple[Rows, Ids]]:
-        """All rows in the order of their numbers, with the numbers of their parents; in chunks of at most `most` rows."""
+        """All rows in the order of their numbers, with the numbers of their parents; in chunks of
+        at most `most` rows.
+        """
         n = len(self.rows)
-        spans = self.ends if n > 1 else self.ends[-1:]  # with one partition, ids need no renumbering
+        # with one partition, ids need no renumbering
+        spans = self.ends if n > 1 else self.ends[-1:]
         for level, (firsts, lasts) in enumerate(pairwise([[0] * n, *spans])):
             offsets = np.array(self._offsets(level - 1), np.uint32) if level else None
-            for rows, parents, first, last in zip(self.rows, self.parents, firsts, lasts, strict=True):
+            for rows, parents, first, last in zip(
+                self.rows, self.parents, firsts, lasts, strict=True
+            ):
                 for at in range(first, last, most):
                     some = slice(at, min(last, at + most))
                     ids = parents[some]
-                    yield rows[some], ids if offsets is None else ids // np.uint32(n) + offsets[ids % np.uint32(n)]
+                    yield (
+                        rows[some],
+                        ids
+                        if offsets is None
+                        else ids // np.uint32(n) + offsets[ids % np.uint32(n)],
+                    )
 
 
 @dataclass
 class CarriedLevels:
-    """Finished levels, and the code that converts them.  saved: their counters, with witnesses under the new predicate numbers.
+    """Finished levels, and the code that converts them.  saved: their counters, with witnesses
+    under the new predicate numbers.
 
-    convert: the address of a function (rows, n, out, canonical, plan, halt).  It writes n rows to `out` in the new layout, and
-    calls `canonical(row, row, plan)` on each unless `canonical` is 0.  It returns n, or the number written so far if a value does
-    not fit its new type or the cell `halt` is set.  code: keeps that function alive."""
+    convert: the address of a function (rows, n, out, canonical, plan, halt).  It writes n rows to
+    `out` in the new layout, and calls `canonical(row, row, plan)` on each unless `canonical` is 0.
+    It returns n, or the number written so far if a value does not fit its new type or the cell
+    `halt` is set.  code: keeps that function alive.
+    """
 
     levels: FinishedLevels
     saved: SavedLevels
@@ -89,17 +129,33 @@ class CarriedLevels:
         return self.levels.used_bytes + self.saved.ends[-1] * (8 * words + OVERHEAD_BYTES) < memory
 
     def pieces(self, parts: list[Partition]) -> Iterator[tuple[Rows, Ids]]:
-        """The pieces of `levels`, converted by one thread per partition.  Ends early on a halt.  Raises CarryFailed."""
-        words, convert = parts[0].words, CONVERT(self.convert)
+        """The pieces of `levels`, converted by one thread per partition.
+
+        Ends early on a halt.  Raises CarryFailed.
+        """
+        words = parts[0].words
+        convert = CONVERT(self.convert)
 
         def converted(part: Partition, rows: Rows, out: Rows) -> bool:
             canonical = int(part.p[k.CANON]), int(part.p[k.PLAN])
-            return bool(convert(address_of(rows), len(rows), address_of(out), *canonical, address_of(part.halt)) == len(rows))
+            return bool(
+                convert(
+                    address_of(rows), len(rows), address_of(out), *canonical, address_of(part.halt)
+                )
+                == len(rows)
+            )
 
         with ThreadPoolExecutor(len(parts)) as pool:
             for rows, parents in self.levels.pieces(max(1, PIECE_BYTES // (8 * words))):
-                out, n = np.empty((len(rows), words), np.uint64), 1 if len(rows) < 256 * len(parts) else len(parts)
-                whole = list((pool.map if n > 1 else map)(converted, parts, np.array_split(rows, n), np.array_split(out, n)))
+                out, n = (
+                    np.empty((len(rows), words), np.uint64),
+                    1 if len(rows) < 256 * len(parts) else len(parts),
+                )
+                whole = list(
+                    (pool.map if n > 1 else map)(
+                        converted, parts, np.array_split(rows, n), np.array_split(out, n)
+                    )
+                )
                 if parts[0].halt[0]:
                     return
                 if not all(whole):

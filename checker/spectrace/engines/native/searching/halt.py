@@ -1,8 +1,8 @@
 """Stops machine code at a time limit or at Ctrl-C.
 
-Python handles no signal while a compiled function runs, but another thread can write to memory.  So compiled loops poll a flag (a
-"cell"), and return at once if it is 1; their result is then invalid.  Invariant: a cell stays set until the next `with` block, or
-until `clear`.
+Python handles no signal while a compiled function runs, but another thread can write to memory.  So
+compiled loops poll a flag (a "cell"), and return at once if it is 1; their result is then invalid.
+Invariant: a cell stays set until the next `with` block, or until `clear`.
 """
 
 from __future__ import annotations
@@ -21,8 +21,9 @@ from numpy.typing import NDArray
 
 
 class HaltFlag:
-    """A context manager that sets the cells at a deadline (in `time.perf_counter`) or on Ctrl-C.  A second Ctrl-C raises
-    KeyboardInterrupt."""
+    """A context manager that sets the cells at a deadline (in `time.perf_counter`) or on Ctrl-C.  A
+    second Ctrl-C raises KeyboardInterrupt.
+    """
 
     def __init__(self) -> None:
         self.cell: NDArray[np.int64] = np.zeros(1, np.int64)  # for the search
@@ -47,7 +48,9 @@ class HaltFlag:
         self._watcher.start()
         return self
 
-    def __exit__(self, _k: type[BaseException] | None, _e: BaseException | None, _t: TracebackType | None) -> None:
+    def __exit__(
+        self, _k: type[BaseException] | None, _e: BaseException | None, _t: TracebackType | None
+    ) -> None:
         if self._previous is not None:
             signal.signal(signal.SIGINT, self._previous)  # type: ignore[arg-type]
             signal.set_wakeup_fd(self._wakeup)
@@ -68,8 +71,10 @@ class HaltFlag:
         return self.handled or self.signalled
 
     def _listen(self) -> None:
-        """Makes Ctrl-C set a flag instead of raising in the middle of an update.  The signal also writes a byte to a pipe,
-        which wakes the watching thread while this one runs machine code."""
+        """Makes Ctrl-C set a flag instead of raising in the middle of an update.  The signal also
+        writes a byte to a pipe, which wakes the watching thread while this one runs machine
+        code.
+        """
         if (
             threading.current_thread() is threading.main_thread()
             and signal.getsignal(signal.SIGINT) is signal.default_int_handler

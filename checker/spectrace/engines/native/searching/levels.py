@@ -1,7 +1,8 @@
 """The finished levels of a search on disk, each sorted, and the checkpoint to resume from.
 
-Files: `sorted`, the states in blocks; `index`, the index of these blocks; and `checkpoint.json`, which records how much of both
-is valid, and their checksums.  The first two are append-only; the third is replaced atomically after they have been synced.
+Files: `sorted`, the states in blocks; `index`, the index of these blocks; and `checkpoint.json`,
+which records how much of both is valid, and their checksums.  The first two are append-only; the
+third is replaced atomically after they have been synced.
 """
 
 from __future__ import annotations
@@ -15,7 +16,14 @@ import numpy as np
 
 from spectrace.base.files import flush
 from spectrace.engines.native.kernels import block_fields as b
-from spectrace.engines.native.searching.blockfile import BlockFile, Index, block_rows, open_file, without_checksums, write
+from spectrace.engines.native.searching.blockfile import (
+    BlockFile,
+    Index,
+    block_rows,
+    open_file,
+    without_checksums,
+    write,
+)
 from spectrace.engines.native.searching.checkpoint import SORTED, SearchFolder
 from spectrace.engines.native.searching.checksums import checksum_of_file, damage_error, verify_file
 
@@ -24,13 +32,19 @@ FIRST_BLOCKS = 1 << 10  # initial capacity of the index
 
 
 class DiskLevels:
-    """Levels in an open folder.  sizes: the number of states in each.  places: a hash of the state layout.  saved: what `commit`
-    wrote there before, if anything."""
+    """Levels in an open folder.  sizes: the number of states in each.  places: a hash of the state
+    layout.  saved: what `commit` wrote there before, if anything.
+    """
 
-    def __init__(self, folder: SearchFolder, words: int, places: str, saved: dict[str, Any] | None = None) -> None:
-        self.folder, self.words, self.places = folder, words, places
+    def __init__(
+        self, folder: SearchFolder, words: int, places: str, saved: dict[str, Any] | None = None
+    ) -> None:
+        self.folder = folder
+        self.words = words
+        self.places = places
         self.sizes: list[int] = list(saved["sizes"]) if saved else []
-        self._ends: list[int] = list(saved["blocks"]) if saved else []  # number of blocks up to the end of each level
+        # number of blocks up to the end of each level
+        self._ends: list[int] = list(saved["blocks"]) if saved else []
         self._count = self._saved = self._ends[-1] if saved else 0
         self._index = np.empty((FIRST_BLOCKS + self._count, 2 * words + 3), np.uint64)
         folder.path.mkdir(parents=True, exist_ok=True)
@@ -44,23 +58,31 @@ class DiskLevels:
         self.file = BlockFile(folder.path / "sorted", words, self._bytes, folder.spare)
         self.file.add_checksums(self.index)
         self.committed = saved is not None  # can a later search resume from here?
-        self._last, self._pause = time.perf_counter(), 0.0
+        self._last = time.perf_counter()
+        self._pause = 0.0
 
     def _load(self, checksums: dict[str, Any]) -> None:
-        """Reads the index, and verifies both files if their format has checksums.  Raises Unusable, OSError."""
+        """Reads the index, and verifies both files if their format has checksums.
+
+        Raises Unusable, OSError.
+        """
         path = self.folder.path / "index"
         entries = np.fromfile(path, np.uint64, self.index.size)
         if entries.size < self.index.size:
             raise damage_error(path, "it is shorter than it was")
         self.index[:] = entries.reshape(self.index.shape)
-        self._index_checksums = [zlib.crc32(self.level(number).tobytes()) for number in range(len(self.sizes))]
+        self._index_checksums = [
+            zlib.crc32(self.level(number).tobytes()) for number in range(len(self.sizes))
+        ]
         if checksums and checksums["index"][: len(self.sizes)] != self._index_checksums:
             raise damage_error(path)
         offsets, sizes, rows = self.index[:, 2 * self.words :].T
         is_outside = (offsets > self._bytes) | (sizes > self._bytes - offsets)
         if is_outside.any() or (rows > block_rows(self.words)).any() or rows.sum() != self.distinct:
             raise damage_error(path, "it does not describe the saved levels")
-        self._file_checksum = verify_file(self.folder.path / "sorted", self._bytes, checksums.get("sorted"))
+        self._file_checksum = verify_file(
+            self.folder.path / "sorted", self._bytes, checksums.get("sorted")
+        )
 
     @property
     def index(self) -> Index:
@@ -105,11 +127,18 @@ class DiskLevels:
         flush(self.file.descriptor)
         flush(self._index_file)
         self.file.verify(new)
-        self._file_checksum = checksum_of_file(self.file.path, self._committed_bytes, self._bytes, self._file_checksum)
+        self._file_checksum = checksum_of_file(
+            self.file.path, self._committed_bytes, self._bytes, self._file_checksum
+        )
         self._committed_bytes = self._bytes
         self._saved = self._count
         checksums = {"index": self._index_checksums, "sorted": self._file_checksum}
-        known = {"sizes": self.sizes, "blocks": self._ends, "bytes": self._bytes, "checksums": checksums}
+        known = {
+            "sizes": self.sizes,
+            "blocks": self._ends,
+            "bytes": self._bytes,
+            "checksums": checksums,
+        }
         self.folder.write(SORTED, self.places, {**known, **search})
         self.committed = True
         for name in ("states", "parents"):  # left by the in-memory search that this one continues

@@ -20,10 +20,11 @@ UNLIMITED = 1 << 62  # cgroup v1 reports "no limit" as a number above this
 
 
 class Region:
-    """A zeroed array of bytes that grows. Where the system can reserve address space it never moves; else it is copied.
+    """A zeroed array of bytes that grows. Where the system can reserve address space it never
+    moves; else it is copied.
 
-    `reserve`: its greatest size in bytes.  `address` may change only in `grow`, and only if address space cannot be reserved.
-    `scattered`: accesses are random, so huge pages pay once it is large.
+    `reserve`: its greatest size in bytes.  `address` may change only in `grow`, and only if address
+    space cannot be reserved.  `scattered`: accesses are random, so huge pages pay once it is large.
     """
 
     def __init__(self, reserve: int, size: int = 0, scattered: bool = False) -> None:
@@ -53,7 +54,9 @@ class Region:
         self.size = max(self.size, size)
 
     def view(self, dtype: Any, count: int) -> NDArray[Any]:
-        """The first `count` items as an array; it keeps the memory alive, and is stale after a copying `grow`."""
+        """The first `count` items as an array; it keeps the memory alive, and is stale after a
+        copying `grow`.
+        """
         of: NDArray[Any] = self._bytes[: count * np.dtype(dtype).itemsize].view(dtype)
         return of
 
@@ -66,8 +69,9 @@ def _aligned(size: int) -> NDArray[np.uint8]:
 
 
 def _reserve(size: int, huge_pages: bool) -> mmap.mmap | None:
-    """Reserves address space without committing it, or returns None.  With `huge_pages`, the part beyond HUGE_PAGE uses them if
-    the system can."""
+    """Reserves address space without committing it, or returns None.  With `huge_pages`, the part
+    beyond HUGE_PAGE uses them if the system can.
+    """
     flags = getattr(mmap, "MAP_PRIVATE", 0) | getattr(mmap, "MAP_ANONYMOUS", 0)
     if not flags:
         return None
@@ -81,11 +85,13 @@ def _reserve(size: int, huge_pages: bool) -> mmap.mmap | None:
     return area
 
 
-# -- what the machine can spare ------------------------------------------------------------------------------------------
+# what the machine can spare
 
 
 def available_memory() -> int:
-    """The bytes that this process may still allocate: the machine's free memory, or less if a cgroup limits it."""
+    """The bytes that this process may still allocate: the machine's free memory, or less if a
+    cgroup limits it.
+    """
     return max(0, min([_machine_memory(), *_group_memory()]))
 
 
@@ -100,7 +106,12 @@ def _machine_memory() -> int:
 
 _GROUP_FILES = (  # root, limit, usage, reclaimable part of the usage
     ("/sys/fs/cgroup", "memory.max", "memory.current", "inactive_file"),
-    ("/sys/fs/cgroup/memory", "memory.limit_in_bytes", "memory.usage_in_bytes", "total_inactive_file"),
+    (
+        "/sys/fs/cgroup/memory",
+        "memory.limit_in_bytes",
+        "memory.usage_in_bytes",
+        "total_inactive_file",
+    ),
 )
 
 

@@ -1,6 +1,7 @@
 """One partition of the states: its memory and buffers, and how they grow within a limit.
 
-Invariant: a partition stays within its memory limit, and keeps all rows, parents and hash table entries when it grows.
+Invariant: a partition stays within its memory limit, and keeps all rows, parents and hash table
+entries when it grows.
 """
 
 from __future__ import annotations
@@ -15,18 +16,23 @@ from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.searching.memory import Region, address_of
 from spectrace.engines.native.searching.plan import CanonicalPlan
 
-KERNELS, TABLE_KERNELS, FORGET_KERNELS = get_kernels("bfs"), get_kernels("table"), get_kernels("forget")
+KERNELS = get_kernels("bfs")
+TABLE_KERNELS = get_kernels("table")
+FORGET_KERNELS = get_kernels("forget")
 
 Rows = NDArray[np.uint64]
 Cells = NDArray[np.int64]
 
 MAX_LOAD = 5 / 8  # load factor at which the hash table is doubled
 MAX_LAST_LOAD = 7 / 8  # maximum load factor if there is no memory for a larger table
-FIRST_BITS, MAX_BITS = 13, 29  # log2 of the number of groups in the table
+# log2 of the number of groups in the table
+FIRST_BITS = 13
+MAX_BITS = 29
 FIRST_CAP = 1 << 10  # initial capacity for the successors of one state
 FIRST_BYTES = 1 << 20  # upper limit on the initial size of that buffer
 BATCH_BYTES = 1 << 14  # upper limit on a batch, which should stay in the L1 cache
-RECENT_BYTES = 1 << 17  # upper limit on the cache of recent successors, which should stay in the CPU cache
+# upper limit on the cache of recent successors, which should stay in the CPU cache
+RECENT_BYTES = 1 << 17
 LANE_BYTES = 1 << 20
 HELD_ENTRIES = 1 << 10  # entries set aside while the table is doubled; usually enough
 MAX_IDS = k.NO_PARENT - 1
@@ -36,17 +42,21 @@ INDICES = {name.lower(): index for index, name in enumerate(k.FIELDS)}
 
 @dataclass(frozen=True)
 class Kernel:
-    """A compiled spec: the addresses of its C functions (0: absent), its sizes, and what the search is to look for.
+    """A compiled spec: the addresses of its C functions (0: absent), its sizes, and what the search
+    is to look for.
 
-    stop, watch: masks of predicates; a `stop` predicate ends the search, a `watch` predicate has its first witness recorded.
-    touched: a function that says which predicates may differ between two rows.
-    successors, screen: `expand` and `check` with a memo as last argument (codegen/memos.py).  The first may leave out successors
-    that equal their source, and writes their number to word 0 of the memo.
+    stop, watch: masks of predicates; a `stop` predicate ends the search, a `watch` predicate has
+    its first witness recorded.  touched: a function that says which predicates may differ between
+    two rows.
+    successors, screen: `expand` and `check` with a memo as last argument (codegen/memos.py).  The
+    first may leave out successors that equal their source, and writes their number to word 0 of the
+    memo.
     suspects: a function that says for which of some rows `screen` has to be called.
     sorts: the sizes of the symmetric sorts; empty: no symmetry.  faults: the number of fault sites.
     forget: the address of the tables for kernels/forget.py.
     halts: addresses of cells that make the functions return at once (see halt.py).
-    compared: rows with the same first `compared` words are one state; this needs a single partition.  0: all words.
+    compared: rows with the same first `compared` words are one state; this needs a single
+    partition.  0: all words.
     """
 
     words: int
@@ -90,10 +100,18 @@ class Partition:
     """One hash partition of the states.  `p`: the fields that describe it to the kernels."""
 
     def __init__(
-        self, kernel: Kernel, me: int, parts: int, memory: int, arenas: Cells | None = None, halt: Cells | None = None
+        self,
+        kernel: Kernel,
+        me: int,
+        parts: int,
+        memory: int,
+        arenas: Cells | None = None,
+        halt: Cells | None = None,
     ) -> None:
-        self.words, self.memory = kernel.words, memory
-        self.arenas = np.zeros(parts, np.int64) if arenas is None else arenas  # arena address of each partition; 0 if it may move
+        self.words = kernel.words
+        self.memory = memory
+        # arena address of each partition; 0 if it may move
+        self.arenas = np.zeros(parts, np.int64) if arenas is None else arenas
         self.p = np.zeros(len(k.FIELDS), np.int64)
         self.stats = np.zeros(max(1, kernel.actions), np.int64)
         self.event = np.zeros(4, np.int64)
@@ -103,19 +121,37 @@ class Partition:
         ids = MAX_IDS // parts + 1
         self.arena = Region(min(memory, ids * 8 * self.words), scattered=True)
         self.parents = Region(min(memory, ids * 4), scattered=True)
-        self.table = Region(max(min(memory, k.GROUP_BYTES << MAX_BITS), k.GROUP_BYTES << FIRST_BITS), scattered=True)
+        self.table = Region(
+            max(min(memory, k.GROUP_BYTES << MAX_BITS), k.GROUP_BYTES << FIRST_BITS), scattered=True
+        )
         self.batch = max(8, min(k.BATCH, BATCH_BYTES // (8 * self.words)))
-        self.put(ME=me, PARTS=parts, WORDS=kernel.words, COMPARED=kernel.compared or kernel.words, BATCH_ROWS=self.batch)
+        self.put(
+            ME=me,
+            PARTS=parts,
+            WORDS=kernel.words,
+            COMPARED=kernel.compared or kernel.words,
+            BATCH_ROWS=self.batch,
+        )
         self._use(kernel)
         self.put(DEADLOCK=kernel.check_deadlock, QUOTA=NO_LIMIT, BITS=FIRST_BITS, LAST=NO_LIMIT)
-        self.put(STATS=address_of(self.stats), EVENT=address_of(self.event), EVENT_STATES=address_of(self.event_states))
+        self.put(
+            STATS=address_of(self.stats),
+            EVENT=address_of(self.event),
+            EVENT_STATES=address_of(self.event_states),
+        )
         self.put(ENDS=address_of(self.ends), ARENAS=address_of(self.arenas))
         self.put(LEVEL_COUNTERS=address_of(self.level_counters), ACTIONS=len(self.stats))
         if kernel.merges:
-            self.plan = CanonicalPlan(kernel.words, kernel.sorts, kernel.refine, kernel.permute, kernel.key, kernel.forget)
+            self.plan = CanonicalPlan(
+                kernel.words, kernel.sorts, kernel.refine, kernel.permute, kernel.key, kernel.forget
+            )
             self.put(CANON=get_kernels("canon").address("canonical"), PLAN=self.plan.address)
         self.recent = np.zeros((2, recent_rows(self.words), self.words), np.uint64)
-        self.put(RECENT=address_of(self.recent[0]), RECENT_RAW=address_of(self.recent[1]), RECENT_MASK=len(self.recent[0]) - 1)
+        self.put(
+            RECENT=address_of(self.recent[0]),
+            RECENT_RAW=address_of(self.recent[1]),
+            RECENT_MASK=len(self.recent[0]) - 1,
+        )
         self.halt = np.zeros(1, np.int64) if halt is None else halt
         self.put(HALT=address_of(self.halt))
         self.table.grow(k.GROUP_BYTES << FIRST_BITS)
@@ -123,7 +159,8 @@ class Partition:
         self._resize()
 
     def put(self, **fields: int) -> None:
-        if fields.get("WANT", 0) & ~int(self.p[k.WANT]):  # the memo covers only the predicates wanted so far
+        # the memo covers only the predicates wanted so far
+        if fields.get("WANT", 0) & ~int(self.p[k.WANT]):
             self._new_memo()
         for name, value in fields.items():
             self.p[getattr(k, name)] = value
@@ -135,9 +172,18 @@ class Partition:
             self.plan.use(kernel.refine, kernel.permute, kernel.key)
 
     def _use(self, kernel: Kernel) -> None:
-        """Sets the spec's functions.  `touched` needs the rows before canonisation, so it is not used where rows are merged."""
-        self.put(EXPAND=kernel.expand, CHECK=kernel.check, TOUCHED=0 if kernel.merges else kernel.touched)
-        self.put(SUCCESSORS=kernel.successors or kernel.expand, SCREEN=kernel.screen or kernel.check, SUSPECTS=kernel.suspects)
+        """Sets the spec's functions.
+
+        `touched` needs the rows before canonisation, so it is not used where rows are merged.
+        """
+        self.put(
+            EXPAND=kernel.expand, CHECK=kernel.check, TOUCHED=0 if kernel.merges else kernel.touched
+        )
+        self.put(
+            SUCCESSORS=kernel.successors or kernel.expand,
+            SCREEN=kernel.screen or kernel.check,
+            SUSPECTS=kernel.suspects,
+        )
         self._new_memo()
 
     def _new_memo(self) -> None:
@@ -154,7 +200,9 @@ class Partition:
     # -- memory
 
     def make_lanes(self, parts: int, cap: int = 0) -> None:
-        """Allocates an empty outgoing buffer (lane) for each partition; the lane to itself is the batch."""
+        """Allocates an empty outgoing buffer (lane) for each partition; the lane to itself is the
+        batch.
+        """
         self.lanes = np.zeros((parts, k.LANE_WORDS), np.int64)
         room = max(LANE_BYTES // self._row_bytes, 2 * (self.batch + cap))
         capacities = [self.batch + cap if cap and t == self.me else room for t in range(parts)]
@@ -165,7 +213,10 @@ class Partition:
         self.put(LANES=address_of(self.lanes), LANE_ROOM=room)
 
     def make_buffers(self, cap: int) -> None:
-        """Buffers for states of up to `cap` successors.  Call it between rounds: it empties the lanes."""
+        """Buffers for states of up to `cap` successors.
+
+        Call it between rounds: it empties the lanes.
+        """
         self.out = np.zeros((cap + 1) * self.words, np.uint64)
         self.hashes = np.zeros((3, self.batch + cap), np.uint64)
         hashes, places, slots = map(address_of, self.hashes)
@@ -173,7 +224,10 @@ class Partition:
         self.make_lanes(self.p[k.PARTS], cap)
 
     def enlarge(self) -> bool:
-        """Enlarges the buffers for a state with many successors.  False if the memory does not allow it."""
+        """Enlarges the buffers for a state with many successors.
+
+        False if the memory does not allow it.
+        """
         cap = 2 * self.need
         if cap * self._buffer_row_bytes > self.memory // 2:
             return False
@@ -188,7 +242,9 @@ class Partition:
 
     @property
     def buffer_bytes(self) -> int:
-        lanes = sum(rows.nbytes for rows in self.lane_rows) + sum(ids.nbytes for ids in self.lane_parents)
+        lanes = sum(rows.nbytes for rows in self.lane_rows) + sum(
+            ids.nbytes for ids in self.lane_parents
+        )
         return self.out.nbytes + self.hashes.nbytes + self.recent.nbytes + lanes
 
     @property
@@ -209,15 +265,24 @@ class Partition:
         return max(0, min(memory // self._row_bytes, MAX_IDS // self.parts))
 
     def _resize(self, load: float = MAX_LOAD) -> None:
-        """Resizes the arena and the parents for the current table, and updates the fields with their addresses."""
+        """Resizes the arena and the parents for the current table, and updates the fields with
+        their addresses.
+        """
         room = self._room(self.bits, load)
         self.arena.grow(room * 8 * self.words)
         self.parents.grow(room * 4)
         self.arenas[self.me] = self.arena.address if self.arena.fixed or self.parts == 1 else 0
-        self.put(ARENA=self.arena.address, PARENTS=self.parents.address, TABLE=self.table.address, ROOM=room)
+        self.put(
+            ARENA=self.arena.address,
+            PARENTS=self.parents.address,
+            TABLE=self.table.address,
+            ROOM=room,
+        )
 
     def grow(self, rows: int) -> bool:
-        """Make room for `rows` more; False if the memory or the range of state numbers does not allow that."""
+        """Make room for `rows` more; False if the memory or the range of state numbers does not
+        allow that.
+        """
         want = self.count + rows
         while self.room < want and self._may_double(want):
             self.table.grow(2 * k.GROUP_BYTES << self.bits)
@@ -229,7 +294,10 @@ class Partition:
         return self.room >= want
 
     def clear(self, first: int, bits: int) -> None:
-        """Drops all rows; new ones are stored from index `first` on.  bits: log2 of the number of groups in the table."""
+        """Drops all rows; new ones are stored from index `first` on.
+
+        bits: log2 of the number of groups in the table.
+        """
         self.table.view(np.uint8, k.GROUP_BYTES << self.bits)[:] = 0
         self.put(COUNT=first, MAX_PROBE=0, BITS=bits)
         self._resize()
@@ -245,14 +313,18 @@ class Partition:
             held = np.zeros(need, np.uint64)
 
     def _may_double(self, want: int) -> bool:
-        """Is a table of twice the size possible, and does it hold more rows than this one when full?"""
+        """Is a table of twice the size possible, and does it hold more rows than this one when
+        full?
+        """
         rows = self._max_rows(self.bits + 1)
         return self.bits < MAX_BITS and rows >= want and rows > self._room(self.bits, MAX_LAST_LOAD)
 
     # -- phases: each returns the kernel's code (ARENA_FULL only if the partition cannot grow)
 
     def explore(self, budget: int) -> int:
-        """Expand states until the level ends, the kernel needs something, or after `budget` transitions."""
+        """Expand states until the level ends, the kernel needs something, or after `budget`
+        transitions.
+        """
         self.put(BUDGET=budget)
         before = self.event_states.copy(), self.has_event
         while (status := KERNELS.explore(self.p)) == k.ARENA_FULL:
@@ -269,8 +341,9 @@ class Partition:
         return self._unless_halted(status, *before)
 
     def _unless_halted(self, status: int, event_states: Rows, has_event: int) -> int:
-        """Returns `status`.  If the spec's functions were halted, the events of this call are invalid, so the earlier
-        `event_states` and `has_event` are restored."""
+        """Returns `status`.  If the spec's functions were halted, the events of this call are
+        invalid, so the earlier `event_states` and `has_event` are restored.
+        """
         if self.halt[0]:
             self.event_states[:] = event_states
             self.put(HAS_EVENT=has_event)
@@ -284,7 +357,9 @@ class Partition:
 
     @property
     def counters(self) -> Cells:
-        """The number of all transitions, of those that the bound cut, and of those of each action."""
+        """The number of all transitions, of those that the bound cut, and of those of each
+        action.
+        """
         return np.array([self.transitions, self.event[0], *self.stats], np.int64)
 
     def rows(self) -> Rows:
@@ -304,7 +379,9 @@ class Partition:
         self.put(HAS_EVENT=1)
 
     def take_events(self) -> dict[int, int]:
-        """The events recorded since the last call: index in EVENT_STATES -> local number of the state."""
+        """The events recorded since the last call: index in EVENT_STATES -> local number of the
+        state.
+        """
         if not self.has_event:
             return {}
         places = np.flatnonzero(self.event_states)

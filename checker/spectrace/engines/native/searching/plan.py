@@ -1,4 +1,6 @@
-"""The input of kernels/canon.py: the functions of a spec, the sizes of its sorts, and scratch memory."""
+"""The input of kernels/canon.py: the functions of a spec, the sizes of its sorts, and scratch
+memory.
+"""
 
 from collections.abc import Sequence
 
@@ -9,24 +11,46 @@ from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.kernels.plan_fields import FIELDS, KEY, LEAVES, OFFSETS, REFINE
 from spectrace.engines.native.searching.memory import Region, address_of
 
-LIST_MASK_WORDS = 64  # words for the messages in networks that are lists: see ../reduction_tables.py
+# words for the messages in networks that are lists: see ../reduction_tables.py
+LIST_MASK_WORDS = 64
 
 
 class CanonicalPlan:
-    """What `canonical` needs: the functions of the spec (addresses; 0 if absent), the sizes of the sorts, scratch.  `forget`: the
-    address of the tables for kernels/forget.py.
+    """What `canonical` needs: the functions of the spec (addresses; 0 if absent), the sizes of the
+    sorts, scratch.  `forget`: the address of the tables for kernels/forget.py.
 
     Raises ValueError if the sorts cannot be canonicalised with the functions given.
     """
 
-    def __init__(self, words: int, sorts: Sequence[int], refine: int, permute: int, key: int = 0, forget: int = 0) -> None:
+    def __init__(
+        self,
+        words: int,
+        sorts: Sequence[int],
+        refine: int,
+        permute: int,
+        key: int = 0,
+        forget: int = 0,
+    ) -> None:
         if sorts and (not permute or not (key or refine)):
             raise ValueError("symmetry needs permute, and key or refine")
-        n, rows = sum(sorts), sum(sorts) + 1
+        n = sum(sorts)
+        rows = sum(sorts) + 1
         sizes = [0] * OFFSETS + [len(sorts) + 1, n, n, n, words, n]
-        sizes += [LEAVES * words, LEAVES * n, rows * n, rows * n, rows * n, rows, rows, rows, rows, 2 * words + LIST_MASK_WORDS]
+        sizes += [
+            LEAVES * words,
+            LEAVES * n,
+            rows * n,
+            rows * n,
+            rows * n,
+            rows,
+            rows,
+            rows,
+            rows,
+            2 * words + LIST_MASK_WORDS,
+        ]
         ends = np.cumsum([FIELDS, *sizes])
-        self._memory = Region(8 * int(ends[-1]), 8 * int(ends[-1]))  # memory that is never touched costs nothing
+        # memory that is never touched costs nothing
+        self._memory = Region(8 * int(ends[-1]), 8 * int(ends[-1]))
         self._cells = self._memory.view(np.int64, int(ends[-1]))
         self.address = address_of(self._cells)
         self._cells[:FIELDS] = self.address + 8 * ends[:-1]

@@ -1,4 +1,6 @@
-"""A sample of rows that depends only on which rows there are, not on their order or where they are stored."""
+"""A sample of rows that depends only on which rows there are, not on their order or where they are
+stored.
+"""
 
 from __future__ import annotations
 

@@ -1,15 +1,17 @@
 """The native search: breadth first over the states of a compiled spec.
 
 It knows a spec only as addresses of C functions (`Kernel`).
-Invariant: the `SearchOutcome` is the same for any number of threads, unless a limit ended a level early.  Events are handled at the end
-of a level, and of equal events the one with the least row is reported.
+Invariant: the `SearchOutcome` is the same for any number of threads, unless a limit ended a level
+early.  Events are handled at the end of a level, and of equal events the one with the least row is
+reported.
 
-Each thread owns a partition of the states, by their hash.  A level is explored in rounds without locks: each thread expands
-states of its partition, inserts the successors that belong there and puts the others into lanes; then each empties its incoming
-lanes.  A search starts with one partition, which is split when a level is wide enough for threads to pay.
+Each thread owns a partition of the states, by their hash.  A level is explored in rounds without
+locks: each thread expands states of its partition, inserts the successors that belong there and
+puts the others into lanes; then each empties its incoming lanes.  A search starts with one
+partition, which is split when a level is wide enough for threads to pay.
 
-Up to that level a path follows the stored parents.  From there on the stored parent depends on the threads, so a path takes the
-predecessor with the least row.
+Up to that level a path follows the stored parents.  From there on the stored parent depends on the
+threads, so a path takes the predecessor with the least row.
 """
 
 from __future__ import annotations
@@ -29,7 +31,12 @@ import numpy as np
 
 from spectrace.base.limits import Limits, Progress
 from spectrace.engines.native.kernels import fields as k
-from spectrace.engines.native.searching.checkpoint import Checkpoint, CheckpointError, Ids, SavedLevels
+from spectrace.engines.native.searching.checkpoint import (
+    Checkpoint,
+    CheckpointError,
+    Ids,
+    SavedLevels,
+)
 from spectrace.engines.native.searching.findings import Findings, SearchCounters, SearchEvent
 from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed, FinishedLevels
 from spectrace.engines.native.searching.memory import address_of, available_memory
@@ -61,7 +68,8 @@ _LIMITS = {k.ARENA_FULL: "memory", k.STATE_LIMIT: "states"}
 
 @dataclass
 class SearchOutcome:
-    """The result of a search.  `stopped_by` is None, "event", "states", "depth", "memory", "time", "disk" or "interrupt".
+    """The result of a search.  `stopped_by` is None, "event", "states", "depth", "memory", "time",
+    "disk" or "interrupt".
 
     After a limit, `events` may contain events of the unfinished level.
     """
@@ -97,7 +105,9 @@ def _enlarged(part: Partition) -> int:
 
 def memory_budget(limits: Limits) -> int:
     """How many bytes a search may use."""
-    return int(available_memory() * MEMORY_SHARE) if limits.max_memory is None else limits.max_memory
+    return (
+        int(available_memory() * MEMORY_SHARE) if limits.max_memory is None else limits.max_memory
+    )
 
 
 def narrow_levels(sizes: list[int]) -> int:
@@ -106,11 +116,18 @@ def narrow_levels(sizes: list[int]) -> int:
 
 
 def path_backwards(
-    kernel: Kernel, memory: int, sizes: list[int], row: Rows, depth: int, least: Callable[[int, Rows], Rows]
+    kernel: Kernel,
+    memory: int,
+    sizes: list[int],
+    row: Rows,
+    depth: int,
+    least: Callable[[int, Rows], Rows],
 ) -> Rows:
-    """The same path to a row as `Search.path`, for searches without parents.  sizes: the number of states in each level.
-    least(level, row): finds the least predecessor of a row in that level."""
-    path, narrow = [row], min(depth, narrow_levels(sizes))
+    """The same path to a row as `Search.path`, for searches without parents.  sizes: the number of
+    states in each level.  least(level, row): finds the least predecessor of a row in that level.
+    """
+    path = [row]
+    narrow = min(depth, narrow_levels(sizes))
     for level in reversed(range(narrow, depth)):
         path.append(least(level, path[-1]))
     if (first := _first_path(kernel, memory, path[-1], narrow)) is not None:
@@ -122,7 +139,9 @@ def path_backwards(
 
 
 def _first_path(kernel: Kernel, memory: int, row: Rows, depth: int) -> Rows | None:
-    """The path to a row at this depth, found by a new search; None if that does not fit into memory."""
+    """The path to a row at this depth, found by a new search; None if that does not fit into
+    memory.
+    """
     again = MemorySearch(kernel, Limits(max_depth=depth, max_memory=memory))
     if again.run().stopped_by == "interrupt":
         raise KeyboardInterrupt
@@ -145,9 +164,11 @@ class MemorySearch(StateStore):
         checkpoint: Checkpoint | None = None,
         carried: CarriedLevels | None = None,
     ) -> None:
-        """better: (seconds, function); after this CPU time per thread, the function is called to get a faster kernel.
-        checkpoint: where finished levels are saved; if it has some already, the search resumes from them.
-        carried: levels of an earlier search to continue from, if the memory allows it."""
+        """better: (seconds, function); after this CPU time per thread, the function is called to
+        get a faster kernel.  checkpoint: where finished levels are saved; if it has some already,
+        the search resumes from them.
+        carried: levels of an earlier search to continue from, if the memory allows it.
+        """
         if threads < 1:
             raise ValueError("a search needs a thread")
         self.memory = memory_budget(limits)
@@ -158,15 +179,20 @@ class MemorySearch(StateStore):
             carried.levels.close()
         self.carried_states = 0  # states taken over from an earlier search
         super().__init__(kernel, self.memory)
-        self.limits, self.threads, self.progress = limits, threads, progress
+        self.limits = limits
+        self.threads = threads
+        self.progress = progress
         KERNELS.load()  # now, not within the time limit
         TABLE_KERNELS.load()
-        self.better, self._checkpoint = better, checkpoint
+        self.better = better
+        self._checkpoint = checkpoint
         self._found = Findings(kernel.stop, kernel.watch)
         self._exhausted = False
         self._outside = 0  # initial states that the bound excludes
-        self._base_totals = _Totals(0, np.zeros_like(self._parts[0].stats), 0)  # counters of the partition that was split
-        self._partition_ends: list[list[int]] = []  # see `_ends_by_partition`; empty while there is one partition
+        # counters of the partition that was split
+        self._base_totals = _Totals(0, np.zeros_like(self._parts[0].stats), 0)
+        # see `_ends_by_partition`; empty while there is one partition
+        self._partition_ends: list[list[int]] = []
         self._peak = 0
         self._slice = 1 << 14  # transitions of a slice, adapted to SLICE_SECONDS
         self._pool: ThreadPoolExecutor | None = None
@@ -174,7 +200,10 @@ class MemorySearch(StateStore):
     # -- running
 
     def run(self) -> SearchOutcome:
-        """Explore. Never raises for a limit or Ctrl-C: the outcome says what stopped it.  Raises CarryFailed."""
+        """Explore. Never raises for a limit or Ctrl-C: the outcome says what stopped it.
+
+        Raises CarryFailed.
+        """
         self._began = self._reported = time.perf_counter()
         self._cpu = time.process_time()
         limit = self.limits.time_limit
@@ -200,7 +229,8 @@ class MemorySearch(StateStore):
 
     def _outcome(self, stopped: str, seconds: float, cpu_seconds: float) -> SearchOutcome:
         self._note_peak()
-        totals, distinct = self._totals(), self._distinct
+        totals = self._totals()
+        distinct = self._distinct
         stored = sum(part.used_bytes - part.buffer_bytes for part in self._parts)
         return SearchOutcome(
             distinct=distinct,
@@ -220,11 +250,15 @@ class MemorySearch(StateStore):
         )
 
     def _start(self) -> str | None:
-        """Stores level 0, or the saved or carried levels.  Returns what stopped the search there, if anything did."""
+        """Stores level 0, or the saved or carried levels.
+
+        Returns what stopped the search there, if anything did.
+        """
         if self._checkpoint and self._checkpoint.saved:
             return self._restore(self._checkpoint, self._checkpoint.saved)
         if self._carried:
-            carried, self._carried = self._carried, None
+            carried = self._carried
+            self._carried = None
             return self._carry(carried)
         part = self._parts[0]
         rows, event = self._initial()
@@ -238,33 +272,50 @@ class MemorySearch(StateStore):
         lane = np.array([address_of(rows), address_of(parents), len(rows)], np.int64)
         if (status := part.absorb(address_of(lane))) != k.RUNNING:
             return _LIMITS.get(status) or self._halted()
-        part.recent[:] = rows[0] if len(rows) else 0  # a known state; a row of zeros might be a new state
+        # a known state; a row of zeros might be a new state
+        part.recent[:] = rows[0] if len(rows) else 0
         return self._end_level(-1)
 
     def _restore(self, checkpoint: Checkpoint, saved: SavedLevels) -> str | None:
-        """Loads the saved states in their original order.  Raises CheckpointError if another version has stored them differently."""
+        """Loads the saved states in their original order.
+
+        Raises CheckpointError if another version has stored them differently.
+        """
         rows, _ = self._initial()
         if rows is None:
             return self._halted() or "memory"
-        if not np.array_equal(np.unique(rows, axis=0), np.unique(checkpoint.read(0, saved.ends[0])[0], axis=0)):
-            raise CheckpointError(f"{checkpoint.folder.path} was saved by a version that stores states in another way")
+        if not np.array_equal(
+            np.unique(rows, axis=0), np.unique(checkpoint.read(0, saved.ends[0])[0], axis=0)
+        ):
+            raise CheckpointError(
+                f"{checkpoint.folder.path} was saved by a version that stores states in another way"
+            )
         end = saved.ends[-1]
-        pieces = (checkpoint.read(at, min(end, at + RESTORE_CHUNK)) for at in range(0, end, RESTORE_CHUNK))
+        pieces = (
+            checkpoint.read(at, min(end, at + RESTORE_CHUNK)) for at in range(0, end, RESTORE_CHUNK)
+        )
         return self._fill(pieces) or self._resume(saved)
 
     def _carry(self, carried: CarriedLevels) -> str | None:
-        """Loads the states of a search with less room, directly into several partitions if these will be needed."""
-        saved, old = carried.saved, self._parts[0]
+        """Loads the states of a search with less room, directly into several partitions if these
+        will be needed.
+        """
+        saved = carried.saved
+        old = self._parts[0]
         self._began -= carried.levels.took[0]  # the time of the earlier search counts
         self._cpu -= carried.levels.took[1]
         self._improve()
-        shared = self.threads > 1 and any(b - a >= PARALLEL_LEVEL for a, b in pairwise([0, *saved.ends]))
+        shared = self.threads > 1 and any(
+            b - a >= PARALLEL_LEVEL for a, b in pairwise([0, *saved.ends])
+        )
         parts = self._new_parts() if shared else self._parts
         pieces = carried.pieces(parts)
         if self._checkpoint:
             pieces = self._checkpoint.take(pieces, saved.witnesses)
         new_ids = np.zeros(saved.ends[-1] if shared else 0, np.uint32)
-        stopped = (self._distribute(pieces, parts, new_ids) if shared else self._fill(pieces)) or self._halted()
+        stopped = (
+            self._distribute(pieces, parts, new_ids) if shared else self._fill(pieces)
+        ) or self._halted()
         if stopped == "memory":
             raise CarryFailed
         if stopped:
@@ -281,7 +332,9 @@ class MemorySearch(StateStore):
         return stopped
 
     def _fill(self, pieces: Iterable[tuple[Rows, Ids]]) -> str | None:
-        """Puts states and their parents into the only partition, without checking their properties again."""
+        """Puts states and their parents into the only partition, without checking their properties
+        again.
+        """
         part = self._parts[0]
         part.put(WANT=0)
         for rows, parents in pieces:
@@ -294,11 +347,20 @@ class MemorySearch(StateStore):
 
     def _resume(self, saved: SavedLevels) -> str | None:
         """Makes the last of these levels the next one to expand."""
-        part, first, end = self._parts[0], saved.ends[-2] if len(saved.ends) > 1 else 0, saved.ends[-1]
-        self._ends, self._outside = list(saved.ends), saved.outside
+        part = self._parts[0]
+        first = saved.ends[-2] if len(saved.ends) > 1 else 0
+        end = saved.ends[-1]
+        self._ends = list(saved.ends)
+        self._outside = saved.outside
         self._found.restore(saved.witnesses)
         self._base_totals = _Totals(saved.transitions, np.array(saved.stats, np.int64), saved.cut)
-        part.put(WANT=self._found.want, SOURCE=first, END=end, DEPTH=len(saved.ends) - 1, LAST=self._last_level)
+        part.put(
+            WANT=self._found.want,
+            SOURCE=first,
+            END=end,
+            DEPTH=len(saved.ends) - 1,
+            LAST=self._last_level,
+        )
         return "depth" if self._last_level < len(saved.ends) - 1 else None
 
     @property
@@ -323,24 +385,32 @@ class MemorySearch(StateStore):
                 self._checkpoint.commit(self._ends, self.known())
 
     def initial_states(self) -> Rows | None:
-        """The initial states within the bound, without a search; None if they are too many, or if making one faults."""
+        """The initial states within the bound, without a search; None if they are too many, or if
+        making one faults.
+        """
         self._end = None
         rows, event = self._initial()
         return None if event[1] else rows
 
     def _initial(self) -> tuple[Rows | None, Cells]:
-        """The canonical initial states, maybe with duplicates, and the event array of the spec's code.  If there are more than
-        max_states, only some of them; None if time or memory ran out."""
+        """The canonical initial states, maybe with duplicates, and the event array of the spec's
+        code.  If there are more than max_states, only some of them; None if time or memory ran
+        out.
+        """
         call = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(self.kernel.initial)
-        stats, cap, words = np.zeros_like(self._parts[0].stats), first_cap(self.kernel.words), self.kernel.words
+        stats = np.zeros_like(self._parts[0].stats)
+        cap = first_cap(self.kernel.words)
+        words = self.kernel.words
         while True:
-            rows, event = np.zeros((cap + 1, words), np.uint64), np.zeros(4, np.int64)
+            rows = np.zeros((cap + 1, words), np.uint64)
+            event = np.zeros(4, np.int64)
             n = call(0, address_of(rows), cap, address_of(stats), address_of(event))
             if self._halted():
                 return None, event
             if n <= cap or self._too_many(rows[:cap]):
                 return self._canonical(rows[: min(n, cap)]), event
-            cap = max(n, 8 * cap)  # with many states, the function may return before it has counted all
+            # with many states, the function may return before it has counted all
+            cap = max(n, 8 * cap)
             if 16 * words * n > self.memory:  # for the buffer and the arena
                 return None, event
             cap = min(cap, max(n, self.memory // (16 * words)))
@@ -349,14 +419,20 @@ class MemorySearch(StateStore):
         """Are these more than max_states different states?"""
         most = self.limits.max_states
         words = self.kernel.compared or self.kernel.words
-        return most is not None and len(rows) > most and len(np.unique(self._canonical(rows)[:, :words], axis=0)) > most
+        return (
+            most is not None
+            and len(rows) > most
+            and len(np.unique(self._canonical(rows)[:, :words], axis=0)) > most
+        )
 
     def _levels(self) -> str:
         while True:
             if self.threads > 1 and len(self._parts) == 1 and self._frontier >= PARALLEL_LEVEL:
                 self._split()
             status = self._round() if len(self._parts) == 1 else self._shared_round()
-            stopped = _LIMITS.get(status) or (self._end_level(self._depth) if status == k.LEVEL_DONE else None)
+            stopped = _LIMITS.get(status) or (
+                self._end_level(self._depth) if status == k.LEVEL_DONE else None
+            )
             stopped = stopped or self._halted()
             if stopped:
                 return stopped
@@ -372,15 +448,29 @@ class MemorySearch(StateStore):
         now = time.perf_counter()
         if self.progress and now - self._reported >= PROGRESS_SECONDS:
             self._reported = now
-            used, totals = sum(part.used_bytes for part in self._parts), self._totals()
+            used = sum(part.used_bytes for part in self._parts)
+            totals = self._totals()
             seconds = now - self._began
             levels = tuple(b - a for a, b in pairwise(self._ends[-1 - REPORTED_LEVELS :]))
-            self.progress(Progress(self._distinct, totals.transitions, self._frontier, self._depth, seconds, used, levels))
+            self.progress(
+                Progress(
+                    self._distinct,
+                    totals.transitions,
+                    self._frontier,
+                    self._depth,
+                    seconds,
+                    used,
+                    levels,
+                )
+            )
 
     # -- the end of a level
 
     def _end_level(self, level: int) -> str | None:
-        """Handle the events of the level, and start the next one.  Returns what stopped the search, or None."""
+        """Handle the events of the level, and start the next one.
+
+        Returns what stopped the search, or None.
+        """
         self._collect_events(level)
         distinct = self._distinct
         self._exhausted = distinct == (self._ends[-1] if self._ends else 0)
@@ -411,7 +501,8 @@ class MemorySearch(StateStore):
         for part in self._parts:
             part.put(WANT=self._found.want)
 
-    # -- rounds: each returns LEVEL_DONE (the level is finished), BUDGET_SPENT (it is not), or the code of a limit
+    # -- rounds: each returns LEVEL_DONE (the level is finished), BUDGET_SPENT (it is not), or the
+    # code of a limit
 
     def _round(self) -> int:
         """With one partition, a kernel may finish several levels."""
@@ -427,7 +518,11 @@ class MemorySearch(StateStore):
         """With several partitions: expand states, then empty the lanes."""
         statuses = self._each(self._explore)
         statuses += self._each(self._absorb)
-        statuses += [_enlarged(part) for part, status in zip(self._parts, statuses) if status == k.BUFFER_FULL]
+        statuses += [
+            _enlarged(part)
+            for part, status in zip(self._parts, statuses)
+            if status == k.BUFFER_FULL
+        ]
         for code in _LIMITS:
             if code in statuses:
                 return code
@@ -435,17 +530,20 @@ class MemorySearch(StateStore):
 
     def _absorb(self, part: Partition) -> int:
         """Insert the states in the lanes from other partitions."""
-        return max(part.absorb(other.lane_to(part.me)) for other in self._parts if other is not part)
+        return max(
+            part.absorb(other.lane_to(part.me)) for other in self._parts if other is not part
+        )
 
     def _explore(self, part: Partition) -> int:
         """Expand up to ROUND_TRANSITIONS transitions, in slices.
 
-        With one thread each slice is a round.  With several threads the length of a round must not depend on time, because that
-        would make the order of the states vary from run to run.
+        With one thread each slice is a round.  With several threads the length of a round must not
+        depend on time, because that would make the order of the states vary from run to run.
         """
         left = ROUND_TRANSITIONS
         while left > 0:
-            begun, budget = time.perf_counter(), min(left, self._slice)
+            begun = time.perf_counter()
+            budget = min(left, self._slice)
             status = part.explore(budget)
             self._adapt_slice(budget, time.perf_counter() - begun)
             left -= budget - part.budget
@@ -460,13 +558,20 @@ class MemorySearch(StateStore):
             self._slice = min(1 << 24, budget * 2)
 
     def _each(self, phase: Callable[[Partition], int]) -> list[int]:
-        """Runs a phase for every partition: in threads, or one by one near max_states and in narrow levels."""
+        """Runs a phase for every partition: in threads, or one by one near max_states and in narrow
+        levels.
+        """
         near_limit = self._near_state_limit()
         if near_limit or self._frontier < PARALLEL_LEVEL // 4:
             return [phase(self._with_quota(part, near_limit)) for part in self._parts]
         self._pool = self._pool or ThreadPoolExecutor(len(self._parts) - 1)
-        others = [self._pool.submit(phase, self._with_quota(part, False)) for part in self._parts[1:]]
-        return [phase(self._with_quota(self._parts[0], False)), *(other.result() for other in others)]
+        others = [
+            self._pool.submit(phase, self._with_quota(part, False)) for part in self._parts[1:]
+        ]
+        return [
+            phase(self._with_quota(self._parts[0], False)),
+            *(other.result() for other in others),
+        ]
 
     def _near_state_limit(self) -> bool:
         """Might this round reach max_states?"""
@@ -491,7 +596,8 @@ class MemorySearch(StateStore):
             return
         if self._checkpoint:
             self._checkpoint.add(self._parts, self._ends, self._found.witnesses)
-        parts, new_ids = self._new_parts(), np.zeros(old.count, np.uint32)
+        parts = self._new_parts()
+        new_ids = np.zeros(old.count, np.uint32)
         if self._distribute([(old.rows(), old.parent_ids())], parts, new_ids):
             self.threads = 1
             old.make_buffers(old.cap)
@@ -499,13 +605,22 @@ class MemorySearch(StateStore):
         self._adopt(old, parts, new_ids)
 
     def _new_parts(self) -> list[Partition]:
-        n, arenas = self.threads, np.zeros(self.threads, np.int64)
-        return [Partition(self.kernel, me, n, self.memory // n, arenas, self._halt.cell) for me in range(n)]
+        n = self.threads
+        arenas = np.zeros(self.threads, np.int64)
+        return [
+            Partition(self.kernel, me, n, self.memory // n, arenas, self._halt.cell)
+            for me in range(n)
+        ]
 
-    def _distribute(self, pieces: Iterable[tuple[Rows, Ids]], parts: list[Partition], new_ids: Ids) -> str | None:
-        """Distributes states to new partitions; parents are given as positions in `pieces`.  Writes the ids to `new_ids`.
-        Returns what stopped it, or None."""
-        old, counts, first = self._parts[0], np.zeros(len(parts), np.int64), 0
+    def _distribute(
+        self, pieces: Iterable[tuple[Rows, Ids]], parts: list[Partition], new_ids: Ids
+    ) -> str | None:
+        """Distributes states to new partitions; parents are given as positions in `pieces`.  Writes
+        the ids to `new_ids`.  Returns what stopped it, or None.
+        """
+        old = self._parts[0]
+        counts = np.zeros(len(parts), np.int64)
+        first = 0
         old.make_lanes(len(parts))
 
         def absorb(part: Partition) -> int:
@@ -513,64 +628,99 @@ class MemorySearch(StateStore):
 
         with ThreadPoolExecutor(len(parts)) as pool:
             for rows, parents in pieces:
-                p, last = old.p.copy(), first + len(rows)  # the fields of a partition whose arena is this piece
-                p[k.ARENA], p[k.PARENTS] = address_of(rows) - first * rows.strides[0], address_of(parents) - 4 * first
+                # the fields of a partition whose arena is this piece
+                p = old.p.copy()
+                last = first + len(rows)
+                p[k.ARENA], p[k.PARENTS] = (
+                    address_of(rows) - first * rows.strides[0],
+                    address_of(parents) - 4 * first,
+                )
                 while first < last:
                     first = KERNELS.distribute(p, first, last, counts, address_of(new_ids))
-                    for status in list((pool.map if len(rows) >= PARALLEL_LEVEL else map)(absorb, parts)):
+                    for status in list(
+                        (pool.map if len(rows) >= PARALLEL_LEVEL else map)(absorb, parts)
+                    ):
                         if status != k.RUNNING:
                             return _LIMITS.get(status) or self._halted() or "memory"
         return None
 
     def _adopt(self, old: Partition, parts: list[Partition], new_ids: Ids) -> None:
-        """Switches to these partitions, which have all states.  new_ids: the ids of the states in them."""
-        owners, ends = new_ids % len(parts), pairwise([0, *self._ends])
-        self._partition_ends = np.cumsum([np.bincount(owners[a:b], minlength=len(parts)) for a, b in ends], axis=0).tolist()
+        """Switches to these partitions, which have all states.
+
+        new_ids: the ids of the states in them.
+        """
+        owners = new_ids % len(parts)
+        ends = pairwise([0, *self._ends])
+        self._partition_ends = np.cumsum(
+            [np.bincount(owners[a:b], minlength=len(parts)) for a, b in ends], axis=0
+        ).tolist()
         for part in parts:
             part.make_buffers(old.cap)
             source = int(np.count_nonzero(owners[: old.source] == part.me))
-            part.put(WANT=old.want, DEPTH=old.depth, LAST=old.last, SOURCE=source, END=self._partition_ends[-1][part.me])
+            part.put(
+                WANT=old.want,
+                DEPTH=old.depth,
+                LAST=old.last,
+                SOURCE=source,
+                END=self._partition_ends[-1][part.me],
+            )
             part.recent[:] = old.recent
         for place, state in old.take_events().items():
             new_id = int(new_ids[state])
             parts[new_id % len(parts)].put_event(place, new_id // len(parts))
         witnesses = self._found.witnesses
-        self._found.witnesses = {bit: (int(new_ids[state]), depth) for bit, (state, depth) in witnesses.items()}
+        self._found.witnesses = {
+            bit: (int(new_ids[state]), depth) for bit, (state, depth) in witnesses.items()
+        }
         # `_base_totals` will include `old.counters`, which must not count twice.
         parts[0].level_counters[:] = old.level_counters - old.counters
         self._base_totals = self._totals()
         if self._checkpoint:
-            self._checkpoint.renumber(new_ids, self._ends[-2] if len(self._ends) > 1 else 0, self._ends[-1], len(parts))
+            self._checkpoint.renumber(
+                new_ids, self._ends[-2] if len(self._ends) > 1 else 0, self._ends[-1], len(parts)
+            )
         self._parts = parts
         self._note_peak(old.used_bytes + new_ids.nbytes)
 
     # -- paths
 
     def path(self, state_id: int) -> Rows:
-        n, ends = len(self._parts), self._ends_by_partition
-        rows, parents = [part.rows() for part in self._parts], [part.parent_ids() for part in self._parts]
-        depth, narrow = bisect_right(ends, state_id // n, key=itemgetter(state_id % n)), narrow_levels(self.finished_levels)
+        n = len(self._parts)
+        ends = self._ends_by_partition
+        rows = [part.rows() for part in self._parts]
+        parents = [part.parent_ids() for part in self._parts]
+        depth = bisect_right(ends, state_id // n, key=itemgetter(state_id % n))
+        narrow = narrow_levels(self.finished_levels)
         path = [rows[state_id % n][state_id // n]]
         with self.halting() if depth > narrow else nullcontext():
             for level in reversed(range(depth)):
                 state_id = int(parents[state_id % n][state_id // n])
                 if level >= narrow:
-                    state_id = self._least_predecessor(path[-1], state_id, ends[level - 1] if level else [0] * n, ends[level])
+                    state_id = self._least_predecessor(
+                        path[-1], state_id, ends[level - 1] if level else [0] * n, ends[level]
+                    )
                 path.append(rows[state_id % n][state_id // n])
         self._halt.clear()  # a replay needs `canonical` to run, also after a limit
         first = min(depth, narrow)
         if self.carried_states and sum(ends[min(first, len(ends) - 1)]) <= MAX_RETRACED:
-            # These parents come from the earlier search, which had another layout and so another order of states.
-            again = _first_path(self.kernel, self.memory - self.used_bytes, path[depth - first], first)
+            # These parents come from the earlier search, which had another layout and so another
+            # order of states.
+            again = _first_path(
+                self.kernel, self.memory - self.used_bytes, path[depth - first], first
+            )
             path[depth - first :] = path[depth - first :] if again is None else again[::-1]
         return np.array(path[::-1], np.uint64).reshape(-1, self.kernel.words)
 
     def _least_predecessor(self, row: Rows, known: int, firsts: list[int], lasts: list[int]) -> int:
-        """The id of the least predecessor of a row in a level; of any predecessor if halted.  known: the id of one predecessor.
-        firsts, lasts: where the level begins and ends in each partition."""
+        """The id of the least predecessor of a row in a level; of any predecessor if halted.
+        known: the id of one predecessor.  firsts, lasts: where the level begins and ends in each
+        partition.
+        """
         for part, first, last in zip(self._parts, firsts, lasts, strict=True):
             least = self.row(known)
-            look = partial(KERNELS.least_predecessor, part.p, first, last, address_of(row), address_of(least))
+            look = partial(
+                KERNELS.least_predecessor, part.p, first, last, address_of(row), address_of(least)
+            )
             while (found := look()) == -2 and part.enlarge():
                 pass
             known = known if found < 0 else found * len(self._parts) + part.me
@@ -594,7 +744,8 @@ class MemorySearch(StateStore):
             self._keep_rows()
             yield from self._levels_in_memory()
             return self.close()
-        assert self._checkpoint and self._checkpoint.saved  # saved levels that do not fit into memory
+        # saved levels that do not fit into memory
+        assert self._checkpoint and self._checkpoint.saved
         self.close()
         yield from self._checkpoint.levels()
 
@@ -611,7 +762,9 @@ class MemorySearch(StateStore):
         """The counters and witnesses at the end of the last finished level."""
         if not self._ends and self._checkpoint:
             return self._checkpoint.known()
-        kept, n, depth = self._level_counters(), len(self._parts), len(self._ends) - 1
+        kept = self._level_counters()
+        n = len(self._parts)
+        depth = len(self._ends) - 1
         witnesses = {
             which: ([int(w) for w in self._parts[state % n].rows()[state // n]], at)
             for which, (state, at) in self._found.witnesses.items()
@@ -620,19 +773,29 @@ class MemorySearch(StateStore):
         return SearchCounters(kept[0], kept[2:], kept[1], self._outside, witnesses)
 
     def finished(self) -> FinishedLevels | None:
-        """The levels up to the one that was expanded last, with the counters from before that expansion; None if no level was
-        ready for expansion."""
+        """The levels up to the one that was expanded last, with the counters from before that
+        expansion; None if no level was ready for expansion.
+        """
         if not any(part.end for part in self._parts):
             return None
-        kept, depth = self._level_counters(), self._depth
-        witnesses = {which: found for which, found in self._found.witnesses.items() if found[1] <= depth}
+        kept = self._level_counters()
+        depth = self._depth
+        witnesses = {
+            which: found for which, found in self._found.witnesses.items() if found[1] <= depth
+        }
         known = SavedLevels([], kept[0], kept[2:], kept[1], self._outside, witnesses)
         return FinishedLevels(self._parts, self._ends_by_partition[: depth + 1], known, self._took)
 
     def _level_counters(self) -> list[int]:
         """The counters of all partitions before the level that was expanded last."""
         kept = np.sum([part.level_counters for part in self._parts], axis=0)
-        return [int(n) for n in kept + np.array([self._base_totals.transitions, self._base_totals.cut, *self._base_totals.stats])]
+        return [
+            int(n)
+            for n in kept
+            + np.array(
+                [self._base_totals.transitions, self._base_totals.cut, *self._base_totals.stats]
+            )
+        ]
 
     # -- sums
 
@@ -647,7 +810,11 @@ class MemorySearch(StateStore):
     def _totals(self) -> _Totals:
         totals = self._base_totals
         for part in self._parts:
-            totals = _Totals(totals.transitions + part.transitions, totals.stats + part.stats, totals.cut + int(part.event[0]))
+            totals = _Totals(
+                totals.transitions + part.transitions,
+                totals.stats + part.stats,
+                totals.cut + int(part.event[0]),
+            )
         return totals
 
     def _note_peak(self, more: int = 0) -> None:

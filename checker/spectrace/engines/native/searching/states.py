@@ -16,7 +16,14 @@ from numpy.typing import NDArray
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.engines.native.searching.halt import HaltFlag
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import FORGET_KERNELS, KERNELS, TABLE_KERNELS, Kernel, Partition, Rows
+from spectrace.engines.native.searching.partition import (
+    FORGET_KERNELS,
+    KERNELS,
+    TABLE_KERNELS,
+    Kernel,
+    Partition,
+    Rows,
+)
 from spectrace.engines.native.searching.sampling import sample_rows
 
 SWEEP_ROWS = 1 << 20  # states between two checks of the limits
@@ -32,7 +39,8 @@ class StateStore:
         self._end: float | None = None  # the time limit, as a time of perf_counter
         self._parts = [Partition(kernel, 0, 1, memory, halt=self._halt.cell)]
         self.threads = 1
-        self.better: tuple[float, Callable[[], Kernel]] | None = None  # (seconds, function), see `Search`
+        # (seconds, function), see `Search`
+        self.better: tuple[float, Callable[[], Kernel]] | None = None
         self._cpu = time.process_time()  # when the search began
         self._ends: list[int] = []  # number of states up to the end of each finished level
 
@@ -49,15 +57,22 @@ class StateStore:
         return [b - a for a, b in pairwise(ends)]
 
     def path(self, state_id: int) -> Rows:
-        """The rows of a shortest path from an initial state to this one, both included.  With symmetry they are canonical."""
+        """The rows of a shortest path from an initial state to this one, both included.
+
+        With symmetry they are canonical.
+        """
         raise NotImplementedError
 
     def row(self, state_id: int) -> Rows:
         """The row of a state."""
-        return np.array(self._parts[state_id % len(self._parts)].rows()[state_id // len(self._parts)])
+        return np.array(
+            self._parts[state_id % len(self._parts)].rows()[state_id // len(self._parts)]
+        )
 
     def find(self, row: Rows) -> int | None:
-        """The id of a state (of its orbit's representative, with symmetry), or None if it was not reached."""
+        """The id of a state (of its orbit's representative, with symmetry), or None if it was not
+        reached.
+        """
         wanted = np.ascontiguousarray(self._canonical(np.array(row, np.uint64).reshape(1, -1)))
         for part in self._parts:
             state = TABLE_KERNELS.lookup(part.p, address_of(wanted))
@@ -69,10 +84,18 @@ class StateStore:
         """For each of these canonical rows, whether it is stored."""
         rows = np.ascontiguousarray(rows)
         addresses = range(address_of(rows), address_of(rows) + rows.nbytes, rows.strides[0])
-        return np.array([any(TABLE_KERNELS.lookup(part.p, at) >= 0 for part in self._parts) for at in addresses], np.bool_)
+        return np.array(
+            [
+                any(TABLE_KERNELS.lookup(part.p, at) >= 0 for part in self._parts)
+                for at in addresses
+            ],
+            np.bool_,
+        )
 
     def sample(self, count: int) -> Rows:
-        """Up to `count` stored states: the same for any number of threads, in memory and on disk."""
+        """Up to `count` stored states: the same for any number of threads, in memory and on
+        disk.
+        """
         return sample_rows(self.states(), self.kernel.words, count)
 
     def states(self) -> Iterator[Rows]:
@@ -81,7 +104,10 @@ class StateStore:
             yield part.rows()
 
     def sweep(self, check_address: int, want: int) -> int:
-        """The mask of the `want` predicates that `check` finds true in some stored state.  Raises TimeLimitExceeded."""
+        """The mask of the `want` predicates that `check` finds true in some stored state.
+
+        Raises TimeLimitExceeded.
+        """
         hit = 0
         with self._halt(self._end):
             for part in self._parts:
@@ -96,20 +122,31 @@ class StateStore:
         return hit
 
     def has_deadlock(self, terminal_address: int, depth: int | None) -> bool:
-        """Is there an expanded state up to this depth that no step changes and that is not terminal?  Raises TimeLimitExceeded."""
-        stats, event = np.zeros_like(self._parts[0].stats), np.zeros(4, np.int64)
-        last = None if depth is None or depth >= len(self._ends) or len(self._parts) > 1 else self._ends[depth]
+        """Is there an expanded state up to this depth that no step changes and that is not
+        terminal?  Raises TimeLimitExceeded.
+        """
+        stats = np.zeros_like(self._parts[0].stats)
+        event = np.zeros(4, np.int64)
+        last = (
+            None
+            if depth is None or depth >= len(self._ends) or len(self._parts) > 1
+            else self._ends[depth]
+        )
         with self.halting():
             for part in self._parts:
                 to = part.source if last is None else min(part.source, last)
-                found = FORGET_KERNELS.first_stuck(part.p, 0, to, terminal_address, address_of(stats), address_of(event))
+                found = FORGET_KERNELS.first_stuck(
+                    part.p, 0, to, terminal_address, address_of(stats), address_of(event)
+                )
                 self.check_halt(found != -2)
                 if found >= 0:
                     return True
         return False
 
     def canonical(self, row: Rows) -> Rows:
-        """The row that stands for this one in the search: the row itself without symmetry and reduction."""
+        """The row that stands for this one in the search: the row itself without symmetry and
+        reduction.
+        """
         return np.asarray(self._canonical(row.reshape(1, -1))[0])
 
     def _canonical(self, rows: Rows) -> Rows:
@@ -123,7 +160,9 @@ class StateStore:
         return found
 
     def _improve(self) -> None:
-        """Switches to the optimised functions of the spec, once the search has run long enough to pay for compiling them."""
+        """Switches to the optimised functions of the spec, once the search has run long enough to
+        pay for compiling them.
+        """
         if self.better and time.process_time() - self._cpu > self.better[0] * self.threads:
             try:
                 with enforce_deadline(self._end):
@@ -173,7 +212,9 @@ class StateStore:
         self._halt.others.update(cells)
 
     def check_halt(self, done: bool) -> None:
-        """Raises KeyboardInterrupt after Ctrl-C; raises Late at the time limit, or if `done` is false: a loop was cut short."""
+        """Raises KeyboardInterrupt after Ctrl-C; raises Late at the time limit, or if `done` is
+        false: a loop was cut short.
+        """
         if self._halt.interrupted:
             raise KeyboardInterrupt
         if not done or self._halt.cell[0]:

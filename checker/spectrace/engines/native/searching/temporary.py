@@ -15,11 +15,18 @@ from spectrace.engines.native.searching.checkpoint import CheckpointError, Searc
 SPARE_DISK = 0.5  # fraction of the free disk space that a search in the cache folder leaves free
 
 
-def make_temporary_folder(name: str, about: dict[str, Any], same: dict[str, str], version: str) -> SearchFolder:
-    """A new temporary folder beside the cache.  Also removes the folders that ended processes have left there.  about, same,
-    version: see `SearchFolder`."""
+def make_temporary_folder(
+    name: str, about: dict[str, Any], same: dict[str, str], version: str
+) -> SearchFolder:
+    """A new temporary folder beside the cache.  Also removes the folders that ended processes have
+    left there.  about, same, version: see `SearchFolder`.
+    """
     around = _first_writable(
-        [base / "spectrace" / "searches" for base in (cache.user_folder(), Path(tempfile.gettempdir())) if base]
+        [
+            base / "spectrace" / "searches"
+            for base in (cache.user_folder(), Path(tempfile.gettempdir()))
+            if base
+        ]
     )
     for path in filter(_is_orphan, around.iterdir()):
         left = SearchFolder(path, False, {}, {}, version, made=True)
@@ -32,7 +39,10 @@ def make_temporary_folder(name: str, about: dict[str, Any], same: dict[str, str]
 
 
 def _is_orphan(path: Path) -> bool:
-    """Has the process that made this folder ended?  A new folder is not locked yet, so the lock alone cannot tell."""
+    """Has the process that made this folder ended?
+
+    A new folder is not locked yet, so the lock alone cannot tell.
+    """
     try:
         os.kill(int(path.name.split("-")[-2]), 0)
     except PermissionError:  # the process belongs to another user

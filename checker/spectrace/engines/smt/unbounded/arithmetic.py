@@ -1,7 +1,8 @@
 """Non-linear arithmetic, which solvers cannot decide.
 
-The remainder by an unknown divisor d > 0 is exact for dividends x with -d <= x < 2d, as in `(n + 1) % nodes`.  Otherwise it is an
-uninterpreted function with values between 0 and the divisor.  This over-approximates, so proofs remain valid.
+The remainder by an unknown divisor d > 0 is exact for dividends x with -d <= x < 2d, as in
+`(n + 1) % nodes`.  Otherwise it is an uninterpreted function with values between 0 and the divisor.
+This over-approximates, so proofs remain valid.
 """
 
 from __future__ import annotations
@@ -31,7 +32,9 @@ def remainder(w: World, a: Value, b: Value) -> Value:
     known = b.n if isinstance(b, Lit) else 0
 
     def body(xs: list[Any]) -> Value:
-        return Term(xs[0] % known if known > 0 else -(-xs[0] % -known) if known < 0 else _remainder(*xs))
+        return Term(
+            xs[0] % known if known > 0 else -(-xs[0] % -known) if known < 0 else _remainder(*xs)
+        )
 
     return w.whole_numbers([a, b], body)
 

@@ -1,7 +1,8 @@
 """Do quorums intersect at all sizes?  Only then may a proof for any size assume it.
 
-If a family is defined by the number of members (`len(q) >= r`), this is a question about numbers: sets of i and j out of n
-elements can be disjoint exactly if i + j <= n.  The solver decides it for every n.  Other families are not supported.
+If a family is defined by the number of members (`len(q) >= r`), this is a question about numbers:
+sets of i and j out of n elements can be disjoint exactly if i + j <= n.  The solver decides it for
+every n.  Other families are not supported.
 """
 
 from __future__ import annotations
@@ -18,13 +19,27 @@ from spectrace.engines.smt.unbounded import names
 
 TIMEOUT_MS = 1000
 NUMBERS = {"add": "__add__", "sub": "__sub__", "mul": "__mul__"}
-ORDERS = {"lt": "__lt__", "le": "__le__", "gt": "__gt__", "ge": "__ge__", "eq": "__eq__", "ne": "__ne__"}
+ORDERS = {
+    "lt": "__lt__",
+    "le": "__le__",
+    "gt": "__gt__",
+    "ge": "__ge__",
+    "eq": "__eq__",
+    "ne": "__ne__",
+}
 
 
 def intersecting_pairs(model: Model) -> list[tuple[str, str]]:
-    """The pairs of families whose quorums intersect: majorities with themselves, others as declared."""
+    """The pairs of families whose quorums intersect: majorities with themselves, others as
+    declared.
+    """
     halves = [(n, n) for n, d in model.quorums.items() if d.majority]
-    return halves + [(n, other) for n, d in model.quorums.items() for other in d.meets if not (n == other and d.majority)]
+    return halves + [
+        (n, other)
+        for n, d in model.quorums.items()
+        for other in d.meets
+        if not (n == other and d.majority)
+    ]
 
 
 class _NotArithmetic(Exception):
@@ -33,8 +48,9 @@ class _NotArithmetic(Exception):
 
 @dataclass(frozen=True)
 class _SizeTerms:
-    """Translates conditions on sizes into terms.  `params`: the values of bool and enum parameters.  `binder`: the name of the
-    counted set; `size`: its size."""
+    """Translates conditions on sizes into terms.  `params`: the values of bool and enum parameters.
+    `binder`: the name of the counted set; `size`: its size.
+    """
 
     params: dict[str, Any]
     binder: str | None = None
@@ -72,7 +88,10 @@ class _SizeTerms:
 
 
 def _assumed(model: Model, params: dict[str, Any]) -> list[Any]:
-    """The assumptions about sizes.  Those that cannot be translated are dropped, which is sound: more sizes are considered."""
+    """The assumptions about sizes.
+
+    Those that cannot be translated are dropped, which is sound: more sizes are considered.
+    """
     found = [z3.Int(names.size(s)) >= 1 for s in model.sorts]
     for a in model.assumes:
         try:
@@ -86,13 +105,22 @@ def _members(model: Model, params: dict[str, Any], name: str, size: Any) -> list
     """The conditions under which the family contains sets of this size."""
     q = model.quorums[name]
     assert q.predicate is not None
-    return [size >= 0, size <= z3.Int(names.size(q.sort)), _SizeTerms(params, q.binder, size).term(q.predicate)]
+    return [
+        size >= 0,
+        size <= z3.Int(names.size(q.sort)),
+        _SizeTerms(params, q.binder, size).term(q.predicate),
+    ]
 
 
-def _disjoint_at(model: Model, params: dict[str, Any], one: str, other: str) -> dict[str, int] | bool | None:
-    """Sizes and parameters, by name, at which a quorum of `one` and a quorum of `other` can be disjoint.  False if that cannot
-    happen at any size; None if unknown."""
-    i, j, n = z3.Int("one"), z3.Int("other"), z3.Int(names.size(model.quorums[one].sort))
+def _disjoint_at(
+    model: Model, params: dict[str, Any], one: str, other: str
+) -> dict[str, int] | bool | None:
+    """Sizes and parameters, by name, at which a quorum of `one` and a quorum of `other` can be
+    disjoint.  False if that cannot happen at any size; None if unknown.
+    """
+    i = z3.Int("one")
+    j = z3.Int("other")
+    n = z3.Int(names.size(model.quorums[one].sort))
     solver = z3.Optimize()
     solver.set("timeout", TIMEOUT_MS)
     try:
@@ -106,7 +134,10 @@ def _disjoint_at(model: Model, params: dict[str, Any], one: str, other: str) -> 
         return False if answer == z3.unsat else None
     found = solver.model()
     used = {d.name(): found[d].as_long() for d in found.decls()}
-    known = {model.quorums[one].sort: names.size(model.quorums[one].sort), **{n: names.param(n) for n in model.params}}
+    known = {
+        model.quorums[one].sort: names.size(model.quorums[one].sort),
+        **{n: names.param(n) for n in model.params},
+    }
     return {n: used[name] for n, name in known.items() if name in used}
 
 
@@ -131,11 +162,23 @@ def size_assumptions(model: Model, params: dict[str, Any]) -> list[str]:
     for one, other in intersecting_pairs(model):
         if model.quorums[one].majority and one == other:
             continue
-        missed = _disjoint_at(model, params, one, other) if not any(model.quorums[x].majority for x in (one, other)) else None
-        pair = f"every {one} and every {other} have a member in common" if one != other else f"every two {one} meet"
+        missed = (
+            _disjoint_at(model, params, one, other)
+            if not any(model.quorums[x].majority for x in (one, other))
+            else None
+        )
+        pair = (
+            f"every {one} and every {other} have a member in common"
+            if one != other
+            else f"every two {one} meet"
+        )
         if missed is False:
             out.append(f"{pair}, whatever the sizes")
         else:
-            at = ", ".join(f"{n} = {v}" for n, v in missed.items()) if isinstance(missed, dict) else ""
+            at = (
+                ", ".join(f"{n} = {v}" for n, v in missed.items())
+                if isinstance(missed, dict)
+                else ""
+            )
             out.append(f"where {pair}, as is claimed" + (f" (not at {at})" if at else ""))
     return out

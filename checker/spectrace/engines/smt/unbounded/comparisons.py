@@ -92,13 +92,21 @@ class Comparisons(Sorts):
             case Parts(), Parts() if a.name == b.name:
                 return all_of(self.equal(x, y) for x, y in zip(a.values, b.values, strict=True))
             case Parts() | SymbolicUnion(), _:
-                pairs = [(x, cases_of(b)[name]) for name, x in cases_of(a).items() if name in cases_of(b)]
-                return any_of(all_of((x.present, y.present, self.equal(x.value, y.value))) for x, y in pairs)
+                pairs = [
+                    (x, cases_of(b)[name]) for name, x in cases_of(a).items() if name in cases_of(b)
+                ]
+                return any_of(
+                    all_of((x.present, y.present, self.equal(x.value, y.value))) for x, y in pairs
+                )
             case Members(), Members():
                 t = join(a.elem, b.elem)
-                return self.for_all(t, lambda x: equivalent(self.contains(a, x), self.contains(b, x)))
+                return self.for_all(
+                    t, lambda x: equivalent(self.contains(a, x), self.contains(b, x))
+                )
             case SymbolicMap(), SymbolicMap():
-                return self.for_all(a.key, lambda x: implies(self.fits(a.key, x), self.equal(a.at(x), b.at(x))))
+                return self.for_all(
+                    a.key, lambda x: implies(self.fits(a.key, x), self.equal(a.at(x), b.at(x)))
+                )
             case SymbolicSequence(), SymbolicSequence():
                 return self._same_sequences(a, b)
             case Lit(), Lit():
@@ -125,7 +133,10 @@ class Comparisons(Sorts):
         return either(neither, all_of((a.present, b.present, self.equal(a.value, b.value))))
 
     def _same_sequences(self, a: SymbolicSequence, b: SymbolicSequence) -> F:
-        """Compares lengths and items.  In positive polarity, two terms of the sequence sort are compared directly."""
+        """Compares lengths and items.
+
+        In positive polarity, two terms of the sequence sort are compared directly.
+        """
         lengths = self.equal(a.length, b.length)
         if a.items is None or b.items is None:
             return lengths
@@ -163,14 +174,17 @@ class Comparisons(Sorts):
         self._comparable(a, b)
         if isinstance(t, types.Enum):
             ms = [self.member(t, m) for m in t.members]
-            return any_of(both(self.is_(a, x), self.is_(b, y)) for i, x in enumerate(ms) for y in ms[i + 1 :])
+            return any_of(
+                both(self.is_(a, x), self.is_(b, y)) for i, x in enumerate(ms) for y in ms[i + 1 :]
+            )
         if isinstance(a, Term):
             return self.gt(b, a.term)
         if isinstance(b, Term):
             return negation(self.ge(a, b.term))
         x = unknown(sort)
         return F(
-            every([x], implies(self.ge(a, x), self.gt(b, x))).pos, some([x], both(self.ge(b, x), negation(self.ge(a, x)))).neg
+            every([x], implies(self.ge(a, x), self.gt(b, x))).pos,
+            some([x], both(self.ge(b, x), negation(self.ge(a, x)))).neg,
         )
 
     def _less_options(self, t: types.Type, a: Opt, b: Opt) -> F:
@@ -182,7 +196,11 @@ class Comparisons(Sorts):
         return both(b.present, either(negation(a.present), self.less(inner, a.value, b.value)))
 
     def _lexicographic(self, t: types.Type, a: tuple[Value, ...], b: tuple[Value, ...]) -> F:
-        ts = [f for _, f in t.fields] if isinstance(t, types.Record) else list(getattr(t, "elems", ()))
+        ts = (
+            [f for _, f in t.fields]
+            if isinstance(t, types.Record)
+            else list(getattr(t, "elems", ()))
+        )
         out = FALSE
         for u, x, y in reversed(list(zip(ts, a, b, strict=True))):
             out = either(self.less(u, x, y), both(self.equal(x, y), out))
@@ -194,8 +212,9 @@ class Comparisons(Sorts):
         return both(one, s.has(y)) if not is_false(one) else FALSE
 
     def narrowed(self, t: types.Type, x: Value) -> tuple[F, Value]:
-        """Narrows x, whose type may be wider, to type t.  Returns the condition that this is possible (ignoring ranges), and the
-        narrowed value."""
+        """Narrows x, whose type may be wider, to type t.  Returns the condition that this is
+        possible (ignoring ranges), and the narrowed value.
+        """
         if isinstance(t, types.Unknown):
             return FALSE, x
         if isinstance(t, types.Option):
@@ -209,11 +228,19 @@ class Comparisons(Sorts):
                 return FALSE, None
             one, y = self.narrowed(t, x.value)
             return both(x.present, one), y
-        if isinstance(x, SymbolicUnion) or (isinstance(x, Parts) and x.name != getattr(t, "name", "")):
+        if isinstance(x, SymbolicUnion) or (
+            isinstance(x, Parts) and x.name != getattr(t, "name", "")
+        ):
             kept = {r.name: c for r in variants(t) if (c := cases_of(x).get(r.name))}
-            return any_of(c.present for c in kept.values()), SymbolicUnion(kept) if isinstance(t, types.Union) else _first(kept)
+            return any_of(c.present for c in kept.values()), SymbolicUnion(kept) if isinstance(
+                t, types.Union
+            ) else _first(kept)
         if isinstance(x, Parts):
-            ts = [f for _, f in t.fields] if isinstance(t, types.Record) else list(getattr(t, "elems", ()))
+            ts = (
+                [f for _, f in t.fields]
+                if isinstance(t, types.Record)
+                else list(getattr(t, "elems", ()))
+            )
             found = [self.narrowed(u, y) for u, y in zip(ts, x.values, strict=True)]
             return all_of(one for one, _ in found), Parts(tuple(y for _, y in found), x.name)
         if isinstance(t, types.Int) and t.lo is not None and isinstance(x, Lit | Term | Cut | Pick):

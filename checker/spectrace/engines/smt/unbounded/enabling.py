@@ -1,4 +1,6 @@
-"""`enabled A(x)` over sorts without a size: the conditions of the action, as an expression of the model."""
+"""`enabled A(x)` over sorts without a size: the conditions of the action, as an expression of the
+model.
+"""
 
 from __future__ import annotations
 
@@ -17,9 +19,14 @@ HINT = "say the guard in a `def`, for the action and the property"
 
 
 def enabled(model: Model, stopping: frozenset[str | None], e: ir.Enabled) -> ir.Expr:
-    """The condition under which the action is enabled.  stopping: the processes that may stop.  Raises NotEncodable."""
+    """The condition under which the action is enabled.
+
+    stopping: the processes that may stop.  Raises NotEncodable.
+    """
     if e.process in stopping:
-        raise NotEncodable(f"`enabled {e.action}`: which processes have stopped is not known here", HINT, e)
+        raise NotEncodable(
+            f"`enabled {e.action}`: which processes have stopped is not known here", HINT, e
+        )
     # bind the arguments first: the action has its own `self`
     given = [ir.Local(a.type, fresh_name("given")) if a else None for a in e.args]
     found: ir.Expr = FALSE
@@ -34,7 +41,8 @@ class Guard(EnablingTranslator):
     """The condition of one action."""
 
     def __init__(self, model: Model, action: Action) -> None:
-        self.model, self.action = model, action
+        self.model = model
+        self.action = action
 
     def whole(self, given: list[ir.Local | None]) -> ir.Expr:
         a = self.action
@@ -44,11 +52,17 @@ class Guard(EnablingTranslator):
         found = self.block(self.drawn(a.body, [] if a.receive else given[len(names) :]), {})
         if a.receive:
             if self.model.network.kind == "fifo":
-                raise NotEncodable(f"`enabled {a.receive.message}`: the order of messages is not known here", HINT)
+                raise NotEncodable(
+                    f"`enabled {a.receive.message}`: the order of messages is not known here", HINT
+                )
             m = self.model.messages[a.receive.message]
-            fields = [ir.Local(t, n) for n, (_, t) in zip(a.receive.fields, m.payload.fields, strict=True)]
+            fields = [
+                ir.Local(t, n) for n, (_, t) in zip(a.receive.fields, m.payload.fields, strict=True)
+            ]
             sender = ir.Local(m.sender, a.receive.sender) if a.receive.sender and m.sender else None
-            found = both(ir.Sent(types.BOOL, m.name, tuple(fields), me if m.to else None, sender), found)
+            found = both(
+                ir.Sent(types.BOOL, m.name, tuple(fields), me if m.to else None, sender), found
+            )
             names += [*fields, *([sender] if sender else [])]
         for x, value in zip(names, [*given, None], strict=False):
             every = ir.Apply(types.Set(x.type), "all", (), x.type)
@@ -68,7 +82,11 @@ class Guard(EnablingTranslator):
                 new = self.put(ir.Apply(dict(fields)[name], "field", (old,), name), path[1:], value)
                 return ir.Apply(old.type, "with_field", (old, new), name)
             case ((types.MapOf(_, item) | types.Seq(item, _)), (ir.Expr() as at, *_)):
-                return ir.Apply(old.type, "with_index", (old, at, self.put(ir.Apply(item, "index", (old, at)), path[1:], value)))
+                return ir.Apply(
+                    old.type,
+                    "with_index",
+                    (old, at, self.put(ir.Apply(item, "index", (old, at)), path[1:], value)),
+                )
         return ir.Fit(old.type, value)
 
     def now(self, e: ir.Expr, state: dict[str, ir.Expr]) -> ir.Expr:
@@ -76,20 +94,29 @@ class Guard(EnablingTranslator):
             return state.get(e.var, e)
         if not isinstance(e, ir.Call):
             return map_parts(e, lambda x: self.now(x, state))
-        args, d = tuple(self.now(x, state) for x in e.args), self.model.defs[e.name]
-        if not any(isinstance(x, ir.Read) and x.var in state for x in walk_with_definitions(self.model, d.body)):
+        args = tuple(self.now(x, state) for x in e.args)
+        d = self.model.defs[e.name]
+        if not any(
+            isinstance(x, ir.Read) and x.var in state
+            for x in walk_with_definitions(self.model, d.body)
+        ):
             return replace(e, args=args)
         if e.name in find_recursive_definitions(self.model.defs):
             raise NotEncodable(
-                f"`enabled` of an action that changes what `{ir.base_name(e.name)}` reads, and then calls it", HINT, e
+                f"`enabled` of an action that changes what `{ir.base_name(e.name)}` reads, "
+                "and then calls it",
+                HINT,
+                e,
             )
         return inline_call(d.params, args, self.now(d.body, state))
 
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
-        written, sent = (
-            assigned_variables((s,)),
-            {x.message for x in walk_with_definitions(self.model, s) if isinstance(x, ir.Send)},
-        )
+        written = assigned_variables((s,))
+        sent = {x.message for x in walk_with_definitions(self.model, s) if isinstance(x, ir.Send)}
         for x in walk_with_definitions(self.model, *rest):
-            if (isinstance(x, ir.Read) and x.var in written) or (isinstance(x, ir.Sent) and x.message in sent):
-                raise NotEncodable("`enabled` of an action whose conditions follow a `for` or a `send`", HINT, x)
+            if (isinstance(x, ir.Read) and x.var in written) or (
+                isinstance(x, ir.Sent) and x.message in sent
+            ):
+                raise NotEncodable(
+                    "`enabled` of an action whose conditions follow a `for` or a `send`", HINT, x
+                )

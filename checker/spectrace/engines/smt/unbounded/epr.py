@@ -1,8 +1,9 @@
 """The quantifier alternation graph of a model.
 
-An edge A → B stands for a formula "for every A there is a B", or a function from A to B.  If the graph has no cycle, the formulas
-are in effectively propositional logic (EPR): finitely many elements matter, and every query is decidable.  With a cycle the
-solver may create new elements forever.  The totality of maps is asserted only if a query needs it.
+An edge A → B stands for a formula "for every A there is a B", or a function from A to B.  If the
+graph has no cycle, the formulas are in effectively propositional logic (EPR): finitely many
+elements matter, and every query is decidable.  With a cycle the solver may create new elements
+forever.  The totality of maps is asserted only if a query needs it.
 """
 
 from __future__ import annotations
@@ -19,11 +20,21 @@ from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.unbounded import names
 from spectrace.engines.smt.unbounded.induction import Unbounded
 
-EXISTS, MEETS, VALUE, CONTENT, FUNCTION = "exists", "meets", "value", "content", "function"
+EXISTS = "exists"
+MEETS = "meets"
+VALUE = "value"
+CONTENT = "content"
+FUNCTION = "function"
 CHANGES = {
     EXISTS: "name what exists: a ghost that says which one it is, or a message with it among its fields",
-    MEETS: "keep what is said of members out of what must exist for them: a lemma of its own about one member",
-    VALUE: "compare the value (`<`, `==` with something known) instead of naming it, or make its type ordered: `0..max`",
+    MEETS: (
+        "keep what is said of members out of what must exist for them: "
+        "a lemma of its own about one member"
+    ),
+    VALUE: (
+        "compare the value (`<`, `==` with something known) instead of naming it, "
+        "or make its type ordered: `0..max`"
+    ),
     CONTENT: "ask for the whole message instead of `_`, or key the message by what is known of it",
     FUNCTION: "leave out the arithmetic: an ordered type that is only compared needs no numbers",
 }
@@ -31,7 +42,10 @@ CHANGES = {
 
 @dataclass(frozen=True)
 class Edge:
-    """For every `source` there is a `target`.  why: the reason, in words.  place: in the spec, if there is one."""
+    """For every `source` there is a `target`.
+
+    why: the reason, in words.  place: in the spec, if there is one.
+    """
 
     source: str
     target: str
@@ -63,18 +77,32 @@ def _steps(u: Unbounded) -> Iterator[Edge]:
             for g in way.guards:
                 for a, b, how in _pairs(g.pos, True):
                     yield Edge(a, b, how, f"action {step.name}", _place(u, step))
-        for q in (x for x in u.plan.rest(frozenset()) if x.action == i and x.kind in (p.PRESERVED, p.STEP)):
+        for q in (
+            x for x in u.plan.rest(frozenset()) if x.action == i and x.kind in (p.PRESERVED, p.STEP)
+        ):
             prop = u.props[q.target or ""]
             for case in u.cases(q):
                 for a, b, how in _pairs(case[-1].pos, True):
-                    yield Edge(a, b, how, f"{prop.kind} {prop.name}, denied after {step.name}", _place(u, prop))
+                    yield Edge(
+                        a,
+                        b,
+                        how,
+                        f"{prop.kind} {prop.name}, denied after {step.name}",
+                        _place(u, prop),
+                    )
 
 
 def _quorums(u: Unbounded) -> Iterator[Edge]:
     for f in u.w.quorum_axioms():
         for a, b, _ in _pairs(f, True):
             name = a.removeprefix("quorum ")
-            yield Edge(a, b, MEETS, f"quorums of {name} have members in common", _place(u, u.model.quorums[name]))
+            yield Edge(
+                a,
+                b,
+                MEETS,
+                f"quorums of {name} have members in common",
+                _place(u, u.model.quorums[name]),
+            )
 
 
 def _values(u: Unbounded) -> Iterator[Edge]:
@@ -92,12 +120,25 @@ def _contents(u: Unbounded) -> Iterator[Edge]:
             continue
         d = u.model.messages[message]
         known = u.w.relations.sorts(message, pattern)
-        fields = [t for (_, t), tag in zip(u.w.relations.fields(message), pattern, strict=True) if tag == "_"]
+        fields = [
+            t
+            for (_, t), tag in zip(u.w.relations.fields(message), pattern, strict=True)
+            if tag == "_"
+        ]
         hidden = [s for t in fields for _, sorts, _ in u.w.alternatives(t) for s in sorts]
-        asked = ", ".join("_" if tag == "_" else n for (n, _), tag in zip(u.w.relations.fields(message), pattern, strict=True))
+        asked = ", ".join(
+            "_" if tag == "_" else n
+            for (n, _), tag in zip(u.w.relations.fields(message), pattern, strict=True)
+        )
         for a in filter(_is_unbounded, known):
             for b in filter(_is_unbounded, hidden):
-                yield Edge(_name(a), _name(b), CONTENT, f"`sent {message}({asked})` stands for a whole message", _place(u, d))
+                yield Edge(
+                    _name(a),
+                    _name(b),
+                    CONTENT,
+                    f"`sent {message}({asked})` stands for a whole message",
+                    _place(u, d),
+                )
 
 
 def _place(u: Unbounded, node: Node) -> str | None:
@@ -117,20 +158,28 @@ Needs = frozenset[str]  # the sorts of the universal variables that a bound vari
 
 
 def _pairs(f: Any, asserted: bool, outer: tuple[Needs, ...] = ()) -> Iterator[tuple[str, str, str]]:
-    """The edges of a formula as (source, target, kind).  An existential variable depends on the enclosing universal variables
-    that its body uses.  asserted: False if the formula is negated.  outer: the Needs of the enclosing bound variables."""
+    """The edges of a formula as (source, target, kind).  An existential variable depends on the
+    enclosing universal variables that its body uses.  asserted: False if the formula is negated.
+    outer: the Needs of the enclosing bound variables.
+    """
     if z3.is_quantifier(f):
         sorts = [f.var_sort(i) for i in range(f.num_vars())]
         if f.is_exists() == asserted:
             needs: Needs = frozenset().union(*(outer[-1 - i] for i in _free(f.body(), len(sorts))))
-            yield from ((a, _name(s), EXISTS) for a in sorted(needs) for s in sorts if _is_unbounded(s))
+            yield from (
+                (a, _name(s), EXISTS) for a in sorted(needs) for s in sorts if _is_unbounded(s)
+            )
             yield from _pairs(f.body(), asserted, (*outer, *(needs for _ in sorts)))
         else:
             own = (frozenset({_name(s)} if _is_unbounded(s) else ()) for s in sorts)
             yield from _pairs(f.body(), asserted, (*outer, *own))
         return
     if z3.is_app(f) and f.decl().kind() == z3.Z3_OP_UNINTERPRETED and _is_unbounded(f.sort()):
-        yield from ((_name(a.sort()), _name(f.sort()), FUNCTION) for a in f.children() if _is_unbounded(a.sort()))
+        yield from (
+            (_name(a.sort()), _name(f.sort()), FUNCTION)
+            for a in f.children()
+            if _is_unbounded(a.sort())
+        )
     if z3.is_not(f):
         yield from _pairs(f.arg(0), not asserted, outer)
     elif z3.is_implies(f):
@@ -144,7 +193,10 @@ def _pairs(f: Any, asserted: bool, outer: tuple[Needs, ...] = ()) -> Iterator[tu
 
 
 def _free(f: Any, bound: int) -> set[int]:
-    """The de Bruijn indices of the free variables of a formula.  `bound`: the number of bound variables."""
+    """The de Bruijn indices of the free variables of a formula.
+
+    `bound`: the number of bound variables.
+    """
     if z3.is_var(f):
         i = z3.get_var_index(f)
         return {i - bound} if i >= bound else set()
@@ -153,11 +205,14 @@ def _free(f: Any, bound: int) -> set[int]:
     return set().union(*(_free(c, bound) for c in f.children()), set())
 
 
-# ── cycles ───────────────────────────────────────────────────────────────────────────────────────────────────────────
+# cycles
 
 
 def cycles(found: list[Edge]) -> list[list[str]]:
-    """For every edge that lies on a cycle, a shortest cycle through it.  Of cycles through the same sorts only one is kept."""
+    """For every edge that lies on a cycle, a shortest cycle through it.
+
+    Of cycles through the same sorts only one is kept.
+    """
     after: dict[str, list[str]] = {}
     for e in found:
         after.setdefault(e.source, []).append(e.target)
@@ -171,7 +226,8 @@ def cycles(found: list[Edge]) -> list[list[str]]:
 
 def _path(after: dict[str, list[str]], start: str, end: str) -> list[str] | None:
     """A shortest path, both ends included."""
-    paths, known = [[start]], {start}
+    paths = [[start]]
+    known = {start}
     for path in paths:
         if path[-1] == end:
             return path

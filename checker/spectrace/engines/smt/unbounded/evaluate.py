@@ -1,4 +1,7 @@
-"""The values of expressions over sorts without a size.  Definitions are inlined; quorums are a sort of their own."""
+"""The values of expressions over sorts without a size.
+
+Definitions are inlined; quorums are a sort of their own.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +47,9 @@ from spectrace.engines.smt.unbounded.shapes import (
 from spectrace.engines.smt.unbounded.state import Net
 
 Env = dict[str, Value]
-COUNTING_HINT = "say it with a quorum: `quorum Majority of NODE`, and `exists q: Majority. forall a in q. …`"
+COUNTING_HINT = (
+    "say it with a quorum: `quorum Majority of NODE`, and `exists q: Majority. forall a in q. …`"
+)
 ARITHMETIC = {"mul": "*", "div": "//"}
 
 
@@ -58,7 +63,11 @@ class Evaluator(UnboundedOperators):
 
     def when(self, e: ir.Expr) -> Self:
         """The evaluator for an expression: if it is primed, that of the state after the step."""
-        return replace(self, state=self.after[0], net=self.after[1]) if self.after and getattr(e, "primed", False) else self
+        return (
+            replace(self, state=self.after[0], net=self.after[1])
+            if self.after and getattr(e, "primed", False)
+            else self
+        )
 
     def value(self, e: ir.Expr, env: Env) -> Value:
         """The value of an expression.  Raises NotEncodable."""
@@ -107,7 +116,8 @@ class Evaluator(UnboundedOperators):
                 return self._sent(e, env)
             case ir.Apply():
                 return self._apply(e, env)
-            case ir.Byzantine():  # Byzantine faults are refused (paths.py), so no process is Byzantine
+            # Byzantine faults are refused (paths.py), so no process is Byzantine
+            case ir.Byzantine():
                 ident = self.w.model.processes[e.process].ident
                 return FALSE if ident is None else Members(ident, lambda _: FALSE)
             case ir.Size():
@@ -115,7 +125,10 @@ class Evaluator(UnboundedOperators):
             case ir.Enabled():
                 return self.value(enabled(self.w.model, self.w.stopping, e), env)
             case ir.InFlight():
-                raise NotEncodable("in_flight: how many messages there are is not known here", "ask for single ones: `sent M(…)`")
+                raise NotEncodable(
+                    "in_flight: how many messages there are is not known here",
+                    "ask for single ones: `sent M(…)`",
+                )
         raise NotEncodable(f"`{type(e).__name__.lower()}` has no encoding for any size")
 
     def constant(self, t: types.Type, v: Any) -> Value:
@@ -148,8 +161,11 @@ class Evaluator(UnboundedOperators):
 
     def _call(self, e: ir.Call, env: Env) -> Value:
         if e.name in self.w.model.quorums:
-            raise NotEncodable(f"the family {e.name} as a value", f"quantify over it: `exists q: {e.name}. …`")
-        d, args = self.w.model.defs[e.name], self.arguments(e, env)
+            raise NotEncodable(
+                f"the family {e.name} as a value", f"quantify over it: `exists q: {e.name}. …`"
+            )
+        d = self.w.model.defs[e.name]
+        args = self.arguments(e, env)
         return (
             called(self, d, [*args.values()])[1]
             if e.name in find_recursive_definitions(self.w.model.defs)
@@ -157,17 +173,28 @@ class Evaluator(UnboundedOperators):
         )
 
     def arguments(self, e: ir.Call, env: Env) -> Env:
-        return {n: self.fit(t, self.value(a, env)) for a, (n, t) in zip(e.args, self.w.model.defs[e.name].params, strict=True)}
+        return {
+            n: self.fit(t, self.value(a, env))
+            for a, (n, t) in zip(e.args, self.w.model.defs[e.name].params, strict=True)
+        }
 
-    def _quantified(self, e: ir.Quant | ir.Fold | ir.SetOf, env: Env, body: Any, kind: str | None = None) -> F:
-        """The formula that `body(env)` holds for all elements of the domain (kind "forall"), or for some ("exists")."""
+    def _quantified(
+        self, e: ir.Quant | ir.Fold | ir.SetOf, env: Env, body: Any, kind: str | None = None
+    ) -> F:
+        """The formula that `body(env)` holds for all elements of the domain (kind "forall"), or for
+        some ("exists").
+        """
         kind = kind or getattr(e, "kind", "exists")
         d = e.domain
         if isinstance(d, ir.Call) and d.name in self.w.model.quorums:
             q = unknown(self.w.quorum(d.name)[0], d.name)
             said = body({**env, e.name: self.w.members(d.name, q)})
             there = self.w.some_quorum(d.name)
-            return implies(there, every([q], said)) if kind == "forall" else both(there, some([q], said))
+            return (
+                implies(there, every([q], said))
+                if kind == "forall"
+                else both(there, some([q], said))
+            )
         if isinstance(d, ir.Apply) and d.op == "set":
             found = [body({**env, e.name: self.value(a, env)}) for a in d.args]
             return all_of(found) if kind == "forall" else any_of(found)
@@ -176,9 +203,11 @@ class Evaluator(UnboundedOperators):
             return TRUE if kind == "forall" else FALSE
         if isinstance(t, types.Set) and isinstance(d, ir.Apply) and (expand := TABLE[d.op].expand):
             d = expand(d)
-        if isinstance(t, types.Set) and isinstance(d, ir.SetOf):  # quantify over the elements from which the sets are built
+        # quantify over the elements from which the sets are built
+        if isinstance(t, types.Set) and isinstance(d, ir.SetOf):
             join_ = implies if kind == "forall" else both
-            where, made = d.where, d.body
+            where = d.where
+            made = d.body
 
             def of_made(i: Env) -> F:
                 return join_(self.formula(where, i), body({**i, e.name: self.value(made, i)}))
@@ -193,28 +222,44 @@ class Evaluator(UnboundedOperators):
         if isinstance(d, ir.Apply) and d.op == "all":
             return lambda x: self.w.is_one(d.attr, x)
         v = self.value(d, env)
-        return (lambda x: sequences.has(self.w, v, x)) if isinstance(v, SymbolicSequence) else lambda x: self.w.contains(v, x)
+        return (
+            (lambda x: sequences.has(self.w, v, x))
+            if isinstance(v, SymbolicSequence)
+            else lambda x: self.w.contains(v, x)
+        )
 
     def _set_of(self, e: ir.SetOf, env: Env) -> Value:
         t = getattr(e.type, "elem", types.Unknown())
-        if isinstance(e.body, ir.Local) and e.body.name == e.name and not isinstance(e.domain, ir.Call):
+        if (
+            isinstance(e.body, ir.Local)
+            and e.body.name == e.name
+            and not isinstance(e.domain, ir.Call)
+        ):
             inside = self._inside(e.domain, env)
             return Members(t, lambda x: both(inside(x), self.formula(e.where, {**env, e.name: x})))
 
         def has(x: Value) -> F:
             return self._quantified(
-                e, env, lambda i: both(self.formula(e.where, i), self.w.equal(x, self.value(e.body, i))), "exists"
+                e,
+                env,
+                lambda i: both(self.formula(e.where, i), self.w.equal(x, self.value(e.body, i))),
+                "exists",
             )
 
         return Members(t, has)
 
     def _fold(self, e: ir.Fold, env: Env) -> Value:
-        """A union as a set, a concatenation as a sequence, a minimum or maximum as a cut.  Other folds are refused."""
+        """A union as a set, a concatenation as a sequence, a minimum or maximum as a cut.
+
+        Other folds are refused.
+        """
         if e.kind == "union":
             of = getattr(e.type, "elem", types.Unknown())
 
             def gathered(x: Value) -> F:
-                inside = lambda i: both(self.formula(e.where, i), self.w.contains(self.value(e.body, i), x))  # noqa: E731
+                inside = lambda i: both(
+                    self.formula(e.where, i), self.w.contains(self.value(e.body, i), x)
+                )  # noqa: E731
                 return self._quantified(e, env, inside, "exists")
 
             return Members(of, gathered)
@@ -230,7 +275,9 @@ class Evaluator(UnboundedOperators):
                 return self._quantified(
                     e,
                     env,
-                    lambda i: join_(self.formula(e.where, i), op(self.w.settle(self.value(e.body, i), sort), x)),
+                    lambda i: join_(
+                        self.formula(e.where, i), op(self.w.settle(self.value(e.body, i), sort), x)
+                    ),
                     kind,
                 )
 
@@ -241,15 +288,26 @@ class Evaluator(UnboundedOperators):
     def _listed(self, e: ir.Fold, env: Env) -> SymbolicSequence:
         """[item for i in a range if a condition]"""
         if not (isinstance(e.body, ir.Apply) and e.body.op == "seq"):
-            raise NotEncodable("a sequence with several `for`", "say it of single elements, or of positions")
-        (item,), (first, length), w = e.body.args, self._range(e.domain, env), self.w
+            raise NotEncodable(
+                "a sequence with several `for`", "say it of single elements, or of positions"
+            )
+        (item,) = e.body.args
+        (first, length) = self._range(e.domain, env)
+        w = self.w
 
         def at(i: Any) -> Env:
-            return {**env, e.name: Term(i) if isinstance(first, Lit) and first.n == 0 else w.plus(first, Term(i), 1)}
+            return {
+                **env,
+                e.name: Term(i)
+                if isinstance(first, Lit) and first.n == 0
+                else w.plus(first, Term(i), 1),
+            }
 
         if isinstance(length, Lit) and length.n == 0:
             return SymbolicSequence(item.type, length, None)
-        whole = SymbolicSequence(item.type, length, lambda i: w.settle(self.value(item, at(i)), sequences.POSITION))
+        whole = SymbolicSequence(
+            item.type, length, lambda i: w.settle(self.value(item, at(i)), sequences.POSITION)
+        )
         return arranging.filtered(w, whole, lambda i: self.formula(e.where, at(i)))
 
     def _range(self, d: ir.Expr, env: Env) -> tuple[Value, Value]:
@@ -257,7 +315,9 @@ class Evaluator(UnboundedOperators):
         assert isinstance(d, ir.Apply)
         if not self.w.numbers:
             raise NeedsNumbers
-        args = [self.value(a, env) for a in d.args] or [Lit(n) if type(n) is int else Term(n) for n in self.w.bounds(d.attr)]
+        args = [self.value(a, env) for a in d.args] or [
+            Lit(n) if type(n) is int else Term(n) for n in self.w.bounds(d.attr)
+        ]
         if d.op == "indices":
             return Lit(0), args[0].length
         n = self.w.plus(self.w.plus(args[1], args[0], -1), Lit(int(d.op != "range")), 1)
@@ -274,7 +334,11 @@ class Evaluator(UnboundedOperators):
                 continue
             one, v = self.w.narrowed(t, self.value(a, env))
             mine = [] if is_false(one) else self.w.scalars(t, v)
-            cases = [(all_of((c, one, g)), (*p, tag), [*vs, *xs]) for c, p, vs in cases for g, tag, xs in mine]
+            cases = [
+                (all_of((c, one, g)), (*p, tag), [*vs, *xs])
+                for c, p, vs in cases
+                for g, tag, xs in mine
+            ]
         return any_of(
             both(c, self.w.within_all(vs, lambda xs, p=p: self.net(e.message, p, xs)))  # type: ignore[misc]
             for c, p, vs in cases
@@ -282,7 +346,9 @@ class Evaluator(UnboundedOperators):
 
     def _apply(self, e: ir.Apply, env: Env) -> Value:
         match e.op:
-            case "member" | "in_set" if isinstance(e.args[1], ir.Call) and e.args[1].name in self.w.model.quorums:
+            case "member" | "in_set" if (
+                isinstance(e.args[1], ir.Call) and e.args[1].name in self.w.model.quorums
+            ):
                 return self._is_quorum(self.value(e.args[0], env), e.args[1].name)
             case "member" | "in_set":
                 x = self.value(e.args[0], env)
@@ -296,12 +362,18 @@ class Evaluator(UnboundedOperators):
                 raise NotEncodable("len(…): sizes are not known here", COUNTING_HINT, e)
         rule = getattr(self, f"_op_{e.op}", None)
         if e.op in ARITHMETIC:
-            raise NotEncodable(f"`{ARITHMETIC[e.op]}` of numbers", "only +, - and (where it goes round once) % can be encoded", e)
+            raise NotEncodable(
+                f"`{ARITHMETIC[e.op]}` of numbers",
+                "only +, - and (where it goes round once) % can be encoded",
+                e,
+            )
         expand = TABLE[e.op].expand
         if rule is None and expand is not None:
             return self.value(expand(e), env)
         if rule is None:
-            raise NotEncodable(f"{TABLE[e.op].reference.partition(':')[0]} has no encoding for any size", "", e)
+            raise NotEncodable(
+                f"{TABLE[e.op].reference.partition(':')[0]} has no encoding for any size", "", e
+            )
         return rule(e, *(self.value(a, env) for a in e.args))
 
     def _is_quorum(self, s: Value, name: str) -> F:

@@ -1,4 +1,5 @@
-"""Expressions of a model over sorts without a size: `value` gives an expression its value, `defined` says where it has one.
+"""Expressions of a model over sorts without a size: `value` gives an expression its value,
+`defined` says where it has one.
 
 Expressions that need known sizes raise Refused, with their node.
 """
@@ -11,7 +12,16 @@ from spectrace.core.typed.operators import TABLE
 from spectrace.engines.smt.unbounded import sequences
 from spectrace.engines.smt.unbounded.enabling import enabled
 from spectrace.engines.smt.unbounded.evaluate import Env, Evaluator
-from spectrace.engines.smt.unbounded.formula import TRUE, F, all_of, both, choose, implies, is_true, negation
+from spectrace.engines.smt.unbounded.formula import (
+    TRUE,
+    F,
+    all_of,
+    both,
+    choose,
+    implies,
+    is_true,
+    negation,
+)
 from spectrace.engines.smt.unbounded.recursion import called
 from spectrace.engines.smt.unbounded.shapes import Lit, Opt, SymbolicSequence, Value, lifted
 from spectrace.engines.smt.unbounded.theory import Theory
@@ -37,15 +47,25 @@ class UnboundedExpressions(Evaluator):
             case ir.Fit():
                 return both(self.defined(e.value, env), self._fits(e, env))
             case ir.Quant():
-                return both(self._defined(e.domain, env), self._quantified(e, env, lambda i: self.defined(e.body, i), "forall"))
+                return both(
+                    self._defined(e.domain, env),
+                    self._quantified(e, env, lambda i: self.defined(e.body, i), "forall"),
+                )
             case ir.SetOf() | ir.Fold():
                 return self._defined_fold(e, env)
             case ir.Mapping():
                 assert isinstance(e.type, types.MapOf)
                 key = e.type.key
-                return self.w.for_all(key, lambda k: implies(self.w.fits(key, k), self.defined(e.body, {**env, e.name: k})))
+                return self.w.for_all(
+                    key,
+                    lambda k: implies(
+                        self.w.fits(key, k), self.defined(e.body, {**env, e.name: k})
+                    ),
+                )
             case ir.Sent():
-                return all_of(self.defined(a, env) for a in (*e.args, e.to, e.sender) if a is not None)
+                return all_of(
+                    self.defined(a, env) for a in (*e.args, e.to, e.sender) if a is not None
+                )
             case ir.Apply():
                 here = self._defined_op(e, env)
                 return all_of([*(self._defined(a, env) for a in e.args), here])
@@ -54,18 +74,30 @@ class UnboundedExpressions(Evaluator):
     def _defined_branch(self, e: ir.If, env: Env) -> F:
         then = self.defined(e.then, env)
         orelse = self.defined(e.orelse, env)
-        if is_true(then) and is_true(orelse):  # then the condition may be one that cannot be encoded
+        # then the condition may be one that cannot be encoded
+        if is_true(then) and is_true(orelse):
             return TRUE
         return choose(self.formula(e.cond, env), then, orelse)
 
     def _defined(self, e: ir.Expr, env: Env) -> F:
-        return TRUE if isinstance(e, ir.Call) and e.name in self.w.model.quorums else self.defined(e, env)
+        return (
+            TRUE
+            if isinstance(e, ir.Call) and e.name in self.w.model.quorums
+            else self.defined(e, env)
+        )
 
     def _defined_call(self, e: ir.Call, env: Env) -> F:
-        d, args = self.w.model.defs[e.name], self.arguments(e, env)
-        fine = all_of(both(self.defined(a, env), self.given(t, a, env)) for a, (_, t) in zip(e.args, d.params, strict=True))
+        d = self.w.model.defs[e.name]
+        args = self.arguments(e, env)
+        fine = all_of(
+            both(self.defined(a, env), self.given(t, a, env))
+            for a, (_, t) in zip(e.args, d.params, strict=True)
+        )
         is_recursive = e.name in find_recursive_definitions(self.w.model.defs)
-        return both(fine, called(self, d, [*args.values()])[0] if is_recursive else self.defined(d.body, args))
+        return both(
+            fine,
+            called(self, d, [*args.values()])[0] if is_recursive else self.defined(d.body, args),
+        )
 
     def _fits(self, e: ir.Fit, env: Env) -> F:
         return self.given(e.type, e.value, env)
@@ -75,13 +107,20 @@ class UnboundedExpressions(Evaluator):
         return self.stored(t, self.value(e, env))
 
     def stored(self, t: types.Type, v: Value) -> F:
-        """Does the value fit type t?  The expression's type is no evidence: inference assigns the expected type."""
-        there = lifted(v).present if isinstance(v, Opt) and not isinstance(t, types.Option) else TRUE
+        """Does the value fit type t?
+
+        The expression's type is no evidence: inference assigns the expected type.
+        """
+        there = (
+            lifted(v).present if isinstance(v, Opt) and not isinstance(t, types.Option) else TRUE
+        )
         return both(there, self.w.fits(t, v))
 
     def _defined_fold(self, e: ir.SetOf | ir.Fold, env: Env) -> F:
         def inner(i: Env) -> F:
-            return both(self.defined(e.where, i), implies(self.formula(e.where, i), self.defined(e.body, i)))
+            return both(
+                self.defined(e.where, i), implies(self.formula(e.where, i), self.defined(e.body, i))
+            )
 
         out = both(self._defined(e.domain, env), self._quantified(e, env, inner, "forall"))
         if isinstance(e, ir.Fold) and e.kind in ("min", "max"):
@@ -97,13 +136,21 @@ class UnboundedExpressions(Evaluator):
         if e.op in ("index", "with_index", "last", "slice"):
             return self._defined_part(e, env)
         if e.op == "record":
-            return all_of(self.given(t, a, env) for a, (_, t) in zip(e.args, e.attr.fields, strict=True))
+            return all_of(
+                self.given(t, a, env) for a, (_, t) in zip(e.args, e.attr.fields, strict=True)
+            )
         if e.op == "mod":
             return negation(self.w.equal(self.value(e.args[1], env), Lit(0)))
         if e.op == "only":
-            s, t = self.value(e.args[0], env), e.type
+            s = self.value(e.args[0], env)
+            t = e.type
             some = self.w.exists(t, lambda x: self.w.contains(s, x))
-            return both(some, self.w.for_all(t, lambda x: self.w.for_all(t, lambda y: self._same_element(s, x, y))))
+            return both(
+                some,
+                self.w.for_all(
+                    t, lambda x: self.w.for_all(t, lambda y: self._same_element(s, x, y))
+                ),
+            )
         if e.op in ("minset", "maxset"):
             expand = TABLE[e.op].expand
             assert expand

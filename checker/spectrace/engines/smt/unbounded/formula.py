@@ -1,8 +1,8 @@
 """Formulas with one encoding for each polarity: positive (asserted) and negative (denied).
 
-"x is the highest ballot of a" can be written with either quantifier.  Both are equivalent in every state, but the solver does
-better if asserted formulas are universal.  Invariant: in every state of the protocol, at all sizes, `pos` and `neg` are
-equivalent.
+"x is the highest ballot of a" can be written with either quantifier.  Both are equivalent in every
+state, but the solver does better if asserted formulas are universal.  Invariant: in every state of
+the protocol, at all sizes, `pos` and `neg` are equivalent.
 """
 
 from __future__ import annotations
@@ -36,10 +36,13 @@ def same(f: Any) -> F:
     return F(f, f)
 
 
-TRUE, FALSE = same(z3.BoolVal(True)), same(z3.BoolVal(False))
+TRUE = same(z3.BoolVal(True))
+FALSE = same(z3.BoolVal(False))
 
 
-_TRUE, _FALSE = TRUE.pos.ast.value, FALSE.pos.ast.value  # Z3 shares equal terms, so comparing addresses suffices
+# Z3 shares equal terms, so comparing addresses suffices
+_TRUE = TRUE.pos.ast.value
+_FALSE = FALSE.pos.ast.value
 
 
 def is_true(f: F) -> bool:
@@ -65,13 +68,20 @@ def _not(f: Any) -> Any:
 def _kind(f: Any) -> int | None:
     """The operator of a term; None for a quantifier or a bound variable."""
     address = f.ast.value
-    return direct.operator(address) if direct.node_kind(CONTEXT_ADDRESS, address) in (z3.Z3_APP_AST, z3.Z3_NUMERAL_AST) else None
+    return (
+        direct.operator(address)
+        if direct.node_kind(CONTEXT_ADDRESS, address) in (z3.Z3_APP_AST, z3.Z3_NUMERAL_AST)
+        else None
+    )
 
 
 def _operands(f: Any) -> list[Any]:
     """The parts of a conjunction or disjunction."""
     address = f.ast.value
-    parts = (direct.argument(CONTEXT_ADDRESS, address, i) for i in range(direct.arity(CONTEXT_ADDRESS, address)))
+    parts = (
+        direct.argument(CONTEXT_ADDRESS, address, i)
+        for i in range(direct.arity(CONTEXT_ADDRESS, address))
+    )
     return [direct.formula(part) for part in parts]
 
 
@@ -118,7 +128,10 @@ def implies(a: F, b: F) -> F:
 
 
 def choose(c: F, a: F, b: F) -> F:
-    """a if c else b.  For `and`, `or` and `implies` the condition is not repeated, so chains of them stay short."""
+    """a if c else b.
+
+    For `and`, `or` and `implies` the condition is not repeated, so chains of them stay short.
+    """
     if is_true(c) or a is b:
         return a
     if is_false(c):
@@ -162,7 +175,7 @@ def some(xs: list[Any], f: F) -> F:
     return _quantified(z3.Exists, xs, f)
 
 
-# ── Skolem constants ────────────────────────────────────────────────────────────────────────────────────────────────
+# Skolem constants
 
 
 def skolem(f: Any, asserted: bool = True) -> Any:
@@ -179,12 +192,14 @@ def skolem(f: Any, asserted: bool = True) -> Any:
     return f
 
 
-MAX_INSTANCES = 40  # `deepen` instantiates a quantifier only if there are at most so many combinations of constants
+# `deepen` instantiates a quantifier only if there are at most so many combinations of constants
+MAX_INSTANCES = 40
 
 
 def deepen(f: Any, known: dict[str, list[Any]], asserted: bool = True) -> Any:
-    """The formula, with instances added to each outer `forall x. exists y`: x is a known constant, and y a new one.  known: the
-    constants, by the name of their sort."""
+    """The formula, with instances added to each outer `forall x. exists y`: x is a known constant,
+    and y a new one.  known: the constants, by the name of their sort.
+    """
     if (kind := _kind(f)) in JUNCTORS:
         return JUNCTORS[kind](*(deepen(c, known, asserted) for c in _operands(f)))
     if kind == z3.Z3_OP_NOT:
@@ -207,7 +222,9 @@ def alternates(f: Any, asserted: bool = True) -> bool:
 
 
 def _applied(fs: Iterable[Any]) -> Iterator[tuple[int, int]]:
-    """The addresses of the applications in formulas, each once, with the number of their arguments."""
+    """The addresses of the applications in formulas, each once, with the number of their
+    arguments.
+    """
     seen: set[int] = set()
     kept = list(fs)  # the formulas keep their parts alive
     todo = [f.ast.value for f in kept]
@@ -225,9 +242,15 @@ def _applied(fs: Iterable[Any]) -> Iterator[tuple[int, int]]:
 
 
 def applications(fs: Iterable[Any], functions: bool = True) -> list[Any]:
-    """The uninterpreted constants in formulas, and if `functions` is true also the applications of uninterpreted functions."""
+    """The uninterpreted constants in formulas, and if `functions` is true also the applications of
+    uninterpreted functions.
+    """
     found = (address for address, n in _applied(fs) if functions or not n)
-    return [direct.held(z3.ExprRef, address) for address in found if direct.operator(address) == z3.Z3_OP_UNINTERPRETED]
+    return [
+        direct.held(z3.ExprRef, address)
+        for address in found
+        if direct.operator(address) == z3.Z3_OP_UNINTERPRETED
+    ]
 
 
 def constants(fs: Iterable[Any]) -> dict[str, list[Any]]:

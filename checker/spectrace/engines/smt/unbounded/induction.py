@@ -1,9 +1,9 @@
 """The queries of a plan for any size, answered by a solver of first-order logic.
 
-A query is proved if its formulas are unsatisfiable.  At first, maps are known to be total only at the Skolem constants of the
-query, to avoid quantifier alternations.  If the solver finds a model, it is asked again with totality for all keys.  Invariant:
-all assumptions are true in every state at every size, so "proved" is sound; a model may be infinite, or violate an axiom that was
-left out.
+A query is proved if its formulas are unsatisfiable.  At first, maps are known to be total only at
+the Skolem constants of the query, to avoid quantifier alternations.  If the solver finds a model,
+it is asked again with totality for all keys.  Invariant: all assumptions are true in every state at
+every size, so "proved" is sound; a model may be infinite, or violate an axiom that was left out.
 """
 
 from __future__ import annotations
@@ -52,7 +52,9 @@ from spectrace.engines.smt.unbounded.small import Small
 from spectrace.engines.smt.unbounded.state import Symbols, empty, of
 from spectrace.engines.smt.unbounded.steps import SymbolicExecutor
 
-FIRST_TIMEOUT, SEEDS = 0.3, 4  # seconds for the first attempt; the number of random seeds to try
+# seconds for the first attempt; the number of random seeds to try
+FIRST_TIMEOUT = 0.3
+SEEDS = 4
 TIMEOUT = 2.0  # seconds for each attempt at a query that is exported
 MAX_TERMS = 400  # the most key tuples at which the totality of a map is instantiated
 
@@ -99,10 +101,16 @@ class Unbounded:
         )
         self.ways = [self._ways(s) for s in self.steps]
         self._afterwards_cache: dict[tuple[str, int], F] = {}
-        self.good = {n: self._good(self.props[n], self.here) for n in (*self.plan.lemmas, *self.plan.invariants)}
+        self.good = {
+            n: self._good(self.props[n], self.here)
+            for n in (*self.plan.lemmas, *self.plan.invariants)
+        }
         self.still = self._unwritten_conditions()
         self.assumed = list(self._assumptions()) if self.numbers else []
-        for q in (*(self.plan.implied(n, frozenset()) for n in self.plan.invariants), *self.plan.rest(frozenset())):
+        for q in (
+            *(self.plan.implied(n, frozenset()) for n in self.plan.invariants),
+            *self.plan.rest(frozenset()),
+        ):
             for _ in self.cases(q):  # raises Refused now, not in the middle of the proof
                 pass
 
@@ -118,7 +126,9 @@ class Unbounded:
 
     def _ways(self, step: SymbolicStep) -> tuple[list[ActionPath], list[ActionPath]]:
         try:
-            ends, faults = SymbolicExecutor(self.w, self.model, self.decl, self.state, self.net).ways(step)
+            ends, faults = SymbolicExecutor(
+                self.w, self.model, self.decl, self.state, self.net
+            ).ways(step)
         except NotEncodable as why:
             why.node = why.node or step
             raise
@@ -166,7 +176,8 @@ class Unbounded:
         """The initial state, and the conditions on its choices.  Also fills `start_faults`."""
         state: dict[str, Value] = {}
         rules: list[F] = []
-        nothing = UnboundedExpressions(self.w, state, empty)  # an initial value sees only the earlier variables
+        # an initial value sees only the earlier variables
+        nothing = UnboundedExpressions(self.w, state, empty)
         for v in self.model.beginning:
             keyed = v.process is not None and self.model.processes[v.process].ident is not None
             defined = self._has_value_at_start(v, keyed, nothing)
@@ -210,12 +221,17 @@ class Unbounded:
         key = v.type.key
 
         def starts(k: Value) -> F:
-            return implies(self.w.fits(key, k), nothing._inside(v.init, {"self": k})(self.state[name].at(k)))
+            return implies(
+                self.w.fits(key, k), nothing._inside(v.init, {"self": k})(self.state[name].at(k))
+            )
 
         return self.w.for_all(key, starts)
 
     def _assumptions(self) -> Iterator[Any]:
-        """The assumptions about parameters.  Those that cannot be encoded are left out, which is sound."""
+        """The assumptions about parameters.
+
+        Those that cannot be encoded are left out, which is sound.
+        """
         ranges = (self.w.at_most(low, high) for low, high in ordered_pairs(self.model))
         yield from (known.pos for known in ranges if not is_true(known))
         for a in self.model.assumes:
@@ -223,15 +239,25 @@ class Unbounded:
                 yield implies(self.here.defined(a.expr, {}), self.here.formula(a.expr, {})).pos
 
     def _unwritten_conditions(self) -> list[Any]:
-        """The initial conditions of variables that no action writes, without those with alternating quantifiers."""
+        """The initial conditions of variables that no action writes, without those with alternating
+        quantifiers.
+        """
         runner = SymbolicExecutor(self.w, self.model, self.decl, self.state, self.net)
         crashing = {s.process for s in self.steps if s.kind == "crash"}
-        bodies = [*(a.body for a in self.model.actions), *(p.on_restart for p in self.model.processes.values())]
+        bodies = [
+            *(a.body for a in self.model.actions),
+            *(p.on_restart for p in self.model.processes.values()),
+        ]
         written = {s.var for body in bodies for s in statements(body) if isinstance(s, Assign)}
         start, _ = self.initially
-        out, changed = [], set[str]()
+        out = []
+        changed = set[str]()
         for v in self.model.beginning:
-            if v.name in written or (v.process in crashing and not runner.durable(v)) or changed & set(v.after):
+            if (
+                v.name in written
+                or (v.process in crashing and not runner.durable(v))
+                or changed & set(v.after)
+            ):
                 changed.add(v.name)
                 continue
             try:
@@ -260,7 +286,10 @@ class Unbounded:
                 where, rules = self.initially
                 yield [*rules, negation(self._good(self._target(q), where))]
             case p.IMPLIED:
-                yield [*(self.good[n] for n in q.given if n != q.target), negation(self.good[q.target or ""])]
+                yield [
+                    *(self.good[n] for n in q.given if n != q.target),
+                    negation(self.good[q.target or ""]),
+                ]
             case p.PRESERVED | p.STEP:
                 for way in self.ways[q.action or 0][0]:
                     yield [*good, *way.guards, negation(self._afterwards(q.target or "", way))]
@@ -279,7 +308,9 @@ class Unbounded:
         if found is None:
             prop = self.props[name]
             step = UnboundedExpressions(self.w, self.state, self.net, (way.state, way.net))
-            after = step if prop.kind == "step" else UnboundedExpressions(self.w, way.state, way.net)
+            after = (
+                step if prop.kind == "step" else UnboundedExpressions(self.w, way.state, way.net)
+            )
             found = self._afterwards_cache[name, id(way)] = self._good(prop, after)
         return found
 
@@ -291,7 +322,9 @@ class Unbounded:
     def may_start(self, timeout: float) -> bool:
         """False if the solver proves that there is no initial state at any size."""
         _, rules = self.initially
-        return not rules or bool(self._check([*self.formulas(rules), *self.everywhere], timeout, 0) != z3.unsat)
+        return not rules or bool(
+            self._check([*self.formulas(rules), *self.everywhere], timeout, 0) != z3.unsat
+        )
 
     def ask(self, q: Query, timeout: float | None = None) -> Answered:
         """Answers one query, within a few times `timeout` seconds for each of its cases."""
@@ -306,7 +339,9 @@ class Unbounded:
             answer = self._check(self.formulas(case), FIRST_TIMEOUT, 0)
             if answer == z3.unsat:
                 continue
-            if (q.kind == p.POSSIBLE and answer == z3.sat) or (not left and self.small is not None and self.small.refutes(q)):
+            if (q.kind == p.POSSIBLE and answer == z3.sat) or (
+                not left and self.small is not None and self.small.refutes(q)
+            ):
                 return "refuted"
             left.append(case)
         needed = self.small.needed(q) if left and self.small is not None else None
@@ -324,9 +359,13 @@ class Unbounded:
         asserted[-1:] = [deepen(f, constants(asserted)) for f in asserted[-1:]]
         return [*asserted, *self.local(asserted), *self.background(asserted, start)]
 
-    def _decide(self, case: list[F], needed: tuple[str, ...] | None, timeout: float | None, kind: str) -> str:
-        """The answer to one case, by several encodings and random seeds.  needed: the lemmas that sufficed in the small instance,
-        which are tried alone first.  timeout: the seconds of a long attempt."""
+    def _decide(
+        self, case: list[F], needed: tuple[str, ...] | None, timeout: float | None, kind: str
+    ) -> str:
+        """The answer to one case, by several encodings and random seeds.  needed: the lemmas that
+        sufficed in the small instance, which are tried alone first.  timeout: the seconds of a long
+        attempt.
+        """
         short = None if timeout is None else timeout / 5
         local_totality = self.formulas(case)
         if kind == p.POSSIBLE:
@@ -337,7 +376,12 @@ class Unbounded:
                 if self._check(few, short, seed) == z3.unsat:
                     return "proved"
         everything = [*local_totality, *self.everywhere]
-        tries = [(local_totality, short, 0), (everything, short, 0), (local_totality, timeout, 1), (everything, timeout, 1)]
+        tries = [
+            (local_totality, short, 0),
+            (everything, short, 0),
+            (local_totality, timeout, 1),
+            (everything, timeout, 1),
+        ]
         found = z3.unknown
         for formulas, limit, seed in tries[:2] if kind == p.IMPLIED else tries:
             if formulas is local_totality and found == z3.sat:
@@ -353,8 +397,9 @@ class Unbounded:
         return [f for f in case if not any(f is g for n, g in self.good.items() if n not in needed)]
 
     def written(self, q: Query) -> Iterator[tuple[list[Any], str]]:
-        """The formulas of each case of a query for export, with Z3's answer.  They have only the lemmas and totality axioms that
-        are needed."""
+        """The formulas of each case of a query for export, with Z3's answer.  They have only the
+        lemmas and totality axioms that are needed.
+        """
         late = self.end is not None and time.perf_counter() > self.end
         needed = None if late or self.small is None else self.small.needed(q)
         for case in self.cases(q):
@@ -424,10 +469,13 @@ class Unbounded:
 
     @cached_property
     def everywhere(self) -> list[Any]:
-        """The totality axioms for all keys, and the axioms that every match of a pattern extends to a whole message."""
+        """The totality axioms for all keys, and the axioms that every match of a pattern extends to
+        a whole message.
+        """
         out = []
         for look in self.symbols.lookups:
-            ks, x = [unknown(k) for k in look.keys], unknown(look.sort)
+            ks = [unknown(k) for k in look.keys]
+            x = unknown(look.sort)
             out.append(z3.ForAll(ks, z3.Exists([x], look.at(ks, x))))
         for sorts, said in list(self.w.relations.lookups()):
             xs = [unknown(s) for s in sorts]
@@ -444,16 +492,30 @@ class Unbounded:
         if self.w.ordered:
             out.append(f"{', '.join(map(names.shown, self.w.ordered))} taken as any total order")
         if self.numbers:
-            out.append("numbers taken as whole numbers within their bounds, as there is arithmetic or a sequence")
+            out.append(
+                "numbers taken as whole numbers within their bounds, "
+                "as there is arithmetic or a sequence"
+            )
         if any(s.kind == "crash" for s in self.steps):
             out.append("any number of crashes")
-        out += [f"any number of messages {'lost' if s.kind == 'loss' else 'doubled'}" for s in self.steps if s.messages]
+        out += [
+            f"any number of messages {'lost' if s.kind == 'loss' else 'doubled'}"
+            for s in self.steps
+            if s.messages
+        ]
         if self.model.network.kind != "set" and self.model.messages:
-            out.append("whatever the order of messages in the network, and however often each is there")
+            out.append(
+                "whatever the order of messages in the network, and however often each is there"
+            )
         if self.model.limited:
-            out.append("any number of messages in the network: that its capacity suffices is not proved")
+            out.append(
+                "any number of messages in the network: that its capacity suffices is not proved"
+            )
         if self.unread:
-            out.append(f"that {', '.join(self.unread)} has a value everywhere is not proved: it cannot be said without sizes")
+            out.append(
+                f"that {', '.join(self.unread)} has a value everywhere is not proved: "
+                "it cannot be said without sizes"
+            )
         return out + size_assumptions(self.model, self.params)
 
 
@@ -463,7 +525,9 @@ def initial_value_name(variable: str) -> str:
 
 
 def _evaluated_in_states(model: Model, decl: InstanceDecl) -> Iterator[tuple[str, list[Expr]]]:
-    """By name, the expressions that `check` evaluates in every state, beside invariants and lemmas."""
+    """By name, the expressions that `check` evaluates in every state, beside invariants and
+    lemmas.
+    """
     yield from ((x.name, [x.expr]) for x in model.properties if x.kind == "reachable")
     if decl.bound is not None:
         yield "bound", [decl.bound]
@@ -492,7 +556,10 @@ def _status_of(answer: Any) -> str:
 
 
 def encode(model: Model, decl: InstanceDecl, params: dict[str, Any]) -> Unbounded:
-    """The encoding: with ordered sorts if possible, else with whole numbers.  Raises NotEncodable."""
+    """The encoding: with ordered sorts if possible, else with whole numbers.
+
+    Raises NotEncodable.
+    """
     try:
         return Unbounded(model, decl, params)
     except NeedsNumbers:
@@ -500,10 +567,14 @@ def encode(model: Model, decl: InstanceDecl, params: dict[str, Any]) -> Unbounde
 
 
 def addressed(model: Model) -> Model:
-    """The model in which a message without a declared receiver has a receiver field, if the process that handles it has
-    identities.  A set network needs none, since receiving removes nothing from it."""
+    """The model in which a message without a declared receiver has a receiver field, if the process
+    that handles it has identities.  A set network needs none, since receiving removes nothing from
+    it.
+    """
     if model.network.kind == "set":
         return model
     handlers = {a.receive.message: a.process for a in model.actions if a.receive}
     idents = {m: model.processes[p].ident for m, p in handlers.items() if p}
-    return replace(model, messages={n: replace(d, to=d.to or idents.get(n)) for n, d in model.messages.items()})
+    return replace(
+        model, messages={n: replace(d, to=d.to or idents.get(n)) for n, d in model.messages.items()}
+    )

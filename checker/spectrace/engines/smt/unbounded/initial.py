@@ -9,7 +9,9 @@ from spectrace.engines.smt.unbounded.formula import F, all_of, both, implies
 from spectrace.engines.smt.unbounded.shapes import Value
 
 
-def has_initial_value(here: UnboundedExpressions, var: VarDecl, env: Env, candidate: Value = None) -> F:
+def has_initial_value(
+    here: UnboundedExpressions, var: VarDecl, env: Env, candidate: Value = None
+) -> F:
     """The formula for one cell of the variable.  Its negation is satisfiable if there is an error.
 
     `candidate` is an arbitrary value of the cell, needed if the initial value is chosen.  It takes
@@ -19,7 +21,9 @@ def has_initial_value(here: UnboundedExpressions, var: VarDecl, env: Env, candid
     return _choices_defined(here, var.init, var.cell, env, candidate)
 
 
-def _choices_defined(here: UnboundedExpressions, choices: ir.Expr, cell: types.Type, env: Env, candidate: Value) -> F:
+def _choices_defined(
+    here: UnboundedExpressions, choices: ir.Expr, cell: types.Type, env: Env, candidate: Value
+) -> F:
     match choices:
         case ir.SetOf(body=ir.Local(name=name)) if name == choices.name:
             is_offered = here._inside(choices.domain, env)(candidate)

@@ -1,4 +1,5 @@
-"""`for` over a set without a size: each statement of the body runs once, for all elements at the same time.
+"""`for` over a set without a size: each statement of the body runs once, for all elements at the
+same time.
 
 This equals one iteration for each element, since the iterations commute.
 """
@@ -17,14 +18,24 @@ from spectrace.core.typed.uses import walk_with_definitions
 from spectrace.engines.smt.unbounded.expr import Env
 from spectrace.engines.smt.unbounded.formula import F, all_of, both, either, implies, negation
 from spectrace.engines.smt.unbounded.paths import ActionPath
-from spectrace.engines.smt.unbounded.shapes import Members, NotEncodable, SymbolicMap, SymbolicSequence, Term, Value
+from spectrace.engines.smt.unbounded.shapes import (
+    Members,
+    NotEncodable,
+    SymbolicMap,
+    SymbolicSequence,
+    Term,
+    Value,
+)
 from spectrace.engines.smt.unbounded.state import Pattern, empty
 from spectrace.engines.smt.unbounded.writing import Writer, type_at
 
 
 @dataclass(frozen=True)
 class Each:
-    """The elements of a `for`.  when(k): the condition under which a statement runs for element k.  env(k): its bindings."""
+    """The elements of a `for`.
+
+    when(k): the condition under which a statement runs for element k.  env(k): its bindings.
+    """
 
     name: str
     type: Type
@@ -53,7 +64,9 @@ class SymbolicLoops(Writer):
         for x in walk_with_definitions(self.model, s):
             if isinstance(x, ir.Sent) and x.message in sent:
                 raise NotEncodable(
-                    "a `for` that asks for what it sends", "ask before the `for`, and name the answer with `let`", x
+                    "a `for` that asks for what it sends",
+                    "ask before the `for`, and name the answer with `let`",
+                    x,
                 )
 
     def _each(self, body: tuple[ir.Stmt, ...], each: Each, way: ActionPath) -> ActionPath:
@@ -66,31 +79,47 @@ class SymbolicLoops(Writer):
         return way
 
     def _for_each(self, b: ir.Stmt, each: Each, way: ActionPath) -> tuple[ActionPath, Each]:
-        """Runs one statement for all elements.  Returns the new path, and `each` with the name that a `let` adds."""
-        here, env = self._here(way), each.env
+        """Runs one statement for all elements.
+
+        Returns the new path, and `each` with the name that a `let` adds.
+        """
+        here = self._here(way)
+        env = each.env
         match b:
             case ir.Assign(path=(ir.Local(name=name), *_)) if name == each.name:
                 return self._assign_all(each, b, way), each
-            case ir.Assign(path=(), value=ir.Apply(op="union" | "diff", args=(ir.Read(var=var), part))) if (
-                var == b.var and var not in reads(part)
-            ):
+            case ir.Assign(
+                path=(), value=ir.Apply(op="union" | "diff", args=(ir.Read(var=var), part))
+            ) if var == b.var and var not in reads(part):
                 return self._gather(each, b, way), each
             case ir.Send():
                 return self._send_all(each, b, way), each
             case ir.IfStmt():
                 way = self._safe_all(each, way, lambda k: here.defined(b.cond, env(k)))
                 way = self._each(b.then, each.where(lambda k: here.formula(b.cond, env(k))), way)
-                return self._each(b.orelse, each.where(lambda k: negation(here.formula(b.cond, env(k)))), way), each
+                return self._each(
+                    b.orelse, each.where(lambda k: negation(here.formula(b.cond, env(k)))), way
+                ), each
             case ir.LetStmt():
                 way = self._safe_all(each, way, lambda k: here.defined(b.value, env(k)))
-                return way, replace(each, env=lambda k: {**env(k), b.name: here.value(b.value, env(k))})
-        raise NotEncodable("this statement in a `for`", "a `for` may send, add to sets, and assign to the cell of its element", b)
+                return way, replace(
+                    each, env=lambda k: {**env(k), b.name: here.value(b.value, env(k))}
+                )
+        raise NotEncodable(
+            "this statement in a `for`",
+            "a `for` may send, add to sets, and assign to the cell of its element",
+            b,
+        )
 
     def _safe_all(self, each: Each, way: ActionPath, fine: Callable[[Value], F]) -> ActionPath:
-        return self._unless_fault(way, self.w.for_all(each.type, lambda k: implies(each.when(k), fine(k))))
+        return self._unless_fault(
+            way, self.w.for_all(each.type, lambda k: implies(each.when(k), fine(k)))
+        )
 
     def _assign_all(self, each: Each, b: ir.Assign, way: ActionPath) -> ActionPath:
-        here, old, t = self._here(way), way.state[b.var], self.model.vars[b.var].type
+        here = self._here(way)
+        old = way.state[b.var]
+        t = self.model.vars[b.var].type
         assert isinstance(t, MapOf | Seq)
         at = type_at(t, b.path)
         cell_type = type_at(t, b.path[:1])
@@ -99,13 +128,22 @@ class SymbolicLoops(Writer):
             e = each.env(k)
             places = (here.defined(p, e) for p in b.path[1:] if isinstance(p, ir.Expr))
             reached = self._indices_valid(old, t, b.path, here, e)
-            return all_of([*places, reached, here.defined(b.value, e), here.stored(at, here.value(b.value, e))])
+            return all_of(
+                [
+                    *places,
+                    reached,
+                    here.defined(b.value, e),
+                    here.stored(at, here.value(b.value, e)),
+                ]
+            )
 
         way = self._safe_all(each, way, fine)
 
         def cell(k: Value, before: Value) -> Value:
             e = each.env(k)
-            new = self._put(before, cell_type, b.path[1:], here.fit(at, here.value(b.value, e)), here, e)
+            new = self._put(
+                before, cell_type, b.path[1:], here.fit(at, here.value(b.value, e)), here, e
+            )
             return self.w.merge(each.when(k), new, before)
 
         after: Value
@@ -119,13 +157,19 @@ class SymbolicLoops(Writer):
 
     def _gather(self, each: Each, b: ir.Assign, way: ActionPath) -> ActionPath:
         """Adds to a set, or removes from it, the elements of all iterations at once."""
-        here, old, t = self._here(way), way.state[b.var], self.model.vars[b.var].type
+        here = self._here(way)
+        old = way.state[b.var]
+        t = self.model.vars[b.var].type
         assert isinstance(b.value, ir.Apply) and isinstance(t, Set) and isinstance(old, Members)
-        part, adds = b.value.args[1], b.value.op == "union"
+        part = b.value.args[1]
+        adds = b.value.op == "union"
         way = self._safe_all(each, way, lambda k: here.defined(part, each.env(k)))
 
         def has(x: Value) -> F:
-            return self.w.exists(each.type, lambda k: both(each.when(k), self.w.contains(here.value(part, each.env(k)), x)))
+            return self.w.exists(
+                each.type,
+                lambda k: both(each.when(k), self.w.contains(here.value(part, each.env(k)), x)),
+            )
 
         def now(x: Value) -> F:
             return either(old.has(x), has(x)) if adds else both(old.has(x), negation(has(x)))
@@ -138,7 +182,12 @@ class SymbolicLoops(Writer):
 
         def fine(k: Value) -> F:
             e = each.env(k)
-            return all_of([*(here.defined(a, e) for a in (*b.args, *([b.to] if b.to else []))), self._sendable(b, way, e)])
+            return all_of(
+                [
+                    *(here.defined(a, e) for a in (*b.args, *([b.to] if b.to else []))),
+                    self._sendable(b, way, e),
+                ]
+            )
 
         way = self._safe_all(each, way, fine)
         old = way.net
@@ -146,7 +195,12 @@ class SymbolicLoops(Writer):
         def net(m: str, pattern: Pattern, xs: list[Any]) -> F:
             if m != b.message:
                 return old(m, pattern, xs)
-            new = self.w.exists(each.type, lambda k: both(each.when(k), self._sent(b, way, each.env(k), empty)(m, pattern, xs)))
+            new = self.w.exists(
+                each.type,
+                lambda k: both(
+                    each.when(k), self._sent(b, way, each.env(k), empty)(m, pattern, xs)
+                ),
+            )
             return either(old(m, pattern, xs), new)
 
         return replace(way, net=net)

@@ -1,7 +1,7 @@
 """Names of symbols in the solver.
 
-A name starts with its kind and a space.  Names in specs, and predefined names of Z3 and SMT-LIB, have no spaces: so there are no
-clashes, also in files for other solvers.
+A name starts with its kind and a space.  Names in specs, and predefined names of Z3 and SMT-LIB,
+have no spaces: so there are no clashes, also in files for other solvers.
 """
 
 from __future__ import annotations
@@ -11,8 +11,10 @@ from collections.abc import Container
 from spectrace.core.typed.ir import Apply, Const, Param, Size
 from spectrace.core.typed.types import Int
 
-SORT, ORDERED = "sort ", "range "
-VARIABLE, REMAINDER = "var ", "some remainder"
+SORT = "sort "
+ORDERED = "range "
+VARIABLE = "var "
+REMAINDER = "some remainder"
 SIGNS = {"add": "+", "sub": "-", "mul": "*"}
 
 
@@ -31,7 +33,8 @@ def member(enum: str, name: str, n: int) -> str:
 def ordered(t: Int, taken: Container[str]) -> str:
     """A unique name for an ordered type."""
     plain = ORDERED + (t.name or f"{_bound(t.lo)}..{_bound(t.hi)}")
-    name, n = plain, 1
+    name = plain
+    n = 1
     while name in taken:
         n += 1
         name = f"{plain} ({n})"

@@ -9,7 +9,15 @@ from spectrace.core.typed import ir, types
 from spectrace.core.typed.subtyping import join, variants
 from spectrace.engines.smt.unbounded import arranging, sequences
 from spectrace.engines.smt.unbounded.arithmetic import remainder
-from spectrace.engines.smt.unbounded.formula import F, any_of, both, either, implies, negation, unknown
+from spectrace.engines.smt.unbounded.formula import (
+    F,
+    any_of,
+    both,
+    either,
+    implies,
+    negation,
+    unknown,
+)
 from spectrace.engines.smt.unbounded.shapes import (
     Cut,
     Lit,
@@ -46,22 +54,36 @@ class UnboundedOperators:
             v = self.junk(t) if v.value is None else v.value
         if isinstance(v, Lit) and isinstance(t, types.Int):
             return Term(self.w.literal(v.n, self.w.sort(t)))
-        if isinstance(v, Term | Cut) and isinstance(t, types.Int) and t.lo is not None and self.w.sort_of(v) != self.w.sort(t):
+        if (
+            isinstance(v, Term | Cut)
+            and isinstance(t, types.Int)
+            and t.lo is not None
+            and self.w.sort_of(v) != self.w.sort(t)
+        ):
             raise NeedsNumbers
         if isinstance(v, Parts | SymbolicUnion) and isinstance(t, types.Record):
             r = case_of(v, t.name).value or self.junk(t)
-            return Parts(tuple(self.fit(f, x) for (_, f), x in zip(t.fields, r.values, strict=True)), t.name)
+            return Parts(
+                tuple(self.fit(f, x) for (_, f), x in zip(t.fields, r.values, strict=True)), t.name
+            )
         if isinstance(v, Parts | SymbolicUnion) and isinstance(t, types.Union):
             kept = {r.name: c for r in t.variants if (c := cases_of(v).get(r.name))}
             return SymbolicUnion(kept) if kept else self.junk(t)
         if isinstance(v, Parts) and isinstance(t, types.Tuple):
-            return Parts(tuple(x if types.is_scalar(e) else self.fit(e, x) for e, x in zip(t.elems, v.values, strict=True)))
+            return Parts(
+                tuple(
+                    x if types.is_scalar(e) else self.fit(e, x)
+                    for e, x in zip(t.elems, v.values, strict=True)
+                )
+            )
         if isinstance(v, SymbolicMap) and isinstance(t, types.MapOf):
             return SymbolicMap(t.key, lambda k: self.fit(t.val, v.at(k)))
         if isinstance(v, Members) and isinstance(t, types.Set):
             return Members(t.elem, lambda x: self.w.contains(v, x))
         if isinstance(v, SymbolicSequence) and isinstance(t, types.Seq):
-            return SymbolicSequence(t.elem, v.length, v.items and (lambda i: self.fit(t.elem, v.at(i))), v.term)
+            return SymbolicSequence(
+                t.elem, v.length, v.items and (lambda i: self.fit(t.elem, v.at(i))), v.term
+            )
         return v
 
     def junk(self, t: types.Type) -> Value:
@@ -120,7 +142,9 @@ class UnboundedOperators:
 
     def _op_span(self, e: ir.Apply, a: Value, b: Value) -> Value:
         t: Any = getattr(e.type, "elem", types.Unknown())
-        return Members(t, lambda x: both(negation(self.w.less(t, x, a)), negation(self.w.less(t, b, x))))
+        return Members(
+            t, lambda x: both(negation(self.w.less(t, x, a)), negation(self.w.less(t, b, x)))
+        )
 
     def _op_only(self, e: ir.Apply, s: Members) -> Value:
         """The only element of a set, as a pick or cut."""
@@ -131,7 +155,9 @@ class UnboundedOperators:
             return Pick(sort, lambda x: self.w.contains(s, Term(x)))
 
         def beyond(than: Any) -> Any:
-            return lambda x: self.w.exists(e.type, lambda y: both(self.w.contains(s, y), than(y, x)))
+            return lambda x: self.w.exists(
+                e.type, lambda y: both(self.w.contains(s, y), than(y, x))
+            )
 
         return Cut(sort, beyond(self.w.ge), beyond(self.w.gt))
 
@@ -145,7 +171,9 @@ class UnboundedOperators:
         return Members(e.type.elem, lambda x: both(self.w.contains(a, x), self.w.contains(b, x)))  # type: ignore[attr-defined]
 
     def _op_diff(self, e: ir.Apply, a: Members, b: Members) -> Value:
-        return Members(e.type.elem, lambda x: both(self.w.contains(a, x), negation(self.w.contains(b, x))))  # type: ignore[attr-defined]
+        return Members(
+            e.type.elem, lambda x: both(self.w.contains(a, x), negation(self.w.contains(b, x)))
+        )  # type: ignore[attr-defined]
 
     def _op_subset(self, e: ir.Apply, a: Members, b: Members) -> F:
         return self.w.for_all(a.elem, lambda x: implies(a.has(x), self.w.contains(b, x)))
@@ -184,7 +212,11 @@ class UnboundedOperators:
     def _op_sorted(self, _: ir.Apply, c: SymbolicSequence | Members) -> Value:
         if not self.w.numbers:
             raise NeedsNumbers
-        return arranging.sorted_items(self.w, c) if isinstance(c, SymbolicSequence) else arranging.sorted_numbers(self.w, c)
+        return (
+            arranging.sorted_items(self.w, c)
+            if isinstance(c, SymbolicSequence)
+            else arranging.sorted_numbers(self.w, c)
+        )
 
     def _op_elems(self, e: ir.Apply, s: SymbolicSequence) -> Value:
         return Members(e.type.elem, lambda x: sequences.has(self.w, s, x))  # type: ignore[attr-defined]
@@ -193,7 +225,9 @@ class UnboundedOperators:
         return sequences.indices(self.w, s)
 
     def _op_record(self, e: ir.Apply, *xs: Value) -> Value:
-        return Parts(tuple(self.fit(t, x) for (_, t), x in zip(e.attr.fields, xs, strict=True)), e.attr.name)
+        return Parts(
+            tuple(self.fit(t, x) for (_, t), x in zip(e.attr.fields, xs, strict=True)), e.attr.name
+        )
 
     def _op_field(self, e: ir.Apply, r: Parts) -> Value:
         t = e.args[0].type

@@ -1,4 +1,6 @@
-"""The steps of a model (its actions and faults), and the paths through them, for proofs at any size."""
+"""The steps of a model (its actions and faults), and the paths through them, for proofs at any
+size.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +28,10 @@ class ActionPath:
 
 @dataclass(frozen=True)
 class SymbolicStep(ir.Node):
-    """An action of the model, or a fault of a process or of messages.  kind: "action", or the kind of the fault."""
+    """An action of the model, or a fault of a process or of messages.
+
+    kind: "action", or the kind of the fault.
+    """
 
     name: str
     kind: str
@@ -36,8 +41,9 @@ class SymbolicStep(ir.Node):
 
 
 def steps(model: Model, decl: InstanceDecl) -> list[SymbolicStep]:
-    """All steps, with the names that they have in an instance (core/instantiate/bind.py).  A process that stops changes no variable, but
-    `step` properties are checked there, too."""
+    """All steps, with the names that they have in an instance (core/instantiate/bind.py).  A
+    process that stops changes no variable, but `step` properties are checked there, too.
+    """
     out = [SymbolicStep(a.name, "action", a, a.process, span=a.span) for a in model.actions]
     for f in decl.faults:
         if f.kind in ("crash", "stop"):

@@ -1,8 +1,10 @@
-"""Messages that leave the network: those that are received or lost, and those that a handler's `discard` declares useless.
+"""Messages that leave the network: those that are received or lost, and those that a handler's
+`discard` declares useless.
 
-The network is modelled as a set: the number and order of copies matter only to `in_flight`.  So a receive from a bag or channel
-may or may not remove the last copy.  After a step, a message remains if it was there or was sent, and some possible receiver does
-not discard it.  Invariant: a step removes the same messages as in an instance (core/instantiate/discard.py).
+The network is modelled as a set: the number and order of copies matter only to `in_flight`.  So a
+receive from a bag or channel may or may not remove the last copy.  After a step, a message remains
+if it was there or was sent, and some possible receiver does not discard it.  Invariant: a step
+removes the same messages as in an instance (core/instantiate/discard.py).
 """
 
 from __future__ import annotations
@@ -15,7 +17,16 @@ from spectrace.core.typed.model import Action, Model
 from spectrace.core.typed.traversal import statements
 from spectrace.core.typed.uses import walk_with_definitions
 from spectrace.engines.smt.unbounded.expr import Theory, UnboundedExpressions
-from spectrace.engines.smt.unbounded.formula import F, all_of, any_of, both, implies, negation, some, unknown
+from spectrace.engines.smt.unbounded.formula import (
+    F,
+    all_of,
+    any_of,
+    both,
+    implies,
+    negation,
+    some,
+    unknown,
+)
 from spectrace.engines.smt.unbounded.paths import SymbolicStep
 from spectrace.engines.smt.unbounded.shapes import NotEncodable, Value
 from spectrace.engines.smt.unbounded.state import Net, Pattern
@@ -25,7 +36,8 @@ class MessageKind:
     """The messages of one kind."""
 
     def __init__(self, w: Theory, message: str) -> None:
-        self.w, self.message = w, message
+        self.w = w
+        self.message = message
         self.fields = w.relations.fields(message)
 
     def without(self, old: Net, gone: Callable[[list[Value]], F]) -> Net:
@@ -34,7 +46,10 @@ class MessageKind:
         def net(m: str, pattern: Pattern, xs: list[Any]) -> F:
             if m != self.message:
                 return old(m, pattern, xs)
-            stay = ((p, new, ys, negation(gone(self.values(p, ys)))) for p, new, ys in self.whole(pattern, xs))
+            stay = (
+                (p, new, ys, negation(gone(self.values(p, ys))))
+                for p, new, ys in self.whole(pattern, xs)
+            )
             return any_of(some(new, both(old(m, p, ys), stays)) for p, new, ys, stays in stay)
 
         return net
@@ -42,15 +57,24 @@ class MessageKind:
     def exists(self, net: Net, condition: Callable[[list[Value]], F]) -> F:
         """Is there a message whose fields satisfy `condition`?"""
         every_kind = self.whole(tuple("_" for _ in self.fields), [])
-        return any_of(some(new, both(net(self.message, p, ys), condition(self.values(p, ys)))) for p, new, ys in every_kind)
+        return any_of(
+            some(new, both(net(self.message, p, ys), condition(self.values(p, ys))))
+            for p, new, ys in every_kind
+        )
 
-    def whole(self, pattern: Pattern, xs: list[Any]) -> Iterator[tuple[Pattern, list[Any], list[Any]]]:
-        """The ways to fill in the "_" fields of a pattern whose terms are xs.  Yields the pattern without "_", the fresh
-        constants for the fields that were filled in, and the terms of all fields."""
+    def whole(
+        self, pattern: Pattern, xs: list[Any]
+    ) -> Iterator[tuple[Pattern, list[Any], list[Any]]]:
+        """The ways to fill in the "_" fields of a pattern whose terms are xs.  Yields the pattern
+        without "_", the fresh constants for the fields that were filled in, and the terms of all
+        fields.
+        """
         for p in self.w.relations.whole(self.message):
             if p != pattern and not self.w.relations.finer(self.message, p, pattern):
                 continue
-            given, new, ys = iter(xs), [], []
+            given = iter(xs)
+            new = []
+            ys = []
             for (_, t), tag, coarse in zip(self.fields, p, pattern, strict=True):
                 sorts = next(s for name, s, _ in self.w.alternatives(t) if name == tag)
                 mine = [unknown(s) if coarse == "_" else next(given) for s in sorts]
@@ -60,7 +84,8 @@ class MessageKind:
 
     def values(self, pattern: Pattern, ys: list[Any]) -> list[Value]:
         """The fields of a message."""
-        found, given = [], iter(ys)
+        found = []
+        given = iter(ys)
         for (_, t), tag in zip(self.fields, pattern, strict=True):
             sorts, make = next((s, f) for name, s, f in self.w.alternatives(t) if name == tag)
             found.append(make([next(given) for _ in sorts]))
@@ -80,22 +105,37 @@ class Discarded:
         self.handlers = {
             a.receive.message: a
             for a in model.actions
-            if a.receive and a.process and a.receive.discard is not None and handled.count(a.receive.message) == 1
+            if a.receive
+            and a.process
+            and a.receive.discard is not None
+            and handled.count(a.receive.message) == 1
         }
         for a in self.handlers.values():
             assert a.receive and a.receive.discard
-            if any(isinstance(x, Sent) for x in walk_with_definitions(self.model, a.receive.discard)):
-                raise NotEncodable("`discard` that depends on what was sent", "say it with a variable of the process", a)
+            if any(
+                isinstance(x, Sent) for x in walk_with_definitions(self.model, a.receive.discard)
+            ):
+                raise NotEncodable(
+                    "`discard` that depends on what was sent",
+                    "say it with a variable of the process",
+                    a,
+                )
 
     def useless(self, here: UnboundedExpressions, step: SymbolicStep) -> Iterator[Useless]:
-        """For each kind of message that a step can make useless, the useless ones in the state after it."""
+        """For each kind of message that a step can make useless, the useless ones in the state
+        after it.
+        """
         return (Useless(here, self.handlers[message], message) for message in self._concerned(step))
 
     def _concerned(self, step: SymbolicStep) -> list[str]:
         """The messages that a step may send, or make useless."""
         if not self.handlers:
             return []
-        restart = self.model.processes[step.process].on_restart if step.kind == "crash" and step.process else ()
+        restart = (
+            self.model.processes[step.process].on_restart
+            if step.kind == "crash" and step.process
+            else ()
+        )
         body = list(statements(step.action.body if step.action else restart))
         sent = {s.message for s in body if isinstance(s, Send)}
         written = {s.var for s in body if isinstance(s, Assign)}
@@ -105,7 +145,11 @@ class Discarded:
 
     def _reads(self, a: Action) -> set[str]:
         assert a.receive and a.receive.discard
-        return {x.var for x in walk_with_definitions(self.model, a.receive.discard) if isinstance(x, Read)}
+        return {
+            x.var
+            for x in walk_with_definitions(self.model, a.receive.discard)
+            if isinstance(x, Read)
+        }
 
 
 class Useless(MessageKind):
@@ -114,7 +158,9 @@ class Useless(MessageKind):
     def __init__(self, here: UnboundedExpressions, handler: Action, message: str) -> None:
         super().__init__(here.w, message)
         assert handler.receive and handler.receive.discard and handler.process
-        self.here, self.what, self.names = here, handler.receive.discard, handler.receive
+        self.here = here
+        self.what = handler.receive.discard
+        self.names = handler.receive
         self.ident = self.w.model.processes[handler.process].ident
         self.addressed = self.w.model.messages[message].to is not None
 
@@ -135,4 +181,6 @@ class Useless(MessageKind):
         if self.addressed:
             return condition({**env, "self": vs[len(self.names.fields)]})
         ident = self.ident
-        return self.w.for_all(ident, lambda me: implies(self.w.fits(ident, me), condition({**env, "self": me})))
+        return self.w.for_all(
+            ident, lambda me: implies(self.w.fits(ident, me), condition({**env, "self": me}))
+        )

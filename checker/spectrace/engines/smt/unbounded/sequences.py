@@ -1,8 +1,9 @@
 """Sequences of any length: a length, and a function from positions (whole numbers) to items.
 
-Items at positions outside a sequence are arbitrary.  Sequences in messages, in sets and under quantifiers are elements of a sort,
-with functions for the length and the items.  No axiom says that two such elements with equal items are equal; instead, an
-asserted equality compares the elements themselves, and a denied one their items.
+Items at positions outside a sequence are arbitrary.  Sequences in messages, in sets and under
+quantifiers are elements of a sort, with functions for the length and the items.  No axiom says that
+two such elements with equal items are equal; instead, an asserted equality compares the elements
+themselves, and a denied one their items.
 Invariant: if the sort consists of all finite sequences, all formulas here are true.
 """
 
@@ -64,10 +65,14 @@ def concat(w: World, elem: Type, a: SymbolicSequence, b: SymbolicSequence) -> Sy
         return b if a.items is None else a
     if isinstance(b.length, Lit) and b.length.n == 1:
         one = b.at(z3.IntVal(0))
-        return SymbolicSequence(elem, w.plus(a.length, b.length, 1), lambda i: w.merge(w.before(i, a), a.at(i), one))
+        return SymbolicSequence(
+            elem, w.plus(a.length, b.length, 1), lambda i: w.merge(w.before(i, a), a.at(i), one)
+        )
 
     def item(i: Any) -> Value:
-        return w.merge(w.before(i, a), a.at(i), w.within(position(w, a.length), lambda n: b.at(i - n)))
+        return w.merge(
+            w.before(i, a), a.at(i), w.within(position(w, a.length), lambda n: b.at(i - n))
+        )
 
     return SymbolicSequence(elem, w.plus(a.length, b.length, 1), item)
 
@@ -76,7 +81,11 @@ def part(w: World, elem: Type, s: SymbolicSequence, a: Value, b: Value) -> Symbo
     """s[a:b]"""
     if isinstance(a, Lit) and a.n == 0:
         return SymbolicSequence(elem, b, s.items)
-    return SymbolicSequence(elem, w.plus(b, a, -1), s.items and (lambda i: w.within(position(w, a), lambda n: s.at(i + n))))
+    return SymbolicSequence(
+        elem,
+        w.plus(b, a, -1),
+        s.items and (lambda i: w.within(position(w, a), lambda n: s.at(i + n))),
+    )
 
 
 def sliceable(w: World, s: SymbolicSequence, a: Value, b: Value) -> F:

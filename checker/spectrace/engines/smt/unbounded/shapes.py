@@ -13,11 +13,16 @@ ELEMENTS_HINT = "tell what is in it one by one: a message, an element or a name 
 
 
 class NotEncodable(Exception):
-    """Something that cannot be encoded for any size.  hint: an alternative.  node: its place, once it is known."""
+    """Something that cannot be encoded for any size.
+
+    hint: an alternative.  node: its place, once it is known.
+    """
 
     def __init__(self, text: str, hint: str = "", node: Any = None) -> None:
         super().__init__(text)
-        self.text, self.hint, self.node = text, hint, node
+        self.text = text
+        self.hint = hint
+        self.node = node
 
 
 class NeedsNumbers(Exception):
@@ -40,7 +45,10 @@ class Term:
 
 @dataclass(frozen=True, eq=False)
 class Cut:
-    """A value v of an ordered sort, given by two predicates instead of a term.  ge(x): x <= v; gt(x): x < v."""
+    """A value v of an ordered sort, given by two predicates instead of a term.
+
+    ge(x): x <= v; gt(x): x < v.
+    """
 
     sort: Any
     ge: Callable[[Any], F]
@@ -73,7 +81,9 @@ class Parts:
 
 @dataclass(frozen=True, eq=False)
 class SymbolicUnion:
-    """A union: for each possible record name, the condition that the value is that record, and the record."""
+    """A union: for each possible record name, the condition that the value is that record, and the
+    record.
+    """
 
     cases: dict[str, Opt]
 
@@ -96,8 +106,9 @@ class SymbolicMap:
 
 @dataclass(frozen=True, eq=False)
 class SymbolicSequence:
-    """A sequence.  items: the item at a position; None if the sequence is empty.  term: its element in the sort of sequences, if
-    it has one."""
+    """A sequence.  items: the item at a position; None if the sequence is empty.  term: its element
+    in the sort of sequences, if it has one.
+    """
 
     elem: Type
     length: Any

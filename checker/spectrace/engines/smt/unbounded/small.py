@@ -1,8 +1,9 @@
-"""Uses a small instance to speed up a query for any size: it may refute the query, or show which lemmas the proof needs.
+"""Uses a small instance to speed up a query for any size: it may refute the query, or show which
+lemmas the proof needs.
 
-Queries about a finite instance are decided quickly, while first-order logic may not terminate.  A counterexample at a small size
-refutes the query.  Otherwise usually few lemmas are needed, and with only these the proof for any size is found quickly.
-Invariant: this never proves a query.
+Queries about a finite instance are decided quickly, while first-order logic may not terminate.  A
+counterexample at a small size refutes the query.  Otherwise usually few lemmas are needed, and with
+only these the proof for any size is found quickly.  Invariant: this never proves a query.
 """
 
 from __future__ import annotations
@@ -23,13 +24,18 @@ from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.plan import Query
 from spectrace.engines.smt.terms import TooLarge
 
-MAX_SORT_SIZE, MAX_PARAMETER = 3, 2  # largest sizes of sorts and of other parameters
+# largest sizes of sorts and of other parameters
+MAX_SORT_SIZE = 3
+MAX_PARAMETER = 2
 SECONDS = 2.0  # for a query
 
 
 @dataclass
 class Small:
-    """Queries about a model, for a small instance.  weight[name]: how much that lemma slows down a proof."""
+    """Queries about a model, for a small instance.
+
+    weight[name]: how much that lemma slows down a proof.
+    """
 
     instance: Instance
     names: list[str]  # names[i]: the name of the step that queries for any size call action i
@@ -38,20 +44,33 @@ class Small:
 
     @cached_property
     def induction(self) -> Induction | None:
-        """The queries of the small instance; None if there is no such instance, or it is too large."""
-        model, sizes = self.instance.model, self.instance.sizes
+        """The queries of the small instance; None if there is no such instance, or it is too
+        large.
+        """
+        model = self.instance.model
+        sizes = self.instance.sizes
         sorts = {s: min(MAX_SORT_SIZE, sizes[s]) for s in model.sorts}
         numbers = {n: MAX_PARAMETER for n, d in model.params.items() if isinstance(d.type, Int)}
         for more in (numbers, {}):
             try:
-                return Induction(bind(model, self.instance.name, {**sizes, **sorts, **more}), deadlock=False, full=False)
+                return Induction(
+                    bind(model, self.instance.name, {**sizes, **sorts, **more}),
+                    deadlock=False,
+                    full=False,
+                )
             except (BindError, TypeMismatch, Infinite, TooLarge):
                 continue
         return None
 
     def at(self, q: Query) -> Query | None:
-        """The same query for the small instance, which numbers its faults differently; None if it has no such fault."""
-        if self.induction is None or q.action is None or q.action < len(self.instance.model.actions):
+        """The same query for the small instance, which numbers its faults differently; None if it
+        has no such fault.
+        """
+        if (
+            self.induction is None
+            or q.action is None
+            or q.action < len(self.instance.model.actions)
+        ):
             return q
         name = self.names[q.action]
         found = (i for i, a in enumerate(self.induction.instance.actions) if a.name == name)
@@ -68,20 +87,28 @@ class Small:
         )
 
     def needed(self, q: Query) -> tuple[str, ...] | None:
-        """The lemmas and invariants that the proof needs at this size; None: unknown.  Tries to leave out those with the greatest
-        weight first."""
+        """The lemmas and invariants that the proof needs at this size; None: unknown.  Tries to
+        leave out those with the greatest weight first.
+        """
         small = self.at(q)
-        if self.induction is None or small is None or q.kind not in (p.IMPLIED, p.PRESERVED, p.STEP, p.FAULT):
+        if (
+            self.induction is None
+            or small is None
+            or q.kind not in (p.IMPLIED, p.PRESERVED, p.STEP, p.FAULT)
+        ):
             return None
         given = q.given or (*self.induction.plan.lemmas, *self.induction.plan.invariants)
-        solver, use = self.induction.fresh(), {n: z3.Bool(f"use {n}") for n in given}
+        solver = self.induction.fresh()
+        use = {n: z3.Bool(f"use {n}") for n in given}
         solver.set("timeout", int((cap_timeout(self.end, SECONDS) or SECONDS) * 1000))
         solver.add(self.induction.bare(small))
         solver.add([z3.Implies(use[n], self.induction.holds(n)) for n in given])
         return _minimal_core(solver, use, sorted(given, key=lambda n: -self.weight[n]))
 
 
-def _minimal_core(solver: z3.Solver, use: dict[str, z3.BoolRef], names: list[str]) -> tuple[str, ...] | None:
+def _minimal_core(
+    solver: z3.Solver, use: dict[str, z3.BoolRef], names: list[str]
+) -> tuple[str, ...] | None:
     """A minimal unsat core among `names`; None if the solver does not answer unsat."""
     if solver.check([use[n] for n in names]) != z3.unsat:
         return None

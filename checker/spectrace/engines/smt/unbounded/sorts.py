@@ -1,6 +1,7 @@
 """Translates a model's types to solver sorts without fixing their sizes.
 
-A range of numbers (an ordered type) becomes a sort with a total order, or the whole numbers if the spec needs arithmetic.
+A range of numbers (an ordered type) becomes a sort with a total order, or the whole numbers if the
+spec needs arithmetic.
 """
 
 from __future__ import annotations
@@ -59,7 +60,9 @@ class Sorts:
             case types.Enum(name, members):
                 if t not in self.enums:
                     n = next(_enums)  # Z3 rejects a second enum of the same name
-                    sort, consts = z3.EnumSort(names.enum(name, n), [names.member(name, m, n) for m in members])
+                    sort, consts = z3.EnumSort(
+                        names.enum(name, n), [names.member(name, m, n) for m in members]
+                    )
                     self.enums[t] = sort, dict(zip(members, consts, strict=True))
                 return self.enums[t][0]
             case types.Int() if self.numbers:
@@ -71,7 +74,9 @@ class Sorts:
                     name = self._ranges[lo, hi] = names.ordered(t, self.ordered)
                     self.ordered[name] = t, z3.DeclareSort(name)
                 return self.ordered[self._ranges[lo, hi]][1]
-        raise NotEncodable(f"a value of type {types.show(t)} cannot be looked up here", ELEMENTS_HINT)
+        raise NotEncodable(
+            f"a value of type {types.show(t)} cannot be looked up here", ELEMENTS_HINT
+        )
 
     def member(self, t: types.Enum, name: str) -> Any:
         self.sort(t)
@@ -109,7 +114,8 @@ class Sorts:
         """The axioms of the ordered sorts."""
         out = []
         for _, s in self.ordered.values():
-            le, (x, y, z) = self.order(s), (unknown(s) for _ in range(3))
+            le = self.order(s)
+            (x, y, z) = (unknown(s) for _ in range(3))
             out += [
                 z3.ForAll([x], le(x, x)),
                 z3.ForAll([x, y], z3.Implies(z3.And(le(x, y), le(y, x)), x == y)),
@@ -122,7 +128,9 @@ class Sorts:
         return out
 
     def alternatives(self, t: types.Type) -> list[Case]:
-        """The forms that a value of a type can take: an option has none and some, a union has one for each record."""
+        """The forms that a value of a type can take: an option has none and some, a union has one
+        for each record.
+        """
         match t:
             case types.Bool():
                 return [("", [z3.BoolSort()], lambda xs: same(xs[0]))]
@@ -135,28 +143,41 @@ class Sorts:
                 absent: Callable[[list[Any]], Value] = lambda _: Opt(FALSE, None)  # noqa: E731
                 return [("none", [], absent), *map(_present, self.alternatives(e))]
             case types.Union(vs):
-                return [(r.name, sorts, make) for r in vs for _, sorts, make in self.alternatives(r)]
+                return [
+                    (r.name, sorts, make) for r in vs for _, sorts, make in self.alternatives(r)
+                ]
             case types.Record(_, fs):
                 return self._product([f for _, f in fs], t)
             case types.Tuple(es):
                 return self._product(list(es), t)
         raise NotEncodable(
-            f"a value of type {types.show(t)} cannot stand in a message, in a set, or under a quantifier", ELEMENTS_HINT
+            f"a value of type {types.show(t)} cannot stand in a message, in a set, "
+            "or under a quantifier",
+            ELEMENTS_HINT,
         )
 
     def sequences(self, elem: types.Type) -> tuple[Any, Callable[[Any], SymbolicSequence]]:
-        """The sort of sequences of such elements, and a function that turns its terms into Sequences."""
+        """The sort of sequences of such elements, and a function that turns its terms into
+        Sequences.
+        """
         raise NotEncodable(f"a sequence of {types.show(elem)} here")
 
     def _product(self, ts: list[types.Type], whole: types.Type) -> list[Case]:
         cases = [self.alternatives(x) for x in ts]
         if any(len(c) != 1 for c in cases):
-            what = "an option" if any(isinstance(x, types.Option) for x in ts) else "one of several records"
-            raise NotEncodable(f"{what} inside {types.show(whole)}", "make it a field of the message itself")
+            what = (
+                "an option"
+                if any(isinstance(x, types.Option) for x in ts)
+                else "one of several records"
+            )
+            raise NotEncodable(
+                f"{what} inside {types.show(whole)}", "make it a field of the message itself"
+            )
         parts = [c[0] for c in cases]
 
         def make(xs: list[Any]) -> Value:
-            out, at = [], 0
+            out = []
+            at = 0
             for _, sorts, f in parts:
                 out.append(f(xs[at : at + len(sorts)]))
                 at += len(sorts)

@@ -1,7 +1,9 @@
-"""Symbolic execution of actions over sorts without a size: each path has conditions and a new state.
+"""Symbolic execution of actions over sorts without a size: each path has conditions and a new
+state.
 
-Parameters, the message and choices are new constants.  The number of crashes is not limited, stopped processes may continue, and
-bounds are ignored: this only adds steps, so proofs remain valid.
+Parameters, the message and choices are new constants.  The number of crashes is not limited,
+stopped processes may continue, and bounds are ignored: this only adds steps, so proofs remain
+valid.
 """
 
 from __future__ import annotations
@@ -41,7 +43,10 @@ class SymbolicExecutor(SymbolicLoops):
         return [self._discard(step, w) for w in ends], self.faults
 
     def _discard(self, step: SymbolicStep, way: ActionPath) -> ActionPath:
-        """The path with useless messages removed.  An undefined `discard` condition is a spec fault."""
+        """The path with useless messages removed.
+
+        An undefined `discard` condition is a spec fault.
+        """
         for useless in self.discarded.useless(self._here(way), step):
             way = self._unless_fault(way, negation(useless.exists(way.net, useless.is_undefined)))
             way = replace(way, net=useless.without(way.net, useless.is_discarded))
@@ -65,11 +70,17 @@ class SymbolicExecutor(SymbolicLoops):
         if not params:
             yield way
             return
-        (name, t), rest = params[0], params[1:]
+        (name, t) = params[0]
+        rest = params[1:]
         for _, sorts, make in self.w.alternatives(t):
             xs = [unknown(s, name.split("#")[0]) for s in sorts]
             v = make(xs)
-            grown = replace(way, env={**way.env, name: v}, guards=add(way.guards, self.w.fits(t, v)), chosen=(*way.chosen, *xs))
+            grown = replace(
+                way,
+                env={**way.env, name: v},
+                guards=add(way.guards, self.w.fits(t, v)),
+                chosen=(*way.chosen, *xs),
+            )
             yield from self._with_params(grown, rest)
 
     def _received(self, a: Action, way: ActionPath) -> Iterator[ActionPath]:
@@ -78,11 +89,16 @@ class SymbolicExecutor(SymbolicLoops):
         assert r is not None
         d = self.model.messages[r.message]
         fields = self.w.relations.fields(r.message)
-        names = [*r.fields, *(["self"] if d.to else []), *([r.sender or "from#message"] if d.sender else [])]
+        names = [
+            *r.fields,
+            *(["self"] if d.to else []),
+            *([r.sender or "from#message"] if d.sender else []),
+        ]
         asked = [(n, t) for n, (_, t) in zip(names, fields, strict=True) if n != "self"]
         for got in self._with_params(way, asked):
             me = got.env.get("self")
-            if me is not None and d.to is not None:  # addresses may span the ranges of several processes
+            # addresses may span the ranges of several processes
+            if me is not None and d.to is not None:
                 _, me = self.w.narrowed(d.to, me)
             vs = [me if n == "self" else got.env[n] for n in names]
             got = replace(got, guards=add(got.guards, self._in_network(r.message, vs)))
@@ -187,7 +203,9 @@ class SymbolicExecutor(SymbolicLoops):
     def _crash(self, step: SymbolicStep) -> Iterator[ActionPath]:
         """Resets volatile variables, then restarts the process."""
         assert step.process
-        ways = list(self._with_params(ActionPath((), self.state, self.net, {}), self._self(step.process)))
+        ways = list(
+            self._with_params(ActionPath((), self.state, self.net, {}), self._self(step.process))
+        )
         restart = restart_of(self.model, self.decl, step.process)
         for v in restart.reset:
             ways = [after for way in ways for after in self._reset(v, way)]

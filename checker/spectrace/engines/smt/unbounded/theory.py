@@ -1,4 +1,6 @@
-"""The sorts, quorums, parameters and sequences of a model whose sizes are not known, and the axioms about them."""
+"""The sorts, quorums, parameters and sequences of a model whose sizes are not known, and the axioms
+about them.
+"""
 
 from __future__ import annotations
 
@@ -46,11 +48,15 @@ from spectrace.engines.smt.unbounded.values import World
 
 
 class Theory(World):
-    """The sorts of a model, its quorums and its parameters.  `params`: the bool and enum parameters, whose values are fixed."""
+    """The sorts of a model, its quorums and its parameters.
+
+    `params`: the bool and enum parameters, whose values are fixed.
+    """
 
     def __init__(self, model: Model, params: dict[str, Any], numbers: bool = False) -> None:
         super().__init__(numbers)
-        self.model, self.params = model, params
+        self.model = model
+        self.params = params
         self.relations = Relations(self, model.messages)
         self.definitions = Definitions()
         self.stopping: frozenset[str | None] = frozenset()  # the processes that may stop
@@ -65,7 +71,12 @@ class Theory(World):
         """The sort of a family of quorums, and its membership relation."""
         self.quorums.add(name)
         sort = z3.DeclareSort(names.quorum(name))
-        return sort, z3.Function(names.inside(name), self.sort(types.Sort(self.model.quorums[name].sort)), sort, z3.BoolSort())
+        return sort, z3.Function(
+            names.inside(name),
+            self.sort(types.Sort(self.model.quorums[name].sort)),
+            sort,
+            z3.BoolSort(),
+        )
 
     def members(self, name: str, q: Any) -> Members:
         of = types.Sort(self.model.quorums[name].sort)
@@ -83,8 +94,11 @@ class Theory(World):
         out = []
         for one, other in intersecting_pairs(self.model):
             if {one, other} <= self.quorums:
-                (s, inside), (t, there) = self.quorum(one), self.quorum(other)
-                a, q, r = unknown(self.sort(types.Sort(self.model.quorums[one].sort))), unknown(s), unknown(t)
+                (s, inside) = self.quorum(one)
+                (t, there) = self.quorum(other)
+                a = unknown(self.sort(types.Sort(self.model.quorums[one].sort)))
+                q = unknown(s)
+                r = unknown(t)
                 meet = every([q, r], some([a], both(same(inside(a, q)), same(there(a, r)))))
                 out.append(implies(both(self.some_quorum(one), self.some_quorum(other)), meet).pos)
         return out
@@ -102,7 +116,11 @@ class Theory(World):
         return same(terms[0] <= terms[1])
 
     def _limit(self, b: Any) -> Any:
-        """A bound as a term.  One that is not linear in the parameters is an arbitrary number, the same at each occurrence."""
+        """A bound as a term.
+
+        One that is not linear in the parameters is an arbitrary number, the same at each
+        occurrence.
+        """
         match b:
             case None | int():
                 return b
@@ -122,8 +140,16 @@ class Theory(World):
         if not (self.numbers and isinstance(t, types.Int)):
             return TRUE
         lo, hi = self.bounds(t)
-        low = TRUE if lo is None else negation(self.less(t, v, Term(z3.IntVal(lo) if isinstance(lo, int) else lo)))
-        high = TRUE if hi is None else negation(self.less(t, Term(z3.IntVal(hi) if isinstance(hi, int) else hi), v))
+        low = (
+            TRUE
+            if lo is None
+            else negation(self.less(t, v, Term(z3.IntVal(lo) if isinstance(lo, int) else lo)))
+        )
+        high = (
+            TRUE
+            if hi is None
+            else negation(self.less(t, Term(z3.IntVal(hi) if isinstance(hi, int) else hi), v))
+        )
         return both(low, high)
 
     def fits(self, t: types.Type, v: Value) -> F:
@@ -139,17 +165,22 @@ class Theory(World):
             case types.Record() | types.Union():
                 known = {r.name: r for r in variants(t)}
                 return all_of(
-                    implies(c.present, self.fits(known[n], c.value) if n in known else FALSE) for n, c in cases_of(v).items()
+                    implies(c.present, self.fits(known[n], c.value) if n in known else FALSE)
+                    for n, c in cases_of(v).items()
                 )
             case types.Tuple(es):
                 return all_of(self.fits(e, x) for e, x in zip(es, v.values, strict=True))
             case types.Set(e, None):
                 return self.for_all(v.elem, lambda x: implies(v.has(x), self.fits(e, x)))
             case types.Set():
-                raise NotEncodable(f"a value of type {types.show(t)}", "leave the capacity away: any number of elements is meant")
+                raise NotEncodable(
+                    f"a value of type {types.show(t)}",
+                    "leave the capacity away: any number of elements is meant",
+                )
             case types.Seq(e, cap):
                 most = self.in_range(
-                    types.Int(None, cap), v.length if isinstance(v.length, Cut) else self.settle(v.length, z3.IntSort())
+                    types.Int(None, cap),
+                    v.length if isinstance(v.length, Cut) else self.settle(v.length, z3.IntSort()),
                 )
                 return both(most, sequences.all_items(self, v, lambda x: self.fits(e, x)))
             case types.MapOf(k, e):
@@ -163,7 +194,8 @@ class Theory(World):
             raise NeedsNumbers
         if elem not in self._sequences:
             name = names.sequence(len(self._sequences))
-            sort, symbols = z3.DeclareSort(name), Symbols(self, name)
+            sort = z3.DeclareSort(name)
+            symbols = Symbols(self, name)
             make = symbols.value("", types.Seq(elem), (sort,))
             self._sequences[elem] = sort, (lambda x: replace(make([x]), term=x)), symbols
         return self._sequences[elem][:2]
@@ -172,7 +204,10 @@ class Theory(World):
         return [a for *_, symbols in self._sequences.values() for a in symbols.axioms]
 
     def is_one(self, t: types.Type, x: Value) -> F:
-        """Is x a value of type t?  Unlike `fits`, this is false if x is none and t is not an option."""
+        """Is x a value of type t?
+
+        Unlike `fits`, this is false if x is none and t is not an option.
+        """
         one, y = self.narrowed(t, x)
         return FALSE if is_false(one) else both(one, self.fits(t, y))
 

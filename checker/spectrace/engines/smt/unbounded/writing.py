@@ -13,7 +13,17 @@ from spectrace.core.typed.model import InstanceDecl, Model
 from spectrace.core.typed.types import MapOf, Record, Seq, Type
 from spectrace.engines.smt.unbounded import sequences
 from spectrace.engines.smt.unbounded.expr import Env, Theory, UnboundedExpressions
-from spectrace.engines.smt.unbounded.formula import FALSE, TRUE, F, all_of, both, either, is_true, negation, same
+from spectrace.engines.smt.unbounded.formula import (
+    FALSE,
+    TRUE,
+    F,
+    all_of,
+    both,
+    either,
+    is_true,
+    negation,
+    same,
+)
 from spectrace.engines.smt.unbounded.paths import ActionPath, add
 from spectrace.engines.smt.unbounded.shapes import Parts, SymbolicMap, SymbolicSequence, Term, Value
 from spectrace.engines.smt.unbounded.state import Net, Pattern
@@ -36,7 +46,10 @@ class Writer:
         return UnboundedExpressions(self.w, way.state, way.net)
 
     def _safe(self, way: ActionPath, *es: ir.Expr) -> ActionPath:
-        """The path on which these expressions are defined.  The opposite case is recorded as a fault."""
+        """The path on which these expressions are defined.
+
+        The opposite case is recorded as a fault.
+        """
         here = self._here(way)
         return self._unless_fault(way, all_of(here.defined(e, way.env) for e in es))
 
@@ -48,15 +61,26 @@ class Writer:
 
     def _assign(self, s: ir.Assign, way: ActionPath) -> ActionPath:
         way = self._safe(way, s.value, *(p for p in s.path if isinstance(p, ir.Expr)))
-        here, t = self._here(way), type_at(self.model.vars[s.var].type, s.path)
+        here = self._here(way)
+        t = type_at(self.model.vars[s.var].type, s.path)
         value = here.value(s.value, way.env)
-        reached = self._indices_valid(way.state[s.var], self.model.vars[s.var].type, s.path, here, way.env)
+        reached = self._indices_valid(
+            way.state[s.var], self.model.vars[s.var].type, s.path, here, way.env
+        )
         way = self._unless_fault(way, both(reached, here.stored(t, value)))
-        new = self._put(way.state[s.var], self.model.vars[s.var].type, s.path, here.fit(t, value), here, way.env)
+        new = self._put(
+            way.state[s.var], self.model.vars[s.var].type, s.path, here.fit(t, value), here, way.env
+        )
         return replace(way, state={**way.state, s.var: new})
 
     def _put(
-        self, old: Value, t: Type, path: tuple[ir.Expr | str, ...], value: Value, here: UnboundedExpressions, env: Env
+        self,
+        old: Value,
+        t: Type,
+        path: tuple[ir.Expr | str, ...],
+        value: Value,
+        here: UnboundedExpressions,
+        env: Env,
     ) -> Value:
         if not path:
             return value
@@ -78,7 +102,14 @@ class Writer:
     def _item(self, here: UnboundedExpressions, s: SymbolicSequence, t: Seq, i: Value) -> Value:
         return here.junk(t.elem) if s.items is None else sequences.at(self.w, s, i)
 
-    def _indices_valid(self, old: Value, t: Type, path: tuple[ir.Expr | str, ...], here: UnboundedExpressions, env: Env) -> F:
+    def _indices_valid(
+        self,
+        old: Value,
+        t: Type,
+        path: tuple[ir.Expr | str, ...],
+        here: UnboundedExpressions,
+        env: Env,
+    ) -> F:
         """Every position in the path of an assignment is inside its sequence."""
         if not any(isinstance(u, Seq) for u in list(_types_on(t, path))[:-1]):
             return TRUE
@@ -99,11 +130,18 @@ class Writer:
         here = self._here(way)
         fields = self.w.relations.fields(s.message)
         given = self._field_expressions(s)
-        values = [None if a is None else here.fit(t, here.value(a, env)) for a, (_, t) in zip(given, fields, strict=True)]
+        values = [
+            None if a is None else here.fit(t, here.value(a, env))
+            for a, (_, t) in zip(given, fields, strict=True)
+        ]
 
         def net(m: str, pattern: Pattern, xs: list[Any]) -> F:
             before = old(m, pattern, xs)
-            return before if m != s.message else either(before, self._matches(fields, values, pattern, xs))
+            return (
+                before
+                if m != s.message
+                else either(before, self._matches(fields, values, pattern, xs))
+            )
 
         return net
 
@@ -115,23 +153,31 @@ class Writer:
         return all_of(here.given(t, a, env) for a, (_, t) in given if a is not None)
 
     def _field_expressions(self, s: ir.Send) -> list[ir.Expr | None]:
-        """An expression for each field of the message's relation; None for a broadcast's receiver."""
+        """An expression for each field of the message's relation; None for a broadcast's
+        receiver.
+        """
         declared = self.model.messages[s.message]
         receiver = [s.to] if declared.to else []
         sender = [s.sender] if declared.sender else []
         return [*s.args, *receiver, *sender]
 
-    def _matches(self, fields: list[tuple[str, Type]], values: list[Value], pattern: Pattern, xs: list[Any]) -> F:
-        found, at = TRUE, 0
+    def _matches(
+        self, fields: list[tuple[str, Type]], values: list[Value], pattern: Pattern, xs: list[Any]
+    ) -> F:
+        found = TRUE
+        at = 0
         for (_, t), v, tag in zip(fields, values, pattern, strict=True):
             n = len(next((s for name, s, _ in self.w.alternatives(t) if name == tag), []))
-            terms, at = xs[at : at + n], at + n
+            terms = xs[at : at + n]
+            at = at + n
             if tag == "_" or v is None:
                 continue
             case = next((c for c in self.w.scalars(t, v) if c[1] == tag), None)
             if case is None:
                 return FALSE
-            alike = (self.w.equal(a, x) for a, x in zip(case[2], map(_as_value, terms), strict=True))
+            alike = (
+                self.w.equal(a, x) for a, x in zip(case[2], map(_as_value, terms), strict=True)
+            )
             found = all_of([found, case[0], *alike])
         return found
 
