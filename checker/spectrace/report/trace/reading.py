@@ -11,7 +11,7 @@ from spectrace.base.source import decode_text
 from spectrace.report.trace import tlc
 
 
-def decode_text(data: bytes, name: str) -> str:
+def read_text(data: bytes, name: str) -> str:
     """The text of a file.  Raises UsageError."""
     try:
         return decode_text(data)
@@ -27,7 +27,7 @@ def is_trace(data: bytes, named: bool = False) -> bool:
     named: the file's name indicates a single JSON document.
     """
     try:
-        text = decode_text(data, "").strip()
+        text = read_text(data, "").strip()
     except UsageError:
         return named and b'"states"' in data
     if text[:1] != "{":
@@ -58,7 +58,7 @@ def _is_itf(found: Any) -> bool:
 
 def read_itf(data: bytes, name: str) -> dict[str, Any]:
     """The ITF object in the content of a file.  Raises UsageError."""
-    text = decode_text(data, name)
+    text = read_text(data, name)
     if text.lstrip()[:1] not in ("{", "[") and tlc.has_behaviour(text):
         return tlc.from_text(text, name)
     try:

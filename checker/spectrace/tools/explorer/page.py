@@ -30,7 +30,7 @@ MAX_CHANGE = 400  # characters of a change in the list of steps
 
 
 @cache
-def read_asset(name: str) -> str:
+def read_explorer_asset(name: str) -> str:
     """The text of a file in this folder."""
     return Path(__file__).with_name(name).read_text(encoding="utf-8")
 
@@ -60,8 +60,10 @@ def render_page(run: Explorer, token: str, call: str) -> str:
         "call": escape_invisible(call),
         "name": f"{i.model.name}.itf.json",
     }
-    style = read_asset("colours.css") + read_asset("page.css") + read_asset("explore.css")
-    return html_document(title, style, body, for_script, read_asset("explore.js"), asks=True)
+    style = read_asset("colours.css") + read_asset("page.css") + read_explorer_asset("explore.css")
+    return html_document(
+        title, style, body, for_script, read_explorer_asset("explore.js"), asks=True
+    )
 
 
 def render_view(run: Explorer) -> dict[str, Any]:

@@ -32,6 +32,7 @@ class HaltFlag:
         self.signalled = False  # has the watching thread seen an interrupt?
         self._previous: object = None
         self._wakeup = -1
+        self._open_blocks = 0  # a block within another one is watched already
         self._watcher: threading.Thread | None = None
 
     def __call__(self, end: float | None) -> Self:
@@ -39,6 +40,9 @@ class HaltFlag:
         return self
 
     def __enter__(self) -> Self:
+        if self._open_blocks:
+            self._open_blocks += 1
+            return self
         self._set(0)
         self.handled = self.signalled = False
         self._read, self._write = os.pipe()
@@ -46,11 +50,15 @@ class HaltFlag:
         self._listen()
         self._watcher = threading.Thread(target=self._watch, daemon=True)
         self._watcher.start()
+        self._open_blocks = 1
         return self
 
     def __exit__(
         self, _k: type[BaseException] | None, _e: BaseException | None, _t: TracebackType | None
     ) -> None:
+        self._open_blocks -= 1
+        if self._open_blocks:
+            return
         if self._previous is not None:
             signal.signal(signal.SIGINT, self._previous)  # type: ignore[arg-type]
             signal.set_wakeup_fd(self._wakeup)
