@@ -67,6 +67,9 @@ class Case:
         if (line["n"], line["n"]) in self.before:
             assert self.setup.order == "clock"
             return
+        if line["n"] not in self.strict.attempts:  # it receives a message that is sent only after it
+            assert self.setup.order == "pairs" and diagnosis.about == "order"
+            return
         if diagnosis.about == "order":
             assert any("happening before" in x for x in diagnosis.remedies) or "after it is received" in diagnosis.related[0]
         seen[diagnosis.about] += 1
@@ -163,6 +166,10 @@ class Case:
             before = {pair for pair in self.before if n not in pair}
             assert self.brute_force(lines=lines, before=before).explains()
             return "drop"
+        if text.startswith("a silent step"):
+            rules = [replace(rule, own_node=False) if rule.action == text.split()[3] else rule for rule in self.setup.silent]
+            assert self.brute_force(setup=replace(self.setup, silent=rules)).explains()
+            return "names"
         assert text.startswith("a step before it that left no line"), text
         spec = self.setup.spec
         faults = list(spec.faults)
@@ -182,7 +189,7 @@ def compare(seed: int, folder: Path, seen: Counter[Any]) -> None:
             case.check_verdict()
             if case.answer.verdict == "reject":
                 case.check_diagnosis(seen)
-        except AssertionError as error:
+        except Exception as error:
             error.add_note(f"seed {seed}\n{case}")
             raise
         seen[case.answer.verdict, case.answer.result.thorough] += 1
@@ -198,7 +205,7 @@ def test_validate_agrees_with_brute_force(tmp_path: Path) -> None:
 
 @pytest.mark.slow
 def test_validate_agrees_with_brute_force_on_every_pair_of_features(tmp_path: Path) -> None:
-    first, last = map(int, os.environ.get("SPECTRACE_LOG_SEEDS", "10:100").split(":"))
+    first, last = map(int, os.environ.get("SPECTRACE_LOG_SEEDS", "10:120").split(":"))
     seen: Counter[Any] = Counter()
     for seed in range(first, last):
         compare(seed, tmp_path, seen)

@@ -84,6 +84,8 @@ class CausalOrder:
 
     def _register(self, e: Event) -> None:
         """Registers the head of a queue as ready, or under the message or count that it waits for."""
+        if e.finished:  # it was forced while it waited
+            return
         if self.by == "pairs" and self.received:
             got = self.received(e.data)
             if got is not MISSING and got not in self.ids:

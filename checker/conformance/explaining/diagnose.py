@@ -100,10 +100,14 @@ class Diagnoser:
     def _reasons(self) -> tuple[list[Note], list[Note]]:
         """Why steps do not explain the event; and the properties violated by steps that would."""
         self.search.checks_properties = False
-        try:
-            notes, found = self._notes()
-        finally:
-            self.search.checks_properties = True
+        self.search.checks_hidden_steps = True  # reasons are about states that the spec can reach
+        notes, found = self._notes()
+        self.search.checks_hidden_steps = False
+        if not found and any(n.kind == "property" for n in notes):
+            self.search.checks_properties = False
+            _, found = self._notes()
+        self.search.checks_properties = True
+        notes = [n for n in notes if n.kind != "property"]
         if not found:
             return notes, []
         broken = [n for n in self._notes()[0] if n.kind == "property"]
@@ -206,7 +210,9 @@ class Diagnoser:
 
     def _dropped(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries to leave out the rejected event."""
-        if len(after) >= 2 and self._explains(self.configs, [], after):
+        # Without a restart there is no last step before it.
+        configs = [c for c in self.configs if all(g.restart.event.seq != event[0].seq for g in c.killed)]
+        if len(after) >= 2 and self._explains(configs, [], after):
             yield f"this line not being there: the next {min(LATER_EVENTS, len(after))} are explained without it", False
 
 

@@ -71,6 +71,7 @@ class Search:
         self.refuted = False  # the event that was read last is wrong in every order and state
         self.lookahead: Lookahead | None = None
         self.checks_properties = True
+        self.checks_hidden_steps = False  # their properties, even without `checks_properties`
         self.can_start_again = False  # if this search fails, a complete one follows
         self.expects_unsent_ids = rules.messages.paired  # a receipt may need the last step of a killed process
         self.first_doubt: int | None = None  # where something that footprints leave out first refused a step
@@ -186,6 +187,8 @@ class Search:
             return configs
         notes = self.notes
         self.notes = None if notes is None else []
+        checks_properties = self.checks_properties
+        self.checks_properties |= self.checks_hidden_steps
         seen = Minimal()
         level = [(c, (0,) * len(c.used)) for c in configs]
         while level and seen.size <= self.binding.states:
@@ -194,6 +197,7 @@ class Search:
                 for c, runs in level:
                     seen.add(c, c.used + runs)
             level = [(c, runs) for c, runs in steps if seen.add(c, c.used + runs)]
+        self.checks_properties = checks_properties
         if notes is not None:  # of such steps, a diagnosis only needs the violations
             notes += [note for note in self.notes or () if note.kind == "property"]
         self.notes = notes
