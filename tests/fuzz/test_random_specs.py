@@ -17,7 +17,7 @@ from fuzz.tree import REWRITES, Line
 from fuzz.trials import Trial
 from spectrace.checker.engines.native.run import Exploration
 
-QUICK_SEEDS = range(5)
+QUICK_SEEDS = (0, 1, 2, 4, 5)  # the spec of 3 is one that must be refused
 SLOW_SEEDS = range(100, 140)
 MAX_DRAFTS = 3000
 ITEMS_OF_MODES = {"view", '"view"', '"hide"'}  # the modes of these names add them to the instance
