@@ -151,7 +151,7 @@ class CheckTrial:
                 folder = path.parent / "saved"
                 first = options | {"save": folder, "max_depth": rng.randint(1, 3), "every": False}
                 outcome = self.workspace.check(self.text, path, **first)
-                if outcome.verdict == "unknown" and outcome.result.stopped_by == "depth":
+                if "--resume" in outcome.message:  # a search that has ended saves nothing
                     options["resume"] = folder
             return self.workspace.check(self.text, path, **options)
 
