@@ -1,4 +1,4 @@
-; made from ac854856c8b7cca36f73d812906db7ba372e2d31c130c1e7cd60bdb111197432
+; made from 933980cc82e368bfe94ac3b7d5dce2b07e7d98e8bb74d5ddd46bf0c0477458a4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @memory = common global [32 x i64] zeroinitializer
 define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
@@ -243,12 +243,12 @@ define i64 @two_phase_check(i64 %0, i64 %1, i64 %2) nounwind {
   %17 = icmp eq i64 %33, %4
   %18 = select i1 %17, i64 2, i64 0
   %19 = select i1 %13, i64 4, i64 0
-  %20 = or disjoint i64 %19, %18
+  %20 = or disjoint i64 %18, %19
   %21 = or disjoint i64 %20, %16
   br label %38
 22:
-  %23 = phi i64 [ 0, %9 ], [ %36, %22 ]
-  %24 = phi i64 [ 0, %9 ], [ %33, %22 ]
+  %23 = phi i64 [ 0, %9 ], [ %33, %22 ]
+  %24 = phi i64 [ 0, %9 ], [ %36, %22 ]
   %25 = phi i64 [ 0, %9 ], [ %26, %22 ]
   %26 = add nuw nsw i64 %25, 1
   %27 = shl nuw nsw i64 %25, 1
@@ -257,10 +257,10 @@ define i64 @two_phase_check(i64 %0, i64 %1, i64 %2) nounwind {
   %30 = and i64 %29, 3
   %31 = icmp eq i64 %30, 2
   %32 = zext i1 %31 to i64
-  %33 = add nuw nsw i64 %24, %32
+  %33 = add nuw nsw i64 %23, %32
   %34 = icmp eq i64 %30, 3
   %35 = zext i1 %34 to i64
-  %36 = add i64 %23, %35
+  %36 = add i64 %24, %35
   %37 = icmp eq i64 %26, %4
   br i1 %37, label %12, label %22
 38:

@@ -1,4 +1,4 @@
-; made from 7410b259aabfe12eca6311a0c87154f7432c17a10ae69933824a2ea108e0179b
+; made from c0c314c902886ebea7914ebc21f4fef506747e7f2749d4b03e5539dfc7cafbc5
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -167,9 +167,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 113:
   br i1 %460, label %114, label %147
 114:
-  %115 = phi i64 [ %145, %114 ], [ 0, %113 ]
-  %116 = phi i64 [ %144, %114 ], [ 0, %113 ]
-  %117 = shl nsw i64 %115, 3
+  %115 = phi i64 [ %144, %114 ], [ 0, %113 ]
+  %116 = phi i64 [ %145, %114 ], [ 0, %113 ]
+  %117 = shl nsw i64 %116, 3
   %118 = add nsw i64 %117, %528
   %119 = add nsw i64 %117, %531
   %120 = inttoptr i64 %118 to ptr
@@ -196,8 +196,8 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %141 = bitcast <4 x i1> %140 to i4
   %142 = icmp ne i4 %141, 0
   %143 = zext i1 %142 to i64
-  %144 = or i64 %116, %143
-  %145 = add nuw nsw i64 %115, 12
+  %144 = or i64 %115, %143
+  %145 = add nuw nsw i64 %116, 12
   %146 = icmp slt i64 %145, %459
   br i1 %146, label %114, label %147
 147:
@@ -242,22 +242,22 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %184 = zext i2 %183 to i64
   br label %185
 185:
-  %186 = phi i64 [ 16, %177 ], [ 0, %176 ]
-  %187 = phi i64 [ %184, %177 ], [ 0, %176 ]
+  %186 = phi i64 [ %184, %177 ], [ 0, %176 ]
+  %187 = phi i64 [ 16, %177 ], [ 0, %176 ]
   br i1 %458, label %198, label %188
 188:
-  %189 = add i64 %186, %528
+  %189 = add i64 %187, %528
   %190 = inttoptr i64 %189 to ptr
   %191 = load i64, ptr %190, align 8
-  %192 = add i64 %186, %531
+  %192 = add i64 %187, %531
   %193 = inttoptr i64 %192 to ptr
   %194 = load i64, ptr %193, align 8
   %195 = icmp ne i64 %191, %194
   %196 = zext i1 %195 to i64
-  %197 = or i64 %187, %196
+  %197 = or i64 %186, %196
   br label %198
 198:
-  %199 = phi i64 [ %175, %147 ], [ %197, %188 ], [ %187, %185 ]
+  %199 = phi i64 [ %175, %147 ], [ %197, %188 ], [ %186, %185 ]
   %200 = icmp ne i64 %199, 0
   %201 = or i1 %529, %200
   %202 = zext i1 %201 to i64
@@ -303,9 +303,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %240 = inttoptr i64 %219 to ptr
   br label %241
 241:
-  %242 = phi i64 [ 0, %226 ], [ %377, %374 ]
-  %243 = phi i64 [ %235, %226 ], [ %376, %374 ]
-  %244 = add nsw i64 %243, %227
+  %242 = phi i64 [ %235, %226 ], [ %376, %374 ]
+  %243 = phi i64 [ 0, %226 ], [ %377, %374 ]
+  %244 = add nsw i64 %242, %227
   %245 = inttoptr i64 %244 to ptr
   %246 = load <16 x i32>, ptr %245, align 64
   %247 = shufflevector <16 x i32> %246, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
@@ -352,9 +352,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 285:
   br i1 %261, label %286, label %319
 286:
-  %287 = phi i64 [ %317, %286 ], [ 0, %285 ]
-  %288 = phi i64 [ %316, %286 ], [ 0, %285 ]
-  %289 = shl nsw i64 %287, 3
+  %287 = phi i64 [ %316, %286 ], [ 0, %285 ]
+  %288 = phi i64 [ %317, %286 ], [ 0, %285 ]
+  %289 = shl nsw i64 %288, 3
   %290 = add nsw i64 %289, %284
   %291 = add nsw i64 %289, %219
   %292 = inttoptr i64 %290 to ptr
@@ -381,8 +381,8 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %313 = bitcast <4 x i1> %312 to i4
   %314 = icmp ne i4 %313, 0
   %315 = zext i1 %314 to i64
-  %316 = or i64 %288, %315
-  %317 = add nuw nsw i64 %287, 12
+  %316 = or i64 %287, %315
+  %317 = add nuw nsw i64 %288, 12
   %318 = icmp slt i64 %317, %260
   br i1 %318, label %286, label %319
 319:
@@ -420,22 +420,22 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %349 = zext i2 %348 to i64
   br label %350
 350:
-  %351 = phi i64 [ 16, %343 ], [ 0, %342 ]
-  %352 = phi i64 [ %349, %343 ], [ 0, %342 ]
+  %351 = phi i64 [ %349, %343 ], [ 0, %342 ]
+  %352 = phi i64 [ 16, %343 ], [ 0, %342 ]
   br i1 %259, label %363, label %353
 353:
-  %354 = add i64 %351, %284
+  %354 = add i64 %352, %284
   %355 = inttoptr i64 %354 to ptr
   %356 = load i64, ptr %355, align 8
-  %357 = add i64 %351, %219
+  %357 = add i64 %352, %219
   %358 = inttoptr i64 %357 to ptr
   %359 = load i64, ptr %358, align 8
   %360 = icmp ne i64 %356, %359
   %361 = zext i1 %360 to i64
-  %362 = or i64 %352, %361
+  %362 = or i64 %351, %361
   br label %363
 363:
-  %364 = phi i64 [ %341, %319 ], [ %362, %353 ], [ %352, %350 ]
+  %364 = phi i64 [ %341, %319 ], [ %362, %353 ], [ %351, %350 ]
   %365 = icmp eq i64 %364, 0
   br i1 %365, label %441, label %366
 366:
@@ -449,13 +449,13 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %373 = icmp eq i8 %372, 0
   br i1 %373, label %374, label %378
 374:
-  %375 = add nsw i64 %243, 64
+  %375 = add nsw i64 %242, 64
   %376 = and i64 %375, %232
-  %377 = add nuw nsw i64 %242, 1
+  %377 = add nuw nsw i64 %243, 1
   br label %241
 378:
   %379 = load i64, ptr %472, align 8
-  %380 = tail call i64 @llvm.smax.i64(i64 %242, i64 %379)
+  %380 = tail call i64 @llvm.smax.i64(i64 %243, i64 %379)
   store i64 %380, ptr %472, align 8
   %381 = tail call i8 @llvm.cttz.i8(i8 %372, i1 true)
   %382 = shl nuw nsw i8 %381, 3
@@ -696,9 +696,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %586 = inttoptr i64 %565 to ptr
   br label %587
 587:
-  %588 = phi i64 [ 0, %572 ], [ %723, %720 ]
-  %589 = phi i64 [ %581, %572 ], [ %722, %720 ]
-  %590 = add nsw i64 %589, %573
+  %588 = phi i64 [ %581, %572 ], [ %722, %720 ]
+  %589 = phi i64 [ 0, %572 ], [ %723, %720 ]
+  %590 = add nsw i64 %588, %573
   %591 = inttoptr i64 %590 to ptr
   %592 = load <16 x i32>, ptr %591, align 64
   %593 = shufflevector <16 x i32> %592, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
@@ -745,9 +745,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 631:
   br i1 %607, label %632, label %665
 632:
-  %633 = phi i64 [ %663, %632 ], [ 0, %631 ]
-  %634 = phi i64 [ %662, %632 ], [ 0, %631 ]
-  %635 = shl nsw i64 %633, 3
+  %633 = phi i64 [ %662, %632 ], [ 0, %631 ]
+  %634 = phi i64 [ %663, %632 ], [ 0, %631 ]
+  %635 = shl nsw i64 %634, 3
   %636 = add nsw i64 %635, %630
   %637 = add nsw i64 %635, %565
   %638 = inttoptr i64 %636 to ptr
@@ -774,8 +774,8 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %659 = bitcast <4 x i1> %658 to i4
   %660 = icmp ne i4 %659, 0
   %661 = zext i1 %660 to i64
-  %662 = or i64 %634, %661
-  %663 = add nuw nsw i64 %633, 12
+  %662 = or i64 %633, %661
+  %663 = add nuw nsw i64 %634, 12
   %664 = icmp slt i64 %663, %606
   br i1 %664, label %632, label %665
 665:
@@ -813,22 +813,22 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %695 = zext i2 %694 to i64
   br label %696
 696:
-  %697 = phi i64 [ 16, %689 ], [ 0, %688 ]
-  %698 = phi i64 [ %695, %689 ], [ 0, %688 ]
+  %697 = phi i64 [ %695, %689 ], [ 0, %688 ]
+  %698 = phi i64 [ 16, %689 ], [ 0, %688 ]
   br i1 %605, label %709, label %699
 699:
-  %700 = add i64 %697, %630
+  %700 = add i64 %698, %630
   %701 = inttoptr i64 %700 to ptr
   %702 = load i64, ptr %701, align 8
-  %703 = add i64 %697, %565
+  %703 = add i64 %698, %565
   %704 = inttoptr i64 %703 to ptr
   %705 = load i64, ptr %704, align 8
   %706 = icmp ne i64 %702, %705
   %707 = zext i1 %706 to i64
-  %708 = or i64 %698, %707
+  %708 = or i64 %697, %707
   br label %709
 709:
-  %710 = phi i64 [ %687, %665 ], [ %708, %699 ], [ %698, %696 ]
+  %710 = phi i64 [ %687, %665 ], [ %708, %699 ], [ %697, %696 ]
   %711 = icmp eq i64 %710, 0
   br i1 %711, label %759, label %712
 712:
@@ -842,13 +842,13 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %719 = icmp eq i8 %718, 0
   br i1 %719, label %720, label %724
 720:
-  %721 = add nsw i64 %589, 64
+  %721 = add nsw i64 %588, 64
   %722 = and i64 %721, %578
-  %723 = add nuw nsw i64 %588, 1
+  %723 = add nuw nsw i64 %589, 1
   br label %587
 724:
   %725 = load i64, ptr %771, align 8
-  %726 = tail call i64 @llvm.smax.i64(i64 %588, i64 %725)
+  %726 = tail call i64 @llvm.smax.i64(i64 %589, i64 %725)
   store i64 %726, ptr %771, align 8
   %727 = tail call i8 @llvm.cttz.i8(i8 %718, i1 true)
   %728 = shl nuw nsw i8 %727, 3
@@ -985,9 +985,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %841 = inttoptr i64 %820 to ptr
   br label %842
 842:
-  %843 = phi i64 [ 0, %827 ], [ %978, %975 ]
-  %844 = phi i64 [ %836, %827 ], [ %977, %975 ]
-  %845 = add nsw i64 %844, %828
+  %843 = phi i64 [ %836, %827 ], [ %977, %975 ]
+  %844 = phi i64 [ 0, %827 ], [ %978, %975 ]
+  %845 = add nsw i64 %843, %828
   %846 = inttoptr i64 %845 to ptr
   %847 = load <16 x i32>, ptr %846, align 64
   %848 = shufflevector <16 x i32> %847, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
@@ -1034,9 +1034,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 886:
   br i1 %862, label %887, label %920
 887:
-  %888 = phi i64 [ %918, %887 ], [ 0, %886 ]
-  %889 = phi i64 [ %917, %887 ], [ 0, %886 ]
-  %890 = shl nsw i64 %888, 3
+  %888 = phi i64 [ %917, %887 ], [ 0, %886 ]
+  %889 = phi i64 [ %918, %887 ], [ 0, %886 ]
+  %890 = shl nsw i64 %889, 3
   %891 = add nsw i64 %890, %885
   %892 = add nsw i64 %890, %820
   %893 = inttoptr i64 %891 to ptr
@@ -1063,8 +1063,8 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %914 = bitcast <4 x i1> %913 to i4
   %915 = icmp ne i4 %914, 0
   %916 = zext i1 %915 to i64
-  %917 = or i64 %889, %916
-  %918 = add nuw nsw i64 %888, 12
+  %917 = or i64 %888, %916
+  %918 = add nuw nsw i64 %889, 12
   %919 = icmp slt i64 %918, %861
   br i1 %919, label %887, label %920
 920:
@@ -1102,22 +1102,22 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %950 = zext i2 %949 to i64
   br label %951
 951:
-  %952 = phi i64 [ 16, %944 ], [ 0, %943 ]
-  %953 = phi i64 [ %950, %944 ], [ 0, %943 ]
+  %952 = phi i64 [ %950, %944 ], [ 0, %943 ]
+  %953 = phi i64 [ 16, %944 ], [ 0, %943 ]
   br i1 %860, label %964, label %954
 954:
-  %955 = add i64 %952, %885
+  %955 = add i64 %953, %885
   %956 = inttoptr i64 %955 to ptr
   %957 = load i64, ptr %956, align 8
-  %958 = add i64 %952, %820
+  %958 = add i64 %953, %820
   %959 = inttoptr i64 %958 to ptr
   %960 = load i64, ptr %959, align 8
   %961 = icmp ne i64 %957, %960
   %962 = zext i1 %961 to i64
-  %963 = or i64 %953, %962
+  %963 = or i64 %952, %962
   br label %964
 964:
-  %965 = phi i64 [ %942, %920 ], [ %963, %954 ], [ %953, %951 ]
+  %965 = phi i64 [ %942, %920 ], [ %963, %954 ], [ %952, %951 ]
   %966 = icmp eq i64 %965, 0
   br i1 %966, label %1014, label %967
 967:
@@ -1131,13 +1131,13 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %974 = icmp eq i8 %973, 0
   br i1 %974, label %975, label %979
 975:
-  %976 = add nsw i64 %844, 64
+  %976 = add nsw i64 %843, 64
   %977 = and i64 %976, %833
-  %978 = add nuw nsw i64 %843, 1
+  %978 = add nuw nsw i64 %844, 1
   br label %842
 979:
   %980 = load i64, ptr %1026, align 8
-  %981 = tail call i64 @llvm.smax.i64(i64 %843, i64 %980)
+  %981 = tail call i64 @llvm.smax.i64(i64 %844, i64 %980)
   store i64 %981, ptr %1026, align 8
   %982 = tail call i8 @llvm.cttz.i8(i8 %973, i1 true)
   %983 = shl nuw nsw i8 %982, 3
@@ -1277,9 +1277,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %1099 = inttoptr i64 %1078 to ptr
   br label %1100
 1100:
-  %1101 = phi i64 [ %1094, %1085 ], [ %1235, %1233 ]
-  %1102 = phi i64 [ 0, %1085 ], [ %1236, %1233 ]
-  %1103 = add nsw i64 %1101, %1086
+  %1101 = phi i64 [ 0, %1085 ], [ %1236, %1233 ]
+  %1102 = phi i64 [ %1094, %1085 ], [ %1235, %1233 ]
+  %1103 = add nsw i64 %1102, %1086
   %1104 = inttoptr i64 %1103 to ptr
   %1105 = load <16 x i32>, ptr %1104, align 64
   %1106 = shufflevector <16 x i32> %1105, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
@@ -1326,9 +1326,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 1144:
   br i1 %1120, label %1145, label %1178
 1145:
-  %1146 = phi i64 [ %1175, %1145 ], [ 0, %1144 ]
-  %1147 = phi i64 [ %1176, %1145 ], [ 0, %1144 ]
-  %1148 = shl nsw i64 %1147, 3
+  %1146 = phi i64 [ %1176, %1145 ], [ 0, %1144 ]
+  %1147 = phi i64 [ %1175, %1145 ], [ 0, %1144 ]
+  %1148 = shl nsw i64 %1146, 3
   %1149 = add nsw i64 %1148, %1143
   %1150 = add nsw i64 %1148, %1078
   %1151 = inttoptr i64 %1149 to ptr
@@ -1355,8 +1355,8 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %1172 = bitcast <4 x i1> %1171 to i4
   %1173 = icmp ne i4 %1172, 0
   %1174 = zext i1 %1173 to i64
-  %1175 = or i64 %1146, %1174
-  %1176 = add nuw nsw i64 %1147, 12
+  %1175 = or i64 %1147, %1174
+  %1176 = add nuw nsw i64 %1146, 12
   %1177 = icmp slt i64 %1176, %1119
   br i1 %1177, label %1145, label %1178
 1178:
@@ -1394,22 +1394,22 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %1208 = zext i2 %1207 to i64
   br label %1209
 1209:
-  %1210 = phi i64 [ %1208, %1202 ], [ 0, %1201 ]
-  %1211 = phi i64 [ 16, %1202 ], [ 0, %1201 ]
+  %1210 = phi i64 [ 16, %1202 ], [ 0, %1201 ]
+  %1211 = phi i64 [ %1208, %1202 ], [ 0, %1201 ]
   br i1 %1118, label %1222, label %1212
 1212:
-  %1213 = add i64 %1211, %1143
+  %1213 = add i64 %1210, %1143
   %1214 = inttoptr i64 %1213 to ptr
   %1215 = load i64, ptr %1214, align 8
-  %1216 = add i64 %1211, %1078
+  %1216 = add i64 %1210, %1078
   %1217 = inttoptr i64 %1216 to ptr
   %1218 = load i64, ptr %1217, align 8
   %1219 = icmp ne i64 %1215, %1218
   %1220 = zext i1 %1219 to i64
-  %1221 = or i64 %1210, %1220
+  %1221 = or i64 %1211, %1220
   br label %1222
 1222:
-  %1223 = phi i64 [ %1200, %1178 ], [ %1221, %1212 ], [ %1210, %1209 ]
+  %1223 = phi i64 [ %1200, %1178 ], [ %1221, %1212 ], [ %1211, %1209 ]
   %1224 = icmp eq i64 %1223, 0
   br i1 %1224, label %1277, label %1225
 1225:
@@ -1423,13 +1423,13 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %1232 = icmp eq i8 %1231, 0
   br i1 %1232, label %1233, label %1237
 1233:
-  %1234 = add nsw i64 %1101, 64
+  %1234 = add nsw i64 %1102, 64
   %1235 = and i64 %1234, %1091
-  %1236 = add nuw nsw i64 %1102, 1
+  %1236 = add nuw nsw i64 %1101, 1
   br label %1100
 1237:
   %1238 = load i64, ptr %1289, align 8
-  %1239 = tail call i64 @llvm.smax.i64(i64 %1102, i64 %1238)
+  %1239 = tail call i64 @llvm.smax.i64(i64 %1101, i64 %1238)
   store i64 %1239, ptr %1289, align 8
   %1240 = tail call i8 @llvm.cttz.i8(i8 %1231, i1 true)
   %1241 = shl nuw nsw i8 %1240, 3
@@ -1873,9 +1873,9 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
 102:
   br i1 %27, label %103, label %158
 103:
-  %104 = phi i64 [ %133, %103 ], [ 0, %102 ]
-  %105 = phi i64 [ %134, %103 ], [ 0, %102 ]
-  %106 = shl nsw i64 %105, 3
+  %104 = phi i64 [ %134, %103 ], [ 0, %102 ]
+  %105 = phi i64 [ %133, %103 ], [ 0, %102 ]
+  %106 = shl nsw i64 %104, 3
   %107 = add nsw i64 %106, %40
   %108 = add nsw i64 %106, %54
   %109 = inttoptr i64 %107 to ptr
@@ -1902,8 +1902,8 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   %130 = bitcast <4 x i1> %129 to i4
   %131 = icmp ne i4 %130, 0
   %132 = zext i1 %131 to i64
-  %133 = or i64 %104, %132
-  %134 = add nuw nsw i64 %105, 12
+  %133 = or i64 %105, %132
+  %134 = add nuw nsw i64 %104, 12
   %135 = icmp slt i64 %134, %26
   br i1 %135, label %103, label %158
 136:
@@ -1918,19 +1918,19 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   %144 = zext i2 %143 to i64
   br label %145
 145:
-  %146 = phi i64 [ %144, %137 ], [ 0, %136 ]
-  %147 = phi i64 [ 16, %137 ], [ 0, %136 ]
+  %146 = phi i64 [ 16, %137 ], [ 0, %136 ]
+  %147 = phi i64 [ %144, %137 ], [ 0, %136 ]
   br i1 %14, label %199, label %148
 148:
-  %149 = add i64 %147, %40
+  %149 = add i64 %146, %40
   %150 = inttoptr i64 %149 to ptr
   %151 = load i64, ptr %150, align 8
-  %152 = add i64 %147, %54
+  %152 = add i64 %146, %54
   %153 = inttoptr i64 %152 to ptr
   %154 = load i64, ptr %153, align 8
   %155 = icmp ne i64 %151, %154
   %156 = zext i1 %155 to i64
-  %157 = or i64 %146, %156
+  %157 = or i64 %147, %156
   br label %199
 158:
   %159 = phi i64 [ 0, %102 ], [ %133, %103 ]
@@ -1978,7 +1978,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   %198 = or i64 %159, %197
   br label %199
 199:
-  %200 = phi i64 [ %157, %148 ], [ %146, %145 ], [ %198, %189 ]
+  %200 = phi i64 [ %157, %148 ], [ %147, %145 ], [ %198, %189 ]
   %201 = phi i64 [ 0, %148 ], [ 0, %145 ], [ %186, %189 ]
   %202 = icmp eq i64 %200, 0
   br i1 %25, label %211, label %203
@@ -2098,12 +2098,12 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %84 = getelementptr i8, ptr %0, i64 192
   br label %85
 85:
-  %86 = phi i64 [ %44, %30 ], [ %2009, %2007 ]
-  %87 = phi i64 [ %42, %30 ], [ %456, %2007 ]
+  %86 = phi i64 [ %42, %30 ], [ %457, %2007 ]
+  %87 = phi i64 [ %44, %30 ], [ %2009, %2007 ]
   br label %88
 88:
   %89 = load i64, ptr %45, align 8
-  %90 = icmp eq i64 %87, %89
+  %90 = icmp eq i64 %86, %89
   br i1 %90, label %91, label %142
 91:
   %92 = load i64, ptr %13, align 8
@@ -2115,7 +2115,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br i1 %96, label %97, label %2063
 97:
   %98 = load i64, ptr %47, align 8
-  %99 = icmp eq i64 %98, %87
+  %99 = icmp eq i64 %98, %86
   br i1 %99, label %2063, label %100
 100:
   %101 = load i64, ptr %79, align 8
@@ -2173,7 +2173,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   store i64 %134, ptr %45, align 8
   br label %88
 142:
-  %143 = icmp slt i64 %86, 1
+  %143 = icmp slt i64 %87, 1
   br i1 %143, label %2063, label %144
 144:
   %145 = load i64, ptr %46, align 8
@@ -2221,11 +2221,11 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %181 = icmp sgt i64 %179, %180
   br i1 %181, label %2063, label %182
 182:
-  %183 = icmp slt i64 %87, %89
+  %183 = icmp slt i64 %86, %89
   %184 = select i1 %183, i1 %52, i1 false
   br i1 %184, label %185, label %452
 185:
-  %186 = phi i64 [ %2052, %2050 ], [ %87, %182 ]
+  %186 = phi i64 [ %2052, %2050 ], [ %86, %182 ]
   %187 = phi i64 [ %2051, %2050 ], [ 0, %182 ]
   %188 = phi i64 [ %208, %2050 ], [ 0, %182 ]
   %189 = phi i64 [ %210, %2050 ], [ 0, %182 ]
@@ -2537,8 +2537,8 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br i1 %443, label %434, label %2050
 444:
   %445 = phi i64 [ %201, %198 ], [ %2055, %2050 ]
-  %446 = phi i64 [ 4, %198 ], [ 0, %2050 ]
-  %447 = phi i64 [ %186, %198 ], [ %2052, %2050 ]
+  %446 = phi i64 [ %186, %198 ], [ %2052, %2050 ]
+  %447 = phi i64 [ 4, %198 ], [ 0, %2050 ]
   %448 = phi i64 [ %187, %198 ], [ %2051, %2050 ]
   %449 = phi i64 [ %188, %198 ], [ %208, %2050 ]
   %450 = phi i64 [ %189, %198 ], [ %210, %2050 ]
@@ -2548,8 +2548,8 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %453 = phi i64 [ %450, %444 ], [ 0, %182 ]
   %454 = phi i64 [ %449, %444 ], [ 0, %182 ]
   %455 = phi i64 [ %448, %444 ], [ 0, %182 ]
-  %456 = phi i64 [ %447, %444 ], [ %87, %182 ]
-  %457 = phi i64 [ %446, %444 ], [ 0, %182 ]
+  %456 = phi i64 [ %447, %444 ], [ 0, %182 ]
+  %457 = phi i64 [ %446, %444 ], [ %86, %182 ]
   br i1 %31, label %458, label %692
 458:
   %459 = load i64, ptr %0, align 8
@@ -2814,10 +2814,10 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
 695:
   %696 = load i64, ptr %66, align 8
   %697 = icmp eq i64 %696, 0
-  %698 = select i1 %697, i64 %456, i64 %87
+  %698 = select i1 %697, i64 %457, i64 %86
   br label %699
 699:
-  %700 = phi i64 [ %87, %692 ], [ %698, %695 ]
+  %700 = phi i64 [ %86, %692 ], [ %698, %695 ]
   %701 = load i64, ptr %0, align 8
   %702 = load i64, ptr %71, align 8
   %703 = load i64, ptr %72, align 8
@@ -2841,7 +2841,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br label %714
 714:
   %715 = phi i64 [ %713, %711 ], [ 63, %706 ]
-  %716 = sub i64 %456, %700
+  %716 = sub i64 %457, %700
   %717 = icmp slt i64 %716, 1
   br i1 %717, label %718, label %765
 718:
@@ -2987,7 +2987,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br label %841
 841:
   %842 = phi i64 [ %840, %838 ], [ 63, %833 ]
-  %843 = sub i64 %456, %700
+  %843 = sub i64 %457, %700
   %844 = icmp slt i64 %843, 1
   br i1 %844, label %845, label %903
 845:
@@ -3173,7 +3173,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br label %1008
 1008:
   %1009 = phi i64 [ %1007, %1005 ], [ 63, %1000 ]
-  %1010 = sub i64 %456, %700
+  %1010 = sub i64 %457, %700
   %1011 = icmp slt i64 %1010, 1
   br i1 %1011, label %1012, label %1077
 1012:
@@ -3388,7 +3388,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br label %1201
 1201:
   %1202 = phi i64 [ %1200, %1198 ], [ 63, %1193 ]
-  %1203 = sub i64 %456, %700
+  %1203 = sub i64 %457, %700
   %1204 = icmp slt i64 %1203, 1
   br i1 %1204, label %1241, label %1353
 1205:
@@ -3618,7 +3618,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br label %1406
 1406:
   %1407 = phi i64 [ %1405, %1403 ], [ 63, %1397 ]
-  %1408 = sub i64 %456, %700
+  %1408 = sub i64 %457, %700
   %1409 = icmp slt i64 %1408, 1
   br i1 %1409, label %1468, label %1410
 1410:
@@ -3773,9 +3773,9 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
 1542:
   br i1 %1827, label %1598, label %1543
 1543:
-  %1544 = phi i64 [ %1573, %1543 ], [ 0, %1542 ]
-  %1545 = phi i64 [ %1574, %1543 ], [ 0, %1542 ]
-  %1546 = shl nsw i64 %1545, 3
+  %1544 = phi i64 [ %1574, %1543 ], [ 0, %1542 ]
+  %1545 = phi i64 [ %1573, %1543 ], [ 0, %1542 ]
+  %1546 = shl nsw i64 %1544, 3
   %1547 = add nsw i64 %1546, %1850
   %1548 = add nsw i64 %1546, %1848
   %1549 = inttoptr i64 %1547 to ptr
@@ -3802,8 +3802,8 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1570 = bitcast <4 x i1> %1569 to i4
   %1571 = icmp ne i4 %1570, 0
   %1572 = zext i1 %1571 to i64
-  %1573 = or i64 %1544, %1572
-  %1574 = add nuw nsw i64 %1545, 12
+  %1573 = or i64 %1545, %1572
+  %1574 = add nuw nsw i64 %1544, 12
   %1575 = icmp slt i64 %1574, %1826
   br i1 %1575, label %1543, label %1598
 1576:
@@ -3818,19 +3818,19 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1584 = zext i2 %1583 to i64
   br label %1585
 1585:
-  %1586 = phi i64 [ %1584, %1577 ], [ 0, %1576 ]
-  %1587 = phi i64 [ 16, %1577 ], [ 0, %1576 ]
+  %1586 = phi i64 [ 16, %1577 ], [ 0, %1576 ]
+  %1587 = phi i64 [ %1584, %1577 ], [ 0, %1576 ]
   br i1 %1472, label %1639, label %1588
 1588:
-  %1589 = add i64 %1587, %1850
+  %1589 = add i64 %1586, %1850
   %1590 = inttoptr i64 %1589 to ptr
   %1591 = load i64, ptr %1590, align 8
-  %1592 = add i64 %1587, %1848
+  %1592 = add i64 %1586, %1848
   %1593 = inttoptr i64 %1592 to ptr
   %1594 = load i64, ptr %1593, align 8
   %1595 = icmp ne i64 %1591, %1594
   %1596 = zext i1 %1595 to i64
-  %1597 = or i64 %1586, %1596
+  %1597 = or i64 %1587, %1596
   br label %1639
 1598:
   %1599 = phi i64 [ 0, %1542 ], [ %1573, %1543 ]
@@ -3878,7 +3878,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1638 = or i64 %1599, %1637
   br label %1639
 1639:
-  %1640 = phi i64 [ %1597, %1588 ], [ %1586, %1585 ], [ %1638, %1629 ]
+  %1640 = phi i64 [ %1597, %1588 ], [ %1587, %1585 ], [ %1638, %1629 ]
   %1641 = phi i64 [ 0, %1588 ], [ 0, %1585 ], [ %1626, %1629 ]
   %1642 = icmp ne i64 %1640, 0
   %1643 = zext i1 %1642 to i64
@@ -4310,13 +4310,13 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %2008 = phi i64 [ %2006, %2005 ], [ %1904, %1903 ]
   store ptr null, ptr %4, align 8
   call fastcc void @0(ptr %4, ptr %0, i64 %37, i64 %40, i64 %2008)
-  %2009 = sub nsw i64 %86, %453
+  %2009 = sub nsw i64 %87, %453
   %2010 = load i64, ptr %77, align 8
   %2011 = add nsw i64 %2010, %454
   store i64 %2011, ptr %77, align 8
   %2012 = load i64, ptr %78, align 8
   %2013 = icmp eq i64 %2012, 0
-  %2014 = select i1 %2013, i64 %457, i64 6
+  %2014 = select i1 %2013, i64 %456, i64 6
   %2015 = icmp eq i64 %2014, 0
   br i1 %2015, label %85, label %2063
 2016:
@@ -4379,12 +4379,12 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %2062 = select i1 %2060, i1 %2061, i1 false
   br i1 %2062, label %185, label %444
 2063:
-  %2064 = phi i64 [ 2, %91 ], [ 2, %104 ], [ 2, %100 ], [ 2, %97 ], [ 2, %94 ], [ %2014, %2007 ], [ 1, %444 ], [ 1, %144 ], [ 3, %149 ], [ 1, %142 ], [ 5, %174 ]
-  %2065 = phi i64 [ %86, %91 ], [ %86, %104 ], [ %86, %100 ], [ %86, %97 ], [ %86, %94 ], [ %2009, %2007 ], [ %86, %444 ], [ %86, %144 ], [ %86, %149 ], [ %86, %142 ], [ %86, %174 ]
-  %2066 = phi i64 [ %87, %91 ], [ %87, %104 ], [ %87, %100 ], [ %87, %97 ], [ %87, %94 ], [ %456, %2007 ], [ %87, %444 ], [ %87, %144 ], [ %87, %149 ], [ %87, %142 ], [ %87, %174 ]
-  store i64 %2066, ptr %41, align 8
+  %2064 = phi i64 [ %86, %91 ], [ %86, %104 ], [ %86, %100 ], [ %86, %97 ], [ %86, %94 ], [ %457, %2007 ], [ %86, %444 ], [ %86, %142 ], [ %86, %149 ], [ %86, %144 ], [ %86, %174 ]
+  %2065 = phi i64 [ %87, %91 ], [ %87, %104 ], [ %87, %100 ], [ %87, %97 ], [ %87, %94 ], [ %2009, %2007 ], [ %87, %444 ], [ %87, %142 ], [ %87, %149 ], [ %87, %144 ], [ %87, %174 ]
+  %2066 = phi i64 [ 2, %91 ], [ 2, %104 ], [ 2, %100 ], [ 2, %97 ], [ 2, %94 ], [ %2014, %2007 ], [ 1, %444 ], [ 1, %142 ], [ 3, %149 ], [ 1, %144 ], [ 5, %174 ]
+  store i64 %2064, ptr %41, align 8
   store i64 %2065, ptr %43, align 8
-  ret i64 %2064
+  ret i64 %2066
 }
 define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -4462,9 +4462,9 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
 65:
   br i1 %27, label %66, label %99
 66:
-  %67 = phi i64 [ %96, %66 ], [ 0, %65 ]
-  %68 = phi i64 [ %97, %66 ], [ 0, %65 ]
-  %69 = shl nsw i64 %68, 3
+  %67 = phi i64 [ %97, %66 ], [ 0, %65 ]
+  %68 = phi i64 [ %96, %66 ], [ 0, %65 ]
+  %69 = shl nsw i64 %67, 3
   %70 = add nsw i64 %69, %153
   %71 = add nsw i64 %69, %3
   %72 = inttoptr i64 %70 to ptr
@@ -4491,8 +4491,8 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %93 = bitcast <4 x i1> %92 to i4
   %94 = icmp ne i4 %93, 0
   %95 = zext i1 %94 to i64
-  %96 = or i64 %67, %95
-  %97 = add nuw nsw i64 %68, 12
+  %96 = or i64 %68, %95
+  %97 = add nuw nsw i64 %67, 12
   %98 = icmp slt i64 %97, %26
   br i1 %98, label %66, label %99
 99:
@@ -4530,19 +4530,19 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %129 = zext i2 %128 to i64
   br label %130
 130:
-  %131 = phi i64 [ %129, %123 ], [ 0, %122 ]
-  %132 = phi i64 [ 16, %123 ], [ 0, %122 ]
+  %131 = phi i64 [ 16, %123 ], [ 0, %122 ]
+  %132 = phi i64 [ %129, %123 ], [ 0, %122 ]
   br i1 %25, label %154, label %133
 133:
-  %134 = add i64 %132, %153
+  %134 = add i64 %131, %153
   %135 = inttoptr i64 %134 to ptr
   %136 = load i64, ptr %135, align 8
-  %137 = add i64 %132, %3
+  %137 = add i64 %131, %3
   %138 = inttoptr i64 %137 to ptr
   %139 = load i64, ptr %138, align 8
   %140 = icmp ne i64 %136, %139
   %141 = zext i1 %140 to i64
-  %142 = or i64 %131, %141
+  %142 = or i64 %132, %141
   br label %154
 143:
   %144 = phi i64 [ 0, %11 ], [ %145, %40 ]
@@ -4558,7 +4558,7 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %153 = add nsw i64 %152, %7
   br i1 %20, label %65, label %122
 154:
-  %155 = phi i64 [ %121, %99 ], [ %142, %133 ], [ %131, %130 ]
+  %155 = phi i64 [ %121, %99 ], [ %142, %133 ], [ %132, %130 ]
   %156 = icmp eq i64 %155, 0
   br i1 %156, label %157, label %62
 157:
@@ -4659,9 +4659,9 @@ define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) no
 84:
   br i1 %30, label %85, label %118
 85:
-  %86 = phi i64 [ %115, %85 ], [ 0, %84 ]
-  %87 = phi i64 [ %116, %85 ], [ 0, %84 ]
-  %88 = shl nsw i64 %87, 3
+  %86 = phi i64 [ %116, %85 ], [ 0, %84 ]
+  %87 = phi i64 [ %115, %85 ], [ 0, %84 ]
+  %88 = shl nsw i64 %86, 3
   %89 = add nsw i64 %88, %179
   %90 = add nsw i64 %88, %4
   %91 = inttoptr i64 %89 to ptr
@@ -4688,8 +4688,8 @@ define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) no
   %112 = bitcast <4 x i1> %111 to i4
   %113 = icmp ne i4 %112, 0
   %114 = zext i1 %113 to i64
-  %115 = or i64 %86, %114
-  %116 = add nuw nsw i64 %87, 12
+  %115 = or i64 %87, %114
+  %116 = add nuw nsw i64 %86, 12
   %117 = icmp slt i64 %116, %29
   br i1 %117, label %85, label %118
 118:
@@ -4727,19 +4727,19 @@ define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) no
   %148 = zext i2 %147 to i64
   br label %149
 149:
-  %150 = phi i64 [ %148, %142 ], [ 0, %141 ]
-  %151 = phi i64 [ 16, %142 ], [ 0, %141 ]
+  %150 = phi i64 [ 16, %142 ], [ 0, %141 ]
+  %151 = phi i64 [ %148, %142 ], [ 0, %141 ]
   br i1 %28, label %182, label %152
 152:
-  %153 = add i64 %151, %179
+  %153 = add i64 %150, %179
   %154 = inttoptr i64 %153 to ptr
   %155 = load i64, ptr %154, align 8
-  %156 = add i64 %151, %4
+  %156 = add i64 %150, %4
   %157 = inttoptr i64 %156 to ptr
   %158 = load i64, ptr %157, align 8
   %159 = icmp ne i64 %155, %158
   %160 = zext i1 %159 to i64
-  %161 = or i64 %150, %160
+  %161 = or i64 %151, %160
   br label %182
 162:
   %163 = phi i64 [ %168, %46 ], [ %175, %182 ], [ %168, %71 ], [ %168, %43 ]
@@ -4765,7 +4765,7 @@ define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) no
   %181 = icmp eq i64 %180, 0
   br i1 %181, label %78, label %74
 182:
-  %183 = phi i64 [ %140, %118 ], [ %161, %152 ], [ %150, %149 ]
+  %183 = phi i64 [ %140, %118 ], [ %161, %152 ], [ %151, %149 ]
   %184 = icmp eq i64 %183, 0
   br i1 %184, label %162, label %71
 185:

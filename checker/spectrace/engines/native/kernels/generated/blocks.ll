@@ -1,4 +1,4 @@
-; made from 0234eee6a53296262fbac28238b20c57fa102a213e6984675bae0f28287a9c1f
+; made from 01ff12ec4178abca3f55cc66da5e9205c4114f7129fd8bc594fc8fc4b0a39ca4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3
@@ -1490,9 +1490,9 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
 121:
   br i1 %26, label %122, label %155
 122:
-  %123 = phi i64 [ %153, %122 ], [ 0, %121 ]
-  %124 = phi i64 [ %152, %122 ], [ 0, %121 ]
-  %125 = shl nsw i64 %123, 3
+  %123 = phi i64 [ %152, %122 ], [ 0, %121 ]
+  %124 = phi i64 [ %153, %122 ], [ 0, %121 ]
+  %125 = shl nsw i64 %124, 3
   %126 = add nsw i64 %125, %120
   %127 = add nsw i64 %125, %301
   %128 = inttoptr i64 %126 to ptr
@@ -1519,8 +1519,8 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %149 = bitcast <4 x i1> %148 to i4
   %150 = icmp ne i4 %149, 0
   %151 = zext i1 %150 to i64
-  %152 = or i64 %124, %151
-  %153 = add nuw nsw i64 %123, 12
+  %152 = or i64 %123, %151
+  %153 = add nuw nsw i64 %124, 12
   %154 = icmp slt i64 %153, %25
   br i1 %154, label %122, label %155
 155:
@@ -1565,19 +1565,19 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %192 = zext i2 %191 to i64
   br label %193
 193:
-  %194 = phi i64 [ 16, %185 ], [ 0, %184 ]
-  %195 = phi i64 [ %192, %185 ], [ 0, %184 ]
+  %194 = phi i64 [ %192, %185 ], [ 0, %184 ]
+  %195 = phi i64 [ 16, %185 ], [ 0, %184 ]
   br i1 %24, label %336, label %196
 196:
-  %197 = add i64 %194, %120
+  %197 = add i64 %195, %120
   %198 = inttoptr i64 %197 to ptr
   %199 = load i64, ptr %198, align 8
-  %200 = add i64 %194, %301
+  %200 = add i64 %195, %301
   %201 = inttoptr i64 %200 to ptr
   %202 = load i64, ptr %201, align 8
   %203 = icmp ne i64 %199, %202
   %204 = zext i1 %203 to i64
-  %205 = or i64 %195, %204
+  %205 = or i64 %194, %204
   br label %336
 206:
   %207 = getelementptr i8, ptr %7, i64 %334
@@ -1739,7 +1739,7 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %335 = icmp slt i64 %334, %112
   br i1 %335, label %118, label %208
 336:
-  %337 = phi i64 [ %183, %155 ], [ %205, %196 ], [ %195, %193 ]
+  %337 = phi i64 [ %183, %155 ], [ %205, %196 ], [ %194, %193 ]
   %338 = icmp eq i64 %337, 0
   br i1 %338, label %206, label %208
 339:

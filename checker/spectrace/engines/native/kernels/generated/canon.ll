@@ -1,4 +1,4 @@
-; made from 786befbfee4fdb6a02abf012049af3af1cfa437c2721445e4faf612eb5e5ff22
+; made from 31e2044f4e110fe8456adac0c3328c7857df670f12e6851e106fb938b6891ce4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8
@@ -1299,11 +1299,11 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   call fastcc void @1(ptr %9, i64 %2, i64 %34, i64 0, i64 0)
   br label %454
 311:
-  %312 = phi i64 [ %429, %428 ], [ 0, %445 ]
-  %313 = phi i64 [ %430, %428 ], [ 0, %445 ]
+  %312 = phi i64 [ %430, %428 ], [ 0, %445 ]
+  %313 = phi i64 [ %429, %428 ], [ 0, %445 ]
   %314 = load i64, ptr %53, align 8
   %315 = load i64, ptr %447, align 8
-  %316 = shl i64 %313, 3
+  %316 = shl i64 %312, 3
   %317 = add i64 %315, %316
   %318 = inttoptr i64 %317 to ptr
   %319 = load i64, ptr %318, align 8
@@ -1315,7 +1315,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   br i1 %324, label %325, label %337
 325:
   store i8 0, ptr %4, align 1
-  call fastcc void @3(ptr %4, i64 %2, i64 %313, i64 %319)
+  call fastcc void @3(ptr %4, i64 %2, i64 %312, i64 %319)
   %326 = load i8, ptr %4, align 1
   %327 = icmp eq i8 %326, 0
   br i1 %327, label %337, label %328
@@ -1329,7 +1329,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
 333:
   %334 = add nsw i64 %331, 1
   store i8 0, ptr %5, align 1
-  call fastcc void @3(ptr %5, i64 %2, i64 %313, i64 %334)
+  call fastcc void @3(ptr %5, i64 %2, i64 %312, i64 %334)
   %335 = load i8, ptr %5, align 1
   %336 = icmp eq i8 %335, 0
   br i1 %336, label %337, label %330
@@ -1346,7 +1346,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
 345:
   %346 = load i64, ptr %451, align 8
   %347 = shl nsw i64 %314, 3
-  %348 = mul nsw i64 %347, %313
+  %348 = mul nsw i64 %347, %312
   %349 = add nsw i64 %346, %348
   %350 = load i64, ptr %60, align 8
   %351 = add nsw i64 %350, %348
@@ -1355,7 +1355,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   br i1 %353, label %354, label %357
 354:
   %355 = add nsw i64 %351, %347
-  %356 = add nuw nsw i64 %313, 1
+  %356 = add nuw nsw i64 %312, 1
   br label %397
 357:
   %358 = phi i64 [ %359, %357 ], [ 0, %345 ]
@@ -1387,7 +1387,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
 379:
   %380 = load i64, ptr %129, align 8
   %381 = load i64, ptr %306, align 8
-  %382 = add nuw nsw i64 %313, 1
+  %382 = add nuw nsw i64 %312, 1
   %383 = mul nuw nsw i64 %347, %382
   %384 = add nsw i64 %381, %383
   br label %385
@@ -1404,7 +1404,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %394 = icmp eq i64 %314, %387
   br i1 %394, label %397, label %385
 395:
-  %396 = add nsw i64 %313, -1
+  %396 = add nsw i64 %312, -1
   br label %428
 397:
   %398 = phi i64 [ %356, %354 ], [ %382, %385 ]
@@ -1444,12 +1444,12 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   br i1 %424, label %425, label %428
 425:
   store i64 0, ptr %11, align 8
-  call fastcc void @1(ptr %11, i64 %2, i64 %34, i64 %398, i64 %312)
+  call fastcc void @1(ptr %11, i64 %2, i64 %34, i64 %398, i64 %313)
   %426 = load i64, ptr %11, align 8
-  %427 = add nsw i64 %312, 1
+  %427 = add nsw i64 %313, 1
   br label %428
 428:
-  %429 = phi i64 [ %312, %395 ], [ %427, %425 ], [ %312, %397 ]
+  %429 = phi i64 [ %313, %395 ], [ %427, %425 ], [ %313, %397 ]
   %430 = phi i64 [ %396, %395 ], [ %426, %425 ], [ %398, %397 ]
   %431 = icmp sgt i64 %430, -1
   br i1 %431, label %311, label %454

@@ -1,4 +1,4 @@
-; made from 45a4a7baf6b78334fd615ca9d53c6b5cf30316eb60ece7288a4e938047532a0b
+; made from 0ce1bd0f8fa98bc0f4357868214568436f2f462e427a39847b6f26014dacdea9
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null
@@ -43,7 +43,7 @@ define i64 @components(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr rea
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   %30 = icmp sgt i64 %13, 0
-  br i1 %30, label %307, label %294
+  br i1 %30, label %317, label %304
 31:
   store i64 0, ptr %20, align 8
   tail call fastcc void @0(ptr null)
@@ -55,334 +55,348 @@ define i64 @components(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr rea
   %32 = icmp eq i64 %8, 0
   %33 = icmp eq i64 %8, 1
   %34 = icmp eq i64 %5, 0
-  br label %319
+  br label %329
 35:
-  br i1 %32, label %349, label %337
-36:
-  %37 = phi i64 [ %297, %295 ], [ %358, %357 ]
-  %38 = phi i64 [ %298, %295 ], [ %359, %357 ]
-  %39 = phi i64 [ %296, %295 ], [ %362, %357 ]
-  %40 = add nsw i64 %37, -1
-  %41 = icmp slt i64 %37, 1
-  %42 = select i1 %41, i64 %23, i64 0
-  %43 = getelementptr i32, ptr %22, i64 %40
-  %44 = getelementptr i32, ptr %43, i64 %42
-  %45 = load i32, ptr %44, align 4
-  %46 = sext i32 %45 to i64
-  %47 = select i1 %41, i64 %27, i64 0
-  %48 = getelementptr i64, ptr %26, i64 %40
-  %49 = getelementptr i64, ptr %48, i64 %47
-  %50 = load i64, ptr %49, align 8
-  br i1 %33, label %52, label %51
-51:
-  br i1 %32, label %58, label %364
+  store i32 %338, ptr %22, align 4
+  %36 = trunc i64 %331 to i32
+  store i32 %36, ptr %24, align 4
+  br i1 %32, label %359, label %347
+37:
+  %38 = phi i64 [ %314, %312 ], [ %367, %366 ]
+  %39 = phi i64 [ %315, %312 ], [ %368, %366 ]
+  %40 = phi i64 [ %313, %312 ], [ %371, %366 ]
+  %41 = add nsw i64 %38, -1
+  %42 = icmp slt i64 %38, 1
+  %43 = select i1 %42, i64 %23, i64 0
+  %44 = getelementptr i32, ptr %22, i64 %41
+  %45 = getelementptr i32, ptr %44, i64 %43
+  %46 = load i32, ptr %45, align 4
+  %47 = sext i32 %46 to i64
+  %48 = select i1 %42, i64 %27, i64 0
+  %49 = getelementptr i64, ptr %26, i64 %41
+  %50 = getelementptr i64, ptr %49, i64 %48
+  %51 = load i64, ptr %50, align 8
+  br i1 %33, label %53, label %52
 52:
-  %53 = phi i64 [ 0, %36 ], [ %374, %364 ]
-  %54 = phi i64 [ %46, %36 ], [ %372, %364 ]
-  %55 = freeze i64 %54
-  %56 = icmp slt i64 %55, -1
-  %57 = select i1 %56, i64 %1, i64 0
-  br label %58
-58:
-  %59 = phi i64 [ 0, %51 ], [ %55, %52 ]
-  %60 = phi i64 [ 0, %51 ], [ %53, %52 ]
-  %61 = phi i64 [ 0, %51 ], [ %57, %52 ]
-  %62 = getelementptr i64, ptr %0, i64 %59
-  %63 = getelementptr i8, ptr %62, i64 8
-  %64 = getelementptr i64, ptr %63, i64 %61
-  %65 = load i64, ptr %64, align 8
-  %66 = icmp slt i64 %50, %65
-  br i1 %66, label %67, label %125
-67:
-  %68 = getelementptr i32, ptr %6, i64 %60
-  %69 = getelementptr i32, ptr %14, i64 %46
-  %70 = icmp slt i64 %60, 0
-  %71 = select i1 %70, i64 %8, i64 0
-  %72 = getelementptr i32, ptr %68, i64 %71
-  %73 = icmp slt i32 %45, 0
-  %74 = select i1 %73, i64 %15, i64 0
-  %75 = getelementptr i32, ptr %69, i64 %74
-  br label %76
-76:
-  %77 = phi i64 [ %122, %121 ], [ %50, %67 ]
+  br i1 %32, label %59, label %373
+53:
+  %54 = phi i64 [ 0, %37 ], [ %383, %373 ]
+  %55 = phi i64 [ %47, %37 ], [ %381, %373 ]
+  %56 = freeze i64 %55
+  %57 = icmp slt i64 %56, -1
+  %58 = select i1 %57, i64 %1, i64 0
+  br label %59
+59:
+  %60 = phi i64 [ 0, %52 ], [ %56, %53 ]
+  %61 = phi i64 [ 0, %52 ], [ %54, %53 ]
+  %62 = phi i64 [ 0, %52 ], [ %58, %53 ]
+  %63 = getelementptr i64, ptr %0, i64 %60
+  %64 = getelementptr i8, ptr %63, i64 8
+  %65 = getelementptr i64, ptr %64, i64 %62
+  %66 = load i64, ptr %65, align 8
+  %67 = icmp slt i64 %51, %66
+  br i1 %67, label %68, label %135
+68:
+  %69 = getelementptr i32, ptr %6, i64 %61
+  %70 = getelementptr i32, ptr %14, i64 %47
+  %71 = icmp slt i64 %61, 0
+  %72 = select i1 %71, i64 %8, i64 0
+  %73 = getelementptr i32, ptr %69, i64 %72
+  %74 = icmp slt i32 %46, 0
+  %75 = select i1 %74, i64 %15, i64 0
+  %76 = getelementptr i32, ptr %70, i64 %75
+  br label %77
+77:
+  %78 = phi i64 [ %132, %131 ], [ %51, %68 ]
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %78 = icmp slt i64 %77, 0
-  %79 = select i1 %78, i64 %3, i64 0
-  %80 = getelementptr i32, ptr %2, i64 %77
-  %81 = getelementptr i32, ptr %80, i64 %79
-  %82 = load i32, ptr %81, align 4
-  %83 = sext i32 %82 to i64
-  %84 = icmp slt i32 %82, 0
-  %85 = select i1 %33, i1 true, i1 %84
-  br i1 %85, label %86, label %87
-86:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %375
+  %79 = icmp slt i64 %78, 0
+  %80 = select i1 %79, i64 %3, i64 0
+  %81 = getelementptr i32, ptr %2, i64 %78
+  %82 = getelementptr i32, ptr %81, i64 %80
+  %83 = load i32, ptr %82, align 4
+  %84 = sext i32 %83 to i64
+  %85 = icmp slt i32 %83, 0
+  %86 = select i1 %33, i1 true, i1 %85
+  br i1 %86, label %87, label %88
 87:
-  %88 = mul nsw i64 %8, %83
-  %89 = select i1 %78, i64 %5, i64 0
-  %90 = getelementptr i32, ptr %4, i64 %77
-  %91 = getelementptr i32, ptr %90, i64 %89
-  %92 = load i32, ptr %91, align 4
   tail call fastcc void @1(ptr null)
-  %93 = sext i32 %92 to i64
-  %94 = icmp slt i32 %92, 0
-  %95 = select i1 %94, i64 %7, i64 0
-  %96 = add i64 %95, %93
-  %97 = mul i64 %96, %8
-  %98 = getelementptr i32, ptr %72, i64 %97
-  %99 = load i32, ptr %98, align 4
   tail call fastcc void @1(ptr null)
-  %100 = sext i32 %99 to i64
-  %101 = add nsw i64 %88, %100
-  br label %375
-102:
-  %103 = getelementptr i32, ptr %9, i64 %376
-  %104 = load i32, ptr %103, align 4
-  %105 = icmp eq i32 %104, %29
-  br i1 %105, label %106, label %121
-106:
-  %107 = getelementptr i32, ptr %14, i64 %376
-  %108 = load i32, ptr %107, align 4
-  %109 = icmp eq i32 %108, 0
-  br i1 %109, label %110, label %117
-110:
-  %111 = getelementptr i32, ptr %14, i64 %376
-  %112 = icmp sgt i64 %37, 0
-  %113 = select i1 %112, i64 0, i64 %27
-  %114 = getelementptr i64, ptr %26, i64 %37
-  %115 = getelementptr i8, ptr %114, i64 -8
-  %116 = getelementptr i64, ptr %115, i64 %113
-  store i64 %77, ptr %116, align 8
-  br i1 %32, label %390, label %378
-117:
-  %118 = load i32, ptr %75, align 4
-  %119 = icmp slt i32 %108, %118
-  br i1 %119, label %120, label %121
-120:
-  store i32 %108, ptr %75, align 4
-  br label %121
-121:
-  %122 = add nsw i64 %77, 1
-  %123 = load i64, ptr %64, align 8
-  %124 = icmp slt i64 %122, %123
-  br i1 %124, label %76, label %125
-125:
-  %126 = icmp slt i32 %45, 0
-  %127 = select i1 %126, i64 %15, i64 0
-  %128 = getelementptr i32, ptr %14, i64 %127
-  %129 = getelementptr i32, ptr %128, i64 %46
-  %130 = load i32, ptr %129, align 4
-  %131 = icmp sgt i64 %37, 0
-  %132 = select i1 %131, i64 0, i64 %25
-  %133 = getelementptr i32, ptr %24, i64 %40
-  %134 = getelementptr i32, ptr %133, i64 %132
-  %135 = load i32, ptr %134, align 4
-  %136 = icmp eq i32 %130, %135
-  br i1 %136, label %143, label %137
-137:
-  %138 = icmp slt i64 %38, 0
-  %139 = select i1 %138, i64 %17, i64 0
-  %140 = getelementptr i32, ptr %16, i64 %38
-  %141 = getelementptr i32, ptr %140, i64 %139
-  store i32 %45, ptr %141, align 4
-  %142 = add nsw i64 %38, 1
-  br label %295
-143:
-  %144 = icmp slt i64 %361, 0
-  %145 = select i1 %144, i64 %19, i64 0
-  %146 = getelementptr i32, ptr %18, i64 %361
-  %147 = getelementptr i32, ptr %146, i64 %145
-  store i32 %45, ptr %147, align 4
-  %148 = add nsw i64 %361, 1
-  %149 = icmp eq i64 %38, 0
-  br i1 %149, label %193, label %150
-150:
-  %151 = icmp sgt i64 %38, 0
-  %152 = select i1 %151, i64 0, i64 %17
-  %153 = getelementptr i32, ptr %16, i64 %38
-  %154 = getelementptr i8, ptr %153, i64 -4
-  %155 = getelementptr i32, ptr %154, i64 %152
-  %156 = load i32, ptr %155, align 4
-  %157 = sext i32 %156 to i64
-  %158 = icmp slt i32 %156, 0
-  %159 = select i1 %158, i64 %15, i64 0
-  %160 = getelementptr i32, ptr %14, i64 %159
-  %161 = getelementptr i32, ptr %160, i64 %157
-  %162 = load i32, ptr %161, align 4
-  %163 = icmp sgt i32 %130, %162
-  br i1 %163, label %193, label %164
-164:
-  %165 = phi i64 [ %167, %179 ], [ %38, %150 ]
-  %166 = phi i64 [ %177, %179 ], [ %148, %150 ]
-  %167 = add nsw i64 %165, -1
-  %168 = icmp sgt i64 %165, 0
-  %169 = select i1 %168, i64 0, i64 %17
-  %170 = getelementptr i32, ptr %16, i64 %167
-  %171 = getelementptr i32, ptr %170, i64 %169
+  br label %384
+88:
+  %89 = mul nsw i64 %8, %84
+  %90 = select i1 %79, i64 %5, i64 0
+  %91 = getelementptr i32, ptr %4, i64 %78
+  %92 = getelementptr i32, ptr %91, i64 %90
+  %93 = load i32, ptr %92, align 4
+  tail call fastcc void @1(ptr null)
+  %94 = sext i32 %93 to i64
+  %95 = icmp slt i32 %93, 0
+  %96 = select i1 %95, i64 %7, i64 0
+  %97 = add i64 %96, %94
+  %98 = mul i64 %97, %8
+  %99 = getelementptr i32, ptr %73, i64 %98
+  %100 = load i32, ptr %99, align 4
+  tail call fastcc void @1(ptr null)
+  %101 = sext i32 %100 to i64
+  %102 = add nsw i64 %89, %101
+  br label %384
+103:
+  %104 = getelementptr i32, ptr %9, i64 %385
+  %105 = load i32, ptr %104, align 4
+  %106 = icmp eq i32 %105, %29
+  br i1 %106, label %107, label %131
+107:
+  %108 = getelementptr i32, ptr %14, i64 %385
+  %109 = load i32, ptr %108, align 4
+  %110 = icmp eq i32 %109, 0
+  br i1 %110, label %111, label %127
+111:
+  %112 = getelementptr i32, ptr %14, i64 %385
+  %113 = icmp sgt i64 %38, 0
+  %114 = select i1 %113, i64 0, i64 %27
+  %115 = getelementptr i64, ptr %26, i64 %38
+  %116 = getelementptr i8, ptr %115, i64 -8
+  %117 = getelementptr i64, ptr %116, i64 %114
+  store i64 %78, ptr %117, align 8
+  %118 = icmp slt i64 %38, 0
+  %119 = select i1 %118, i64 %23, i64 0
+  %120 = getelementptr i32, ptr %22, i64 %38
+  %121 = getelementptr i32, ptr %120, i64 %119
+  %122 = trunc i64 %385 to i32
+  store i32 %122, ptr %121, align 4
+  %123 = select i1 %118, i64 %25, i64 0
+  %124 = getelementptr i32, ptr %24, i64 %38
+  %125 = getelementptr i32, ptr %124, i64 %123
+  %126 = trunc i64 %40 to i32
+  store i32 %126, ptr %125, align 4
+  br i1 %32, label %399, label %387
+127:
+  %128 = load i32, ptr %76, align 4
+  %129 = icmp slt i32 %109, %128
+  br i1 %129, label %130, label %131
+130:
+  store i32 %109, ptr %76, align 4
+  br label %131
+131:
+  %132 = add nsw i64 %78, 1
+  %133 = load i64, ptr %65, align 8
+  %134 = icmp slt i64 %132, %133
+  br i1 %134, label %77, label %135
+135:
+  %136 = icmp slt i32 %46, 0
+  %137 = select i1 %136, i64 %15, i64 0
+  %138 = getelementptr i32, ptr %14, i64 %137
+  %139 = getelementptr i32, ptr %138, i64 %47
+  %140 = load i32, ptr %139, align 4
+  %141 = icmp sgt i64 %38, 0
+  %142 = select i1 %141, i64 0, i64 %25
+  %143 = getelementptr i32, ptr %24, i64 %41
+  %144 = getelementptr i32, ptr %143, i64 %142
+  %145 = load i32, ptr %144, align 4
+  %146 = icmp eq i32 %140, %145
+  br i1 %146, label %153, label %147
+147:
+  %148 = icmp slt i64 %39, 0
+  %149 = select i1 %148, i64 %17, i64 0
+  %150 = getelementptr i32, ptr %16, i64 %39
+  %151 = getelementptr i32, ptr %150, i64 %149
+  store i32 %46, ptr %151, align 4
+  %152 = add nsw i64 %39, 1
+  br label %312
+153:
+  %154 = icmp slt i64 %370, 0
+  %155 = select i1 %154, i64 %19, i64 0
+  %156 = getelementptr i32, ptr %18, i64 %370
+  %157 = getelementptr i32, ptr %156, i64 %155
+  store i32 %46, ptr %157, align 4
+  %158 = add nsw i64 %370, 1
+  %159 = icmp eq i64 %39, 0
+  br i1 %159, label %203, label %160
+160:
+  %161 = icmp sgt i64 %39, 0
+  %162 = select i1 %161, i64 0, i64 %17
+  %163 = getelementptr i32, ptr %16, i64 %39
+  %164 = getelementptr i8, ptr %163, i64 -4
+  %165 = getelementptr i32, ptr %164, i64 %162
+  %166 = load i32, ptr %165, align 4
+  %167 = sext i32 %166 to i64
+  %168 = icmp slt i32 %166, 0
+  %169 = select i1 %168, i64 %15, i64 0
+  %170 = getelementptr i32, ptr %14, i64 %169
+  %171 = getelementptr i32, ptr %170, i64 %167
   %172 = load i32, ptr %171, align 4
-  %173 = icmp slt i64 %166, 0
-  %174 = select i1 %173, i64 %19, i64 0
-  %175 = getelementptr i32, ptr %18, i64 %166
-  %176 = getelementptr i32, ptr %175, i64 %174
-  store i32 %172, ptr %176, align 4
-  %177 = add nsw i64 %166, 1
-  %178 = icmp eq i64 %167, 0
-  br i1 %178, label %193, label %179
-179:
-  %180 = icmp slt i64 %165, 2
-  %181 = select i1 %180, i64 %17, i64 0
-  %182 = getelementptr i32, ptr %16, i64 %165
-  %183 = getelementptr i8, ptr %182, i64 -8
-  %184 = getelementptr i32, ptr %183, i64 %181
-  %185 = load i32, ptr %184, align 4
-  %186 = sext i32 %185 to i64
-  %187 = icmp slt i32 %185, 0
-  %188 = select i1 %187, i64 %15, i64 0
-  %189 = getelementptr i32, ptr %14, i64 %188
-  %190 = getelementptr i32, ptr %189, i64 %186
-  %191 = load i32, ptr %190, align 4
-  %192 = icmp sgt i32 %130, %191
-  br i1 %192, label %193, label %164
-193:
-  %194 = phi i64 [ %38, %150 ], [ 0, %143 ], [ %167, %179 ], [ 0, %164 ]
-  %195 = phi i64 [ %148, %150 ], [ %148, %143 ], [ %177, %164 ], [ %177, %179 ]
-  %196 = sub i64 %195, %361
-  %197 = icmp slt i64 %196, 1
-  br i1 %197, label %198, label %201
-198:
-  %199 = sub nsw i64 %39, %196
-  %200 = add nsw i64 %363, -1
-  br label %279
-201:
-  %202 = trunc i64 %363 to i32
-  br label %409
+  %173 = icmp sgt i32 %140, %172
+  br i1 %173, label %203, label %174
+174:
+  %175 = phi i64 [ %177, %189 ], [ %39, %160 ]
+  %176 = phi i64 [ %187, %189 ], [ %158, %160 ]
+  %177 = add nsw i64 %175, -1
+  %178 = icmp sgt i64 %175, 0
+  %179 = select i1 %178, i64 0, i64 %17
+  %180 = getelementptr i32, ptr %16, i64 %177
+  %181 = getelementptr i32, ptr %180, i64 %179
+  %182 = load i32, ptr %181, align 4
+  %183 = icmp slt i64 %176, 0
+  %184 = select i1 %183, i64 %19, i64 0
+  %185 = getelementptr i32, ptr %18, i64 %176
+  %186 = getelementptr i32, ptr %185, i64 %184
+  store i32 %182, ptr %186, align 4
+  %187 = add nsw i64 %176, 1
+  %188 = icmp eq i64 %177, 0
+  br i1 %188, label %203, label %189
+189:
+  %190 = icmp slt i64 %175, 2
+  %191 = select i1 %190, i64 %17, i64 0
+  %192 = getelementptr i32, ptr %16, i64 %175
+  %193 = getelementptr i8, ptr %192, i64 -8
+  %194 = getelementptr i32, ptr %193, i64 %191
+  %195 = load i32, ptr %194, align 4
+  %196 = sext i32 %195 to i64
+  %197 = icmp slt i32 %195, 0
+  %198 = select i1 %197, i64 %15, i64 0
+  %199 = getelementptr i32, ptr %14, i64 %198
+  %200 = getelementptr i32, ptr %199, i64 %196
+  %201 = load i32, ptr %200, align 4
+  %202 = icmp sgt i32 %140, %201
+  br i1 %202, label %203, label %174
 203:
-  %204 = sub nsw i64 %39, %196
-  %205 = add nsw i64 %363, -1
-  %206 = icmp eq i64 %196, 1
-  br i1 %206, label %207, label %279
-207:
-  br i1 %34, label %288, label %208
+  %204 = phi i64 [ %39, %160 ], [ 0, %153 ], [ %177, %189 ], [ 0, %174 ]
+  %205 = phi i64 [ %158, %160 ], [ %158, %153 ], [ %187, %174 ], [ %187, %189 ]
+  %206 = sub i64 %205, %370
+  %207 = icmp slt i64 %206, 1
+  br i1 %207, label %208, label %211
 208:
+  %209 = sub nsw i64 %40, %206
+  %210 = add nsw i64 %372, -1
+  br label %289
+211:
+  %212 = trunc i64 %372 to i32
+  br label %409
+213:
+  %214 = sub nsw i64 %40, %206
+  %215 = add nsw i64 %372, -1
+  %216 = icmp eq i64 %206, 1
+  br i1 %216, label %217, label %289
+217:
+  br i1 %34, label %298, label %218
+218:
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  br i1 %32, label %244, label %226
-209:
+  br i1 %32, label %254, label %236
+219:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %274
-210:
-  %211 = mul nsw i64 %8, %271
-  %212 = select i1 %266, i64 %5, i64 0
-  %213 = getelementptr i32, ptr %4, i64 %263
-  %214 = getelementptr i32, ptr %213, i64 %212
-  %215 = load i32, ptr %214, align 4
+  br label %284
+220:
+  %221 = mul nsw i64 %8, %281
+  %222 = select i1 %276, i64 %5, i64 0
+  %223 = getelementptr i32, ptr %4, i64 %273
+  %224 = getelementptr i32, ptr %223, i64 %222
+  %225 = load i32, ptr %224, align 4
   tail call fastcc void @1(ptr null)
-  %216 = sext i32 %215 to i64
-  %217 = icmp slt i32 %215, 0
-  %218 = select i1 %217, i64 %7, i64 0
-  %219 = add i64 %218, %216
-  %220 = mul i64 %219, %8
-  %221 = getelementptr i32, ptr %259, i64 %220
-  %222 = load i32, ptr %221, align 4
+  %226 = sext i32 %225 to i64
+  %227 = icmp slt i32 %225, 0
+  %228 = select i1 %227, i64 %7, i64 0
+  %229 = add i64 %228, %226
+  %230 = mul i64 %229, %8
+  %231 = getelementptr i32, ptr %269, i64 %230
+  %232 = load i32, ptr %231, align 4
   tail call fastcc void @1(ptr null)
-  %223 = sext i32 %222 to i64
-  %224 = add nsw i64 %211, %223
-  br label %274
-225:
+  %233 = sext i32 %232 to i64
+  %234 = add nsw i64 %221, %233
+  br label %284
+235:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br i1 %277, label %279, label %288
-226:
-  %227 = sdiv i64 %46, %8
-  %228 = srem i64 %46, %8
-  %229 = xor i64 %228, %8
-  %230 = icmp slt i64 %229, 0
-  %231 = icmp ne i64 %228, 0
-  %232 = and i1 %231, %230
-  %233 = sext i1 %232 to i64
-  %234 = add nsw i64 %227, %233
-  %235 = freeze i64 %234
-  %236 = select i1 %232, i64 %8, i64 0
-  %237 = add i64 %236, %228
-  %238 = icmp slt i64 %235, 0
-  %239 = select i1 %238, i64 %1, i64 0
-  %240 = getelementptr i64, ptr %0, i64 %235
-  %241 = getelementptr i64, ptr %240, i64 %239
-  %242 = icmp slt i64 %235, -1
-  %243 = select i1 %242, i64 %1, i64 0
-  br label %244
-244:
-  %245 = phi ptr [ %241, %226 ], [ %0, %208 ]
-  %246 = phi ptr [ %240, %226 ], [ %0, %208 ]
-  %247 = phi i64 [ %237, %226 ], [ 0, %208 ]
-  %248 = phi i64 [ %243, %226 ], [ 0, %208 ]
-  %249 = load i64, ptr %245, align 8
-  %250 = getelementptr i8, ptr %246, i64 8
-  %251 = getelementptr i64, ptr %250, i64 %248
-  %252 = load i64, ptr %251, align 8
+  br i1 %287, label %289, label %298
+236:
+  %237 = sdiv i64 %47, %8
+  %238 = srem i64 %47, %8
+  %239 = xor i64 %238, %8
+  %240 = icmp slt i64 %239, 0
+  %241 = icmp ne i64 %238, 0
+  %242 = and i1 %241, %240
+  %243 = sext i1 %242 to i64
+  %244 = add nsw i64 %237, %243
+  %245 = freeze i64 %244
+  %246 = select i1 %242, i64 %8, i64 0
+  %247 = add i64 %246, %238
+  %248 = icmp slt i64 %245, 0
+  %249 = select i1 %248, i64 %1, i64 0
+  %250 = getelementptr i64, ptr %0, i64 %245
+  %251 = getelementptr i64, ptr %250, i64 %249
+  %252 = icmp slt i64 %245, -1
+  %253 = select i1 %252, i64 %1, i64 0
+  br label %254
+254:
+  %255 = phi ptr [ %251, %236 ], [ %0, %218 ]
+  %256 = phi ptr [ %250, %236 ], [ %0, %218 ]
+  %257 = phi i64 [ %247, %236 ], [ 0, %218 ]
+  %258 = phi i64 [ %253, %236 ], [ 0, %218 ]
+  %259 = load i64, ptr %255, align 8
+  %260 = getelementptr i8, ptr %256, i64 8
+  %261 = getelementptr i64, ptr %260, i64 %258
+  %262 = load i64, ptr %261, align 8
   tail call fastcc void @1(ptr null)
-  %253 = sub i64 %252, %249
-  %254 = icmp slt i64 %253, 1
-  br i1 %254, label %287, label %255
-255:
-  %256 = getelementptr i32, ptr %6, i64 %247
-  %257 = icmp slt i64 %247, 0
-  %258 = select i1 %257, i64 %8, i64 0
-  %259 = getelementptr i32, ptr %256, i64 %258
-  br label %260
-260:
-  %261 = phi i1 [ false, %255 ], [ %277, %274 ]
-  %262 = phi i64 [ %253, %255 ], [ %264, %274 ]
-  %263 = phi i64 [ %249, %255 ], [ %265, %274 ]
-  %264 = add nsw i64 %262, -1
-  %265 = add i64 %263, 1
+  %263 = sub i64 %262, %259
+  %264 = icmp slt i64 %263, 1
+  br i1 %264, label %297, label %265
+265:
+  %266 = getelementptr i32, ptr %6, i64 %257
+  %267 = icmp slt i64 %257, 0
+  %268 = select i1 %267, i64 %8, i64 0
+  %269 = getelementptr i32, ptr %266, i64 %268
+  br label %270
+270:
+  %271 = phi i1 [ false, %265 ], [ %287, %284 ]
+  %272 = phi i64 [ %263, %265 ], [ %274, %284 ]
+  %273 = phi i64 [ %259, %265 ], [ %275, %284 ]
+  %274 = add nsw i64 %272, -1
+  %275 = add i64 %273, 1
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %266 = icmp slt i64 %263, 0
-  %267 = select i1 %266, i64 %3, i64 0
-  %268 = getelementptr i32, ptr %2, i64 %263
-  %269 = getelementptr i32, ptr %268, i64 %267
-  %270 = load i32, ptr %269, align 4
-  %271 = sext i32 %270 to i64
-  %272 = icmp slt i32 %270, 0
-  %273 = select i1 %33, i1 true, i1 %272
-  br i1 %273, label %209, label %210
-274:
-  %275 = phi i64 [ %271, %209 ], [ %224, %210 ]
-  %276 = icmp eq i64 %275, %46
-  %277 = or i1 %261, %276
-  %278 = icmp samesign ugt i64 %262, 1
-  br i1 %278, label %260, label %225
-279:
-  %280 = phi i64 [ %200, %198 ], [ %205, %225 ], [ %205, %203 ]
-  %281 = phi i64 [ %199, %198 ], [ %204, %225 ], [ %204, %203 ]
-  %282 = add nsw i64 %360, 1
-  %283 = icmp slt i64 %360, -1
-  %284 = select i1 %283, i64 %21, i64 0
-  %285 = getelementptr i64, ptr %20, i64 %282
-  %286 = getelementptr i64, ptr %285, i64 %284
-  store i64 %195, ptr %286, align 8
-  br label %288
-287:
+  %276 = icmp slt i64 %273, 0
+  %277 = select i1 %276, i64 %3, i64 0
+  %278 = getelementptr i32, ptr %2, i64 %273
+  %279 = getelementptr i32, ptr %278, i64 %277
+  %280 = load i32, ptr %279, align 4
+  %281 = sext i32 %280 to i64
+  %282 = icmp slt i32 %280, 0
+  %283 = select i1 %33, i1 true, i1 %282
+  br i1 %283, label %219, label %220
+284:
+  %285 = phi i64 [ %281, %219 ], [ %234, %220 ]
+  %286 = icmp eq i64 %285, %47
+  %287 = or i1 %271, %286
+  %288 = icmp samesign ugt i64 %272, 1
+  br i1 %288, label %270, label %235
+289:
+  %290 = phi i64 [ %210, %208 ], [ %215, %235 ], [ %215, %213 ]
+  %291 = phi i64 [ %209, %208 ], [ %214, %235 ], [ %214, %213 ]
+  %292 = add nsw i64 %369, 1
+  %293 = icmp slt i64 %369, -1
+  %294 = select i1 %293, i64 %21, i64 0
+  %295 = getelementptr i64, ptr %20, i64 %292
+  %296 = getelementptr i64, ptr %295, i64 %294
+  store i64 %205, ptr %296, align 8
+  br label %298
+297:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %288
-288:
-  %289 = phi i64 [ %280, %279 ], [ %205, %225 ], [ %205, %207 ], [ %205, %287 ]
-  %290 = phi i64 [ %281, %279 ], [ %204, %225 ], [ %204, %207 ], [ %204, %287 ]
-  %291 = phi i64 [ %282, %279 ], [ %360, %225 ], [ %360, %207 ], [ %360, %287 ]
-  %292 = phi i64 [ %195, %279 ], [ %361, %225 ], [ %361, %207 ], [ %361, %287 ]
-  %293 = icmp eq i64 %40, 0
-  br i1 %293, label %300, label %357
-294:
+  br label %298
+298:
+  %299 = phi i64 [ %290, %289 ], [ %215, %235 ], [ %215, %217 ], [ %215, %297 ]
+  %300 = phi i64 [ %291, %289 ], [ %214, %235 ], [ %214, %217 ], [ %214, %297 ]
+  %301 = phi i64 [ %292, %289 ], [ %369, %235 ], [ %369, %217 ], [ %369, %297 ]
+  %302 = phi i64 [ %205, %289 ], [ %370, %235 ], [ %370, %217 ], [ %370, %297 ]
+  %303 = icmp eq i64 %41, 0
+  br i1 %303, label %305, label %366
+304:
   store i64 0, ptr %20, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
@@ -391,143 +405,129 @@ define i64 @components(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr rea
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   br label %425
-295:
-  %296 = phi i64 [ %39, %137 ], [ %407, %390 ]
-  %297 = phi i64 [ %40, %137 ], [ %408, %390 ]
-  %298 = phi i64 [ %142, %137 ], [ %38, %390 ]
-  %299 = icmp eq i64 %297, 0
-  br i1 %299, label %300, label %36
-300:
-  %301 = phi i64 [ %324, %319 ], [ %298, %295 ], [ %194, %288 ]
-  %302 = phi i64 [ %323, %319 ], [ %360, %295 ], [ %291, %288 ]
-  %303 = phi i64 [ %322, %319 ], [ %361, %295 ], [ %292, %288 ]
-  %304 = phi i64 [ %321, %319 ], [ %296, %295 ], [ %290, %288 ]
-  %305 = phi i64 [ %320, %319 ], [ %363, %295 ], [ %289, %288 ]
-  %306 = icmp eq i64 %329, %13
-  br i1 %306, label %425, label %319
-307:
-  %308 = phi i64 [ %312, %307 ], [ 0, %28 ]
-  %309 = shl i64 %308, 2
-  %310 = getelementptr i8, ptr %12, i64 %309
-  %311 = load i32, ptr %310, align 4
-  %312 = add nuw nsw i64 %308, 1
-  %313 = sext i32 %311 to i64
-  %314 = icmp slt i32 %311, 0
-  %315 = select i1 %314, i64 %15, i64 0
-  %316 = getelementptr i32, ptr %14, i64 %313
-  %317 = getelementptr i32, ptr %316, i64 %315
-  store i32 0, ptr %317, align 4
-  %318 = icmp eq i64 %312, %13
-  br i1 %318, label %31, label %307
-319:
-  %320 = phi i64 [ %10, %31 ], [ %305, %300 ]
-  %321 = phi i64 [ 1, %31 ], [ %304, %300 ]
-  %322 = phi i64 [ 0, %31 ], [ %303, %300 ]
-  %323 = phi i64 [ 0, %31 ], [ %302, %300 ]
-  %324 = phi i64 [ 0, %31 ], [ %301, %300 ]
-  %325 = phi i64 [ 0, %31 ], [ %329, %300 ]
-  %326 = shl i64 %325, 2
-  %327 = getelementptr i8, ptr %12, i64 %326
-  %328 = load i32, ptr %327, align 4
-  %329 = add nuw nsw i64 %325, 1
-  %330 = sext i32 %328 to i64
-  %331 = icmp slt i32 %328, 0
-  %332 = select i1 %331, i64 %15, i64 0
-  %333 = getelementptr i32, ptr %14, i64 %332
-  %334 = getelementptr i32, ptr %333, i64 %330
-  %335 = load i32, ptr %334, align 4
-  %336 = icmp eq i32 %335, 0
-  br i1 %336, label %35, label %300
-337:
-  %338 = sdiv i64 %330, %8
-  %339 = srem i64 %330, %8
-  %340 = xor i64 %339, %8
-  %341 = icmp slt i64 %340, 0
-  %342 = icmp ne i64 %339, 0
-  %343 = and i1 %342, %341
-  %344 = sext i1 %343 to i64
-  %345 = add nsw i64 %338, %344
-  %346 = freeze i64 %345
-  %347 = icmp slt i64 %346, 0
-  %348 = select i1 %347, i64 %1, i64 0
-  br label %349
-349:
-  %350 = phi i64 [ 0, %35 ], [ %346, %337 ]
-  %351 = phi i64 [ 0, %35 ], [ %348, %337 ]
-  %352 = getelementptr i64, ptr %0, i64 %350
-  %353 = getelementptr i64, ptr %352, i64 %351
-  %354 = load i64, ptr %353, align 8
-  store i32 %328, ptr %22, align 4
-  %355 = trunc i64 %321 to i32
-  store i32 %355, ptr %24, align 4
-  store i64 %354, ptr %26, align 8
-  store i32 %355, ptr %334, align 4
-  %356 = add nsw i64 %321, 1
-  br label %357
-357:
-  %358 = phi i64 [ 1, %349 ], [ %40, %288 ]
-  %359 = phi i64 [ %324, %349 ], [ %194, %288 ]
-  %360 = phi i64 [ %323, %349 ], [ %291, %288 ]
-  %361 = phi i64 [ %322, %349 ], [ %292, %288 ]
-  %362 = phi i64 [ %356, %349 ], [ %290, %288 ]
-  %363 = phi i64 [ %320, %349 ], [ %289, %288 ]
-  br label %36
-364:
-  %365 = sdiv i64 %46, %8
-  %366 = srem i64 %46, %8
-  %367 = xor i64 %366, %8
-  %368 = icmp slt i64 %367, 0
-  %369 = icmp ne i64 %366, 0
-  %370 = and i1 %369, %368
-  %371 = sext i1 %370 to i64
-  %372 = add nsw i64 %365, %371
-  %373 = select i1 %370, i64 %8, i64 0
-  %374 = add i64 %373, %366
-  br label %52
-375:
-  %376 = phi i64 [ %83, %86 ], [ %101, %87 ]
-  %377 = icmp sgt i64 %376, -1
-  br i1 %377, label %102, label %121
-378:
-  %379 = sdiv i64 %376, %8
-  %380 = srem i64 %376, %8
-  %381 = xor i64 %380, %8
-  %382 = icmp slt i64 %381, 0
-  %383 = icmp ne i64 %380, 0
-  %384 = and i1 %383, %382
-  %385 = sext i1 %384 to i64
-  %386 = add nsw i64 %379, %385
-  %387 = freeze i64 %386
-  %388 = icmp slt i64 %387, 0
-  %389 = select i1 %388, i64 %1, i64 0
-  br label %390
-390:
-  %391 = phi i64 [ 0, %110 ], [ %387, %378 ]
-  %392 = phi i64 [ 0, %110 ], [ %389, %378 ]
-  %393 = getelementptr i64, ptr %0, i64 %391
-  %394 = getelementptr i64, ptr %393, i64 %392
-  %395 = load i64, ptr %394, align 8
-  %396 = icmp slt i64 %37, 0
-  %397 = select i1 %396, i64 %23, i64 0
-  %398 = getelementptr i32, ptr %22, i64 %37
-  %399 = getelementptr i32, ptr %398, i64 %397
-  %400 = trunc i64 %376 to i32
-  store i32 %400, ptr %399, align 4
-  %401 = select i1 %396, i64 %25, i64 0
-  %402 = getelementptr i32, ptr %24, i64 %37
-  %403 = getelementptr i32, ptr %402, i64 %401
-  %404 = trunc i64 %39 to i32
-  store i32 %404, ptr %403, align 4
-  %405 = select i1 %396, i64 %27, i64 0
-  %406 = getelementptr i64, ptr %114, i64 %405
-  store i64 %395, ptr %406, align 8
-  store i32 %404, ptr %111, align 4
-  %407 = add nsw i64 %39, 1
-  %408 = add nsw i64 %37, 1
-  br label %295
+305:
+  %306 = phi i64 [ %334, %329 ], [ %315, %312 ], [ %204, %298 ]
+  %307 = phi i64 [ %333, %329 ], [ %369, %312 ], [ %301, %298 ]
+  %308 = phi i64 [ %332, %329 ], [ %370, %312 ], [ %302, %298 ]
+  %309 = phi i64 [ %331, %329 ], [ %313, %312 ], [ %300, %298 ]
+  %310 = phi i64 [ %330, %329 ], [ %372, %312 ], [ %299, %298 ]
+  %311 = icmp eq i64 %339, %13
+  br i1 %311, label %425, label %329
+312:
+  %313 = phi i64 [ %40, %147 ], [ %407, %399 ]
+  %314 = phi i64 [ %41, %147 ], [ %408, %399 ]
+  %315 = phi i64 [ %152, %147 ], [ %39, %399 ]
+  %316 = icmp eq i64 %314, 0
+  br i1 %316, label %305, label %37
+317:
+  %318 = phi i64 [ %322, %317 ], [ 0, %28 ]
+  %319 = shl i64 %318, 2
+  %320 = getelementptr i8, ptr %12, i64 %319
+  %321 = load i32, ptr %320, align 4
+  %322 = add nuw nsw i64 %318, 1
+  %323 = sext i32 %321 to i64
+  %324 = icmp slt i32 %321, 0
+  %325 = select i1 %324, i64 %15, i64 0
+  %326 = getelementptr i32, ptr %14, i64 %323
+  %327 = getelementptr i32, ptr %326, i64 %325
+  store i32 0, ptr %327, align 4
+  %328 = icmp eq i64 %322, %13
+  br i1 %328, label %31, label %317
+329:
+  %330 = phi i64 [ %10, %31 ], [ %310, %305 ]
+  %331 = phi i64 [ 1, %31 ], [ %309, %305 ]
+  %332 = phi i64 [ 0, %31 ], [ %308, %305 ]
+  %333 = phi i64 [ 0, %31 ], [ %307, %305 ]
+  %334 = phi i64 [ 0, %31 ], [ %306, %305 ]
+  %335 = phi i64 [ 0, %31 ], [ %339, %305 ]
+  %336 = shl i64 %335, 2
+  %337 = getelementptr i8, ptr %12, i64 %336
+  %338 = load i32, ptr %337, align 4
+  %339 = add nuw nsw i64 %335, 1
+  %340 = sext i32 %338 to i64
+  %341 = icmp slt i32 %338, 0
+  %342 = select i1 %341, i64 %15, i64 0
+  %343 = getelementptr i32, ptr %14, i64 %342
+  %344 = getelementptr i32, ptr %343, i64 %340
+  %345 = load i32, ptr %344, align 4
+  %346 = icmp eq i32 %345, 0
+  br i1 %346, label %35, label %305
+347:
+  %348 = sdiv i64 %340, %8
+  %349 = srem i64 %340, %8
+  %350 = xor i64 %349, %8
+  %351 = icmp slt i64 %350, 0
+  %352 = icmp ne i64 %349, 0
+  %353 = and i1 %352, %351
+  %354 = sext i1 %353 to i64
+  %355 = add nsw i64 %348, %354
+  %356 = freeze i64 %355
+  %357 = icmp slt i64 %356, 0
+  %358 = select i1 %357, i64 %1, i64 0
+  br label %359
+359:
+  %360 = phi i64 [ 0, %35 ], [ %356, %347 ]
+  %361 = phi i64 [ 0, %35 ], [ %358, %347 ]
+  %362 = getelementptr i64, ptr %0, i64 %360
+  %363 = getelementptr i64, ptr %362, i64 %361
+  %364 = load i64, ptr %363, align 8
+  store i64 %364, ptr %26, align 8
+  store i32 %36, ptr %344, align 4
+  %365 = add nsw i64 %331, 1
+  br label %366
+366:
+  %367 = phi i64 [ 1, %359 ], [ %41, %298 ]
+  %368 = phi i64 [ %334, %359 ], [ %204, %298 ]
+  %369 = phi i64 [ %333, %359 ], [ %301, %298 ]
+  %370 = phi i64 [ %332, %359 ], [ %302, %298 ]
+  %371 = phi i64 [ %365, %359 ], [ %300, %298 ]
+  %372 = phi i64 [ %330, %359 ], [ %299, %298 ]
+  br label %37
+373:
+  %374 = sdiv i64 %47, %8
+  %375 = srem i64 %47, %8
+  %376 = xor i64 %375, %8
+  %377 = icmp slt i64 %376, 0
+  %378 = icmp ne i64 %375, 0
+  %379 = and i1 %378, %377
+  %380 = sext i1 %379 to i64
+  %381 = add nsw i64 %374, %380
+  %382 = select i1 %379, i64 %8, i64 0
+  %383 = add i64 %382, %375
+  br label %53
+384:
+  %385 = phi i64 [ %84, %87 ], [ %102, %88 ]
+  %386 = icmp sgt i64 %385, -1
+  br i1 %386, label %103, label %131
+387:
+  %388 = sdiv i64 %385, %8
+  %389 = srem i64 %385, %8
+  %390 = xor i64 %389, %8
+  %391 = icmp slt i64 %390, 0
+  %392 = icmp ne i64 %389, 0
+  %393 = and i1 %392, %391
+  %394 = sext i1 %393 to i64
+  %395 = add nsw i64 %388, %394
+  %396 = freeze i64 %395
+  %397 = icmp slt i64 %396, 0
+  %398 = select i1 %397, i64 %1, i64 0
+  br label %399
+399:
+  %400 = phi i64 [ 0, %111 ], [ %396, %387 ]
+  %401 = phi i64 [ 0, %111 ], [ %398, %387 ]
+  %402 = getelementptr i64, ptr %0, i64 %400
+  %403 = getelementptr i64, ptr %402, i64 %401
+  %404 = load i64, ptr %403, align 8
+  %405 = select i1 %118, i64 %27, i64 0
+  %406 = getelementptr i64, ptr %115, i64 %405
+  store i64 %404, ptr %406, align 8
+  store i32 %126, ptr %112, align 4
+  %407 = add nsw i64 %40, 1
+  %408 = add nsw i64 %38, 1
+  br label %312
 409:
-  %410 = phi i64 [ %196, %201 ], [ %412, %409 ]
-  %411 = phi i64 [ %361, %201 ], [ %413, %409 ]
+  %410 = phi i64 [ %206, %211 ], [ %412, %409 ]
+  %411 = phi i64 [ %370, %211 ], [ %413, %409 ]
   %412 = add nsw i64 %410, -1
   %413 = add i64 %411, 1
   %414 = icmp slt i64 %411, 0
@@ -540,11 +540,11 @@ define i64 @components(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr rea
   %421 = select i1 %420, i64 %15, i64 0
   %422 = getelementptr i32, ptr %14, i64 %421
   %423 = getelementptr i32, ptr %422, i64 %419
-  store i32 %202, ptr %423, align 4
+  store i32 %212, ptr %423, align 4
   %424 = icmp samesign ugt i64 %410, 1
-  br i1 %424, label %409, label %203
+  br i1 %424, label %409, label %213
 425:
-  %426 = phi i64 [ 0, %294 ], [ %302, %300 ]
+  %426 = phi i64 [ 0, %304 ], [ %307, %305 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -594,7 +594,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %64 = load i64, ptr %55, align 8
   %65 = sub i64 %28, %64
   %66 = icmp slt i64 %65, 1
-  br i1 %66, label %1240, label %67
+  br i1 %66, label %1241, label %67
 67:
   %68 = getelementptr i8, ptr %55, i64 40
   %69 = icmp sgt i64 %39, 1
@@ -632,18 +632,18 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %101 = getelementptr i8, ptr %55, i64 64
   %102 = getelementptr i8, ptr %55, i64 48
   %103 = getelementptr i8, ptr %55, i64 32
-  br label %1243
+  br label %1244
 104:
   tail call fastcc void @1(ptr null)
-  br i1 %1299, label %106, label %1241
+  br i1 %1300, label %106, label %1242
 105:
   tail call fastcc void @1(ptr null)
-  br label %1241
+  br label %1242
 106:
   %107 = load i64, ptr %68, align 8
   %108 = add nsw i64 %107, 1
   store i64 %108, ptr %68, align 8
-  br i1 %69, label %109, label %547
+  br i1 %69, label %109, label %548
 109:
   store i64 0, ptr %63, align 8
   tail call fastcc void @0(ptr null)
@@ -660,19 +660,18 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  br i1 %70, label %365, label %366
+  br i1 %70, label %366, label %367
 110:
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %382
+  br label %383
 111:
   tail call fastcc void @1(ptr null)
-  br i1 %83, label %112, label %395
+  br i1 %83, label %112, label %396
 112:
-  %113 = load i32, ptr %1266, align 4
-  tail call fastcc void @1(ptr null)
+  %113 = load i32, ptr %1267, align 4
   %114 = sext i32 %113 to i64
   %115 = icmp slt i32 %113, 0
   %116 = select i1 %115, i64 %38, i64 0
@@ -680,576 +679,574 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %118 = mul i64 %117, %39
   %119 = getelementptr i8, ptr %85, i64 %118
   store i8 1, ptr %119, align 1
-  store i32 %113, ptr %40, align 4
-  %120 = icmp sgt i64 %362, 16
-  %121 = icmp slt i64 %362, 1
-  br label %122
-122:
-  %123 = phi i64 [ %43, %112 ], [ %317, %316 ]
-  %124 = phi i64 [ 0, %112 ], [ %129, %316 ]
-  %125 = phi i64 [ 1, %112 ], [ %318, %316 ]
-  %126 = getelementptr i32, ptr %40, i64 %124
-  %127 = load i32, ptr %126, align 4
-  %128 = sext i32 %127 to i64
-  %129 = add nuw nsw i64 %124, 1
-  br i1 %86, label %430, label %408
-130:
-  %131 = getelementptr i32, ptr %8, i64 %498
-  %132 = load i32, ptr %131, align 4
-  %133 = load i32, ptr %445, align 4
-  %134 = icmp eq i32 %132, %133
-  br i1 %134, label %135, label %356
-135:
-  %136 = getelementptr i32, ptr %10, i64 %498
-  %137 = load i32, ptr %136, align 4
-  %138 = load i32, ptr %447, align 4
-  %139 = icmp eq i32 %137, %138
-  br i1 %139, label %140, label %356
-140:
-  %141 = select i1 %461, i64 %17, i64 0
-  %142 = getelementptr i32, ptr %16, i64 %456
-  %143 = getelementptr i32, ptr %142, i64 %141
-  %144 = load i32, ptr %143, align 4
-  %145 = mul i64 %498, %39
-  %146 = getelementptr i8, ptr %37, i64 %145
-  %147 = getelementptr i8, ptr %146, i64 %84
-  %148 = load i8, ptr %147, align 1
-  %149 = icmp eq i8 %148, 0
-  br i1 %149, label %150, label %165
-150:
-  br i1 %83, label %158, label %151
+  %120 = load i32, ptr %1267, align 4
+  tail call fastcc void @1(ptr null)
+  store i32 %120, ptr %40, align 4
+  %121 = icmp sgt i64 %363, 16
+  %122 = icmp slt i64 %363, 1
+  br label %123
+123:
+  %124 = phi i64 [ %43, %112 ], [ %318, %317 ]
+  %125 = phi i64 [ 0, %112 ], [ %130, %317 ]
+  %126 = phi i64 [ 1, %112 ], [ %319, %317 ]
+  %127 = getelementptr i32, ptr %40, i64 %125
+  %128 = load i32, ptr %127, align 4
+  %129 = sext i32 %128 to i64
+  %130 = add nuw nsw i64 %125, 1
+  br i1 %86, label %431, label %409
+131:
+  %132 = getelementptr i32, ptr %8, i64 %499
+  %133 = load i32, ptr %132, align 4
+  %134 = load i32, ptr %446, align 4
+  %135 = icmp eq i32 %133, %134
+  br i1 %135, label %136, label %357
+136:
+  %137 = getelementptr i32, ptr %10, i64 %499
+  %138 = load i32, ptr %137, align 4
+  %139 = load i32, ptr %448, align 4
+  %140 = icmp eq i32 %138, %139
+  br i1 %140, label %141, label %357
+141:
+  %142 = select i1 %462, i64 %17, i64 0
+  %143 = getelementptr i32, ptr %16, i64 %457
+  %144 = getelementptr i32, ptr %143, i64 %142
+  %145 = load i32, ptr %144, align 4
+  %146 = mul i64 %499, %39
+  %147 = getelementptr i8, ptr %37, i64 %146
+  %148 = getelementptr i8, ptr %147, i64 %84
+  %149 = load i8, ptr %148, align 1
+  %150 = icmp eq i8 %149, 0
+  br i1 %150, label %151, label %166
 151:
-  %152 = sext i32 %144 to i64
-  %153 = icmp slt i32 %144, 0
-  %154 = select i1 %153, i64 %22, i64 0
-  %155 = add i64 %154, %152
-  %156 = mul i64 %155, %23
-  %157 = getelementptr i32, ptr %21, i64 %156
-  br label %500
-158:
-  store i8 1, ptr %147, align 1
-  %159 = icmp slt i64 %453, 0
-  %160 = select i1 %159, i64 %41, i64 0
-  %161 = getelementptr i32, ptr %40, i64 %453
-  %162 = getelementptr i32, ptr %161, i64 %160
-  %163 = trunc i64 %498 to i32
-  store i32 %163, ptr %162, align 4
-  %164 = add nsw i64 %453, 1
-  br label %356
-165:
-  %166 = icmp sgt i64 %454, %36
-  br i1 %166, label %167, label %356
-167:
-  br i1 %83, label %175, label %168
+  br i1 %83, label %159, label %152
+152:
+  %153 = sext i32 %145 to i64
+  %154 = icmp slt i32 %145, 0
+  %155 = select i1 %154, i64 %22, i64 0
+  %156 = add i64 %155, %153
+  %157 = mul i64 %156, %23
+  %158 = getelementptr i32, ptr %21, i64 %157
+  br label %501
+159:
+  store i8 1, ptr %148, align 1
+  %160 = icmp slt i64 %454, 0
+  %161 = select i1 %160, i64 %41, i64 0
+  %162 = getelementptr i32, ptr %40, i64 %454
+  %163 = getelementptr i32, ptr %162, i64 %161
+  %164 = trunc i64 %499 to i32
+  store i32 %164, ptr %163, align 4
+  %165 = add nsw i64 %454, 1
+  br label %357
+166:
+  %167 = icmp sgt i64 %455, %36
+  br i1 %167, label %168, label %357
 168:
-  %169 = sext i32 %144 to i64
-  %170 = icmp slt i32 %144, 0
-  %171 = select i1 %170, i64 %22, i64 0
-  %172 = add i64 %171, %169
-  %173 = mul i64 %172, %23
-  %174 = getelementptr i32, ptr %21, i64 %173
-  br label %513
-175:
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %120, label %176, label %177
+  br i1 %83, label %176, label %169
+169:
+  %170 = sext i32 %145 to i64
+  %171 = icmp slt i32 %145, 0
+  %172 = select i1 %171, i64 %22, i64 0
+  %173 = add i64 %172, %170
+  %174 = mul i64 %173, %23
+  %175 = getelementptr i32, ptr %21, i64 %174
+  br label %514
 176:
-  tail call fastcc void @1(ptr null)
-  br label %204
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  br i1 %121, label %177, label %178
 177:
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br i1 %121, label %178, label %191
-178:
-  %179 = phi i64 [ 0, %177 ], [ %200, %191 ]
-  tail call fastcc void @1(ptr null)
-  %180 = mul i64 %179, -7046029254386353131
-  %181 = lshr i64 %180, 40
-  %182 = and i64 %181, %88
-  %183 = mul i64 %182, %50
-  %184 = getelementptr i64, ptr %48, i64 %183
-  %185 = load i64, ptr %184, align 8
-  %186 = icmp eq i64 %185, %108
-  br i1 %186, label %187, label %202
-187:
-  %188 = getelementptr i8, ptr %184, i64 8
-  %189 = load i64, ptr %188, align 8
-  %190 = icmp eq i64 %189, %179
-  store i64 %179, ptr %188, align 8
-  tail call fastcc void @1(ptr null)
-  br i1 %190, label %356, label %205
-191:
-  %192 = phi i64 [ %200, %191 ], [ 0, %177 ]
-  %193 = phi i64 [ %197, %191 ], [ 0, %177 ]
-  %194 = shl i64 %193, 2
-  %195 = getelementptr i8, ptr %364, i64 %194
-  %196 = load i32, ptr %195, align 4
-  %197 = add nuw nsw i64 %193, 1
-  %198 = sext i32 %196 to i64
-  %199 = shl i64 %192, 4
-  %200 = or i64 %199, %198
-  %201 = icmp eq i64 %362, %197
-  br i1 %201, label %178, label %191
-202:
-  store i64 %108, ptr %184, align 8
-  %203 = getelementptr i8, ptr %184, i64 8
-  store i64 %179, ptr %203, align 8
-  br label %204
-204:
   tail call fastcc void @1(ptr null)
   br label %205
+178:
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br i1 %122, label %179, label %192
+179:
+  %180 = phi i64 [ 0, %178 ], [ %201, %192 ]
+  tail call fastcc void @1(ptr null)
+  %181 = mul i64 %180, -7046029254386353131
+  %182 = lshr i64 %181, 40
+  %183 = and i64 %182, %88
+  %184 = mul i64 %183, %50
+  %185 = getelementptr i64, ptr %48, i64 %184
+  %186 = load i64, ptr %185, align 8
+  %187 = icmp eq i64 %186, %108
+  br i1 %187, label %188, label %203
+188:
+  %189 = getelementptr i8, ptr %185, i64 8
+  %190 = load i64, ptr %189, align 8
+  %191 = icmp eq i64 %190, %180
+  store i64 %180, ptr %189, align 8
+  tail call fastcc void @1(ptr null)
+  br i1 %191, label %357, label %206
+192:
+  %193 = phi i64 [ %201, %192 ], [ 0, %178 ]
+  %194 = phi i64 [ %198, %192 ], [ 0, %178 ]
+  %195 = shl i64 %194, 2
+  %196 = getelementptr i8, ptr %365, i64 %195
+  %197 = load i32, ptr %196, align 4
+  %198 = add nuw nsw i64 %194, 1
+  %199 = sext i32 %197 to i64
+  %200 = shl i64 %193, 4
+  %201 = or i64 %200, %199
+  %202 = icmp eq i64 %363, %198
+  br i1 %202, label %179, label %192
+203:
+  store i64 %108, ptr %185, align 8
+  %204 = getelementptr i8, ptr %185, i64 8
+  store i64 %180, ptr %204, align 8
+  br label %205
 205:
+  tail call fastcc void @1(ptr null)
+  br label %206
+206:
   store i64 0, ptr %63, align 8
-  call fastcc void @6(ptr %63, ptr %364, i64 %363, ptr %76, i64 %52, ptr %78, i64 %52)
-  %206 = load i64, ptr %63, align 8
+  call fastcc void @6(ptr %63, ptr %365, i64 %364, ptr %76, i64 %52, ptr %78, i64 %52)
+  %207 = load i64, ptr %63, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  br i1 %79, label %207, label %313
-207:
-  %208 = icmp slt i64 %206, 1
-  br label %248
-209:
-  %210 = phi i64 [ %224, %209 ], [ %250, %248 ]
-  %211 = icmp slt i64 %210, 0
-  %212 = select i1 %211, i64 %43, i64 0
-  %213 = add i64 %212, %210
-  %214 = mul i64 %213, %44
-  %215 = getelementptr i64, ptr %42, i64 %214
-  %216 = getelementptr i8, ptr %215, i64 8
-  %217 = load i64, ptr %216, align 8
-  %218 = icmp slt i64 %217, 0
-  %219 = select i1 %218, i64 %43, i64 0
-  %220 = add i64 %219, %217
-  %221 = mul i64 %220, %44
-  %222 = getelementptr i64, ptr %42, i64 %221
-  %223 = getelementptr i8, ptr %222, i64 8
-  %224 = load i64, ptr %223, align 8
-  store i64 %224, ptr %216, align 8
-  %225 = icmp slt i64 %224, 0
-  %226 = select i1 %225, i64 %43, i64 0
-  %227 = add i64 %226, %224
-  %228 = mul i64 %227, %44
-  %229 = getelementptr i64, ptr %42, i64 %228
-  %230 = getelementptr i8, ptr %229, i64 8
-  %231 = load i64, ptr %230, align 8
-  %232 = icmp eq i64 %231, %224
-  br i1 %232, label %233, label %209
-233:
-  %234 = phi i64 [ %250, %248 ], [ %224, %209 ]
+  br i1 %79, label %208, label %314
+208:
+  %209 = icmp slt i64 %207, 1
+  br label %249
+210:
+  %211 = phi i64 [ %225, %210 ], [ %251, %249 ]
+  %212 = icmp slt i64 %211, 0
+  %213 = select i1 %212, i64 %43, i64 0
+  %214 = add i64 %213, %211
+  %215 = mul i64 %214, %44
+  %216 = getelementptr i64, ptr %42, i64 %215
+  %217 = getelementptr i8, ptr %216, i64 8
+  %218 = load i64, ptr %217, align 8
+  %219 = icmp slt i64 %218, 0
+  %220 = select i1 %219, i64 %43, i64 0
+  %221 = add i64 %220, %218
+  %222 = mul i64 %221, %44
+  %223 = getelementptr i64, ptr %42, i64 %222
+  %224 = getelementptr i8, ptr %223, i64 8
+  %225 = load i64, ptr %224, align 8
+  store i64 %225, ptr %217, align 8
+  %226 = icmp slt i64 %225, 0
+  %227 = select i1 %226, i64 %43, i64 0
+  %228 = add i64 %227, %225
+  %229 = mul i64 %228, %44
+  %230 = getelementptr i64, ptr %42, i64 %229
+  %231 = getelementptr i8, ptr %230, i64 8
+  %232 = load i64, ptr %231, align 8
+  %233 = icmp eq i64 %232, %225
+  br i1 %233, label %234, label %210
+234:
+  %235 = phi i64 [ %251, %249 ], [ %225, %210 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  br i1 %208, label %257, label %267
-235:
-  %236 = tail call i64 @llvm.smin.i64(i64 %311, i64 %234)
-  %237 = tail call i64 @llvm.smax.i64(i64 %311, i64 %234)
-  %238 = icmp slt i64 %237, 0
-  %239 = select i1 %238, i64 %43, i64 0
-  %240 = add i64 %239, %237
-  %241 = mul i64 %240, %44
-  %242 = getelementptr i64, ptr %42, i64 %241
-  %243 = getelementptr i8, ptr %242, i64 8
-  store i64 %236, ptr %243, align 8
-  %244 = add nsw i64 %249, 1
-  br label %245
-245:
-  %246 = phi i64 [ %244, %235 ], [ %249, %310 ]
-  %247 = icmp eq i64 %251, %43
-  br i1 %247, label %313, label %248
-248:
-  %249 = phi i64 [ 0, %207 ], [ %246, %245 ]
-  %250 = phi i64 [ 0, %207 ], [ %251, %245 ]
-  %251 = add nuw nsw i64 %250, 1
+  br i1 %209, label %258, label %268
+236:
+  %237 = tail call i64 @llvm.smin.i64(i64 %312, i64 %235)
+  %238 = tail call i64 @llvm.smax.i64(i64 %312, i64 %235)
+  %239 = icmp slt i64 %238, 0
+  %240 = select i1 %239, i64 %43, i64 0
+  %241 = add i64 %240, %238
+  %242 = mul i64 %241, %44
+  %243 = getelementptr i64, ptr %42, i64 %242
+  %244 = getelementptr i8, ptr %243, i64 8
+  store i64 %237, ptr %244, align 8
+  %245 = add nsw i64 %250, 1
+  br label %246
+246:
+  %247 = phi i64 [ %245, %236 ], [ %250, %311 ]
+  %248 = icmp eq i64 %252, %43
+  br i1 %248, label %314, label %249
+249:
+  %250 = phi i64 [ 0, %208 ], [ %247, %246 ]
+  %251 = phi i64 [ 0, %208 ], [ %252, %246 ]
+  %252 = add nuw nsw i64 %251, 1
   tail call fastcc void @0(ptr null)
-  %252 = mul i64 %250, %44
-  %253 = getelementptr i64, ptr %42, i64 %252
-  %254 = getelementptr i8, ptr %253, i64 8
-  %255 = load i64, ptr %254, align 8
-  %256 = icmp eq i64 %255, %250
-  br i1 %256, label %233, label %209
-257:
-  %258 = phi i64 [ %250, %233 ], [ %284, %267 ]
+  %253 = mul i64 %251, %44
+  %254 = getelementptr i64, ptr %42, i64 %253
+  %255 = getelementptr i8, ptr %254, i64 8
+  %256 = load i64, ptr %255, align 8
+  %257 = icmp eq i64 %256, %251
+  br i1 %257, label %234, label %210
+258:
+  %259 = phi i64 [ %251, %234 ], [ %285, %268 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @0(ptr null)
-  %259 = icmp slt i64 %258, 0
-  %260 = select i1 %259, i64 %43, i64 0
-  %261 = add i64 %260, %258
-  %262 = mul i64 %261, %44
-  %263 = getelementptr i64, ptr %42, i64 %262
-  %264 = getelementptr i8, ptr %263, i64 8
-  %265 = load i64, ptr %264, align 8
-  %266 = icmp eq i64 %265, %258
-  br i1 %266, label %310, label %286
-267:
-  %268 = phi i64 [ %284, %267 ], [ %250, %233 ]
-  %269 = phi i64 [ %270, %267 ], [ 0, %233 ]
-  %270 = add nuw nsw i64 %269, 1
-  %271 = getelementptr i32, ptr %78, i64 %269
-  %272 = load i32, ptr %271, align 4
-  %273 = sext i32 %272 to i64
-  %274 = icmp slt i64 %268, 0
-  %275 = select i1 %274, i64 %46, i64 0
-  %276 = add i64 %275, %268
-  %277 = icmp slt i32 %272, 0
-  %278 = select i1 %277, i64 %47, i64 0
-  %279 = mul i64 %276, %47
-  %280 = getelementptr i32, ptr %45, i64 %279
-  %281 = getelementptr i32, ptr %280, i64 %278
-  %282 = getelementptr i32, ptr %281, i64 %273
-  %283 = load i32, ptr %282, align 4
-  %284 = sext i32 %283 to i64
-  %285 = icmp eq i64 %206, %270
-  br i1 %285, label %257, label %267
-286:
-  %287 = phi i64 [ %301, %286 ], [ %258, %257 ]
-  %288 = icmp slt i64 %287, 0
-  %289 = select i1 %288, i64 %43, i64 0
-  %290 = add i64 %289, %287
-  %291 = mul i64 %290, %44
-  %292 = getelementptr i64, ptr %42, i64 %291
-  %293 = getelementptr i8, ptr %292, i64 8
-  %294 = load i64, ptr %293, align 8
-  %295 = icmp slt i64 %294, 0
-  %296 = select i1 %295, i64 %43, i64 0
-  %297 = add i64 %296, %294
-  %298 = mul i64 %297, %44
-  %299 = getelementptr i64, ptr %42, i64 %298
-  %300 = getelementptr i8, ptr %299, i64 8
-  %301 = load i64, ptr %300, align 8
-  store i64 %301, ptr %293, align 8
-  %302 = icmp slt i64 %301, 0
-  %303 = select i1 %302, i64 %43, i64 0
-  %304 = add i64 %303, %301
-  %305 = mul i64 %304, %44
-  %306 = getelementptr i64, ptr %42, i64 %305
-  %307 = getelementptr i8, ptr %306, i64 8
-  %308 = load i64, ptr %307, align 8
-  %309 = icmp eq i64 %308, %301
-  br i1 %309, label %310, label %286
-310:
-  %311 = phi i64 [ %258, %257 ], [ %301, %286 ]
+  %260 = icmp slt i64 %259, 0
+  %261 = select i1 %260, i64 %43, i64 0
+  %262 = add i64 %261, %259
+  %263 = mul i64 %262, %44
+  %264 = getelementptr i64, ptr %42, i64 %263
+  %265 = getelementptr i8, ptr %264, i64 8
+  %266 = load i64, ptr %265, align 8
+  %267 = icmp eq i64 %266, %259
+  br i1 %267, label %311, label %287
+268:
+  %269 = phi i64 [ %285, %268 ], [ %251, %234 ]
+  %270 = phi i64 [ %271, %268 ], [ 0, %234 ]
+  %271 = add nuw nsw i64 %270, 1
+  %272 = getelementptr i32, ptr %78, i64 %270
+  %273 = load i32, ptr %272, align 4
+  %274 = sext i32 %273 to i64
+  %275 = icmp slt i64 %269, 0
+  %276 = select i1 %275, i64 %46, i64 0
+  %277 = add i64 %276, %269
+  %278 = icmp slt i32 %273, 0
+  %279 = select i1 %278, i64 %47, i64 0
+  %280 = mul i64 %277, %47
+  %281 = getelementptr i32, ptr %45, i64 %280
+  %282 = getelementptr i32, ptr %281, i64 %279
+  %283 = getelementptr i32, ptr %282, i64 %274
+  %284 = load i32, ptr %283, align 4
+  %285 = sext i32 %284 to i64
+  %286 = icmp eq i64 %207, %271
+  br i1 %286, label %258, label %268
+287:
+  %288 = phi i64 [ %302, %287 ], [ %259, %258 ]
+  %289 = icmp slt i64 %288, 0
+  %290 = select i1 %289, i64 %43, i64 0
+  %291 = add i64 %290, %288
+  %292 = mul i64 %291, %44
+  %293 = getelementptr i64, ptr %42, i64 %292
+  %294 = getelementptr i8, ptr %293, i64 8
+  %295 = load i64, ptr %294, align 8
+  %296 = icmp slt i64 %295, 0
+  %297 = select i1 %296, i64 %43, i64 0
+  %298 = add i64 %297, %295
+  %299 = mul i64 %298, %44
+  %300 = getelementptr i64, ptr %42, i64 %299
+  %301 = getelementptr i8, ptr %300, i64 8
+  %302 = load i64, ptr %301, align 8
+  store i64 %302, ptr %294, align 8
+  %303 = icmp slt i64 %302, 0
+  %304 = select i1 %303, i64 %43, i64 0
+  %305 = add i64 %304, %302
+  %306 = mul i64 %305, %44
+  %307 = getelementptr i64, ptr %42, i64 %306
+  %308 = getelementptr i8, ptr %307, i64 8
+  %309 = load i64, ptr %308, align 8
+  %310 = icmp eq i64 %309, %302
+  br i1 %310, label %311, label %287
+311:
+  %312 = phi i64 [ %259, %258 ], [ %302, %287 ]
   tail call fastcc void @1(ptr null)
-  %312 = icmp eq i64 %234, %311
-  br i1 %312, label %245, label %235
-313:
-  %314 = phi i64 [ 0, %205 ], [ %246, %245 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %315 = sub nsw i64 %454, %314
-  br label %356
-316:
-  %317 = phi i64 [ %123, %430 ], [ %357, %356 ]
-  %318 = phi i64 [ %125, %430 ], [ %358, %356 ]
-  %319 = icmp slt i64 %129, %318
-  br i1 %319, label %122, label %320
-320:
+  %313 = icmp eq i64 %235, %312
+  br i1 %313, label %246, label %236
+314:
+  %315 = phi i64 [ 0, %206 ], [ %247, %246 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br i1 %89, label %545, label %530
+  %316 = sub nsw i64 %455, %315
+  br label %357
+317:
+  %318 = phi i64 [ %124, %431 ], [ %358, %357 ]
+  %319 = phi i64 [ %126, %431 ], [ %359, %357 ]
+  %320 = icmp slt i64 %130, %319
+  br i1 %320, label %123, label %321
 321:
-  %322 = phi i64 [ %336, %321 ], [ %538, %537 ]
-  %323 = icmp slt i64 %322, 0
-  %324 = select i1 %323, i64 %43, i64 0
-  %325 = add i64 %324, %322
-  %326 = mul i64 %325, %44
-  %327 = getelementptr i64, ptr %42, i64 %326
-  %328 = getelementptr i8, ptr %327, i64 8
-  %329 = load i64, ptr %328, align 8
-  %330 = icmp slt i64 %329, 0
-  %331 = select i1 %330, i64 %43, i64 0
-  %332 = add i64 %331, %329
-  %333 = mul i64 %332, %44
-  %334 = getelementptr i64, ptr %42, i64 %333
-  %335 = getelementptr i8, ptr %334, i64 8
-  %336 = load i64, ptr %335, align 8
-  store i64 %336, ptr %328, align 8
-  %337 = icmp slt i64 %336, 0
-  %338 = select i1 %337, i64 %43, i64 0
-  %339 = add i64 %338, %336
-  %340 = mul i64 %339, %44
-  %341 = getelementptr i64, ptr %42, i64 %340
-  %342 = getelementptr i8, ptr %341, i64 8
-  %343 = load i64, ptr %342, align 8
-  %344 = icmp eq i64 %343, %336
-  br i1 %344, label %345, label %321
-345:
-  %346 = phi i64 [ %538, %537 ], [ %336, %321 ]
   tail call fastcc void @1(ptr null)
-  %347 = icmp slt i64 %346, 0
-  %348 = select i1 %347, i64 %43, i64 0
-  %349 = add i64 %348, %346
-  %350 = mul i64 %349, %44
-  %351 = getelementptr i64, ptr %42, i64 %350
-  %352 = getelementptr i8, ptr %351, i64 24
-  %353 = load i64, ptr %352, align 8
-  %354 = add nsw i64 %353, 1
-  store i64 %354, ptr %352, align 8
-  %355 = icmp eq i64 %43, %539
-  br i1 %355, label %545, label %537
-356:
-  %357 = phi i64 [ %454, %158 ], [ %454, %130 ], [ %454, %497 ], [ %454, %135 ], [ %454, %187 ], [ %315, %313 ], [ %454, %165 ]
-  %358 = phi i64 [ %164, %158 ], [ %453, %130 ], [ %453, %497 ], [ %453, %135 ], [ %453, %187 ], [ %453, %313 ], [ %453, %165 ]
-  %359 = icmp sgt i64 %455, 1
-  br i1 %359, label %452, label %316
-360:
-  %361 = phi i64 [ %52, %371 ], [ %370, %369 ]
-  %362 = sub i64 %361, %367
-  %363 = tail call i64 @llvm.smax.i64(i64 %362, i64 0)
-  %364 = getelementptr i32, ptr %51, i64 %367
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br i1 %89, label %546, label %531
+322:
+  %323 = phi i64 [ %337, %322 ], [ %539, %538 ]
+  %324 = icmp slt i64 %323, 0
+  %325 = select i1 %324, i64 %43, i64 0
+  %326 = add i64 %325, %323
+  %327 = mul i64 %326, %44
+  %328 = getelementptr i64, ptr %42, i64 %327
+  %329 = getelementptr i8, ptr %328, i64 8
+  %330 = load i64, ptr %329, align 8
+  %331 = icmp slt i64 %330, 0
+  %332 = select i1 %331, i64 %43, i64 0
+  %333 = add i64 %332, %330
+  %334 = mul i64 %333, %44
+  %335 = getelementptr i64, ptr %42, i64 %334
+  %336 = getelementptr i8, ptr %335, i64 8
+  %337 = load i64, ptr %336, align 8
+  store i64 %337, ptr %329, align 8
+  %338 = icmp slt i64 %337, 0
+  %339 = select i1 %338, i64 %43, i64 0
+  %340 = add i64 %339, %337
+  %341 = mul i64 %340, %44
+  %342 = getelementptr i64, ptr %42, i64 %341
+  %343 = getelementptr i8, ptr %342, i64 8
+  %344 = load i64, ptr %343, align 8
+  %345 = icmp eq i64 %344, %337
+  br i1 %345, label %346, label %322
+346:
+  %347 = phi i64 [ %539, %538 ], [ %337, %322 ]
+  tail call fastcc void @1(ptr null)
+  %348 = icmp slt i64 %347, 0
+  %349 = select i1 %348, i64 %43, i64 0
+  %350 = add i64 %349, %347
+  %351 = mul i64 %350, %44
+  %352 = getelementptr i64, ptr %42, i64 %351
+  %353 = getelementptr i8, ptr %352, i64 24
+  %354 = load i64, ptr %353, align 8
+  %355 = add nsw i64 %354, 1
+  store i64 %355, ptr %353, align 8
+  %356 = icmp eq i64 %43, %540
+  br i1 %356, label %546, label %538
+357:
+  %358 = phi i64 [ %455, %159 ], [ %455, %131 ], [ %455, %498 ], [ %455, %136 ], [ %455, %188 ], [ %316, %314 ], [ %455, %166 ]
+  %359 = phi i64 [ %165, %159 ], [ %454, %131 ], [ %454, %498 ], [ %454, %136 ], [ %454, %188 ], [ %454, %314 ], [ %454, %166 ]
+  %360 = icmp sgt i64 %456, 1
+  br i1 %360, label %453, label %317
+361:
+  %362 = phi i64 [ %52, %372 ], [ %371, %370 ]
+  %363 = sub i64 %362, %368
+  %364 = tail call i64 @llvm.smax.i64(i64 %363, i64 0)
+  %365 = getelementptr i32, ptr %51, i64 %368
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br i1 %79, label %372, label %110
-365:
-  br label %366
+  br i1 %79, label %373, label %110
 366:
-  %367 = phi i64 [ %52, %365 ], [ 0, %109 ]
-  br i1 %74, label %368, label %369
-368:
-  br label %369
+  br label %367
+367:
+  %368 = phi i64 [ %52, %366 ], [ 0, %109 ]
+  br i1 %74, label %369, label %370
 369:
-  %370 = phi i64 [ 0, %368 ], [ %73, %366 ]
-  br i1 %75, label %360, label %371
-371:
-  br label %360
+  br label %370
+370:
+  %371 = phi i64 [ 0, %369 ], [ %73, %367 ]
+  br i1 %75, label %361, label %372
 372:
-  %373 = phi i64 [ %374, %372 ], [ 0, %360 ]
-  %374 = add nuw nsw i64 %373, 1
-  %375 = mul i64 %373, %44
-  %376 = getelementptr i64, ptr %42, i64 %375
-  store i64 %108, ptr %376, align 8
-  %377 = getelementptr i8, ptr %376, i64 8
-  store i64 %373, ptr %377, align 8
-  %378 = getelementptr i8, ptr %376, i64 16
-  store i64 -1, ptr %378, align 8
-  %379 = getelementptr i8, ptr %376, i64 24
-  store i64 1, ptr %379, align 8
-  %380 = getelementptr i8, ptr %376, i64 40
-  %381 = icmp eq i64 %43, %374
-  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %380, i8 0, i64 16, i1 false)
-  br i1 %381, label %110, label %372
-382:
-  %383 = phi i64 [ %387, %382 ], [ 0, %110 ]
-  %384 = shl i64 %383, 2
-  %385 = getelementptr i8, ptr %1266, i64 %384
-  %386 = load i32, ptr %385, align 4
-  %387 = add nuw nsw i64 %383, 1
-  %388 = sext i32 %386 to i64
-  %389 = icmp slt i32 %386, 0
-  %390 = select i1 %389, i64 %38, i64 0
-  %391 = add i64 %390, %388
-  %392 = mul i64 %391, %39
-  %393 = getelementptr i8, ptr %82, i64 %392
-  store i8 0, ptr %393, align 1
-  %394 = icmp eq i64 %1264, %387
-  br i1 %394, label %111, label %382
-395:
-  %396 = phi i64 [ %397, %395 ], [ 0, %111 ]
-  %397 = add nuw nsw i64 %396, 1
-  %398 = load i32, ptr %1266, align 4
-  %399 = sext i32 %398 to i64
-  %400 = icmp slt i32 %398, 0
-  %401 = select i1 %400, i64 %38, i64 0
-  %402 = add i64 %401, %399
-  %403 = mul i64 %402, %39
-  %404 = getelementptr i8, ptr %37, i64 %403
-  %405 = getelementptr i8, ptr %404, i64 %396
-  %406 = trunc i64 %396 to i8
-  store i8 %406, ptr %405, align 1
-  %407 = icmp eq i64 %23, %397
-  br i1 %407, label %112, label %395
-408:
-  %409 = sdiv i64 %128, %20
-  %410 = srem i64 %128, %20
-  %411 = xor i64 %410, %20
-  %412 = icmp slt i64 %411, 0
-  %413 = icmp ne i64 %410, 0
-  %414 = and i1 %413, %412
-  %415 = sext i1 %414 to i64
-  %416 = add nsw i64 %409, %415
-  %417 = freeze i64 %416
-  %418 = icmp slt i64 %417, 0
-  %419 = select i1 %418, i64 %13, i64 0
-  %420 = getelementptr i64, ptr %12, i64 %417
-  %421 = getelementptr i64, ptr %420, i64 %419
-  %422 = icmp sgt i64 %411, -1
-  %423 = icmp eq i64 %410, 0
-  %424 = or i1 %423, %422
-  %425 = zext i1 %424 to i64
-  %426 = add nsw i64 %409, %425
-  %427 = freeze i64 %426
-  %428 = icmp slt i64 %427, 0
-  %429 = select i1 %428, i64 %13, i64 0
-  br label %430
-430:
-  %431 = phi i64 [ %427, %408 ], [ 1, %122 ]
-  %432 = phi ptr [ %421, %408 ], [ %12, %122 ]
-  %433 = phi i64 [ %429, %408 ], [ 0, %122 ]
-  %434 = load i64, ptr %432, align 8
-  %435 = getelementptr i64, ptr %12, i64 %431
-  %436 = getelementptr i64, ptr %435, i64 %433
-  %437 = load i64, ptr %436, align 8
-  %438 = sub i64 %437, %434
-  %439 = icmp slt i64 %438, 1
-  br i1 %439, label %316, label %440
-440:
-  %441 = getelementptr i32, ptr %10, i64 %128
-  %442 = getelementptr i32, ptr %8, i64 %128
-  %443 = icmp slt i32 %127, 0
-  %444 = select i1 %443, i64 %9, i64 0
-  %445 = getelementptr i32, ptr %442, i64 %444
-  %446 = select i1 %443, i64 %11, i64 0
-  %447 = getelementptr i32, ptr %441, i64 %446
-  %448 = select i1 %443, i64 %38, i64 0
-  %449 = add i64 %448, %128
-  %450 = mul i64 %449, %39
-  %451 = getelementptr i8, ptr %37, i64 %450
-  br label %452
-452:
-  %453 = phi i64 [ %125, %440 ], [ %358, %356 ]
-  %454 = phi i64 [ %123, %440 ], [ %357, %356 ]
-  %455 = phi i64 [ %438, %440 ], [ %457, %356 ]
-  %456 = phi i64 [ %434, %440 ], [ %458, %356 ]
-  %457 = add nsw i64 %455, -1
-  %458 = add i64 %456, 1
-  br i1 %86, label %459, label %489
-459:
-  %460 = phi i64 [ %496, %489 ], [ 0, %452 ]
+  br label %361
+373:
+  %374 = phi i64 [ %375, %373 ], [ 0, %361 ]
+  %375 = add nuw nsw i64 %374, 1
+  %376 = mul i64 %374, %44
+  %377 = getelementptr i64, ptr %42, i64 %376
+  store i64 %108, ptr %377, align 8
+  %378 = getelementptr i8, ptr %377, i64 8
+  store i64 %374, ptr %378, align 8
+  %379 = getelementptr i8, ptr %377, i64 16
+  store i64 -1, ptr %379, align 8
+  %380 = getelementptr i8, ptr %377, i64 24
+  store i64 1, ptr %380, align 8
+  %381 = getelementptr i8, ptr %377, i64 40
+  %382 = icmp eq i64 %43, %375
+  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %381, i8 0, i64 16, i1 false)
+  br i1 %382, label %110, label %373
+383:
+  %384 = phi i64 [ %388, %383 ], [ 0, %110 ]
+  %385 = shl i64 %384, 2
+  %386 = getelementptr i8, ptr %1267, i64 %385
+  %387 = load i32, ptr %386, align 4
+  %388 = add nuw nsw i64 %384, 1
+  %389 = sext i32 %387 to i64
+  %390 = icmp slt i32 %387, 0
+  %391 = select i1 %390, i64 %38, i64 0
+  %392 = add i64 %391, %389
+  %393 = mul i64 %392, %39
+  %394 = getelementptr i8, ptr %82, i64 %393
+  store i8 0, ptr %394, align 1
+  %395 = icmp eq i64 %1265, %388
+  br i1 %395, label %111, label %383
+396:
+  %397 = phi i64 [ %398, %396 ], [ 0, %111 ]
+  %398 = add nuw nsw i64 %397, 1
+  %399 = load i32, ptr %1267, align 4
+  %400 = sext i32 %399 to i64
+  %401 = icmp slt i32 %399, 0
+  %402 = select i1 %401, i64 %38, i64 0
+  %403 = add i64 %402, %400
+  %404 = mul i64 %403, %39
+  %405 = getelementptr i8, ptr %37, i64 %404
+  %406 = getelementptr i8, ptr %405, i64 %397
+  %407 = trunc i64 %397 to i8
+  store i8 %407, ptr %406, align 1
+  %408 = icmp eq i64 %23, %398
+  br i1 %408, label %112, label %396
+409:
+  %410 = sdiv i64 %129, %20
+  %411 = srem i64 %129, %20
+  %412 = xor i64 %411, %20
+  %413 = icmp slt i64 %412, 0
+  %414 = icmp ne i64 %411, 0
+  %415 = and i1 %414, %413
+  %416 = sext i1 %415 to i64
+  %417 = add nsw i64 %410, %416
+  %418 = freeze i64 %417
+  %419 = icmp slt i64 %418, 0
+  %420 = select i1 %419, i64 %13, i64 0
+  %421 = getelementptr i64, ptr %12, i64 %418
+  %422 = getelementptr i64, ptr %421, i64 %420
+  %423 = icmp sgt i64 %412, -1
+  %424 = icmp eq i64 %411, 0
+  %425 = or i1 %424, %423
+  %426 = zext i1 %425 to i64
+  %427 = add nsw i64 %410, %426
+  %428 = freeze i64 %427
+  %429 = icmp slt i64 %428, 0
+  %430 = select i1 %429, i64 %13, i64 0
+  br label %431
+431:
+  %432 = phi i64 [ %428, %409 ], [ 1, %123 ]
+  %433 = phi ptr [ %422, %409 ], [ %12, %123 ]
+  %434 = phi i64 [ %430, %409 ], [ 0, %123 ]
+  %435 = load i64, ptr %433, align 8
+  %436 = getelementptr i64, ptr %12, i64 %432
+  %437 = getelementptr i64, ptr %436, i64 %434
+  %438 = load i64, ptr %437, align 8
+  %439 = sub i64 %438, %435
+  %440 = icmp slt i64 %439, 1
+  br i1 %440, label %317, label %441
+441:
+  %442 = getelementptr i32, ptr %10, i64 %129
+  %443 = getelementptr i32, ptr %8, i64 %129
+  %444 = icmp slt i32 %128, 0
+  %445 = select i1 %444, i64 %9, i64 0
+  %446 = getelementptr i32, ptr %443, i64 %445
+  %447 = select i1 %444, i64 %11, i64 0
+  %448 = getelementptr i32, ptr %442, i64 %447
+  %449 = select i1 %444, i64 %38, i64 0
+  %450 = add i64 %449, %129
+  %451 = mul i64 %450, %39
+  %452 = getelementptr i8, ptr %37, i64 %451
+  br label %453
+453:
+  %454 = phi i64 [ %126, %441 ], [ %359, %357 ]
+  %455 = phi i64 [ %124, %441 ], [ %358, %357 ]
+  %456 = phi i64 [ %439, %441 ], [ %458, %357 ]
+  %457 = phi i64 [ %435, %441 ], [ %459, %357 ]
+  %458 = add nsw i64 %456, -1
+  %459 = add i64 %457, 1
+  br i1 %86, label %460, label %490
+460:
+  %461 = phi i64 [ %497, %490 ], [ 0, %453 ]
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %461 = icmp slt i64 %456, 0
-  %462 = select i1 %461, i64 %15, i64 0
-  %463 = getelementptr i32, ptr %14, i64 %456
-  %464 = getelementptr i32, ptr %463, i64 %462
-  %465 = load i32, ptr %464, align 4
-  %466 = sext i32 %465 to i64
-  %467 = icmp slt i32 %465, 0
-  %468 = select i1 %87, i1 true, i1 %467
-  br i1 %468, label %469, label %470
-469:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %497
+  %462 = icmp slt i64 %457, 0
+  %463 = select i1 %462, i64 %15, i64 0
+  %464 = getelementptr i32, ptr %14, i64 %457
+  %465 = getelementptr i32, ptr %464, i64 %463
+  %466 = load i32, ptr %465, align 4
+  %467 = sext i32 %466 to i64
+  %468 = icmp slt i32 %466, 0
+  %469 = select i1 %87, i1 true, i1 %468
+  br i1 %469, label %470, label %471
 470:
-  %471 = mul nsw i64 %20, %466
-  %472 = select i1 %461, i64 %17, i64 0
-  %473 = getelementptr i32, ptr %16, i64 %456
-  %474 = getelementptr i32, ptr %473, i64 %472
-  %475 = load i32, ptr %474, align 4
   tail call fastcc void @1(ptr null)
-  %476 = sext i32 %475 to i64
-  %477 = icmp slt i32 %475, 0
-  %478 = select i1 %477, i64 %19, i64 0
-  %479 = add i64 %478, %476
-  %480 = icmp slt i64 %460, 0
-  %481 = select i1 %480, i64 %20, i64 0
-  %482 = mul i64 %479, %20
-  %483 = getelementptr i32, ptr %18, i64 %482
-  %484 = getelementptr i32, ptr %483, i64 %460
-  %485 = getelementptr i32, ptr %484, i64 %481
-  %486 = load i32, ptr %485, align 4
   tail call fastcc void @1(ptr null)
-  %487 = sext i32 %486 to i64
-  %488 = add nsw i64 %471, %487
-  br label %497
-489:
-  %490 = srem i64 %128, %20
-  %491 = xor i64 %490, %20
-  %492 = icmp slt i64 %491, 0
-  %493 = icmp ne i64 %490, 0
-  %494 = and i1 %493, %492
-  %495 = select i1 %494, i64 %20, i64 0
-  %496 = add i64 %495, %490
-  br label %459
-497:
-  %498 = phi i64 [ %466, %469 ], [ %488, %470 ]
-  %499 = icmp slt i64 %498, 0
-  br i1 %499, label %356, label %130
-500:
-  %501 = phi i64 [ 0, %151 ], [ %502, %500 ]
-  %502 = add nuw nsw i64 %501, 1
-  %503 = getelementptr i8, ptr %451, i64 %501
-  %504 = load i8, ptr %503, align 1
-  %505 = getelementptr i32, ptr %157, i64 %501
-  %506 = load i32, ptr %505, align 4
-  %507 = sext i32 %506 to i64
-  %508 = icmp slt i32 %506, 0
-  %509 = select i1 %508, i64 %39, i64 0
-  %510 = getelementptr i8, ptr %146, i64 %509
-  %511 = getelementptr i8, ptr %510, i64 %507
-  store i8 %504, ptr %511, align 1
-  %512 = icmp eq i64 %23, %502
-  br i1 %512, label %158, label %500
-513:
-  %514 = phi i64 [ 0, %168 ], [ %515, %513 ]
-  %515 = add nuw nsw i64 %514, 1
-  %516 = getelementptr i32, ptr %174, i64 %514
-  %517 = load i32, ptr %516, align 4
-  %518 = sext i32 %517 to i64
-  %519 = icmp slt i32 %517, 0
-  %520 = select i1 %519, i64 %39, i64 0
-  %521 = getelementptr i8, ptr %146, i64 %520
-  %522 = getelementptr i8, ptr %521, i64 %518
-  %523 = load i8, ptr %522, align 1
-  %524 = getelementptr i8, ptr %451, i64 %514
-  %525 = load i8, ptr %524, align 1
-  %526 = zext i8 %525 to i64
-  %527 = getelementptr i32, ptr %364, i64 %526
-  %528 = zext i8 %523 to i32
-  store i32 %528, ptr %527, align 4
-  %529 = icmp eq i64 %23, %515
-  br i1 %529, label %175, label %513
-530:
-  %531 = phi i64 [ %532, %530 ], [ 0, %320 ]
-  %532 = add nuw nsw i64 %531, 1
-  %533 = mul i64 %531, %44
-  %534 = getelementptr i64, ptr %42, i64 %533
-  %535 = getelementptr i8, ptr %534, i64 24
-  store i64 0, ptr %535, align 8
-  %536 = icmp eq i64 %43, %532
-  br i1 %536, label %537, label %530
-537:
-  %538 = phi i64 [ %539, %345 ], [ 0, %530 ]
-  %539 = add nuw nsw i64 %538, 1
+  br label %498
+471:
+  %472 = mul nsw i64 %20, %467
+  %473 = select i1 %462, i64 %17, i64 0
+  %474 = getelementptr i32, ptr %16, i64 %457
+  %475 = getelementptr i32, ptr %474, i64 %473
+  %476 = load i32, ptr %475, align 4
+  tail call fastcc void @1(ptr null)
+  %477 = sext i32 %476 to i64
+  %478 = icmp slt i32 %476, 0
+  %479 = select i1 %478, i64 %19, i64 0
+  %480 = add i64 %479, %477
+  %481 = icmp slt i64 %461, 0
+  %482 = select i1 %481, i64 %20, i64 0
+  %483 = mul i64 %480, %20
+  %484 = getelementptr i32, ptr %18, i64 %483
+  %485 = getelementptr i32, ptr %484, i64 %461
+  %486 = getelementptr i32, ptr %485, i64 %482
+  %487 = load i32, ptr %486, align 4
+  tail call fastcc void @1(ptr null)
+  %488 = sext i32 %487 to i64
+  %489 = add nsw i64 %472, %488
+  br label %498
+490:
+  %491 = srem i64 %129, %20
+  %492 = xor i64 %491, %20
+  %493 = icmp slt i64 %492, 0
+  %494 = icmp ne i64 %491, 0
+  %495 = and i1 %494, %493
+  %496 = select i1 %495, i64 %20, i64 0
+  %497 = add i64 %496, %491
+  br label %460
+498:
+  %499 = phi i64 [ %467, %470 ], [ %489, %471 ]
+  %500 = icmp slt i64 %499, 0
+  br i1 %500, label %357, label %131
+501:
+  %502 = phi i64 [ 0, %152 ], [ %503, %501 ]
+  %503 = add nuw nsw i64 %502, 1
+  %504 = getelementptr i8, ptr %452, i64 %502
+  %505 = load i8, ptr %504, align 1
+  %506 = getelementptr i32, ptr %158, i64 %502
+  %507 = load i32, ptr %506, align 4
+  %508 = sext i32 %507 to i64
+  %509 = icmp slt i32 %507, 0
+  %510 = select i1 %509, i64 %39, i64 0
+  %511 = getelementptr i8, ptr %147, i64 %510
+  %512 = getelementptr i8, ptr %511, i64 %508
+  store i8 %505, ptr %512, align 1
+  %513 = icmp eq i64 %23, %503
+  br i1 %513, label %159, label %501
+514:
+  %515 = phi i64 [ 0, %169 ], [ %516, %514 ]
+  %516 = add nuw nsw i64 %515, 1
+  %517 = getelementptr i32, ptr %175, i64 %515
+  %518 = load i32, ptr %517, align 4
+  %519 = sext i32 %518 to i64
+  %520 = icmp slt i32 %518, 0
+  %521 = select i1 %520, i64 %39, i64 0
+  %522 = getelementptr i8, ptr %147, i64 %521
+  %523 = getelementptr i8, ptr %522, i64 %519
+  %524 = load i8, ptr %523, align 1
+  %525 = getelementptr i8, ptr %452, i64 %515
+  %526 = load i8, ptr %525, align 1
+  %527 = zext i8 %526 to i64
+  %528 = getelementptr i32, ptr %365, i64 %527
+  %529 = zext i8 %524 to i32
+  store i32 %529, ptr %528, align 4
+  %530 = icmp eq i64 %23, %516
+  br i1 %530, label %176, label %514
+531:
+  %532 = phi i64 [ %533, %531 ], [ 0, %321 ]
+  %533 = add nuw nsw i64 %532, 1
+  %534 = mul i64 %532, %44
+  %535 = getelementptr i64, ptr %42, i64 %534
+  %536 = getelementptr i8, ptr %535, i64 24
+  store i64 0, ptr %536, align 8
+  %537 = icmp eq i64 %43, %533
+  br i1 %537, label %538, label %531
+538:
+  %539 = phi i64 [ %540, %346 ], [ 0, %531 ]
+  %540 = add nuw nsw i64 %539, 1
   tail call fastcc void @0(ptr null)
-  %540 = mul i64 %538, %44
-  %541 = getelementptr i64, ptr %42, i64 %540
-  %542 = getelementptr i8, ptr %541, i64 8
-  %543 = load i64, ptr %542, align 8
-  %544 = icmp eq i64 %543, %538
-  br i1 %544, label %345, label %321
-545:
+  %541 = mul i64 %539, %44
+  %542 = getelementptr i64, ptr %42, i64 %541
+  %543 = getelementptr i8, ptr %542, i64 8
+  %544 = load i64, ptr %543, align 8
+  %545 = icmp eq i64 %544, %539
+  br i1 %545, label %346, label %322
+546:
   tail call fastcc void @1(ptr null)
-  %546 = load i64, ptr %68, align 8
-  br label %547
-547:
-  %548 = phi i64 [ %546, %545 ], [ %108, %106 ]
+  %547 = load i64, ptr %68, align 8
+  br label %548
+548:
+  %549 = phi i64 [ %547, %546 ], [ %108, %106 ]
   store i64 0, ptr %60, align 8
   store i64 0, ptr %61, align 8
   store i64 0, ptr %62, align 8
@@ -1270,109 +1267,91 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %549 = load i64, ptr %2, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
+  %550 = load i64, ptr %2, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   store i64 0, ptr %90, align 8
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %550 = icmp sgt i64 %549, 3
-  %551 = and i64 %549, 2
-  %552 = icmp eq i64 %551, 0
-  %553 = and i64 %549, 1
-  %554 = icmp eq i64 %553, 0
-  %555 = tail call i64 @llvm.usub.sat.i64(i64 %549, i64 12)
-  %556 = icmp sgt i64 %555, 0
-  %557 = shl nsw i64 %555, 3
-  %558 = sub nsw i64 %549, %555
-  %559 = add nsw i64 %558, -4
-  %560 = shl i64 %559, 2
-  %561 = and i64 %560, -8
-  %562 = shl i64 %559, 3
-  br label %563
-563:
-  %564 = phi i64 [ 0, %547 ], [ %569, %843 ]
-  %565 = phi i64 [ 0, %547 ], [ %844, %843 ]
-  %566 = phi i64 [ 0, %547 ], [ %608, %843 ]
-  %567 = icmp eq i64 %564, %1265
-  br i1 %567, label %956, label %568
-568:
-  %569 = add nuw i64 %564, 1
-  %570 = getelementptr i32, ptr %1266, i64 %564
-  %571 = load i32, ptr %570, align 4
-  %572 = sext i32 %571 to i64
-  br i1 %86, label %851, label %856
-573:
-  %574 = phi i64 [ %575, %573 ], [ 0, %851 ]
-  %575 = add nuw nsw i64 %574, 1
-  %576 = getelementptr i64, ptr %4, i64 %574
-  %577 = getelementptr i8, ptr %576, i64 16
-  %578 = load i64, ptr %577, align 8
-  %579 = icmp slt i64 %852, %578
-  br i1 %579, label %580, label %573
-580:
-  %581 = phi i64 [ 0, %851 ], [ %575, %573 ]
-  %582 = mul i64 %581, %3
-  %583 = getelementptr i64, ptr %2, i64 %582
+  %551 = icmp sgt i64 %550, 3
+  %552 = and i64 %550, 2
+  %553 = icmp eq i64 %552, 0
+  %554 = and i64 %550, 1
+  %555 = icmp eq i64 %554, 0
+  %556 = tail call i64 @llvm.usub.sat.i64(i64 %550, i64 12)
+  %557 = icmp sgt i64 %556, 0
+  %558 = shl nsw i64 %556, 3
+  %559 = sub nsw i64 %550, %556
+  %560 = add nsw i64 %559, -4
+  %561 = shl i64 %560, 2
+  %562 = and i64 %561, -8
+  %563 = shl i64 %560, 3
+  br label %564
+564:
+  %565 = phi i64 [ 0, %548 ], [ %570, %844 ]
+  %566 = phi i64 [ 0, %548 ], [ %845, %844 ]
+  %567 = phi i64 [ 0, %548 ], [ %609, %844 ]
+  %568 = icmp eq i64 %565, %1266
+  br i1 %568, label %957, label %569
+569:
+  %570 = add nuw i64 %565, 1
+  %571 = getelementptr i32, ptr %1267, i64 %565
+  %572 = load i32, ptr %571, align 4
+  %573 = sext i32 %572 to i64
+  br i1 %86, label %852, label %857
+574:
+  %575 = phi i64 [ %576, %574 ], [ 0, %852 ]
+  %576 = add nuw nsw i64 %575, 1
+  %577 = getelementptr i64, ptr %4, i64 %575
+  %578 = getelementptr i8, ptr %577, i64 16
+  %579 = load i64, ptr %578, align 8
+  %580 = icmp slt i64 %853, %579
+  br i1 %580, label %581, label %574
+581:
+  %582 = phi i64 [ 0, %852 ], [ %576, %574 ]
+  %583 = mul i64 %582, %3
+  %584 = getelementptr i64, ptr %2, i64 %583
   tail call fastcc void @0(ptr null)
-  %584 = getelementptr i8, ptr %583, i64 360
-  %585 = load i64, ptr %584, align 8
-  %586 = inttoptr i64 %585 to ptr
-  %587 = load i64, ptr %586, align 8
-  %588 = icmp eq i64 %587, 0
+  %585 = getelementptr i8, ptr %584, i64 360
+  %586 = load i64, ptr %585, align 8
+  %587 = inttoptr i64 %586 to ptr
+  %588 = load i64, ptr %587, align 8
+  %589 = icmp eq i64 %588, 0
   tail call fastcc void @1(ptr null)
-  br i1 %588, label %590, label %589
-589:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %954
+  br i1 %589, label %591, label %590
 590:
-  %591 = getelementptr i64, ptr %4, i64 %581
-  %592 = load i64, ptr %591, align 8
-  %593 = sub nsw i64 %852, %592
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %955
+591:
+  %592 = getelementptr i64, ptr %4, i64 %582
+  %593 = load i64, ptr %592, align 8
+  %594 = sub nsw i64 %853, %593
   store i64 0, ptr %60, align 8
-  call fastcc void @3(ptr %60, ptr readonly %583, ptr readonly %5, i64 %593)
-  %594 = load i64, ptr %60, align 8
+  call fastcc void @3(ptr %60, ptr readonly %584, ptr readonly %5, i64 %594)
+  %595 = load i64, ptr %60, align 8
   tail call fastcc void @1(ptr null)
-  %595 = load i64, ptr %92, align 8
-  %596 = icmp sgt i64 %594, %595
-  br i1 %596, label %597, label %599
-597:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
+  %596 = load i64, ptr %92, align 8
+  %597 = icmp sgt i64 %595, %596
+  br i1 %597, label %598, label %600
+598:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1388,464 +1367,466 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %598 = getelementptr i8, ptr %55, i64 24
-  store i64 %594, ptr %598, align 8
-  br label %954
-599:
-  br i1 %69, label %600, label %607
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  %599 = getelementptr i8, ptr %55, i64 24
+  store i64 %595, ptr %599, align 8
+  br label %955
 600:
-  %601 = icmp slt i32 %571, 0
-  %602 = select i1 %601, i64 %38, i64 0
-  %603 = add i64 %602, %572
-  %604 = mul i64 %603, %39
-  %605 = getelementptr i8, ptr %37, i64 %604
+  br i1 %69, label %601, label %608
+601:
+  %602 = icmp slt i32 %572, 0
+  %603 = select i1 %602, i64 %38, i64 0
+  %604 = add i64 %603, %573
+  %605 = mul i64 %604, %39
+  %606 = getelementptr i8, ptr %37, i64 %605
   tail call fastcc void @0(ptr null)
   store i64 0, ptr %61, align 8
-  call fastcc void @5(ptr %61, ptr readonly %605, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
-  %606 = load i64, ptr %61, align 8
+  call fastcc void @5(ptr %61, ptr readonly %606, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
+  %607 = load i64, ptr %61, align 8
   tail call fastcc void @1(ptr null)
-  br label %607
-607:
-  %608 = phi i64 [ %606, %600 ], [ %566, %599 ]
-  %609 = load i64, ptr %94, align 8
-  %610 = shl nsw i64 %609, 3
-  %611 = icmp eq i64 %609, 0
-  br i1 %611, label %1301, label %867
-612:
-  br i1 %556, label %613, label %646
+  br label %608
+608:
+  %609 = phi i64 [ %607, %601 ], [ %567, %600 ]
+  %610 = load i64, ptr %94, align 8
+  %611 = shl nsw i64 %610, 3
+  %612 = icmp eq i64 %610, 0
+  br i1 %612, label %1302, label %868
 613:
-  %614 = phi i64 [ %644, %613 ], [ 0, %612 ]
-  %615 = phi i64 [ %643, %613 ], [ 0, %612 ]
-  %616 = shl nsw i64 %614, 3
-  %617 = add nsw i64 %616, %897
-  %618 = add nsw i64 %616, %900
-  %619 = inttoptr i64 %617 to ptr
-  %620 = load <4 x i64>, ptr %619, align 8
-  %621 = add i64 %617, 32
-  %622 = inttoptr i64 %621 to ptr
-  %623 = load <4 x i64>, ptr %622, align 8
-  %624 = add i64 %617, 64
-  %625 = inttoptr i64 %624 to ptr
-  %626 = load <4 x i64>, ptr %625, align 8
-  %627 = inttoptr i64 %618 to ptr
-  %628 = load <4 x i64>, ptr %627, align 8
-  %629 = add i64 %618, 32
-  %630 = inttoptr i64 %629 to ptr
-  %631 = load <4 x i64>, ptr %630, align 8
-  %632 = add i64 %618, 64
-  %633 = inttoptr i64 %632 to ptr
-  %634 = load <4 x i64>, ptr %633, align 8
-  %635 = icmp ne <4 x i64> %620, %628
-  %636 = icmp ne <4 x i64> %623, %631
-  %637 = or <4 x i1> %635, %636
-  %638 = icmp ne <4 x i64> %626, %634
-  %639 = or <4 x i1> %637, %638
-  %640 = bitcast <4 x i1> %639 to i4
-  %641 = icmp ne i4 %640, 0
-  %642 = zext i1 %641 to i64
-  %643 = or i64 %615, %642
-  %644 = add nuw nsw i64 %614, 12
-  %645 = icmp slt i64 %644, %555
-  br i1 %645, label %613, label %646
-646:
-  %647 = phi i64 [ 0, %612 ], [ %643, %613 ]
-  %648 = add nsw i64 %897, %557
-  %649 = add nsw i64 %900, %557
-  %650 = inttoptr i64 %648 to ptr
-  %651 = load <4 x i64>, ptr %650, align 8
-  %652 = add i64 %648, %561
-  %653 = inttoptr i64 %652 to ptr
-  %654 = load <4 x i64>, ptr %653, align 8
-  %655 = add i64 %648, %562
-  %656 = inttoptr i64 %655 to ptr
-  %657 = load <4 x i64>, ptr %656, align 8
-  %658 = inttoptr i64 %649 to ptr
-  %659 = load <4 x i64>, ptr %658, align 8
-  %660 = add i64 %649, %561
-  %661 = inttoptr i64 %660 to ptr
-  %662 = load <4 x i64>, ptr %661, align 8
-  %663 = add i64 %649, %562
-  %664 = inttoptr i64 %663 to ptr
-  %665 = load <4 x i64>, ptr %664, align 8
-  %666 = icmp ne <4 x i64> %651, %659
-  %667 = icmp ne <4 x i64> %654, %662
-  %668 = or <4 x i1> %666, %667
-  %669 = icmp ne <4 x i64> %657, %665
-  %670 = or <4 x i1> %668, %669
-  %671 = bitcast <4 x i1> %670 to i4
-  %672 = icmp ne i4 %671, 0
-  %673 = zext i1 %672 to i64
-  %674 = or i64 %647, %673
-  br label %901
-675:
-  br i1 %552, label %684, label %676
+  br i1 %557, label %614, label %647
+614:
+  %615 = phi i64 [ %644, %614 ], [ 0, %613 ]
+  %616 = phi i64 [ %645, %614 ], [ 0, %613 ]
+  %617 = shl nsw i64 %616, 3
+  %618 = add nsw i64 %617, %898
+  %619 = add nsw i64 %617, %901
+  %620 = inttoptr i64 %618 to ptr
+  %621 = load <4 x i64>, ptr %620, align 8
+  %622 = add i64 %618, 32
+  %623 = inttoptr i64 %622 to ptr
+  %624 = load <4 x i64>, ptr %623, align 8
+  %625 = add i64 %618, 64
+  %626 = inttoptr i64 %625 to ptr
+  %627 = load <4 x i64>, ptr %626, align 8
+  %628 = inttoptr i64 %619 to ptr
+  %629 = load <4 x i64>, ptr %628, align 8
+  %630 = add i64 %619, 32
+  %631 = inttoptr i64 %630 to ptr
+  %632 = load <4 x i64>, ptr %631, align 8
+  %633 = add i64 %619, 64
+  %634 = inttoptr i64 %633 to ptr
+  %635 = load <4 x i64>, ptr %634, align 8
+  %636 = icmp ne <4 x i64> %621, %629
+  %637 = icmp ne <4 x i64> %624, %632
+  %638 = or <4 x i1> %636, %637
+  %639 = icmp ne <4 x i64> %627, %635
+  %640 = or <4 x i1> %638, %639
+  %641 = bitcast <4 x i1> %640 to i4
+  %642 = icmp ne i4 %641, 0
+  %643 = zext i1 %642 to i64
+  %644 = or i64 %615, %643
+  %645 = add nuw nsw i64 %616, 12
+  %646 = icmp slt i64 %645, %556
+  br i1 %646, label %614, label %647
+647:
+  %648 = phi i64 [ 0, %613 ], [ %644, %614 ]
+  %649 = add nsw i64 %898, %558
+  %650 = add nsw i64 %901, %558
+  %651 = inttoptr i64 %649 to ptr
+  %652 = load <4 x i64>, ptr %651, align 8
+  %653 = add i64 %649, %562
+  %654 = inttoptr i64 %653 to ptr
+  %655 = load <4 x i64>, ptr %654, align 8
+  %656 = add i64 %649, %563
+  %657 = inttoptr i64 %656 to ptr
+  %658 = load <4 x i64>, ptr %657, align 8
+  %659 = inttoptr i64 %650 to ptr
+  %660 = load <4 x i64>, ptr %659, align 8
+  %661 = add i64 %650, %562
+  %662 = inttoptr i64 %661 to ptr
+  %663 = load <4 x i64>, ptr %662, align 8
+  %664 = add i64 %650, %563
+  %665 = inttoptr i64 %664 to ptr
+  %666 = load <4 x i64>, ptr %665, align 8
+  %667 = icmp ne <4 x i64> %652, %660
+  %668 = icmp ne <4 x i64> %655, %663
+  %669 = or <4 x i1> %667, %668
+  %670 = icmp ne <4 x i64> %658, %666
+  %671 = or <4 x i1> %669, %670
+  %672 = bitcast <4 x i1> %671 to i4
+  %673 = icmp ne i4 %672, 0
+  %674 = zext i1 %673 to i64
+  %675 = or i64 %648, %674
+  br label %902
 676:
-  %677 = inttoptr i64 %897 to ptr
-  %678 = load <2 x i64>, ptr %677, align 8
-  %679 = inttoptr i64 %900 to ptr
-  %680 = load <2 x i64>, ptr %679, align 8
-  %681 = icmp ne <2 x i64> %678, %680
-  %682 = bitcast <2 x i1> %681 to i2
-  %683 = zext i2 %682 to i64
-  br label %684
-684:
-  %685 = phi i64 [ 16, %676 ], [ 0, %675 ]
-  %686 = phi i64 [ %683, %676 ], [ 0, %675 ]
-  br i1 %554, label %901, label %687
-687:
-  %688 = add i64 %685, %897
-  %689 = inttoptr i64 %688 to ptr
-  %690 = load i64, ptr %689, align 8
-  %691 = add i64 %685, %900
-  %692 = inttoptr i64 %691 to ptr
-  %693 = load i64, ptr %692, align 8
-  %694 = icmp ne i64 %690, %693
-  %695 = zext i1 %694 to i64
-  %696 = or i64 %686, %695
-  br label %901
-697:
-  %698 = add nsw i64 %895, 1
-  %699 = load i64, ptr %97, align 8
-  %700 = shl i64 %699, 3
-  %701 = add i64 %700, %897
-  %702 = inttoptr i64 %701 to ptr
-  %703 = load i64, ptr %702, align 8
-  %704 = icmp eq i64 %703, 0
-  br i1 %704, label %848, label %705
-705:
-  %706 = load i64, ptr %98, align 8
-  %707 = shl nsw i64 %706, 3
-  %708 = add nsw i64 %707, %897
-  %709 = load i64, ptr %99, align 8
+  br i1 %553, label %685, label %677
+677:
+  %678 = inttoptr i64 %898 to ptr
+  %679 = load <2 x i64>, ptr %678, align 8
+  %680 = inttoptr i64 %901 to ptr
+  %681 = load <2 x i64>, ptr %680, align 8
+  %682 = icmp ne <2 x i64> %679, %681
+  %683 = bitcast <2 x i1> %682 to i2
+  %684 = zext i2 %683 to i64
+  br label %685
+685:
+  %686 = phi i64 [ %684, %677 ], [ 0, %676 ]
+  %687 = phi i64 [ 16, %677 ], [ 0, %676 ]
+  br i1 %555, label %902, label %688
+688:
+  %689 = add i64 %687, %898
+  %690 = inttoptr i64 %689 to ptr
+  %691 = load i64, ptr %690, align 8
+  %692 = add i64 %687, %901
+  %693 = inttoptr i64 %692 to ptr
+  %694 = load i64, ptr %693, align 8
+  %695 = icmp ne i64 %691, %694
+  %696 = zext i1 %695 to i64
+  %697 = or i64 %686, %696
+  br label %902
+698:
+  %699 = add nsw i64 %896, 1
+  %700 = load i64, ptr %97, align 8
+  %701 = shl i64 %700, 3
+  %702 = add i64 %701, %898
+  %703 = inttoptr i64 %702 to ptr
+  %704 = load i64, ptr %703, align 8
+  %705 = icmp eq i64 %704, 0
+  br i1 %705, label %849, label %706
+706:
+  %707 = load i64, ptr %98, align 8
+  %708 = shl nsw i64 %707, 3
+  %709 = add nsw i64 %708, %898
+  %710 = load i64, ptr %99, align 8
   store i64 0, ptr %62, align 8
-  call fastcc void @4(ptr %62, i64 %708, i64 %709, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
-  %710 = load i64, ptr %62, align 8
+  call fastcc void @4(ptr %62, i64 %709, i64 %710, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
+  %711 = load i64, ptr %62, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  br i1 %885, label %904, label %913
-711:
-  store i64 %548, ptr %910, align 8
-  %712 = getelementptr i8, ptr %910, i64 8
-  store i64 %905, ptr %712, align 8
-  %713 = getelementptr i8, ptr %910, i64 16
-  store i64 -1, ptr %713, align 8
-  %714 = getelementptr i8, ptr %910, i64 24
-  store i64 1, ptr %714, align 8
-  %715 = getelementptr i8, ptr %910, i64 40
-  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %715, i8 0, i64 16, i1 false)
+  br i1 %886, label %905, label %914
+712:
+  store i64 %549, ptr %911, align 8
+  %713 = getelementptr i8, ptr %911, i64 8
+  store i64 %906, ptr %713, align 8
+  %714 = getelementptr i8, ptr %911, i64 16
+  store i64 -1, ptr %714, align 8
+  %715 = getelementptr i8, ptr %911, i64 24
+  store i64 1, ptr %715, align 8
+  %716 = getelementptr i8, ptr %911, i64 40
+  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %716, i8 0, i64 16, i1 false)
   tail call fastcc void @0(ptr null)
-  br label %744
-716:
-  %717 = getelementptr i8, ptr %910, i64 8
-  %718 = load i64, ptr %717, align 8
-  %719 = icmp eq i64 %718, %905
+  br label %745
+717:
+  %718 = getelementptr i8, ptr %911, i64 8
+  %719 = load i64, ptr %718, align 8
+  %720 = icmp eq i64 %719, %906
   tail call fastcc void @0(ptr null)
-  br i1 %719, label %744, label %720
-720:
-  %721 = phi i64 [ %735, %720 ], [ %905, %716 ]
-  %722 = icmp slt i64 %721, 0
-  %723 = select i1 %722, i64 %43, i64 0
-  %724 = add i64 %723, %721
-  %725 = mul i64 %724, %44
-  %726 = getelementptr i64, ptr %42, i64 %725
-  %727 = getelementptr i8, ptr %726, i64 8
-  %728 = load i64, ptr %727, align 8
-  %729 = icmp slt i64 %728, 0
-  %730 = select i1 %729, i64 %43, i64 0
-  %731 = add i64 %730, %728
-  %732 = mul i64 %731, %44
-  %733 = getelementptr i64, ptr %42, i64 %732
-  %734 = getelementptr i8, ptr %733, i64 8
-  %735 = load i64, ptr %734, align 8
-  store i64 %735, ptr %727, align 8
-  %736 = icmp slt i64 %735, 0
-  %737 = select i1 %736, i64 %43, i64 0
-  %738 = add i64 %737, %735
-  %739 = mul i64 %738, %44
-  %740 = getelementptr i64, ptr %42, i64 %739
-  %741 = getelementptr i8, ptr %740, i64 8
-  %742 = load i64, ptr %741, align 8
-  %743 = icmp eq i64 %742, %735
-  br i1 %743, label %744, label %720
-744:
-  %745 = phi i64 [ %909, %711 ], [ %909, %716 ], [ %739, %720 ]
-  %746 = phi i64 [ %905, %711 ], [ %905, %716 ], [ %735, %720 ]
+  br i1 %720, label %745, label %721
+721:
+  %722 = phi i64 [ %736, %721 ], [ %906, %717 ]
+  %723 = icmp slt i64 %722, 0
+  %724 = select i1 %723, i64 %43, i64 0
+  %725 = add i64 %724, %722
+  %726 = mul i64 %725, %44
+  %727 = getelementptr i64, ptr %42, i64 %726
+  %728 = getelementptr i8, ptr %727, i64 8
+  %729 = load i64, ptr %728, align 8
+  %730 = icmp slt i64 %729, 0
+  %731 = select i1 %730, i64 %43, i64 0
+  %732 = add i64 %731, %729
+  %733 = mul i64 %732, %44
+  %734 = getelementptr i64, ptr %42, i64 %733
+  %735 = getelementptr i8, ptr %734, i64 8
+  %736 = load i64, ptr %735, align 8
+  store i64 %736, ptr %728, align 8
+  %737 = icmp slt i64 %736, 0
+  %738 = select i1 %737, i64 %43, i64 0
+  %739 = add i64 %738, %736
+  %740 = mul i64 %739, %44
+  %741 = getelementptr i64, ptr %42, i64 %740
+  %742 = getelementptr i8, ptr %741, i64 8
+  %743 = load i64, ptr %742, align 8
+  %744 = icmp eq i64 %743, %736
+  br i1 %744, label %745, label %721
+745:
+  %746 = phi i64 [ %910, %712 ], [ %910, %717 ], [ %740, %721 ]
+  %747 = phi i64 [ %906, %712 ], [ %906, %717 ], [ %736, %721 ]
   tail call fastcc void @1(ptr null)
-  %747 = getelementptr i64, ptr %42, i64 %745
-  %748 = getelementptr i8, ptr %747, i64 48
-  %749 = load i64, ptr %748, align 8
-  %750 = icmp eq i64 %749, 0
-  br i1 %750, label %751, label %848
-751:
-  %752 = icmp eq i64 %703, 1
-  %753 = getelementptr i8, ptr %747, i64 40
-  %754 = load i64, ptr %753, align 8
-  br i1 %752, label %755, label %760
-755:
-  %756 = getelementptr i8, ptr %747, i64 24
-  %757 = load i64, ptr %756, align 8
-  %758 = mul nsw i64 %757, %564
-  %759 = icmp slt i64 %754, %758
-  br i1 %759, label %848, label %760
-760:
-  %761 = icmp eq i64 %754, 0
-  br i1 %761, label %762, label %773
-762:
-  %763 = getelementptr i8, ptr %747, i64 32
-  store i64 %703, ptr %763, align 8
-  %764 = load i64, ptr %90, align 8
-  %765 = icmp slt i64 %764, 0
-  %766 = select i1 %765, i64 %43, i64 0
-  %767 = add i64 %766, %764
-  %768 = mul i64 %767, %44
-  %769 = getelementptr i64, ptr %42, i64 %768
-  %770 = getelementptr i8, ptr %769, i64 56
-  store i64 %746, ptr %770, align 8
-  %771 = load i64, ptr %90, align 8
-  %772 = add nsw i64 %771, 1
-  store i64 %772, ptr %90, align 8
-  br label %773
-773:
-  %774 = getelementptr i8, ptr %910, i64 16
-  %775 = load i64, ptr %774, align 8
-  %776 = icmp eq i64 %775, %572
-  br i1 %776, label %780, label %777
-777:
-  store i64 %572, ptr %774, align 8
-  %778 = load i64, ptr %753, align 8
-  %779 = add nsw i64 %778, 1
-  store i64 %779, ptr %753, align 8
-  br label %780
-780:
+  %748 = getelementptr i64, ptr %42, i64 %746
+  %749 = getelementptr i8, ptr %748, i64 48
+  %750 = load i64, ptr %749, align 8
+  %751 = icmp eq i64 %750, 0
+  br i1 %751, label %752, label %849
+752:
+  %753 = icmp eq i64 %704, 1
+  %754 = getelementptr i8, ptr %748, i64 40
+  %755 = load i64, ptr %754, align 8
+  br i1 %753, label %756, label %761
+756:
+  %757 = getelementptr i8, ptr %748, i64 24
+  %758 = load i64, ptr %757, align 8
+  %759 = mul nsw i64 %758, %565
+  %760 = icmp slt i64 %755, %759
+  br i1 %760, label %849, label %761
+761:
+  %762 = icmp eq i64 %755, 0
+  br i1 %762, label %763, label %774
+763:
+  %764 = getelementptr i8, ptr %748, i64 32
+  store i64 %704, ptr %764, align 8
+  %765 = load i64, ptr %90, align 8
+  %766 = icmp slt i64 %765, 0
+  %767 = select i1 %766, i64 %43, i64 0
+  %768 = add i64 %767, %765
+  %769 = mul i64 %768, %44
+  %770 = getelementptr i64, ptr %42, i64 %769
+  %771 = getelementptr i8, ptr %770, i64 56
+  store i64 %747, ptr %771, align 8
+  %772 = load i64, ptr %90, align 8
+  %773 = add nsw i64 %772, 1
+  store i64 %773, ptr %90, align 8
+  br label %774
+774:
+  %775 = getelementptr i8, ptr %911, i64 16
+  %776 = load i64, ptr %775, align 8
+  %777 = icmp eq i64 %776, %573
+  br i1 %777, label %781, label %778
+778:
+  store i64 %573, ptr %775, align 8
+  %779 = load i64, ptr %754, align 8
+  %780 = add nsw i64 %779, 1
+  store i64 %780, ptr %754, align 8
+  br label %781
+781:
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %781 = icmp slt i64 %895, -1
-  %782 = select i1 %781, i64 %15, i64 0
-  %783 = getelementptr i32, ptr %14, i64 %698
-  %784 = getelementptr i32, ptr %783, i64 %782
-  %785 = load i32, ptr %784, align 4
-  %786 = sext i32 %785 to i64
-  %787 = icmp slt i32 %785, 0
-  %788 = select i1 %87, i1 true, i1 %787
-  br i1 %788, label %789, label %790
-789:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %932
+  %782 = icmp slt i64 %896, -1
+  %783 = select i1 %782, i64 %15, i64 0
+  %784 = getelementptr i32, ptr %14, i64 %699
+  %785 = getelementptr i32, ptr %784, i64 %783
+  %786 = load i32, ptr %785, align 4
+  %787 = sext i32 %786 to i64
+  %788 = icmp slt i32 %786, 0
+  %789 = select i1 %87, i1 true, i1 %788
+  br i1 %789, label %790, label %791
 790:
-  %791 = mul nsw i64 %20, %786
-  %792 = select i1 %781, i64 %17, i64 0
-  %793 = getelementptr i32, ptr %16, i64 %698
-  %794 = getelementptr i32, ptr %793, i64 %792
-  %795 = load i32, ptr %794, align 4
-  tail call fastcc void @1(ptr null)
-  %796 = sext i32 %795 to i64
-  %797 = icmp slt i32 %795, 0
-  %798 = select i1 %797, i64 %19, i64 0
-  %799 = add i64 %798, %796
-  %800 = mul i64 %799, %20
-  %801 = getelementptr i32, ptr %888, i64 %800
-  %802 = load i32, ptr %801, align 4
-  tail call fastcc void @1(ptr null)
-  %803 = sext i32 %802 to i64
-  %804 = add nsw i64 %791, %803
-  br label %932
-805:
-  %806 = getelementptr i32, ptr %8, i64 %933
-  %807 = load i32, ptr %806, align 4
-  %808 = load i32, ptr %891, align 4
-  %809 = icmp eq i32 %807, %808
-  br i1 %809, label %810, label %816
-810:
-  %811 = getelementptr i32, ptr %10, i64 %933
-  %812 = load i32, ptr %811, align 4
-  %813 = load i32, ptr %893, align 4
-  %814 = icmp eq i32 %812, %813
-  %815 = zext i1 %814 to i64
-  br label %816
-816:
-  %817 = phi i64 [ %815, %810 ], [ 0, %805 ], [ 0, %932 ]
-  store i64 %817, ptr %748, align 8
-  br label %848
-818:
-  %819 = icmp eq i64 %564, 0
-  br i1 %819, label %820, label %822
-820:
-  %821 = load i64, ptr %90, align 8
-  br label %822
-822:
-  %823 = phi i64 [ %821, %820 ], [ %565, %818 ]
-  %824 = icmp slt i64 %823, 1
-  br i1 %824, label %843, label %825
-825:
-  %826 = select i1 %819, i64 56, i64 64
-  %827 = getelementptr i8, ptr %42, i64 %826
-  br label %935
-828:
-  %829 = getelementptr i8, ptr %946, i64 48
-  %830 = load i64, ptr %829, align 8
-  %831 = icmp eq i64 %830, 0
-  br i1 %831, label %832, label %840
-832:
-  %833 = icmp slt i64 %936, 0
-  %834 = select i1 %833, i64 %43, i64 0
-  %835 = add i64 %834, %936
-  %836 = mul i64 %835, %44
-  %837 = getelementptr i64, ptr %42, i64 %836
-  %838 = getelementptr i8, ptr %837, i64 64
-  store i64 %941, ptr %838, align 8
-  %839 = add nsw i64 %936, 1
-  br label %840
-840:
-  %841 = phi i64 [ %936, %828 ], [ %839, %832 ], [ %936, %935 ]
-  %842 = icmp eq i64 %938, %823
-  br i1 %842, label %843, label %935
-843:
-  %844 = phi i64 [ 0, %822 ], [ %841, %840 ]
-  %845 = icmp ne i64 %844, 0
-  %846 = select i1 %845, i1 true, i1 %100
-  br i1 %846, label %563, label %847
-847:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
+  br label %933
+791:
+  %792 = mul nsw i64 %20, %787
+  %793 = select i1 %782, i64 %17, i64 0
+  %794 = getelementptr i32, ptr %16, i64 %699
+  %795 = getelementptr i32, ptr %794, i64 %793
+  %796 = load i32, ptr %795, align 4
   tail call fastcc void @1(ptr null)
+  %797 = sext i32 %796 to i64
+  %798 = icmp slt i32 %796, 0
+  %799 = select i1 %798, i64 %19, i64 0
+  %800 = add i64 %799, %797
+  %801 = mul i64 %800, %20
+  %802 = getelementptr i32, ptr %889, i64 %801
+  %803 = load i32, ptr %802, align 4
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %956
+  %804 = sext i32 %803 to i64
+  %805 = add nsw i64 %792, %804
+  br label %933
+806:
+  %807 = getelementptr i32, ptr %8, i64 %934
+  %808 = load i32, ptr %807, align 4
+  %809 = load i32, ptr %892, align 4
+  %810 = icmp eq i32 %808, %809
+  br i1 %810, label %811, label %817
+811:
+  %812 = getelementptr i32, ptr %10, i64 %934
+  %813 = load i32, ptr %812, align 4
+  %814 = load i32, ptr %894, align 4
+  %815 = icmp eq i32 %813, %814
+  %816 = zext i1 %815 to i64
+  br label %817
+817:
+  %818 = phi i64 [ %816, %811 ], [ 0, %806 ], [ 0, %933 ]
+  store i64 %818, ptr %749, align 8
+  br label %849
+819:
+  %820 = icmp eq i64 %565, 0
+  br i1 %820, label %821, label %823
+821:
+  %822 = load i64, ptr %90, align 8
+  br label %823
+823:
+  %824 = phi i64 [ %822, %821 ], [ %566, %819 ]
+  %825 = icmp slt i64 %824, 1
+  br i1 %825, label %844, label %826
+826:
+  %827 = select i1 %820, i64 56, i64 64
+  %828 = getelementptr i8, ptr %42, i64 %827
+  br label %936
+829:
+  %830 = getelementptr i8, ptr %947, i64 48
+  %831 = load i64, ptr %830, align 8
+  %832 = icmp eq i64 %831, 0
+  br i1 %832, label %833, label %841
+833:
+  %834 = icmp slt i64 %937, 0
+  %835 = select i1 %834, i64 %43, i64 0
+  %836 = add i64 %835, %937
+  %837 = mul i64 %836, %44
+  %838 = getelementptr i64, ptr %42, i64 %837
+  %839 = getelementptr i8, ptr %838, i64 64
+  store i64 %942, ptr %839, align 8
+  %840 = add nsw i64 %937, 1
+  br label %841
+841:
+  %842 = phi i64 [ %937, %829 ], [ %840, %833 ], [ %937, %936 ]
+  %843 = icmp eq i64 %939, %824
+  br i1 %843, label %844, label %936
+844:
+  %845 = phi i64 [ 0, %823 ], [ %842, %841 ]
+  %846 = icmp ne i64 %845, 0
+  %847 = select i1 %846, i1 true, i1 %100
+  br i1 %847, label %564, label %848
 848:
-  %849 = phi i64 [ %698, %697 ], [ %698, %816 ], [ %895, %901 ], [ %698, %744 ], [ %698, %755 ]
-  %850 = icmp samesign ugt i64 %896, 1
-  br i1 %850, label %894, label %818
-851:
-  %852 = phi i64 [ %864, %856 ], [ 0, %568 ]
-  %853 = phi i64 [ %866, %856 ], [ 0, %568 ]
-  %854 = load i64, ptr %91, align 8
-  %855 = icmp slt i64 %852, %854
-  br i1 %855, label %580, label %573
-856:
-  %857 = sdiv i64 %572, %20
-  %858 = srem i64 %572, %20
-  %859 = xor i64 %858, %20
-  %860 = icmp slt i64 %859, 0
-  %861 = icmp ne i64 %858, 0
-  %862 = and i1 %861, %860
-  %863 = sext i1 %862 to i64
-  %864 = add nsw i64 %857, %863
-  %865 = select i1 %862, i64 %20, i64 0
-  %866 = add i64 %865, %858
-  br label %851
-867:
-  %868 = mul nsw i64 %610, %594
-  %869 = icmp sgt i64 %609, 0
-  %870 = icmp sgt i64 %594, 0
-  %871 = icmp slt i64 %868, 1
-  %872 = xor i1 %869, %871
-  %873 = and i1 %870, %872
-  br i1 %873, label %874, label %818
-874:
-  %875 = getelementptr i32, ptr %10, i64 %572
-  %876 = getelementptr i32, ptr %8, i64 %572
-  %877 = getelementptr i32, ptr %18, i64 %853
-  %878 = getelementptr i64, ptr %12, i64 %852
-  %879 = icmp slt i64 %852, 0
-  %880 = select i1 %879, i64 %13, i64 0
-  %881 = getelementptr i64, ptr %878, i64 %880
-  %882 = load i64, ptr %881, align 8
-  %883 = add nsw i64 %882, -1
-  %884 = load i64, ptr %95, align 8
-  %885 = icmp slt i64 %608, 1
-  %886 = icmp slt i64 %853, 0
-  %887 = select i1 %886, i64 %20, i64 0
-  %888 = getelementptr i32, ptr %877, i64 %887
-  %889 = icmp slt i32 %571, 0
-  %890 = select i1 %889, i64 %9, i64 0
-  %891 = getelementptr i32, ptr %876, i64 %890
-  %892 = select i1 %889, i64 %11, i64 0
-  %893 = getelementptr i32, ptr %875, i64 %892
-  br label %894
-894:
-  %895 = phi i64 [ %883, %874 ], [ %849, %848 ]
-  %896 = phi i64 [ %594, %874 ], [ %898, %848 ]
-  %897 = phi i64 [ %884, %874 ], [ %899, %848 ]
-  %898 = add nsw i64 %896, -1
-  %899 = add i64 %897, %610
-  %900 = load i64, ptr %96, align 8
-  br i1 %550, label %612, label %675
-901:
-  %902 = phi i64 [ %674, %646 ], [ %696, %687 ], [ %686, %684 ]
-  %903 = icmp eq i64 %902, 0
-  br i1 %903, label %848, label %697
-904:
-  %905 = phi i64 [ %710, %705 ], [ %930, %913 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %906 = icmp slt i64 %905, 0
-  %907 = select i1 %906, i64 %43, i64 0
-  %908 = add i64 %907, %905
-  %909 = mul i64 %908, %44
-  %910 = getelementptr i64, ptr %42, i64 %909
-  %911 = load i64, ptr %910, align 8
-  %912 = icmp eq i64 %911, %548
-  br i1 %912, label %716, label %711
-913:
-  %914 = phi i64 [ %930, %913 ], [ %710, %705 ]
-  %915 = phi i64 [ %916, %913 ], [ 0, %705 ]
-  %916 = add nuw nsw i64 %915, 1
-  %917 = getelementptr i32, ptr %78, i64 %915
-  %918 = load i32, ptr %917, align 4
-  %919 = sext i32 %918 to i64
-  %920 = icmp slt i64 %914, 0
-  %921 = select i1 %920, i64 %46, i64 0
-  %922 = add i64 %921, %914
-  %923 = icmp slt i32 %918, 0
-  %924 = select i1 %923, i64 %47, i64 0
-  %925 = mul i64 %922, %47
-  %926 = getelementptr i32, ptr %45, i64 %925
-  %927 = getelementptr i32, ptr %926, i64 %924
-  %928 = getelementptr i32, ptr %927, i64 %919
-  %929 = load i32, ptr %928, align 4
-  %930 = sext i32 %929 to i64
-  %931 = icmp eq i64 %608, %916
-  br i1 %931, label %904, label %913
-932:
-  %933 = phi i64 [ %786, %789 ], [ %804, %790 ]
-  %934 = icmp sgt i64 %933, -1
-  br i1 %934, label %805, label %816
-935:
-  %936 = phi i64 [ %841, %840 ], [ 0, %825 ]
-  %937 = phi i64 [ %938, %840 ], [ 0, %825 ]
-  %938 = add nuw nsw i64 %937, 1
-  %939 = mul i64 %937, %44
-  %940 = getelementptr i64, ptr %827, i64 %939
-  %941 = load i64, ptr %940, align 8
-  %942 = icmp slt i64 %941, 0
-  %943 = select i1 %942, i64 %43, i64 0
-  %944 = add i64 %943, %941
-  %945 = mul i64 %944, %44
-  %946 = getelementptr i64, ptr %42, i64 %945
-  %947 = getelementptr i8, ptr %946, i64 40
-  %948 = load i64, ptr %947, align 8
-  %949 = getelementptr i8, ptr %946, i64 24
-  %950 = load i64, ptr %949, align 8
-  %951 = mul nsw i64 %950, %569
-  %952 = icmp eq i64 %948, %951
-  br i1 %952, label %828, label %840
-953:
-  ret void
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %957
+849:
+  %850 = phi i64 [ %699, %698 ], [ %699, %817 ], [ %896, %902 ], [ %699, %745 ], [ %699, %756 ]
+  %851 = icmp samesign ugt i64 %897, 1
+  br i1 %851, label %895, label %819
+852:
+  %853 = phi i64 [ %865, %857 ], [ 0, %569 ]
+  %854 = phi i64 [ %867, %857 ], [ 0, %569 ]
+  %855 = load i64, ptr %91, align 8
+  %856 = icmp slt i64 %853, %855
+  br i1 %856, label %581, label %574
+857:
+  %858 = sdiv i64 %573, %20
+  %859 = srem i64 %573, %20
+  %860 = xor i64 %859, %20
+  %861 = icmp slt i64 %860, 0
+  %862 = icmp ne i64 %859, 0
+  %863 = and i1 %862, %861
+  %864 = sext i1 %863 to i64
+  %865 = add nsw i64 %858, %864
+  %866 = select i1 %863, i64 %20, i64 0
+  %867 = add i64 %866, %859
+  br label %852
+868:
+  %869 = mul nsw i64 %611, %595
+  %870 = icmp sgt i64 %610, 0
+  %871 = icmp sgt i64 %595, 0
+  %872 = icmp slt i64 %869, 1
+  %873 = xor i1 %870, %872
+  %874 = and i1 %871, %873
+  br i1 %874, label %875, label %819
+875:
+  %876 = getelementptr i32, ptr %10, i64 %573
+  %877 = getelementptr i32, ptr %8, i64 %573
+  %878 = getelementptr i32, ptr %18, i64 %854
+  %879 = getelementptr i64, ptr %12, i64 %853
+  %880 = icmp slt i64 %853, 0
+  %881 = select i1 %880, i64 %13, i64 0
+  %882 = getelementptr i64, ptr %879, i64 %881
+  %883 = load i64, ptr %882, align 8
+  %884 = add nsw i64 %883, -1
+  %885 = load i64, ptr %95, align 8
+  %886 = icmp slt i64 %609, 1
+  %887 = icmp slt i64 %854, 0
+  %888 = select i1 %887, i64 %20, i64 0
+  %889 = getelementptr i32, ptr %878, i64 %888
+  %890 = icmp slt i32 %572, 0
+  %891 = select i1 %890, i64 %9, i64 0
+  %892 = getelementptr i32, ptr %877, i64 %891
+  %893 = select i1 %890, i64 %11, i64 0
+  %894 = getelementptr i32, ptr %876, i64 %893
+  br label %895
+895:
+  %896 = phi i64 [ %884, %875 ], [ %850, %849 ]
+  %897 = phi i64 [ %595, %875 ], [ %899, %849 ]
+  %898 = phi i64 [ %885, %875 ], [ %900, %849 ]
+  %899 = add nsw i64 %897, -1
+  %900 = add i64 %898, %611
+  %901 = load i64, ptr %96, align 8
+  br i1 %551, label %613, label %676
+902:
+  %903 = phi i64 [ %675, %647 ], [ %697, %688 ], [ %686, %685 ]
+  %904 = icmp eq i64 %903, 0
+  br i1 %904, label %849, label %698
+905:
+  %906 = phi i64 [ %711, %706 ], [ %931, %914 ]
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  %907 = icmp slt i64 %906, 0
+  %908 = select i1 %907, i64 %43, i64 0
+  %909 = add i64 %908, %906
+  %910 = mul i64 %909, %44
+  %911 = getelementptr i64, ptr %42, i64 %910
+  %912 = load i64, ptr %911, align 8
+  %913 = icmp eq i64 %912, %549
+  br i1 %913, label %717, label %712
+914:
+  %915 = phi i64 [ %931, %914 ], [ %711, %706 ]
+  %916 = phi i64 [ %917, %914 ], [ 0, %706 ]
+  %917 = add nuw nsw i64 %916, 1
+  %918 = getelementptr i32, ptr %78, i64 %916
+  %919 = load i32, ptr %918, align 4
+  %920 = sext i32 %919 to i64
+  %921 = icmp slt i64 %915, 0
+  %922 = select i1 %921, i64 %46, i64 0
+  %923 = add i64 %922, %915
+  %924 = icmp slt i32 %919, 0
+  %925 = select i1 %924, i64 %47, i64 0
+  %926 = mul i64 %923, %47
+  %927 = getelementptr i32, ptr %45, i64 %926
+  %928 = getelementptr i32, ptr %927, i64 %925
+  %929 = getelementptr i32, ptr %928, i64 %920
+  %930 = load i32, ptr %929, align 4
+  %931 = sext i32 %930 to i64
+  %932 = icmp eq i64 %609, %917
+  br i1 %932, label %905, label %914
+933:
+  %934 = phi i64 [ %787, %790 ], [ %805, %791 ]
+  %935 = icmp sgt i64 %934, -1
+  br i1 %935, label %806, label %817
+936:
+  %937 = phi i64 [ %842, %841 ], [ 0, %826 ]
+  %938 = phi i64 [ %939, %841 ], [ 0, %826 ]
+  %939 = add nuw nsw i64 %938, 1
+  %940 = mul i64 %938, %44
+  %941 = getelementptr i64, ptr %828, i64 %940
+  %942 = load i64, ptr %941, align 8
+  %943 = icmp slt i64 %942, 0
+  %944 = select i1 %943, i64 %43, i64 0
+  %945 = add i64 %944, %942
+  %946 = mul i64 %945, %44
+  %947 = getelementptr i64, ptr %42, i64 %946
+  %948 = getelementptr i8, ptr %947, i64 40
+  %949 = load i64, ptr %948, align 8
+  %950 = getelementptr i8, ptr %947, i64 24
+  %951 = load i64, ptr %950, align 8
+  %952 = mul nsw i64 %951, %570
+  %953 = icmp eq i64 %949, %952
+  br i1 %953, label %829, label %841
 954:
-  %955 = phi i64 [ -1, %589 ], [ -2, %597 ]
+  ret void
+955:
+  %956 = phi i64 [ -1, %590 ], [ -2, %598 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1871,10 +1852,10 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  store i64 %955, ptr %0, align 8
-  br label %953
-956:
-  %957 = phi i64 [ 0, %847 ], [ %565, %563 ]
+  store i64 %956, ptr %0, align 8
+  br label %954
+957:
+  %958 = phi i64 [ 0, %848 ], [ %566, %564 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1892,28 +1873,28 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  store i64 %957, ptr %101, align 8
+  store i64 %958, ptr %101, align 8
   tail call fastcc void @1(ptr null)
-  %958 = load i64, ptr %101, align 8
-  %959 = icmp eq i64 %958, 0
-  br i1 %959, label %960, label %1241
-960:
-  %961 = load i64, ptr %90, align 8
-  %962 = icmp slt i64 %961, 1
-  br i1 %962, label %1236, label %1302
-963:
-  %964 = getelementptr i8, ptr %1314, i64 48
-  %965 = load i64, ptr %964, align 8
-  %966 = icmp eq i64 %965, 0
-  br label %967
-967:
-  %968 = phi i1 [ %966, %963 ], [ false, %1302 ]
-  %969 = or i1 %1303, %968
-  %970 = icmp eq i64 %961, %1305
-  br i1 %970, label %971, label %1302
-971:
-  br i1 %969, label %972, label %1236
+  %959 = load i64, ptr %101, align 8
+  %960 = icmp eq i64 %959, 0
+  br i1 %960, label %961, label %1242
+961:
+  %962 = load i64, ptr %90, align 8
+  %963 = icmp slt i64 %962, 1
+  br i1 %963, label %1237, label %1303
+964:
+  %965 = getelementptr i8, ptr %1315, i64 48
+  %966 = load i64, ptr %965, align 8
+  %967 = icmp eq i64 %966, 0
+  br label %968
+968:
+  %969 = phi i1 [ %967, %964 ], [ false, %1303 ]
+  %970 = or i1 %1304, %969
+  %971 = icmp eq i64 %962, %1306
+  br i1 %971, label %972, label %1303
 972:
+  br i1 %970, label %973, label %1237
+973:
   store i64 0, ptr %57, align 8
   store i64 0, ptr %58, align 8
   store i64 0, ptr %59, align 8
@@ -1931,354 +1912,338 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %973 = load i64, ptr %2, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
+  %974 = load i64, ptr %2, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %974 = icmp sgt i64 %973, 3
-  %975 = and i64 %973, 2
-  %976 = icmp eq i64 %975, 0
-  %977 = and i64 %973, 1
-  %978 = icmp eq i64 %977, 0
-  %979 = tail call i64 @llvm.usub.sat.i64(i64 %973, i64 12)
-  %980 = icmp sgt i64 %979, 0
-  %981 = shl nsw i64 %979, 3
-  %982 = sub nsw i64 %973, %979
-  %983 = add nsw i64 %982, -4
-  %984 = shl i64 %983, 2
-  %985 = and i64 %984, -8
-  %986 = shl i64 %983, 3
-  br label %1131
-987:
-  %988 = phi i64 [ %989, %987 ], [ 0, %1138 ]
-  %989 = add nuw nsw i64 %988, 1
-  %990 = getelementptr i64, ptr %4, i64 %988
-  %991 = getelementptr i8, ptr %990, i64 16
-  %992 = load i64, ptr %991, align 8
-  %993 = icmp slt i64 %1139, %992
-  br i1 %993, label %994, label %987
-994:
-  %995 = phi i64 [ 0, %1138 ], [ %989, %987 ]
-  %996 = mul i64 %995, %3
-  %997 = getelementptr i64, ptr %2, i64 %996
+  %975 = icmp sgt i64 %974, 3
+  %976 = and i64 %974, 2
+  %977 = icmp eq i64 %976, 0
+  %978 = and i64 %974, 1
+  %979 = icmp eq i64 %978, 0
+  %980 = tail call i64 @llvm.usub.sat.i64(i64 %974, i64 12)
+  %981 = icmp sgt i64 %980, 0
+  %982 = shl nsw i64 %980, 3
+  %983 = sub nsw i64 %974, %980
+  %984 = add nsw i64 %983, -4
+  %985 = shl i64 %984, 2
+  %986 = and i64 %985, -8
+  %987 = shl i64 %984, 3
+  br label %1132
+988:
+  %989 = phi i64 [ %990, %988 ], [ 0, %1139 ]
+  %990 = add nuw nsw i64 %989, 1
+  %991 = getelementptr i64, ptr %4, i64 %989
+  %992 = getelementptr i8, ptr %991, i64 16
+  %993 = load i64, ptr %992, align 8
+  %994 = icmp slt i64 %1140, %993
+  br i1 %994, label %995, label %988
+995:
+  %996 = phi i64 [ 0, %1139 ], [ %990, %988 ]
+  %997 = mul i64 %996, %3
+  %998 = getelementptr i64, ptr %2, i64 %997
   tail call fastcc void @0(ptr null)
-  %998 = getelementptr i64, ptr %4, i64 %995
-  %999 = load i64, ptr %998, align 8
-  %1000 = sub nsw i64 %1139, %999
+  %999 = getelementptr i64, ptr %4, i64 %996
+  %1000 = load i64, ptr %999, align 8
+  %1001 = sub nsw i64 %1140, %1000
   store i64 0, ptr %57, align 8
-  call fastcc void @3(ptr %57, ptr readonly %997, ptr readonly %5, i64 %1000)
-  %1001 = load i64, ptr %57, align 8
+  call fastcc void @3(ptr %57, ptr readonly %998, ptr readonly %5, i64 %1001)
+  %1002 = load i64, ptr %57, align 8
   tail call fastcc void @1(ptr null)
-  br i1 %69, label %1002, label %1009
-1002:
-  %1003 = icmp slt i32 %1136, 0
-  %1004 = select i1 %1003, i64 %38, i64 0
-  %1005 = add i64 %1004, %1137
-  %1006 = mul i64 %1005, %39
-  %1007 = getelementptr i8, ptr %37, i64 %1006
+  br i1 %69, label %1003, label %1010
+1003:
+  %1004 = icmp slt i32 %1137, 0
+  %1005 = select i1 %1004, i64 %38, i64 0
+  %1006 = add i64 %1005, %1138
+  %1007 = mul i64 %1006, %39
+  %1008 = getelementptr i8, ptr %37, i64 %1007
   tail call fastcc void @0(ptr null)
   store i64 0, ptr %58, align 8
-  call fastcc void @5(ptr %58, ptr readonly %1007, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
-  %1008 = load i64, ptr %58, align 8
+  call fastcc void @5(ptr %58, ptr readonly %1008, i64 %93, ptr %76, i64 %52, ptr %78, i64 %52)
+  %1009 = load i64, ptr %58, align 8
   tail call fastcc void @1(ptr null)
-  br label %1009
-1009:
-  %1010 = phi i64 [ %1008, %1002 ], [ %1132, %994 ]
-  %1011 = load i64, ptr %94, align 8
-  %1012 = shl nsw i64 %1011, 3
-  %1013 = icmp eq i64 %1011, 0
-  br i1 %1013, label %1318, label %1151
-1014:
-  %1015 = load i64, ptr %96, align 8
-  br i1 %974, label %1016, label %1079
-1016:
-  br i1 %980, label %1017, label %1050
+  br label %1010
+1010:
+  %1011 = phi i64 [ %1009, %1003 ], [ %1133, %995 ]
+  %1012 = load i64, ptr %94, align 8
+  %1013 = shl nsw i64 %1012, 3
+  %1014 = icmp eq i64 %1012, 0
+  br i1 %1014, label %1319, label %1152
+1015:
+  %1016 = load i64, ptr %96, align 8
+  br i1 %975, label %1017, label %1080
 1017:
-  %1018 = phi i64 [ %1048, %1017 ], [ 0, %1016 ]
-  %1019 = phi i64 [ %1047, %1017 ], [ 0, %1016 ]
-  %1020 = shl nsw i64 %1018, 3
-  %1021 = add nsw i64 %1020, %1164
-  %1022 = add nsw i64 %1020, %1015
-  %1023 = inttoptr i64 %1021 to ptr
-  %1024 = load <4 x i64>, ptr %1023, align 8
-  %1025 = add i64 %1021, 32
-  %1026 = inttoptr i64 %1025 to ptr
-  %1027 = load <4 x i64>, ptr %1026, align 8
-  %1028 = add i64 %1021, 64
-  %1029 = inttoptr i64 %1028 to ptr
-  %1030 = load <4 x i64>, ptr %1029, align 8
-  %1031 = inttoptr i64 %1022 to ptr
-  %1032 = load <4 x i64>, ptr %1031, align 8
-  %1033 = add i64 %1022, 32
-  %1034 = inttoptr i64 %1033 to ptr
-  %1035 = load <4 x i64>, ptr %1034, align 8
-  %1036 = add i64 %1022, 64
-  %1037 = inttoptr i64 %1036 to ptr
-  %1038 = load <4 x i64>, ptr %1037, align 8
-  %1039 = icmp ne <4 x i64> %1024, %1032
-  %1040 = icmp ne <4 x i64> %1027, %1035
-  %1041 = or <4 x i1> %1039, %1040
-  %1042 = icmp ne <4 x i64> %1030, %1038
-  %1043 = or <4 x i1> %1041, %1042
-  %1044 = bitcast <4 x i1> %1043 to i4
-  %1045 = icmp ne i4 %1044, 0
-  %1046 = zext i1 %1045 to i64
-  %1047 = or i64 %1019, %1046
-  %1048 = add nuw nsw i64 %1018, 12
-  %1049 = icmp slt i64 %1048, %979
-  br i1 %1049, label %1017, label %1050
-1050:
-  %1051 = phi i64 [ 0, %1016 ], [ %1047, %1017 ]
-  %1052 = add nsw i64 %1164, %981
-  %1053 = add nsw i64 %1015, %981
-  %1054 = inttoptr i64 %1052 to ptr
-  %1055 = load <4 x i64>, ptr %1054, align 8
-  %1056 = add i64 %1052, %985
-  %1057 = inttoptr i64 %1056 to ptr
-  %1058 = load <4 x i64>, ptr %1057, align 8
-  %1059 = add i64 %1052, %986
-  %1060 = inttoptr i64 %1059 to ptr
-  %1061 = load <4 x i64>, ptr %1060, align 8
-  %1062 = inttoptr i64 %1053 to ptr
-  %1063 = load <4 x i64>, ptr %1062, align 8
-  %1064 = add i64 %1053, %985
-  %1065 = inttoptr i64 %1064 to ptr
-  %1066 = load <4 x i64>, ptr %1065, align 8
-  %1067 = add i64 %1053, %986
-  %1068 = inttoptr i64 %1067 to ptr
-  %1069 = load <4 x i64>, ptr %1068, align 8
-  %1070 = icmp ne <4 x i64> %1055, %1063
-  %1071 = icmp ne <4 x i64> %1058, %1066
-  %1072 = or <4 x i1> %1070, %1071
-  %1073 = icmp ne <4 x i64> %1061, %1069
-  %1074 = or <4 x i1> %1072, %1073
-  %1075 = bitcast <4 x i1> %1074 to i4
-  %1076 = icmp ne i4 %1075, 0
-  %1077 = zext i1 %1076 to i64
-  %1078 = or i64 %1051, %1077
-  br label %1173
-1079:
-  br i1 %976, label %1088, label %1080
+  br i1 %981, label %1018, label %1051
+1018:
+  %1019 = phi i64 [ %1048, %1018 ], [ 0, %1017 ]
+  %1020 = phi i64 [ %1049, %1018 ], [ 0, %1017 ]
+  %1021 = shl nsw i64 %1020, 3
+  %1022 = add nsw i64 %1021, %1165
+  %1023 = add nsw i64 %1021, %1016
+  %1024 = inttoptr i64 %1022 to ptr
+  %1025 = load <4 x i64>, ptr %1024, align 8
+  %1026 = add i64 %1022, 32
+  %1027 = inttoptr i64 %1026 to ptr
+  %1028 = load <4 x i64>, ptr %1027, align 8
+  %1029 = add i64 %1022, 64
+  %1030 = inttoptr i64 %1029 to ptr
+  %1031 = load <4 x i64>, ptr %1030, align 8
+  %1032 = inttoptr i64 %1023 to ptr
+  %1033 = load <4 x i64>, ptr %1032, align 8
+  %1034 = add i64 %1023, 32
+  %1035 = inttoptr i64 %1034 to ptr
+  %1036 = load <4 x i64>, ptr %1035, align 8
+  %1037 = add i64 %1023, 64
+  %1038 = inttoptr i64 %1037 to ptr
+  %1039 = load <4 x i64>, ptr %1038, align 8
+  %1040 = icmp ne <4 x i64> %1025, %1033
+  %1041 = icmp ne <4 x i64> %1028, %1036
+  %1042 = or <4 x i1> %1040, %1041
+  %1043 = icmp ne <4 x i64> %1031, %1039
+  %1044 = or <4 x i1> %1042, %1043
+  %1045 = bitcast <4 x i1> %1044 to i4
+  %1046 = icmp ne i4 %1045, 0
+  %1047 = zext i1 %1046 to i64
+  %1048 = or i64 %1019, %1047
+  %1049 = add nuw nsw i64 %1020, 12
+  %1050 = icmp slt i64 %1049, %980
+  br i1 %1050, label %1018, label %1051
+1051:
+  %1052 = phi i64 [ 0, %1017 ], [ %1048, %1018 ]
+  %1053 = add nsw i64 %1165, %982
+  %1054 = add nsw i64 %1016, %982
+  %1055 = inttoptr i64 %1053 to ptr
+  %1056 = load <4 x i64>, ptr %1055, align 8
+  %1057 = add i64 %1053, %986
+  %1058 = inttoptr i64 %1057 to ptr
+  %1059 = load <4 x i64>, ptr %1058, align 8
+  %1060 = add i64 %1053, %987
+  %1061 = inttoptr i64 %1060 to ptr
+  %1062 = load <4 x i64>, ptr %1061, align 8
+  %1063 = inttoptr i64 %1054 to ptr
+  %1064 = load <4 x i64>, ptr %1063, align 8
+  %1065 = add i64 %1054, %986
+  %1066 = inttoptr i64 %1065 to ptr
+  %1067 = load <4 x i64>, ptr %1066, align 8
+  %1068 = add i64 %1054, %987
+  %1069 = inttoptr i64 %1068 to ptr
+  %1070 = load <4 x i64>, ptr %1069, align 8
+  %1071 = icmp ne <4 x i64> %1056, %1064
+  %1072 = icmp ne <4 x i64> %1059, %1067
+  %1073 = or <4 x i1> %1071, %1072
+  %1074 = icmp ne <4 x i64> %1062, %1070
+  %1075 = or <4 x i1> %1073, %1074
+  %1076 = bitcast <4 x i1> %1075 to i4
+  %1077 = icmp ne i4 %1076, 0
+  %1078 = zext i1 %1077 to i64
+  %1079 = or i64 %1052, %1078
+  br label %1174
 1080:
-  %1081 = inttoptr i64 %1164 to ptr
-  %1082 = load <2 x i64>, ptr %1081, align 8
-  %1083 = inttoptr i64 %1015 to ptr
-  %1084 = load <2 x i64>, ptr %1083, align 8
-  %1085 = icmp ne <2 x i64> %1082, %1084
-  %1086 = bitcast <2 x i1> %1085 to i2
-  %1087 = zext i2 %1086 to i64
-  br label %1088
-1088:
-  %1089 = phi i64 [ 16, %1080 ], [ 0, %1079 ]
-  %1090 = phi i64 [ %1087, %1080 ], [ 0, %1079 ]
-  br i1 %978, label %1173, label %1091
-1091:
-  %1092 = add i64 %1089, %1164
-  %1093 = inttoptr i64 %1092 to ptr
-  %1094 = load i64, ptr %1093, align 8
-  %1095 = add i64 %1089, %1015
-  %1096 = inttoptr i64 %1095 to ptr
-  %1097 = load i64, ptr %1096, align 8
-  %1098 = icmp ne i64 %1094, %1097
-  %1099 = zext i1 %1098 to i64
-  %1100 = or i64 %1090, %1099
-  br label %1173
-1101:
-  %1102 = load i64, ptr %98, align 8
-  %1103 = shl nsw i64 %1102, 3
-  %1104 = add nsw i64 %1103, %1164
-  %1105 = load i64, ptr %99, align 8
+  br i1 %977, label %1089, label %1081
+1081:
+  %1082 = inttoptr i64 %1165 to ptr
+  %1083 = load <2 x i64>, ptr %1082, align 8
+  %1084 = inttoptr i64 %1016 to ptr
+  %1085 = load <2 x i64>, ptr %1084, align 8
+  %1086 = icmp ne <2 x i64> %1083, %1085
+  %1087 = bitcast <2 x i1> %1086 to i2
+  %1088 = zext i2 %1087 to i64
+  br label %1089
+1089:
+  %1090 = phi i64 [ %1088, %1081 ], [ 0, %1080 ]
+  %1091 = phi i64 [ 16, %1081 ], [ 0, %1080 ]
+  br i1 %979, label %1174, label %1092
+1092:
+  %1093 = add i64 %1091, %1165
+  %1094 = inttoptr i64 %1093 to ptr
+  %1095 = load i64, ptr %1094, align 8
+  %1096 = add i64 %1091, %1016
+  %1097 = inttoptr i64 %1096 to ptr
+  %1098 = load i64, ptr %1097, align 8
+  %1099 = icmp ne i64 %1095, %1098
+  %1100 = zext i1 %1099 to i64
+  %1101 = or i64 %1090, %1100
+  br label %1174
+1102:
+  %1103 = load i64, ptr %98, align 8
+  %1104 = shl nsw i64 %1103, 3
+  %1105 = add nsw i64 %1104, %1165
+  %1106 = load i64, ptr %99, align 8
   store i64 0, ptr %59, align 8
-  call fastcc void @4(ptr %59, i64 %1104, i64 %1105, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
-  %1106 = load i64, ptr %59, align 8
+  call fastcc void @4(ptr %59, i64 %1105, i64 %1106, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %31)
+  %1107 = load i64, ptr %59, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  br i1 %1160, label %1176, label %1186
-1107:
-  %1108 = phi i1 [ %1235, %1229 ], [ %1162, %1173 ], [ %1162, %1161 ]
-  %1109 = icmp samesign ugt i64 %1163, 1
-  br i1 %1109, label %1161, label %1110
-1110:
-  %1111 = select i1 %1108, i32 -1, i32 %29
-  %1112 = icmp slt i32 %1136, 0
-  %1113 = select i1 %1112, i64 %9, i64 0
-  %1114 = getelementptr i32, ptr %8, i64 %1113
-  %1115 = getelementptr i32, ptr %1114, i64 %1137
-  store i32 %1111, ptr %1115, align 4
-  br i1 %1108, label %1129, label %1121
-1116:
-  %1117 = icmp slt i32 %1136, 0
-  %1118 = select i1 %1117, i64 %9, i64 0
-  %1119 = getelementptr i32, ptr %8, i64 %1118
-  %1120 = getelementptr i32, ptr %1119, i64 %1137
-  store i32 %29, ptr %1120, align 4
-  br label %1121
-1121:
-  %1122 = load i64, ptr %103, align 8
-  %1123 = icmp slt i64 %1122, 0
-  %1124 = select i1 %1123, i64 %54, i64 0
-  %1125 = getelementptr i32, ptr %53, i64 %1122
-  %1126 = getelementptr i32, ptr %1125, i64 %1124
-  store i32 %1136, ptr %1126, align 4
-  %1127 = load i64, ptr %103, align 8
-  %1128 = add nsw i64 %1127, 1
-  store i64 %1128, ptr %103, align 8
-  br label %1129
-1129:
-  %1130 = icmp eq i64 %1264, %1134
-  br i1 %1130, label %1319, label %1131
-1131:
-  %1132 = phi i64 [ 0, %972 ], [ %1010, %1129 ]
-  %1133 = phi i64 [ 0, %972 ], [ %1134, %1129 ]
-  %1134 = add nuw nsw i64 %1133, 1
-  %1135 = getelementptr i32, ptr %1266, i64 %1133
-  %1136 = load i32, ptr %1135, align 4
-  %1137 = sext i32 %1136 to i64
-  br i1 %86, label %1138, label %1142
-1138:
-  %1139 = phi i64 [ %1150, %1142 ], [ 0, %1131 ]
-  %1140 = load i64, ptr %91, align 8
-  %1141 = icmp slt i64 %1139, %1140
-  br i1 %1141, label %994, label %987
-1142:
-  %1143 = sdiv i64 %1137, %20
-  %1144 = srem i64 %1137, %20
-  %1145 = xor i64 %1144, %20
-  %1146 = icmp slt i64 %1145, 0
-  %1147 = icmp ne i64 %1144, 0
-  %1148 = and i1 %1147, %1146
-  %1149 = sext i1 %1148 to i64
-  %1150 = add nsw i64 %1143, %1149
-  br label %1138
-1151:
-  %1152 = mul nsw i64 %1012, %1001
-  %1153 = icmp sgt i64 %1011, 0
-  %1154 = icmp sgt i64 %1001, 0
-  %1155 = icmp slt i64 %1152, 1
-  %1156 = xor i1 %1153, %1155
-  %1157 = select i1 %1156, i1 %1154, i1 false
-  br i1 %1157, label %1158, label %1116
-1158:
-  %1159 = load i64, ptr %95, align 8
-  %1160 = icmp slt i64 %1010, 1
-  br label %1161
-1161:
-  %1162 = phi i1 [ false, %1158 ], [ %1108, %1107 ]
-  %1163 = phi i64 [ %1001, %1158 ], [ %1165, %1107 ]
-  %1164 = phi i64 [ %1159, %1158 ], [ %1166, %1107 ]
-  %1165 = add nsw i64 %1163, -1
-  %1166 = add i64 %1164, %1012
-  %1167 = load i64, ptr %97, align 8
-  %1168 = shl i64 %1167, 3
-  %1169 = add i64 %1168, %1164
-  %1170 = inttoptr i64 %1169 to ptr
-  %1171 = load i64, ptr %1170, align 8
-  %1172 = icmp eq i64 %1171, 2
-  br i1 %1172, label %1014, label %1107
-1173:
-  %1174 = phi i64 [ %1078, %1050 ], [ %1100, %1091 ], [ %1090, %1088 ]
-  %1175 = icmp eq i64 %1174, 0
-  br i1 %1175, label %1107, label %1101
-1176:
-  %1177 = phi i64 [ %1106, %1101 ], [ %1203, %1186 ]
+  br i1 %1161, label %1177, label %1187
+1108:
+  %1109 = phi i1 [ %1236, %1230 ], [ %1163, %1174 ], [ %1163, %1162 ]
+  %1110 = icmp samesign ugt i64 %1164, 1
+  br i1 %1110, label %1162, label %1111
+1111:
+  %1112 = select i1 %1109, i32 -1, i32 %29
+  %1113 = icmp slt i32 %1137, 0
+  %1114 = select i1 %1113, i64 %9, i64 0
+  %1115 = getelementptr i32, ptr %8, i64 %1114
+  %1116 = getelementptr i32, ptr %1115, i64 %1138
+  store i32 %1112, ptr %1116, align 4
+  br i1 %1109, label %1130, label %1122
+1117:
+  %1118 = icmp slt i32 %1137, 0
+  %1119 = select i1 %1118, i64 %9, i64 0
+  %1120 = getelementptr i32, ptr %8, i64 %1119
+  %1121 = getelementptr i32, ptr %1120, i64 %1138
+  store i32 %29, ptr %1121, align 4
+  br label %1122
+1122:
+  %1123 = load i64, ptr %103, align 8
+  %1124 = icmp slt i64 %1123, 0
+  %1125 = select i1 %1124, i64 %54, i64 0
+  %1126 = getelementptr i32, ptr %53, i64 %1123
+  %1127 = getelementptr i32, ptr %1126, i64 %1125
+  store i32 %1137, ptr %1127, align 4
+  %1128 = load i64, ptr %103, align 8
+  %1129 = add nsw i64 %1128, 1
+  store i64 %1129, ptr %103, align 8
+  br label %1130
+1130:
+  %1131 = icmp eq i64 %1265, %1135
+  br i1 %1131, label %1320, label %1132
+1132:
+  %1133 = phi i64 [ 0, %973 ], [ %1011, %1130 ]
+  %1134 = phi i64 [ 0, %973 ], [ %1135, %1130 ]
+  %1135 = add nuw nsw i64 %1134, 1
+  %1136 = getelementptr i32, ptr %1267, i64 %1134
+  %1137 = load i32, ptr %1136, align 4
+  %1138 = sext i32 %1137 to i64
+  br i1 %86, label %1139, label %1143
+1139:
+  %1140 = phi i64 [ %1151, %1143 ], [ 0, %1132 ]
+  %1141 = load i64, ptr %91, align 8
+  %1142 = icmp slt i64 %1140, %1141
+  br i1 %1142, label %995, label %988
+1143:
+  %1144 = sdiv i64 %1138, %20
+  %1145 = srem i64 %1138, %20
+  %1146 = xor i64 %1145, %20
+  %1147 = icmp slt i64 %1146, 0
+  %1148 = icmp ne i64 %1145, 0
+  %1149 = and i1 %1148, %1147
+  %1150 = sext i1 %1149 to i64
+  %1151 = add nsw i64 %1144, %1150
+  br label %1139
+1152:
+  %1153 = mul nsw i64 %1013, %1002
+  %1154 = icmp sgt i64 %1012, 0
+  %1155 = icmp sgt i64 %1002, 0
+  %1156 = icmp slt i64 %1153, 1
+  %1157 = xor i1 %1154, %1156
+  %1158 = select i1 %1157, i1 %1155, i1 false
+  br i1 %1158, label %1159, label %1117
+1159:
+  %1160 = load i64, ptr %95, align 8
+  %1161 = icmp slt i64 %1011, 1
+  br label %1162
+1162:
+  %1163 = phi i1 [ false, %1159 ], [ %1109, %1108 ]
+  %1164 = phi i64 [ %1002, %1159 ], [ %1166, %1108 ]
+  %1165 = phi i64 [ %1160, %1159 ], [ %1167, %1108 ]
+  %1166 = add nsw i64 %1164, -1
+  %1167 = add i64 %1165, %1013
+  %1168 = load i64, ptr %97, align 8
+  %1169 = shl i64 %1168, 3
+  %1170 = add i64 %1169, %1165
+  %1171 = inttoptr i64 %1170 to ptr
+  %1172 = load i64, ptr %1171, align 8
+  %1173 = icmp eq i64 %1172, 2
+  br i1 %1173, label %1015, label %1108
+1174:
+  %1175 = phi i64 [ %1079, %1051 ], [ %1101, %1092 ], [ %1090, %1089 ]
+  %1176 = icmp eq i64 %1175, 0
+  br i1 %1176, label %1108, label %1102
+1177:
+  %1178 = phi i64 [ %1107, %1102 ], [ %1204, %1187 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @0(ptr null)
-  %1178 = icmp slt i64 %1177, 0
-  %1179 = select i1 %1178, i64 %43, i64 0
-  %1180 = add i64 %1179, %1177
-  %1181 = mul i64 %1180, %44
-  %1182 = getelementptr i64, ptr %42, i64 %1181
-  %1183 = getelementptr i8, ptr %1182, i64 8
-  %1184 = load i64, ptr %1183, align 8
-  %1185 = icmp eq i64 %1184, %1177
-  br i1 %1185, label %1229, label %1205
-1186:
-  %1187 = phi i64 [ %1203, %1186 ], [ %1106, %1101 ]
-  %1188 = phi i64 [ %1189, %1186 ], [ 0, %1101 ]
-  %1189 = add nuw nsw i64 %1188, 1
-  %1190 = getelementptr i32, ptr %78, i64 %1188
-  %1191 = load i32, ptr %1190, align 4
-  %1192 = sext i32 %1191 to i64
-  %1193 = icmp slt i64 %1187, 0
-  %1194 = select i1 %1193, i64 %46, i64 0
-  %1195 = add i64 %1194, %1187
-  %1196 = icmp slt i32 %1191, 0
-  %1197 = select i1 %1196, i64 %47, i64 0
-  %1198 = mul i64 %1195, %47
-  %1199 = getelementptr i32, ptr %45, i64 %1198
-  %1200 = getelementptr i32, ptr %1199, i64 %1197
-  %1201 = getelementptr i32, ptr %1200, i64 %1192
-  %1202 = load i32, ptr %1201, align 4
-  %1203 = sext i32 %1202 to i64
-  %1204 = icmp eq i64 %1010, %1189
-  br i1 %1204, label %1176, label %1186
-1205:
-  %1206 = phi i64 [ %1220, %1205 ], [ %1177, %1176 ]
-  %1207 = icmp slt i64 %1206, 0
-  %1208 = select i1 %1207, i64 %43, i64 0
-  %1209 = add i64 %1208, %1206
-  %1210 = mul i64 %1209, %44
-  %1211 = getelementptr i64, ptr %42, i64 %1210
-  %1212 = getelementptr i8, ptr %1211, i64 8
-  %1213 = load i64, ptr %1212, align 8
-  %1214 = icmp slt i64 %1213, 0
-  %1215 = select i1 %1214, i64 %43, i64 0
-  %1216 = add i64 %1215, %1213
-  %1217 = mul i64 %1216, %44
-  %1218 = getelementptr i64, ptr %42, i64 %1217
-  %1219 = getelementptr i8, ptr %1218, i64 8
-  %1220 = load i64, ptr %1219, align 8
-  store i64 %1220, ptr %1212, align 8
-  %1221 = icmp slt i64 %1220, 0
-  %1222 = select i1 %1221, i64 %43, i64 0
-  %1223 = add i64 %1222, %1220
-  %1224 = mul i64 %1223, %44
-  %1225 = getelementptr i64, ptr %42, i64 %1224
-  %1226 = getelementptr i8, ptr %1225, i64 8
-  %1227 = load i64, ptr %1226, align 8
-  %1228 = icmp eq i64 %1227, %1220
-  br i1 %1228, label %1229, label %1205
-1229:
-  %1230 = phi i64 [ %1181, %1176 ], [ %1224, %1205 ]
+  %1179 = icmp slt i64 %1178, 0
+  %1180 = select i1 %1179, i64 %43, i64 0
+  %1181 = add i64 %1180, %1178
+  %1182 = mul i64 %1181, %44
+  %1183 = getelementptr i64, ptr %42, i64 %1182
+  %1184 = getelementptr i8, ptr %1183, i64 8
+  %1185 = load i64, ptr %1184, align 8
+  %1186 = icmp eq i64 %1185, %1178
+  br i1 %1186, label %1230, label %1206
+1187:
+  %1188 = phi i64 [ %1204, %1187 ], [ %1107, %1102 ]
+  %1189 = phi i64 [ %1190, %1187 ], [ 0, %1102 ]
+  %1190 = add nuw nsw i64 %1189, 1
+  %1191 = getelementptr i32, ptr %78, i64 %1189
+  %1192 = load i32, ptr %1191, align 4
+  %1193 = sext i32 %1192 to i64
+  %1194 = icmp slt i64 %1188, 0
+  %1195 = select i1 %1194, i64 %46, i64 0
+  %1196 = add i64 %1195, %1188
+  %1197 = icmp slt i32 %1192, 0
+  %1198 = select i1 %1197, i64 %47, i64 0
+  %1199 = mul i64 %1196, %47
+  %1200 = getelementptr i32, ptr %45, i64 %1199
+  %1201 = getelementptr i32, ptr %1200, i64 %1198
+  %1202 = getelementptr i32, ptr %1201, i64 %1193
+  %1203 = load i32, ptr %1202, align 4
+  %1204 = sext i32 %1203 to i64
+  %1205 = icmp eq i64 %1011, %1190
+  br i1 %1205, label %1177, label %1187
+1206:
+  %1207 = phi i64 [ %1221, %1206 ], [ %1178, %1177 ]
+  %1208 = icmp slt i64 %1207, 0
+  %1209 = select i1 %1208, i64 %43, i64 0
+  %1210 = add i64 %1209, %1207
+  %1211 = mul i64 %1210, %44
+  %1212 = getelementptr i64, ptr %42, i64 %1211
+  %1213 = getelementptr i8, ptr %1212, i64 8
+  %1214 = load i64, ptr %1213, align 8
+  %1215 = icmp slt i64 %1214, 0
+  %1216 = select i1 %1215, i64 %43, i64 0
+  %1217 = add i64 %1216, %1214
+  %1218 = mul i64 %1217, %44
+  %1219 = getelementptr i64, ptr %42, i64 %1218
+  %1220 = getelementptr i8, ptr %1219, i64 8
+  %1221 = load i64, ptr %1220, align 8
+  store i64 %1221, ptr %1213, align 8
+  %1222 = icmp slt i64 %1221, 0
+  %1223 = select i1 %1222, i64 %43, i64 0
+  %1224 = add i64 %1223, %1221
+  %1225 = mul i64 %1224, %44
+  %1226 = getelementptr i64, ptr %42, i64 %1225
+  %1227 = getelementptr i8, ptr %1226, i64 8
+  %1228 = load i64, ptr %1227, align 8
+  %1229 = icmp eq i64 %1228, %1221
+  br i1 %1229, label %1230, label %1206
+1230:
+  %1231 = phi i64 [ %1182, %1177 ], [ %1225, %1206 ]
   tail call fastcc void @1(ptr null)
-  %1231 = getelementptr i64, ptr %42, i64 %1230
-  %1232 = getelementptr i8, ptr %1231, i64 48
-  %1233 = load i64, ptr %1232, align 8
-  %1234 = icmp eq i64 %1233, 0
-  %1235 = or i1 %1162, %1234
-  br label %1107
-1236:
-  %1237 = load i64, ptr %102, align 8
-  %1238 = add nsw i64 %1237, 1
-  store i64 %1238, ptr %102, align 8
+  %1232 = getelementptr i64, ptr %42, i64 %1231
+  %1233 = getelementptr i8, ptr %1232, i64 48
+  %1234 = load i64, ptr %1233, align 8
+  %1235 = icmp eq i64 %1234, 0
+  %1236 = or i1 %1163, %1235
+  br label %1108
+1237:
+  %1238 = load i64, ptr %102, align 8
+  %1239 = add nsw i64 %1238, 1
+  store i64 %1239, ptr %102, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %1239 = tail call i64 @llvm.smax.i64(i64 %1264, i64 1)
-  br label %1320
-1240:
+  %1240 = tail call i64 @llvm.smax.i64(i64 %1265, i64 1)
+  br label %1321
+1241:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -2303,150 +2268,148 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   store i64 0, ptr %0, align 8
-  br label %953
-1241:
+  br label %954
+1242:
   tail call fastcc void @1(ptr null)
-  %1242 = icmp sgt i64 %1245, 1
-  br i1 %1242, label %1243, label %1240
-1243:
-  %1244 = phi i64 [ %64, %67 ], [ %1247, %1241 ]
-  %1245 = phi i64 [ %65, %67 ], [ %1246, %1241 ]
-  %1246 = add nsw i64 %1245, -1
-  %1247 = add i64 %1244, 1
-  store i64 %1244, ptr %55, align 8
-  %1248 = icmp slt i64 %1244, -1
-  %1249 = select i1 %1248, i64 %27, i64 0
-  %1250 = getelementptr i64, ptr %26, i64 %1244
-  %1251 = getelementptr i8, ptr %1250, i64 8
-  %1252 = getelementptr i64, ptr %1251, i64 %1249
-  %1253 = load i64, ptr %1252, align 8
-  %1254 = icmp slt i64 %1244, 0
-  %1255 = select i1 %1254, i64 %27, i64 0
-  %1256 = getelementptr i64, ptr %1250, i64 %1255
-  %1257 = load i64, ptr %1256, align 8
-  %1258 = icmp slt i64 %1257, 0
-  %1259 = select i1 %1258, i64 %25, i64 0
-  %1260 = add i64 %1259, %1257
-  %1261 = icmp slt i64 %1260, 0
-  br i1 %1261, label %1268, label %1269
-1262:
-  %1263 = phi i64 [ %25, %1283 ], [ %1281, %1280 ]
-  %1264 = sub i64 %1263, %1274
-  %1265 = tail call i64 @llvm.smax.i64(i64 %1264, i64 0)
-  %1266 = getelementptr i32, ptr %24, i64 %1274
+  %1243 = icmp sgt i64 %1246, 1
+  br i1 %1243, label %1244, label %1241
+1244:
+  %1245 = phi i64 [ %64, %67 ], [ %1248, %1242 ]
+  %1246 = phi i64 [ %65, %67 ], [ %1247, %1242 ]
+  %1247 = add nsw i64 %1246, -1
+  %1248 = add i64 %1245, 1
+  store i64 %1245, ptr %55, align 8
+  %1249 = icmp slt i64 %1245, -1
+  %1250 = select i1 %1249, i64 %27, i64 0
+  %1251 = getelementptr i64, ptr %26, i64 %1245
+  %1252 = getelementptr i8, ptr %1251, i64 8
+  %1253 = getelementptr i64, ptr %1252, i64 %1250
+  %1254 = load i64, ptr %1253, align 8
+  %1255 = icmp slt i64 %1245, 0
+  %1256 = select i1 %1255, i64 %27, i64 0
+  %1257 = getelementptr i64, ptr %1251, i64 %1256
+  %1258 = load i64, ptr %1257, align 8
+  %1259 = icmp slt i64 %1258, 0
+  %1260 = select i1 %1259, i64 %25, i64 0
+  %1261 = add i64 %1260, %1258
+  %1262 = icmp slt i64 %1261, 0
+  br i1 %1262, label %1269, label %1270
+1263:
+  %1264 = phi i64 [ %25, %1284 ], [ %1282, %1281 ]
+  %1265 = sub i64 %1264, %1275
+  %1266 = tail call i64 @llvm.smax.i64(i64 %1265, i64 0)
+  %1267 = getelementptr i32, ptr %24, i64 %1275
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %1267 = icmp sgt i64 %1264, 0
-  br i1 %1267, label %1284, label %105
-1268:
-  br label %1269
+  %1268 = icmp sgt i64 %1265, 0
+  br i1 %1268, label %1285, label %105
 1269:
-  %1270 = phi i64 [ 0, %1268 ], [ %1260, %1243 ]
-  %1271 = icmp slt i64 %1260, %25
-  br i1 %1271, label %1273, label %1272
-1272:
-  br label %1273
+  br label %1270
+1270:
+  %1271 = phi i64 [ 0, %1269 ], [ %1261, %1244 ]
+  %1272 = icmp slt i64 %1261, %25
+  br i1 %1272, label %1274, label %1273
 1273:
-  %1274 = phi i64 [ %25, %1272 ], [ %1270, %1269 ]
-  %1275 = icmp slt i64 %1253, 0
-  %1276 = select i1 %1275, i64 %25, i64 0
-  %1277 = add i64 %1276, %1253
-  %1278 = icmp slt i64 %1277, 0
-  br i1 %1278, label %1279, label %1280
-1279:
-  br label %1280
+  br label %1274
+1274:
+  %1275 = phi i64 [ %25, %1273 ], [ %1271, %1270 ]
+  %1276 = icmp slt i64 %1254, 0
+  %1277 = select i1 %1276, i64 %25, i64 0
+  %1278 = add i64 %1277, %1254
+  %1279 = icmp slt i64 %1278, 0
+  br i1 %1279, label %1280, label %1281
 1280:
-  %1281 = phi i64 [ 0, %1279 ], [ %1277, %1273 ]
-  %1282 = icmp slt i64 %1277, %25
-  br i1 %1282, label %1262, label %1283
-1283:
-  br label %1262
+  br label %1281
+1281:
+  %1282 = phi i64 [ 0, %1280 ], [ %1278, %1274 ]
+  %1283 = icmp slt i64 %1278, %25
+  br i1 %1283, label %1263, label %1284
 1284:
-  %1285 = phi i1 [ %1299, %1284 ], [ false, %1262 ]
-  %1286 = phi i64 [ %1290, %1284 ], [ 0, %1262 ]
-  %1287 = shl i64 %1286, 2
-  %1288 = getelementptr i8, ptr %1266, i64 %1287
-  %1289 = load i32, ptr %1288, align 4
-  %1290 = add nuw nsw i64 %1286, 1
-  %1291 = sext i32 %1289 to i64
-  %1292 = icmp slt i32 %1289, 0
-  %1293 = select i1 %1292, i64 %7, i64 0
-  %1294 = getelementptr i8, ptr %6, i64 %1291
-  %1295 = getelementptr i8, ptr %1294, i64 %1293
-  %1296 = load i8, ptr %1295, align 1
-  %1297 = and i8 %1296, 4
-  %1298 = icmp ne i8 %1297, 0
-  %1299 = or i1 %1285, %1298
-  %1300 = icmp eq i64 %1290, %1264
-  br i1 %1300, label %104, label %1284
-1301:
-  store ptr null, ptr %1, align 8
-  br label %953
+  br label %1263
+1285:
+  %1286 = phi i1 [ %1300, %1285 ], [ false, %1263 ]
+  %1287 = phi i64 [ %1291, %1285 ], [ 0, %1263 ]
+  %1288 = shl i64 %1287, 2
+  %1289 = getelementptr i8, ptr %1267, i64 %1288
+  %1290 = load i32, ptr %1289, align 4
+  %1291 = add nuw nsw i64 %1287, 1
+  %1292 = sext i32 %1290 to i64
+  %1293 = icmp slt i32 %1290, 0
+  %1294 = select i1 %1293, i64 %7, i64 0
+  %1295 = getelementptr i8, ptr %6, i64 %1292
+  %1296 = getelementptr i8, ptr %1295, i64 %1294
+  %1297 = load i8, ptr %1296, align 1
+  %1298 = and i8 %1297, 4
+  %1299 = icmp ne i8 %1298, 0
+  %1300 = or i1 %1286, %1299
+  %1301 = icmp eq i64 %1291, %1265
+  br i1 %1301, label %104, label %1285
 1302:
-  %1303 = phi i1 [ %969, %967 ], [ false, %960 ]
-  %1304 = phi i64 [ %1305, %967 ], [ 0, %960 ]
-  %1305 = add nuw nsw i64 %1304, 1
-  %1306 = mul i64 %1304, %44
-  %1307 = getelementptr i64, ptr %42, i64 %1306
-  %1308 = getelementptr i8, ptr %1307, i64 56
-  %1309 = load i64, ptr %1308, align 8
-  %1310 = icmp slt i64 %1309, 0
-  %1311 = select i1 %1310, i64 %43, i64 0
-  %1312 = add i64 %1311, %1309
-  %1313 = mul i64 %1312, %44
-  %1314 = getelementptr i64, ptr %42, i64 %1313
-  %1315 = getelementptr i8, ptr %1314, i64 32
-  %1316 = load i64, ptr %1315, align 8
-  %1317 = icmp eq i64 %1316, 2
-  br i1 %1317, label %963, label %967
-1318:
   store ptr null, ptr %1, align 8
-  br label %953
+  br label %954
+1303:
+  %1304 = phi i1 [ %970, %968 ], [ false, %961 ]
+  %1305 = phi i64 [ %1306, %968 ], [ 0, %961 ]
+  %1306 = add nuw nsw i64 %1305, 1
+  %1307 = mul i64 %1305, %44
+  %1308 = getelementptr i64, ptr %42, i64 %1307
+  %1309 = getelementptr i8, ptr %1308, i64 56
+  %1310 = load i64, ptr %1309, align 8
+  %1311 = icmp slt i64 %1310, 0
+  %1312 = select i1 %1311, i64 %43, i64 0
+  %1313 = add i64 %1312, %1310
+  %1314 = mul i64 %1313, %44
+  %1315 = getelementptr i64, ptr %42, i64 %1314
+  %1316 = getelementptr i8, ptr %1315, i64 32
+  %1317 = load i64, ptr %1316, align 8
+  %1318 = icmp eq i64 %1317, 2
+  br i1 %1318, label %964, label %968
 1319:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %1241
+  store ptr null, ptr %1, align 8
+  br label %954
 1320:
-  %1321 = phi i64 [ %1325, %1320 ], [ 0, %1236 ]
-  %1322 = shl i64 %1321, 2
-  %1323 = getelementptr i8, ptr %1266, i64 %1322
-  %1324 = load i32, ptr %1323, align 4
-  %1325 = add nuw nsw i64 %1321, 1
-  %1326 = sext i32 %1324 to i64
-  %1327 = icmp slt i32 %1324, 0
-  %1328 = select i1 %1327, i64 %7, i64 0
-  %1329 = getelementptr i8, ptr %6, i64 %1326
-  %1330 = getelementptr i8, ptr %1329, i64 %1328
-  %1331 = load i8, ptr %1330, align 1
-  %1332 = or i8 %1331, 16
-  store i8 %1332, ptr %1330, align 1
-  %1333 = load i64, ptr %102, align 8
-  %1334 = select i1 %1327, i64 %9, i64 0
-  %1335 = getelementptr i32, ptr %8, i64 %1326
-  %1336 = getelementptr i32, ptr %1335, i64 %1334
-  %1337 = trunc i64 %1333 to i32
-  %1338 = xor i32 %1337, -1
-  store i32 %1338, ptr %1336, align 4
-  %1339 = icmp eq i64 %1325, %1239
-  br i1 %1339, label %1241, label %1320
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %1242
+1321:
+  %1322 = phi i64 [ %1326, %1321 ], [ 0, %1237 ]
+  %1323 = shl i64 %1322, 2
+  %1324 = getelementptr i8, ptr %1267, i64 %1323
+  %1325 = load i32, ptr %1324, align 4
+  %1326 = add nuw nsw i64 %1322, 1
+  %1327 = sext i32 %1325 to i64
+  %1328 = icmp slt i32 %1325, 0
+  %1329 = select i1 %1328, i64 %7, i64 0
+  %1330 = getelementptr i8, ptr %6, i64 %1327
+  %1331 = getelementptr i8, ptr %1330, i64 %1329
+  %1332 = load i8, ptr %1331, align 1
+  %1333 = or i8 %1332, 16
+  store i8 %1333, ptr %1331, align 1
+  %1334 = load i64, ptr %102, align 8
+  %1335 = select i1 %1328, i64 %9, i64 0
+  %1336 = getelementptr i32, ptr %8, i64 %1327
+  %1337 = getelementptr i32, ptr %1336, i64 %1335
+  %1338 = trunc i64 %1334 to i32
+  %1339 = xor i32 %1338, -1
+  store i32 %1339, ptr %1337, align 4
+  %1340 = icmp eq i64 %1326, %1240
+  br i1 %1340, label %1242, label %1321
 }
 define internal fastcc void @3(ptr noalias nonnull writeonly %0, ptr readonly %1, ptr readonly %2, i64 %3) nounwind {
   tail call fastcc void @0(ptr null)
@@ -2898,282 +2861,294 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   %22 = icmp sgt i64 %14, 0
-  br i1 %22, label %23, label %242
+  br i1 %22, label %23, label %27
 23:
   %24 = icmp eq i64 %8, 0
   %25 = icmp ne i64 %8, -1
   %26 = icmp eq i64 %8, 1
-  br label %27
+  br label %28
 27:
-  %28 = phi i64 [ %111, %110 ], [ 0, %23 ]
-  %29 = phi i64 [ %112, %110 ], [ 0, %23 ]
-  %30 = phi i64 [ %62, %110 ], [ 0, %23 ]
-  %31 = phi i64 [ %114, %110 ], [ 0, %23 ]
-  %32 = phi i64 [ %113, %110 ], [ 0, %23 ]
-  %33 = icmp slt i64 %31, %14
-  br i1 %33, label %34, label %60
-34:
-  %35 = getelementptr i64, ptr %13, i64 %31
-  %36 = load i64, ptr %35, align 8
-  %37 = sub i64 %36, %30
-  %38 = mul i64 %37, %8
-  %39 = icmp slt i64 %38, 1
-  br i1 %39, label %60, label %40
-40:
-  %41 = mul nsw i64 %30, %8
-  br label %118
-42:
-  %43 = select i1 %135, i64 %16, i64 0
-  %44 = getelementptr i32, ptr %15, i64 %134
-  %45 = getelementptr i32, ptr %44, i64 %43
-  %46 = load i32, ptr %45, align 4
-  %47 = icmp eq i32 %46, 0
-  br i1 %47, label %48, label %55
-48:
-  store i32 -1, ptr %45, align 4
-  %49 = icmp slt i64 %119, 0
-  %50 = select i1 %49, i64 %18, i64 0
-  %51 = getelementptr i32, ptr %17, i64 %119
-  %52 = getelementptr i32, ptr %51, i64 %50
-  %53 = trunc i64 %134 to i32
-  store i32 %53, ptr %52, align 4
-  %54 = add nsw i64 %119, 1
-  br label %55
-55:
-  %56 = phi i64 [ %119, %42 ], [ %54, %48 ], [ %119, %131 ]
-  %57 = icmp samesign ugt i64 %120, 1
-  br i1 %57, label %118, label %58
-58:
-  %59 = load i64, ptr %35, align 8
-  br label %60
-60:
-  %61 = phi i64 [ %29, %27 ], [ %29, %34 ], [ %56, %58 ]
-  %62 = phi i64 [ %30, %27 ], [ %36, %34 ], [ %59, %58 ]
-  %63 = icmp slt i64 %28, %61
-  br i1 %63, label %64, label %110
-64:
-  %65 = phi i64 [ %74, %107 ], [ %28, %60 ]
-  %66 = phi i64 [ %108, %107 ], [ %61, %60 ]
-  %67 = phi i64 [ %90, %107 ], [ %32, %60 ]
-  %68 = icmp slt i64 %65, 0
-  %69 = select i1 %68, i64 %18, i64 0
-  %70 = getelementptr i32, ptr %17, i64 %65
-  %71 = getelementptr i32, ptr %70, i64 %69
-  %72 = load i32, ptr %71, align 4
-  %73 = sext i32 %72 to i64
-  %74 = add i64 %65, 1
-  %75 = icmp slt i32 %72, 0
-  %76 = select i1 %75, i64 %10, i64 0
-  %77 = getelementptr i8, ptr %9, i64 %76
-  %78 = getelementptr i8, ptr %77, i64 %73
-  %79 = load i8, ptr %78, align 1
-  %80 = and i8 %79, 24
-  %81 = icmp eq i8 %80, 0
-  br i1 %81, label %89, label %82
-82:
-  %83 = icmp slt i64 %67, 0
-  %84 = select i1 %83, i64 %20, i64 0
-  %85 = getelementptr i64, ptr %19, i64 %67
-  %86 = getelementptr i64, ptr %85, i64 %84
-  store i64 %73, ptr %86, align 8
-  %87 = add nsw i64 %67, 1
-  %88 = icmp eq i64 %87, %20
-  br i1 %88, label %242, label %89
-89:
-  %90 = phi i64 [ %87, %82 ], [ %67, %64 ]
-  br i1 %24, label %183, label %161
-91:
-  %92 = getelementptr i8, ptr %9, i64 %240
-  %93 = load i8, ptr %92, align 1
-  %94 = and i8 %93, 1
-  %95 = icmp eq i8 %94, 0
-  br i1 %95, label %104, label %96
-96:
-  %97 = getelementptr i32, ptr %15, i64 %240
-  %98 = load i32, ptr %97, align 4
-  %99 = icmp eq i32 %98, 0
-  br i1 %99, label %100, label %104
-100:
-  store i32 %194, ptr %97, align 4
-  %101 = getelementptr i32, ptr %17, i64 %196
-  %102 = trunc i64 %240 to i32
-  store i32 %102, ptr %101, align 4
-  %103 = add nuw nsw i64 %196, 1
-  br label %104
-104:
-  %105 = phi i64 [ %196, %96 ], [ %103, %100 ], [ %196, %91 ], [ %196, %239 ]
-  %106 = icmp samesign ugt i64 %197, 1
-  br i1 %106, label %195, label %107
-107:
-  %108 = phi i64 [ %66, %183 ], [ %105, %104 ]
-  %109 = icmp eq i64 %74, %61
-  br i1 %109, label %110, label %64
-110:
-  %111 = phi i64 [ %28, %60 ], [ %61, %107 ]
-  %112 = phi i64 [ %61, %60 ], [ %108, %107 ]
-  %113 = phi i64 [ %32, %60 ], [ %90, %107 ]
-  %114 = add nuw nsw i64 %31, 1
-  %115 = icmp slt i64 %114, %14
-  %116 = icmp slt i64 %111, %112
-  %117 = select i1 %115, i1 true, i1 %116
-  br i1 %117, label %27, label %242
-118:
-  %119 = phi i64 [ %56, %55 ], [ %29, %40 ]
-  %120 = phi i64 [ %122, %55 ], [ %38, %40 ]
-  %121 = phi i64 [ %123, %55 ], [ %41, %40 ]
-  %122 = add nsw i64 %120, -1
-  %123 = add i64 %121, 1
-  br i1 %24, label %131, label %124
-124:
-  %125 = icmp ne i64 %121, -9223372036854775808
-  %126 = or i1 %25, %125
-  br i1 %126, label %142, label %127
-127:
-  %128 = load i32, ptr %11, align 4
-  %129 = sext i32 %128 to i64
-  %130 = sub nsw i64 0, %129
-  br label %131
-131:
-  %132 = phi i64 [ %130, %127 ], [ %158, %142 ], [ 0, %118 ]
-  %133 = phi i64 [ 0, %127 ], [ %160, %142 ], [ 0, %118 ]
-  %134 = add nsw i64 %133, %132
-  %135 = icmp slt i64 %134, 0
-  %136 = select i1 %135, i64 %10, i64 0
-  %137 = getelementptr i8, ptr %9, i64 %134
-  %138 = getelementptr i8, ptr %137, i64 %136
-  %139 = load i8, ptr %138, align 1
-  %140 = and i8 %139, 3
-  %141 = icmp eq i8 %140, 3
-  br i1 %141, label %42, label %55
-142:
-  %143 = sdiv i64 %121, %8
-  %144 = srem i64 %121, %8
-  %145 = xor i64 %144, %8
-  %146 = icmp slt i64 %145, 0
-  %147 = icmp ne i64 %144, 0
-  %148 = and i1 %147, %146
-  %149 = sext i1 %148 to i64
-  %150 = add i64 %143, %149
-  %151 = freeze i64 %150
-  %152 = icmp slt i64 %151, 0
-  %153 = select i1 %152, i64 %12, i64 0
-  %154 = getelementptr i32, ptr %11, i64 %151
-  %155 = getelementptr i32, ptr %154, i64 %153
-  %156 = load i32, ptr %155, align 4
-  %157 = sext i32 %156 to i64
-  %158 = mul nsw i64 %8, %157
-  %159 = select i1 %148, i64 %8, i64 0
-  %160 = add i64 %159, %144
-  br label %131
-161:
-  %162 = sdiv i64 %73, %8
-  %163 = srem i64 %73, %8
-  %164 = xor i64 %163, %8
-  %165 = icmp slt i64 %164, 0
-  %166 = icmp ne i64 %163, 0
-  %167 = and i1 %166, %165
-  %168 = sext i1 %167 to i64
-  %169 = add nsw i64 %162, %168
-  %170 = freeze i64 %169
-  %171 = icmp slt i64 %170, 0
-  %172 = select i1 %171, i64 %1, i64 0
-  %173 = getelementptr i64, ptr %0, i64 %170
-  %174 = getelementptr i64, ptr %173, i64 %172
-  %175 = icmp sgt i64 %164, -1
-  %176 = icmp eq i64 %163, 0
-  %177 = or i1 %176, %175
-  %178 = zext i1 %177 to i64
-  %179 = add nsw i64 %162, %178
-  %180 = freeze i64 %179
-  %181 = icmp slt i64 %180, 0
-  %182 = select i1 %181, i64 %1, i64 0
-  br label %183
-183:
-  %184 = phi i64 [ %180, %161 ], [ 1, %89 ]
-  %185 = phi ptr [ %174, %161 ], [ %0, %89 ]
-  %186 = phi i64 [ %182, %161 ], [ 0, %89 ]
-  %187 = load i64, ptr %185, align 8
-  %188 = getelementptr i64, ptr %0, i64 %184
-  %189 = getelementptr i64, ptr %188, i64 %186
-  %190 = load i64, ptr %189, align 8
-  %191 = sub i64 %190, %187
-  %192 = icmp slt i64 %191, 1
-  br i1 %192, label %107, label %193
-193:
-  %194 = add i32 %72, 1
-  br label %195
-195:
-  %196 = phi i64 [ %66, %193 ], [ %105, %104 ]
-  %197 = phi i64 [ %191, %193 ], [ %199, %104 ]
-  %198 = phi i64 [ %187, %193 ], [ %200, %104 ]
-  %199 = add nsw i64 %197, -1
-  %200 = add i64 %198, 1
-  br i1 %24, label %201, label %231
-201:
-  %202 = phi i64 [ %238, %231 ], [ 0, %195 ]
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %203 = icmp slt i64 %198, 0
-  %204 = select i1 %203, i64 %3, i64 0
-  %205 = getelementptr i32, ptr %2, i64 %198
-  %206 = getelementptr i32, ptr %205, i64 %204
-  %207 = load i32, ptr %206, align 4
-  %208 = sext i32 %207 to i64
-  %209 = icmp slt i32 %207, 0
-  %210 = select i1 %26, i1 true, i1 %209
-  br i1 %210, label %211, label %212
-211:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %239
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %243
+28:
+  %29 = phi i64 [ %112, %111 ], [ 0, %23 ]
+  %30 = phi i64 [ %113, %111 ], [ 0, %23 ]
+  %31 = phi i64 [ %63, %111 ], [ 0, %23 ]
+  %32 = phi i64 [ %115, %111 ], [ 0, %23 ]
+  %33 = phi i64 [ %114, %111 ], [ 0, %23 ]
+  %34 = icmp slt i64 %32, %14
+  br i1 %34, label %35, label %61
+35:
+  %36 = getelementptr i64, ptr %13, i64 %32
+  %37 = load i64, ptr %36, align 8
+  %38 = sub i64 %37, %31
+  %39 = mul i64 %38, %8
+  %40 = icmp slt i64 %39, 1
+  br i1 %40, label %61, label %41
+41:
+  %42 = mul nsw i64 %31, %8
+  br label %119
+43:
+  %44 = select i1 %136, i64 %16, i64 0
+  %45 = getelementptr i32, ptr %15, i64 %135
+  %46 = getelementptr i32, ptr %45, i64 %44
+  %47 = load i32, ptr %46, align 4
+  %48 = icmp eq i32 %47, 0
+  br i1 %48, label %49, label %56
+49:
+  store i32 -1, ptr %46, align 4
+  %50 = icmp slt i64 %120, 0
+  %51 = select i1 %50, i64 %18, i64 0
+  %52 = getelementptr i32, ptr %17, i64 %120
+  %53 = getelementptr i32, ptr %52, i64 %51
+  %54 = trunc i64 %135 to i32
+  store i32 %54, ptr %53, align 4
+  %55 = add nsw i64 %120, 1
+  br label %56
+56:
+  %57 = phi i64 [ %120, %43 ], [ %55, %49 ], [ %120, %132 ]
+  %58 = icmp samesign ugt i64 %121, 1
+  br i1 %58, label %119, label %59
+59:
+  %60 = load i64, ptr %36, align 8
+  br label %61
+61:
+  %62 = phi i64 [ %30, %28 ], [ %30, %35 ], [ %57, %59 ]
+  %63 = phi i64 [ %31, %28 ], [ %37, %35 ], [ %60, %59 ]
+  %64 = icmp slt i64 %29, %62
+  br i1 %64, label %65, label %111
+65:
+  %66 = phi i64 [ %75, %108 ], [ %29, %61 ]
+  %67 = phi i64 [ %109, %108 ], [ %62, %61 ]
+  %68 = phi i64 [ %91, %108 ], [ %33, %61 ]
+  %69 = icmp slt i64 %66, 0
+  %70 = select i1 %69, i64 %18, i64 0
+  %71 = getelementptr i32, ptr %17, i64 %66
+  %72 = getelementptr i32, ptr %71, i64 %70
+  %73 = load i32, ptr %72, align 4
+  %74 = sext i32 %73 to i64
+  %75 = add i64 %66, 1
+  %76 = icmp slt i32 %73, 0
+  %77 = select i1 %76, i64 %10, i64 0
+  %78 = getelementptr i8, ptr %9, i64 %77
+  %79 = getelementptr i8, ptr %78, i64 %74
+  %80 = load i8, ptr %79, align 1
+  %81 = and i8 %80, 24
+  %82 = icmp eq i8 %81, 0
+  br i1 %82, label %90, label %83
+83:
+  %84 = icmp slt i64 %68, 0
+  %85 = select i1 %84, i64 %20, i64 0
+  %86 = getelementptr i64, ptr %19, i64 %68
+  %87 = getelementptr i64, ptr %86, i64 %85
+  store i64 %74, ptr %87, align 8
+  %88 = add nsw i64 %68, 1
+  %89 = icmp eq i64 %88, %20
+  br i1 %89, label %243, label %90
+90:
+  %91 = phi i64 [ %88, %83 ], [ %68, %65 ]
+  br i1 %24, label %184, label %162
+92:
+  %93 = getelementptr i8, ptr %9, i64 %241
+  %94 = load i8, ptr %93, align 1
+  %95 = and i8 %94, 1
+  %96 = icmp eq i8 %95, 0
+  br i1 %96, label %105, label %97
+97:
+  %98 = getelementptr i32, ptr %15, i64 %241
+  %99 = load i32, ptr %98, align 4
+  %100 = icmp eq i32 %99, 0
+  br i1 %100, label %101, label %105
+101:
+  store i32 %195, ptr %98, align 4
+  %102 = getelementptr i32, ptr %17, i64 %197
+  %103 = trunc i64 %241 to i32
+  store i32 %103, ptr %102, align 4
+  %104 = add nuw nsw i64 %197, 1
+  br label %105
+105:
+  %106 = phi i64 [ %197, %97 ], [ %104, %101 ], [ %197, %92 ], [ %197, %240 ]
+  %107 = icmp samesign ugt i64 %198, 1
+  br i1 %107, label %196, label %108
+108:
+  %109 = phi i64 [ %67, %184 ], [ %106, %105 ]
+  %110 = icmp eq i64 %75, %62
+  br i1 %110, label %111, label %65
+111:
+  %112 = phi i64 [ %29, %61 ], [ %62, %108 ]
+  %113 = phi i64 [ %62, %61 ], [ %109, %108 ]
+  %114 = phi i64 [ %33, %61 ], [ %91, %108 ]
+  %115 = add nuw nsw i64 %32, 1
+  %116 = icmp slt i64 %115, %14
+  %117 = icmp slt i64 %112, %113
+  %118 = select i1 %116, i1 true, i1 %117
+  br i1 %118, label %28, label %243
+119:
+  %120 = phi i64 [ %57, %56 ], [ %30, %41 ]
+  %121 = phi i64 [ %123, %56 ], [ %39, %41 ]
+  %122 = phi i64 [ %124, %56 ], [ %42, %41 ]
+  %123 = add nsw i64 %121, -1
+  %124 = add i64 %122, 1
+  br i1 %24, label %132, label %125
+125:
+  %126 = icmp ne i64 %122, -9223372036854775808
+  %127 = or i1 %25, %126
+  br i1 %127, label %143, label %128
+128:
+  %129 = load i32, ptr %11, align 4
+  %130 = sext i32 %129 to i64
+  %131 = sub nsw i64 0, %130
+  br label %132
+132:
+  %133 = phi i64 [ %131, %128 ], [ %159, %143 ], [ 0, %119 ]
+  %134 = phi i64 [ 0, %128 ], [ %161, %143 ], [ 0, %119 ]
+  %135 = add nsw i64 %134, %133
+  %136 = icmp slt i64 %135, 0
+  %137 = select i1 %136, i64 %10, i64 0
+  %138 = getelementptr i8, ptr %9, i64 %135
+  %139 = getelementptr i8, ptr %138, i64 %137
+  %140 = load i8, ptr %139, align 1
+  %141 = and i8 %140, 3
+  %142 = icmp eq i8 %141, 3
+  br i1 %142, label %43, label %56
+143:
+  %144 = sdiv i64 %122, %8
+  %145 = srem i64 %122, %8
+  %146 = xor i64 %145, %8
+  %147 = icmp slt i64 %146, 0
+  %148 = icmp ne i64 %145, 0
+  %149 = and i1 %148, %147
+  %150 = sext i1 %149 to i64
+  %151 = add i64 %144, %150
+  %152 = freeze i64 %151
+  %153 = icmp slt i64 %152, 0
+  %154 = select i1 %153, i64 %12, i64 0
+  %155 = getelementptr i32, ptr %11, i64 %152
+  %156 = getelementptr i32, ptr %155, i64 %154
+  %157 = load i32, ptr %156, align 4
+  %158 = sext i32 %157 to i64
+  %159 = mul nsw i64 %8, %158
+  %160 = select i1 %149, i64 %8, i64 0
+  %161 = add i64 %160, %145
+  br label %132
+162:
+  %163 = sdiv i64 %74, %8
+  %164 = srem i64 %74, %8
+  %165 = xor i64 %164, %8
+  %166 = icmp slt i64 %165, 0
+  %167 = icmp ne i64 %164, 0
+  %168 = and i1 %167, %166
+  %169 = sext i1 %168 to i64
+  %170 = add nsw i64 %163, %169
+  %171 = freeze i64 %170
+  %172 = icmp slt i64 %171, 0
+  %173 = select i1 %172, i64 %1, i64 0
+  %174 = getelementptr i64, ptr %0, i64 %171
+  %175 = getelementptr i64, ptr %174, i64 %173
+  %176 = icmp sgt i64 %165, -1
+  %177 = icmp eq i64 %164, 0
+  %178 = or i1 %177, %176
+  %179 = zext i1 %178 to i64
+  %180 = add nsw i64 %163, %179
+  %181 = freeze i64 %180
+  %182 = icmp slt i64 %181, 0
+  %183 = select i1 %182, i64 %1, i64 0
+  br label %184
+184:
+  %185 = phi i64 [ %181, %162 ], [ 1, %90 ]
+  %186 = phi ptr [ %175, %162 ], [ %0, %90 ]
+  %187 = phi i64 [ %183, %162 ], [ 0, %90 ]
+  %188 = load i64, ptr %186, align 8
+  %189 = getelementptr i64, ptr %0, i64 %185
+  %190 = getelementptr i64, ptr %189, i64 %187
+  %191 = load i64, ptr %190, align 8
+  %192 = sub i64 %191, %188
+  %193 = icmp slt i64 %192, 1
+  br i1 %193, label %108, label %194
+194:
+  %195 = add i32 %73, 1
+  br label %196
+196:
+  %197 = phi i64 [ %67, %194 ], [ %106, %105 ]
+  %198 = phi i64 [ %192, %194 ], [ %200, %105 ]
+  %199 = phi i64 [ %188, %194 ], [ %201, %105 ]
+  %200 = add nsw i64 %198, -1
+  %201 = add i64 %199, 1
+  br i1 %24, label %202, label %232
+202:
+  %203 = phi i64 [ %239, %232 ], [ 0, %196 ]
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  %204 = icmp slt i64 %199, 0
+  %205 = select i1 %204, i64 %3, i64 0
+  %206 = getelementptr i32, ptr %2, i64 %199
+  %207 = getelementptr i32, ptr %206, i64 %205
+  %208 = load i32, ptr %207, align 4
+  %209 = sext i32 %208 to i64
+  %210 = icmp slt i32 %208, 0
+  %211 = select i1 %26, i1 true, i1 %210
+  br i1 %211, label %212, label %213
 212:
-  %213 = mul nsw i64 %8, %208
-  %214 = select i1 %203, i64 %5, i64 0
-  %215 = getelementptr i32, ptr %4, i64 %198
-  %216 = getelementptr i32, ptr %215, i64 %214
-  %217 = load i32, ptr %216, align 4
-  tail call fastcc void @1(ptr null)
-  %218 = sext i32 %217 to i64
-  %219 = icmp slt i32 %217, 0
-  %220 = select i1 %219, i64 %7, i64 0
-  %221 = add i64 %220, %218
-  %222 = icmp slt i64 %202, 0
-  %223 = select i1 %222, i64 %8, i64 0
-  %224 = mul i64 %221, %8
-  %225 = getelementptr i32, ptr %6, i64 %224
-  %226 = getelementptr i32, ptr %225, i64 %202
-  %227 = getelementptr i32, ptr %226, i64 %223
-  %228 = load i32, ptr %227, align 4
-  tail call fastcc void @1(ptr null)
-  %229 = sext i32 %228 to i64
-  %230 = add nsw i64 %213, %229
-  br label %239
-231:
-  %232 = srem i64 %73, %8
-  %233 = xor i64 %232, %8
-  %234 = icmp slt i64 %233, 0
-  %235 = icmp ne i64 %232, 0
-  %236 = and i1 %235, %234
-  %237 = select i1 %236, i64 %8, i64 0
-  %238 = add i64 %237, %232
-  br label %201
-239:
-  %240 = phi i64 [ %208, %211 ], [ %230, %212 ]
-  %241 = icmp sgt i64 %240, -1
-  br i1 %241, label %91, label %104
-242:
-  %243 = phi i64 [ %20, %82 ], [ 0, %21 ], [ %113, %110 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
+  br label %240
+213:
+  %214 = mul nsw i64 %8, %209
+  %215 = select i1 %204, i64 %5, i64 0
+  %216 = getelementptr i32, ptr %4, i64 %199
+  %217 = getelementptr i32, ptr %216, i64 %215
+  %218 = load i32, ptr %217, align 4
   tail call fastcc void @1(ptr null)
+  %219 = sext i32 %218 to i64
+  %220 = icmp slt i32 %218, 0
+  %221 = select i1 %220, i64 %7, i64 0
+  %222 = add i64 %221, %219
+  %223 = icmp slt i64 %203, 0
+  %224 = select i1 %223, i64 %8, i64 0
+  %225 = mul i64 %222, %8
+  %226 = getelementptr i32, ptr %6, i64 %225
+  %227 = getelementptr i32, ptr %226, i64 %203
+  %228 = getelementptr i32, ptr %227, i64 %224
+  %229 = load i32, ptr %228, align 4
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
+  %230 = sext i32 %229 to i64
+  %231 = add nsw i64 %214, %230
+  br label %240
+232:
+  %233 = srem i64 %74, %8
+  %234 = xor i64 %233, %8
+  %235 = icmp slt i64 %234, 0
+  %236 = icmp ne i64 %233, 0
+  %237 = and i1 %236, %235
+  %238 = select i1 %237, i64 %8, i64 0
+  %239 = add i64 %238, %233
+  br label %202
+240:
+  %241 = phi i64 [ %209, %212 ], [ %231, %213 ]
+  %242 = icmp sgt i64 %241, -1
+  br i1 %242, label %92, label %105
+243:
+  %244 = phi i64 [ %20, %83 ], [ 0, %27 ], [ %114, %111 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  ret i64 %243
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  ret i64 %244
 }
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)

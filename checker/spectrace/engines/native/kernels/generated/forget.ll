@@ -1,4 +1,4 @@
-; made from 7631524fb62b8fe64e1a4173de71dce84ec87eb56217de59b70ca5752b883011
+; made from c3ef9f4f7113a578cc9a4e2b02bfd2d352ccfd692334afb547878d6bd5eddfbd
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
@@ -628,9 +628,9 @@ define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
 73:
   br i1 %32, label %74, label %107
 74:
-  %75 = phi i64 [ %104, %74 ], [ 0, %73 ]
-  %76 = phi i64 [ %105, %74 ], [ 0, %73 ]
-  %77 = shl nsw i64 %76, 3
+  %75 = phi i64 [ %105, %74 ], [ 0, %73 ]
+  %76 = phi i64 [ %104, %74 ], [ 0, %73 ]
+  %77 = shl nsw i64 %75, 3
   %78 = add nsw i64 %77, %15
   %79 = add nsw i64 %77, %49
   %80 = inttoptr i64 %78 to ptr
@@ -657,8 +657,8 @@ define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   %101 = bitcast <4 x i1> %100 to i4
   %102 = icmp ne i4 %101, 0
   %103 = zext i1 %102 to i64
-  %104 = or i64 %75, %103
-  %105 = add nuw nsw i64 %76, 12
+  %104 = or i64 %76, %103
+  %105 = add nuw nsw i64 %75, 12
   %106 = icmp slt i64 %105, %31
   br i1 %106, label %74, label %107
 107:
@@ -689,19 +689,19 @@ define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   %130 = zext i2 %129 to i64
   br label %131
 131:
-  %132 = phi i64 [ %130, %125 ], [ 0, %124 ]
-  %133 = phi i64 [ 16, %125 ], [ 0, %124 ]
+  %132 = phi i64 [ 16, %125 ], [ 0, %124 ]
+  %133 = phi i64 [ %130, %125 ], [ 0, %124 ]
   br i1 %30, label %164, label %134
 134:
-  %135 = add i64 %133, %15
+  %135 = add i64 %132, %15
   %136 = inttoptr i64 %135 to ptr
   %137 = load i64, ptr %136, align 8
-  %138 = add i64 %133, %49
+  %138 = add i64 %132, %49
   %139 = inttoptr i64 %138 to ptr
   %140 = load i64, ptr %139, align 8
   %141 = icmp ne i64 %137, %140
   %142 = zext i1 %141 to i64
-  %143 = or i64 %132, %142
+  %143 = or i64 %133, %142
   br label %164
 144:
   %145 = phi i1 [ %56, %46 ], [ %166, %164 ]
@@ -729,7 +729,7 @@ define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   %163 = add nuw nsw i64 %162, 1
   br i1 %161, label %149, label %66
 164:
-  %165 = phi i64 [ %123, %107 ], [ %143, %134 ], [ %132, %131 ]
+  %165 = phi i64 [ %123, %107 ], [ %143, %134 ], [ %133, %131 ]
   %166 = icmp ne i64 %165, 0
   %167 = icmp eq i64 %163, %54
   br i1 %167, label %144, label %160

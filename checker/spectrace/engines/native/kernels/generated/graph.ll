@@ -1,4 +1,4 @@
-; made from 497daf752e77edb62d3d4dc6d5cef2b3a633999bad68d26f8a12fce4fff84c56
+; made from ec6d719d37c6865e3db7fe4ac810f149322b1524eca5dd6f2e20cd755cf31522
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
   %13 = icmp slt i64 %10, 1
@@ -483,12 +483,12 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   br label %106
 106:
   %107 = phi i64 [ %996, %1248 ], [ %44, %51 ]
+  store i64 %107, ptr %26, align 8
   %108 = icmp slt i64 %107, 0
   %109 = select i1 %108, i64 %9, i64 0
   %110 = getelementptr i64, ptr %8, i64 %107
   %111 = getelementptr i64, ptr %110, i64 %109
   %112 = load i64, ptr %111, align 8
-  store i64 %107, ptr %26, align 8
   %113 = load i64, ptr %48, align 8
   %114 = icmp slt i64 %107, %113
   br i1 %114, label %115, label %995
@@ -593,9 +593,9 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
 197:
   br i1 %68, label %198, label %231
 198:
-  %199 = phi i64 [ %228, %198 ], [ 0, %197 ]
-  %200 = phi i64 [ %229, %198 ], [ 0, %197 ]
-  %201 = shl nsw i64 %200, 3
+  %199 = phi i64 [ %229, %198 ], [ 0, %197 ]
+  %200 = phi i64 [ %228, %198 ], [ 0, %197 ]
+  %201 = shl nsw i64 %199, 3
   %202 = add nsw i64 %201, %1271
   %203 = add nsw i64 %201, %1275
   %204 = inttoptr i64 %202 to ptr
@@ -622,8 +622,8 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %225 = bitcast <4 x i1> %224 to i4
   %226 = icmp ne i4 %225, 0
   %227 = zext i1 %226 to i64
-  %228 = or i64 %199, %227
-  %229 = add nuw nsw i64 %200, 12
+  %228 = or i64 %200, %227
+  %229 = add nuw nsw i64 %199, 12
   %230 = icmp slt i64 %229, %67
   br i1 %230, label %198, label %231
 231:
@@ -668,19 +668,19 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %268 = zext i2 %267 to i64
   br label %269
 269:
-  %270 = phi i64 [ %268, %261 ], [ 0, %260 ]
-  %271 = phi i64 [ 16, %261 ], [ 0, %260 ]
+  %270 = phi i64 [ 16, %261 ], [ 0, %260 ]
+  %271 = phi i64 [ %268, %261 ], [ 0, %260 ]
   br i1 %66, label %1276, label %272
 272:
-  %273 = add i64 %271, %1271
+  %273 = add i64 %270, %1271
   %274 = inttoptr i64 %273 to ptr
   %275 = load i64, ptr %274, align 8
-  %276 = add i64 %271, %1275
+  %276 = add i64 %270, %1275
   %277 = inttoptr i64 %276 to ptr
   %278 = load i64, ptr %277, align 8
   %279 = icmp ne i64 %275, %278
   %280 = zext i1 %279 to i64
-  %281 = or i64 %270, %280
+  %281 = or i64 %271, %280
   br label %1276
 282:
   %283 = load i64, ptr %75, align 8
@@ -988,9 +988,9 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %551 = icmp samesign ult i64 %398, 13
   br i1 %551, label %585, label %552
 552:
-  %553 = phi i64 [ %582, %552 ], [ 0, %549 ]
-  %554 = phi i64 [ %583, %552 ], [ 0, %549 ]
-  %555 = shl nsw i64 %554, 3
+  %553 = phi i64 [ %583, %552 ], [ 0, %549 ]
+  %554 = phi i64 [ %582, %552 ], [ 0, %549 ]
+  %555 = shl nsw i64 %553, 3
   %556 = add nsw i64 %555, %1271
   %557 = add nsw i64 %555, %776
   %558 = inttoptr i64 %556 to ptr
@@ -1017,8 +1017,8 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %579 = bitcast <4 x i1> %578 to i4
   %580 = icmp ne i4 %579, 0
   %581 = zext i1 %580 to i64
-  %582 = or i64 %553, %581
-  %583 = add nuw nsw i64 %554, 12
+  %582 = or i64 %554, %581
+  %583 = add nuw nsw i64 %553, 12
   %584 = icmp slt i64 %583, %550
   br i1 %584, label %552, label %585
 585:
@@ -1071,21 +1071,21 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %630 = zext i2 %629 to i64
   br label %631
 631:
-  %632 = phi i64 [ %630, %623 ], [ 0, %620 ]
-  %633 = phi i64 [ 16, %623 ], [ 0, %620 ]
+  %632 = phi i64 [ 16, %623 ], [ 0, %620 ]
+  %633 = phi i64 [ %630, %623 ], [ 0, %620 ]
   %634 = and i64 %398, 1
   %635 = icmp eq i64 %634, 0
   br i1 %635, label %783, label %636
 636:
-  %637 = add i64 %633, %1271
+  %637 = add i64 %632, %1271
   %638 = inttoptr i64 %637 to ptr
   %639 = load i64, ptr %638, align 8
-  %640 = add i64 %633, %776
+  %640 = add i64 %632, %776
   %641 = inttoptr i64 %640 to ptr
   %642 = load i64, ptr %641, align 8
   %643 = icmp ne i64 %639, %642
   %644 = zext i1 %643 to i64
-  %645 = or i64 %632, %644
+  %645 = or i64 %633, %644
   br label %783
 646:
   %647 = load i64, ptr %82, align 8
@@ -1249,7 +1249,7 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %782 = select i1 %780, i1 true, i1 %781
   br i1 %782, label %652, label %547
 783:
-  %784 = phi i64 [ %619, %585 ], [ %645, %636 ], [ %632, %631 ]
+  %784 = phi i64 [ %619, %585 ], [ %645, %636 ], [ %633, %631 ]
   %785 = icmp eq i64 %784, 0
   br i1 %785, label %646, label %652
 786:
@@ -1521,14 +1521,14 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %1019 = xor i64 %1246, -1
   %1020 = getelementptr i32, ptr %10, i64 %1019
   %1021 = load i32, ptr %1020, align 4
-  %1022 = getelementptr i32, ptr %12, i64 %1019
-  %1023 = load i32, ptr %1022, align 4
-  %1024 = icmp slt i64 %1241, 0
-  %1025 = select i1 %1024, i64 %11, i64 0
-  %1026 = getelementptr i32, ptr %10, i64 %1241
-  %1027 = getelementptr i32, ptr %1026, i64 %1025
-  store i32 %1021, ptr %1027, align 4
-  %1028 = select i1 %1024, i64 %13, i64 0
+  %1022 = icmp slt i64 %1241, 0
+  %1023 = select i1 %1022, i64 %11, i64 0
+  %1024 = getelementptr i32, ptr %10, i64 %1241
+  %1025 = getelementptr i32, ptr %1024, i64 %1023
+  store i32 %1021, ptr %1025, align 4
+  %1026 = getelementptr i32, ptr %12, i64 %1019
+  %1027 = load i32, ptr %1026, align 4
+  %1028 = select i1 %1022, i64 %13, i64 0
   br label %1186
 1029:
   %1030 = load i64, ptr %103, align 8
@@ -1591,9 +1591,9 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
 1083:
   br i1 %1011, label %1084, label %1117
 1084:
-  %1085 = phi i64 [ %1115, %1084 ], [ 0, %1083 ]
-  %1086 = phi i64 [ %1114, %1084 ], [ 0, %1083 ]
-  %1087 = shl nsw i64 %1085, 3
+  %1085 = phi i64 [ %1114, %1084 ], [ 0, %1083 ]
+  %1086 = phi i64 [ %1115, %1084 ], [ 0, %1083 ]
+  %1087 = shl nsw i64 %1086, 3
   %1088 = add nsw i64 %1087, %1082
   %1089 = add nuw nsw i64 %1087, %1246
   %1090 = inttoptr i64 %1088 to ptr
@@ -1620,8 +1620,8 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %1111 = bitcast <4 x i1> %1110 to i4
   %1112 = icmp ne i4 %1111, 0
   %1113 = zext i1 %1112 to i64
-  %1114 = or i64 %1086, %1113
-  %1115 = add nuw nsw i64 %1085, 12
+  %1114 = or i64 %1085, %1113
+  %1115 = add nuw nsw i64 %1086, 12
   %1116 = icmp slt i64 %1115, %1010
   br i1 %1116, label %1084, label %1117
 1117:
@@ -1659,19 +1659,19 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %1147 = zext i2 %1146 to i64
   br label %1148
 1148:
-  %1149 = phi i64 [ 16, %1141 ], [ 0, %1140 ]
-  %1150 = phi i64 [ %1147, %1141 ], [ 0, %1140 ]
+  %1149 = phi i64 [ %1147, %1141 ], [ 0, %1140 ]
+  %1150 = phi i64 [ 16, %1141 ], [ 0, %1140 ]
   br i1 %1009, label %1172, label %1151
 1151:
-  %1152 = add i64 %1149, %1082
+  %1152 = add i64 %1150, %1082
   %1153 = inttoptr i64 %1152 to ptr
   %1154 = load i64, ptr %1153, align 8
-  %1155 = add nuw i64 %1149, %1246
+  %1155 = add nuw i64 %1150, %1246
   %1156 = inttoptr i64 %1155 to ptr
   %1157 = load i64, ptr %1156, align 8
   %1158 = icmp ne i64 %1154, %1157
   %1159 = zext i1 %1158 to i64
-  %1160 = or i64 %1150, %1159
+  %1160 = or i64 %1149, %1159
   br label %1172
 1161:
   %1162 = add nsw i64 %1073, -1
@@ -1688,7 +1688,7 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %1171 = and i64 %1170, %1046
   br label %1061
 1172:
-  %1173 = phi i64 [ %1139, %1117 ], [ %1160, %1151 ], [ %1150, %1148 ]
+  %1173 = phi i64 [ %1139, %1117 ], [ %1160, %1151 ], [ %1149, %1148 ]
   %1174 = icmp eq i64 %1173, 0
   br i1 %1174, label %1175, label %1161
 1175:
@@ -1708,7 +1708,7 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
 1186:
   %1187 = phi ptr [ %10, %1182 ], [ %12, %1018 ]
   %1188 = phi i64 [ %1185, %1182 ], [ %1028, %1018 ]
-  %1189 = phi i32 [ %1183, %1182 ], [ %1023, %1018 ]
+  %1189 = phi i32 [ %1183, %1182 ], [ %1027, %1018 ]
   %1190 = getelementptr i32, ptr %1187, i64 %1241
   %1191 = getelementptr i32, ptr %1190, i64 %1188
   store i32 %1189, ptr %1191, align 4
@@ -1808,7 +1808,7 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %1275 = load i64, ptr %55, align 8
   br i1 %62, label %197, label %260
 1276:
-  %1277 = phi i64 [ %259, %231 ], [ %281, %272 ], [ %270, %269 ]
+  %1277 = phi i64 [ %259, %231 ], [ %281, %272 ], [ %271, %269 ]
   %1278 = icmp eq i64 %1277, 0
   br i1 %1278, label %1253, label %282
 1279:

@@ -1,4 +1,4 @@
-; made from 7d1a59e953b26d3d6b3d3c1fc873cba4e166ab2c925ef0875bb33ebd07668ee4
+; made from d73a2904dbe8f69c169a0e0fb982ef04ff5e41e466fbbb8fece4973ab9010ef4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
@@ -217,16 +217,16 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %184 = load i64, ptr %39, align 8
   br label %185
 185:
-  %186 = phi i64 [ %190, %185 ], [ %181, %183 ]
-  %187 = phi i64 [ %195, %185 ], [ 0, %183 ]
-  %188 = tail call i64 @llvm.cttz.i64(i64 %186, i1 true)
-  %189 = add nsw i64 %186, -1
-  %190 = and i64 %189, %186
+  %186 = phi i64 [ %195, %185 ], [ 0, %183 ]
+  %187 = phi i64 [ %190, %185 ], [ %181, %183 ]
+  %188 = tail call i64 @llvm.cttz.i64(i64 %187, i1 true)
+  %189 = add nsw i64 %187, -1
+  %190 = and i64 %189, %187
   %191 = shl nuw nsw i64 %188, 3
   %192 = add i64 %191, %184
   %193 = inttoptr i64 %192 to ptr
   %194 = load i64, ptr %193, align 8
-  %195 = tail call i64 @llvm.smax.i64(i64 %194, i64 %187)
+  %195 = tail call i64 @llvm.smax.i64(i64 %194, i64 %186)
   %196 = icmp eq i64 %190, 0
   br i1 %196, label %197, label %185
 197:

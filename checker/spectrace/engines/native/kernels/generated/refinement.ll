@@ -1,4 +1,4 @@
-; made from 2bbd3efe8f80dc2fe7be1dfb9c088f1225cc93d5a23e45044a67495e43e15cb9
+; made from 9fed6e3a193f0147b7ee033815d08faaf4d250a7d202d452c58d94e1411d24c2
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72
@@ -304,9 +304,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
 155:
   br i1 %467, label %156, label %489
 156:
-  %157 = phi i64 [ %187, %156 ], [ 0, %155 ]
-  %158 = phi i64 [ %186, %156 ], [ 0, %155 ]
-  %159 = shl nsw i64 %157, 3
+  %157 = phi i64 [ %186, %156 ], [ 0, %155 ]
+  %158 = phi i64 [ %187, %156 ], [ 0, %155 ]
+  %159 = shl nsw i64 %158, 3
   %160 = add nsw i64 %159, %154
   %161 = add nsw i64 %159, %4
   %162 = inttoptr i64 %160 to ptr
@@ -333,8 +333,8 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %183 = bitcast <4 x i1> %182 to i4
   %184 = icmp ne i4 %183, 0
   %185 = zext i1 %184 to i64
-  %186 = or i64 %158, %185
-  %187 = add nuw nsw i64 %157, 12
+  %186 = or i64 %157, %185
+  %187 = add nuw nsw i64 %158, 12
   %188 = icmp slt i64 %187, %466
   br i1 %188, label %156, label %489
 189:
@@ -348,27 +348,27 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %196 = zext i2 %195 to i64
   br label %197
 197:
-  %198 = phi i64 [ 16, %190 ], [ 0, %189 ]
-  %199 = phi i64 [ %196, %190 ], [ 0, %189 ]
+  %198 = phi i64 [ %196, %190 ], [ 0, %189 ]
+  %199 = phi i64 [ 16, %190 ], [ 0, %189 ]
   br i1 %463, label %486, label %200
 200:
-  %201 = add i64 %198, %154
+  %201 = add i64 %199, %154
   %202 = inttoptr i64 %201 to ptr
   %203 = load i64, ptr %202, align 8
-  %204 = add i64 %198, %4
+  %204 = add i64 %199, %4
   %205 = inttoptr i64 %204 to ptr
   %206 = load i64, ptr %205, align 8
   %207 = icmp ne i64 %203, %206
   %208 = zext i1 %207 to i64
-  %209 = or i64 %199, %208
+  %209 = or i64 %198, %208
   br label %486
 210:
   %211 = add nsw i64 %154, %464
   br i1 %460, label %275, label %268
 212:
-  %213 = phi i64 [ %243, %212 ], [ 0, %513 ]
-  %214 = phi i64 [ %242, %212 ], [ 0, %513 ]
-  %215 = shl nsw i64 %213, 3
+  %213 = phi i64 [ %242, %212 ], [ 0, %513 ]
+  %214 = phi i64 [ %243, %212 ], [ 0, %513 ]
+  %215 = shl nsw i64 %214, 3
   %216 = add nsw i64 %215, %514
   %217 = add nsw i64 %215, %5
   %218 = inttoptr i64 %216 to ptr
@@ -395,8 +395,8 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %239 = bitcast <4 x i1> %238 to i4
   %240 = icmp ne i4 %239, 0
   %241 = zext i1 %240 to i64
-  %242 = or i64 %214, %241
-  %243 = add nuw nsw i64 %213, 12
+  %242 = or i64 %213, %241
+  %243 = add nuw nsw i64 %214, 12
   %244 = icmp slt i64 %243, %466
   br i1 %244, label %212, label %245
 245:
@@ -432,19 +432,19 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %274 = zext i2 %273 to i64
   br label %275
 275:
-  %276 = phi i64 [ 16, %268 ], [ 0, %210 ]
-  %277 = phi i64 [ %274, %268 ], [ 0, %210 ]
+  %276 = phi i64 [ %274, %268 ], [ 0, %210 ]
+  %277 = phi i64 [ 16, %268 ], [ 0, %210 ]
   br i1 %463, label %515, label %278
 278:
-  %279 = add i64 %276, %211
+  %279 = add i64 %277, %211
   %280 = inttoptr i64 %279 to ptr
   %281 = load i64, ptr %280, align 8
-  %282 = add i64 %276, %5
+  %282 = add i64 %277, %5
   %283 = inttoptr i64 %282 to ptr
   %284 = load i64, ptr %283, align 8
   %285 = icmp ne i64 %281, %284
   %286 = zext i1 %285 to i64
-  %287 = or i64 %277, %286
+  %287 = or i64 %276, %286
   br label %515
 288:
   %289 = add nsw i64 %145, 1
@@ -659,7 +659,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %485 = inttoptr i64 %484 to ptr
   br label %144
 486:
-  %487 = phi i64 [ %199, %197 ], [ %209, %200 ]
+  %487 = phi i64 [ %198, %197 ], [ %209, %200 ]
   %488 = icmp eq i64 %487, 0
   br i1 %488, label %210, label %288
 489:
@@ -691,7 +691,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %514 = add nsw i64 %154, %464
   br i1 %467, label %212, label %245
 515:
-  %516 = phi i64 [ %267, %245 ], [ %287, %278 ], [ %277, %275 ]
+  %516 = phi i64 [ %267, %245 ], [ %287, %278 ], [ %276, %275 ]
   %517 = icmp eq i64 %516, 0
   br i1 %517, label %297, label %288
 }
@@ -979,9 +979,9 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
 212:
   br i1 %38, label %213, label %246
 213:
-  %214 = phi i64 [ %243, %213 ], [ 0, %212 ]
-  %215 = phi i64 [ %244, %213 ], [ 0, %212 ]
-  %216 = shl nsw i64 %215, 3
+  %214 = phi i64 [ %244, %213 ], [ 0, %212 ]
+  %215 = phi i64 [ %243, %213 ], [ 0, %212 ]
+  %216 = shl nsw i64 %214, 3
   %217 = add nsw i64 %216, %458
   %218 = add nsw i64 %216, %178
   %219 = inttoptr i64 %217 to ptr
@@ -1008,8 +1008,8 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %240 = bitcast <4 x i1> %239 to i4
   %241 = icmp ne i4 %240, 0
   %242 = zext i1 %241 to i64
-  %243 = or i64 %214, %242
-  %244 = add nuw nsw i64 %215, 12
+  %243 = or i64 %215, %242
+  %244 = add nuw nsw i64 %214, 12
   %245 = icmp slt i64 %244, %37
   br i1 %245, label %213, label %246
 246:
@@ -1047,19 +1047,19 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %276 = zext i2 %275 to i64
   br label %277
 277:
-  %278 = phi i64 [ %276, %270 ], [ 0, %269 ]
-  %279 = phi i64 [ 16, %270 ], [ 0, %269 ]
+  %278 = phi i64 [ 16, %270 ], [ 0, %269 ]
+  %279 = phi i64 [ %276, %270 ], [ 0, %269 ]
   br i1 %36, label %459, label %280
 280:
-  %281 = add i64 %279, %458
+  %281 = add i64 %278, %458
   %282 = inttoptr i64 %281 to ptr
   %283 = load i64, ptr %282, align 8
-  %284 = add i64 %279, %178
+  %284 = add i64 %278, %178
   %285 = inttoptr i64 %284 to ptr
   %286 = load i64, ptr %285, align 8
   %287 = icmp ne i64 %283, %286
   %288 = zext i1 %287 to i64
-  %289 = or i64 %278, %288
+  %289 = or i64 %279, %288
   br label %459
 290:
   br i1 %462, label %291, label %500
@@ -1155,9 +1155,9 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
 365:
   br i1 %38, label %366, label %399
 366:
-  %367 = phi i64 [ %396, %366 ], [ 0, %365 ]
-  %368 = phi i64 [ %397, %366 ], [ 0, %365 ]
-  %369 = shl nsw i64 %368, 3
+  %367 = phi i64 [ %397, %366 ], [ 0, %365 ]
+  %368 = phi i64 [ %396, %366 ], [ 0, %365 ]
+  %369 = shl nsw i64 %367, 3
   %370 = add nsw i64 %369, %128
   %371 = add nsw i64 %369, %178
   %372 = inttoptr i64 %370 to ptr
@@ -1184,8 +1184,8 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %393 = bitcast <4 x i1> %392 to i4
   %394 = icmp ne i4 %393, 0
   %395 = zext i1 %394 to i64
-  %396 = or i64 %367, %395
-  %397 = add nuw nsw i64 %368, 12
+  %396 = or i64 %368, %395
+  %397 = add nuw nsw i64 %367, 12
   %398 = icmp slt i64 %397, %37
   br i1 %398, label %366, label %399
 399:
@@ -1230,22 +1230,22 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %436 = zext i2 %435 to i64
   br label %437
 437:
-  %438 = phi i64 [ %436, %429 ], [ 0, %428 ]
-  %439 = phi i64 [ 16, %429 ], [ 0, %428 ]
+  %438 = phi i64 [ 16, %429 ], [ 0, %428 ]
+  %439 = phi i64 [ %436, %429 ], [ 0, %428 ]
   br i1 %36, label %450, label %440
 440:
-  %441 = add i64 %439, %128
+  %441 = add i64 %438, %128
   %442 = inttoptr i64 %441 to ptr
   %443 = load i64, ptr %442, align 8
-  %444 = add i64 %439, %178
+  %444 = add i64 %438, %178
   %445 = inttoptr i64 %444 to ptr
   %446 = load i64, ptr %445, align 8
   %447 = icmp ne i64 %443, %446
   %448 = zext i1 %447 to i64
-  %449 = or i64 %438, %448
+  %449 = or i64 %439, %448
   br label %450
 450:
-  %451 = phi i64 [ %427, %399 ], [ %449, %440 ], [ %438, %437 ]
+  %451 = phi i64 [ %427, %399 ], [ %449, %440 ], [ %439, %437 ]
   %452 = icmp eq i64 %451, 0
   br i1 %452, label %326, label %179
 453:
@@ -1256,7 +1256,7 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %458 = add nsw i64 %457, %204
   br i1 %32, label %212, label %269
 459:
-  %460 = phi i64 [ %268, %246 ], [ %289, %280 ], [ %278, %277 ]
+  %460 = phi i64 [ %268, %246 ], [ %289, %280 ], [ %279, %277 ]
   %461 = icmp eq i64 %460, 0
   %462 = or i1 %454, %461
   %463 = icmp eq i64 %456, %198

@@ -1,4 +1,4 @@
-; made from 29a4c308dbaa7c9b7b38bfd8d5c017ef04acef6719416ec12c236dc6f0e8640a
+; made from e0e45e10ac5f7cec9fb647aa51b9cfaddf63b97b60fedcf7028966ac6b83a92e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -55,9 +55,9 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %48 = icmp eq i8 %47, 0
   br i1 %48, label %49, label %62
 49:
-  %50 = phi i64 [ %60, %49 ], [ 0, %39 ]
-  %51 = phi i64 [ %53, %49 ], [ %41, %39 ]
-  %52 = add nsw i64 %51, 64
+  %50 = phi i64 [ %53, %49 ], [ %41, %39 ]
+  %51 = phi i64 [ %60, %49 ], [ 0, %39 ]
+  %52 = add nsw i64 %50, 64
   %53 = and i64 %52, %38
   %54 = add nsw i64 %53, %6
   %55 = inttoptr i64 %54 to ptr
@@ -65,7 +65,7 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %57 = shufflevector <16 x i32> %56, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
   %58 = icmp eq <8 x i32> %57, zeroinitializer
   %59 = bitcast <8 x i1> %58 to i8
-  %60 = add nuw nsw i64 %50, 1
+  %60 = add nuw nsw i64 %51, 1
   %61 = icmp eq i8 %59, 0
   br i1 %61, label %49, label %62
 62:
@@ -136,7 +136,7 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %116 = lshr i64 %192, %29
   %117 = sub nsw i64 %116, %95
   %118 = trunc i64 %116 to i1
-  %119 = select i1 %118, i64 %185, i64 %184
+  %119 = select i1 %118, i64 %184, i64 %185
   %120 = icmp ugt i64 %117, 1
   %121 = icmp eq i64 %119, 8
   %122 = select i1 %120, i1 true, i1 %121
@@ -152,9 +152,9 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %131 = icmp eq i8 %130, 0
   br i1 %131, label %132, label %145
 132:
-  %133 = phi i64 [ %143, %132 ], [ 0, %123 ]
-  %134 = phi i64 [ %136, %132 ], [ %124, %123 ]
-  %135 = add nsw i64 %134, 64
+  %133 = phi i64 [ %136, %132 ], [ %124, %123 ]
+  %134 = phi i64 [ %143, %132 ], [ 0, %123 ]
+  %135 = add nsw i64 %133, 64
   %136 = and i64 %135, %31
   %137 = add nsw i64 %136, %6
   %138 = inttoptr i64 %137 to ptr
@@ -162,7 +162,7 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %140 = shufflevector <16 x i32> %139, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
   %141 = icmp eq <8 x i32> %140, zeroinitializer
   %142 = bitcast <8 x i1> %141 to i8
-  %143 = add nuw nsw i64 %133, 1
+  %143 = add nuw nsw i64 %134, 1
   %144 = icmp eq i8 %142, 0
   br i1 %144, label %132, label %145
 145:
@@ -198,19 +198,19 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %173 = add i64 %171, %172
   %174 = inttoptr i64 %173 to ptr
   store i64 %192, ptr %174, align 8
-  %175 = add nsw i64 %117, %185
-  %176 = add i64 %184, 1
+  %175 = add nsw i64 %117, %184
+  %176 = add i64 %185, 1
   %177 = sub i64 %176, %117
   br label %178
 178:
   %179 = phi i64 [ %154, %145 ], [ %186, %169 ]
-  %180 = phi i64 [ %168, %145 ], [ %175, %169 ]
-  %181 = phi i64 [ %161, %145 ], [ %177, %169 ]
+  %180 = phi i64 [ %161, %145 ], [ %177, %169 ]
+  %181 = phi i64 [ %168, %145 ], [ %175, %169 ]
   %182 = icmp eq i64 %188, 8
   br i1 %182, label %194, label %183
 183:
-  %184 = phi i64 [ %105, %87 ], [ %181, %178 ]
-  %185 = phi i64 [ %114, %87 ], [ %180, %178 ]
+  %184 = phi i64 [ %114, %87 ], [ %181, %178 ]
+  %185 = phi i64 [ %105, %87 ], [ %180, %178 ]
   %186 = phi i64 [ 0, %87 ], [ %179, %178 ]
   %187 = phi i64 [ 0, %87 ], [ %188, %178 ]
   %188 = add nuw nsw i64 %187, 1
@@ -474,9 +474,9 @@ define i64 @lookup(ptr readonly %0, i64 %1, i64 %2) nounwind {
 220:
   br i1 %189, label %221, label %254
 221:
-  %222 = phi i64 [ %252, %221 ], [ 0, %220 ]
-  %223 = phi i64 [ %251, %221 ], [ 0, %220 ]
-  %224 = shl nsw i64 %222, 3
+  %222 = phi i64 [ %251, %221 ], [ 0, %220 ]
+  %223 = phi i64 [ %252, %221 ], [ 0, %220 ]
+  %224 = shl nsw i64 %223, 3
   %225 = add nsw i64 %224, %219
   %226 = add nsw i64 %224, %2
   %227 = inttoptr i64 %225 to ptr
@@ -503,8 +503,8 @@ define i64 @lookup(ptr readonly %0, i64 %1, i64 %2) nounwind {
   %248 = bitcast <4 x i1> %247 to i4
   %249 = icmp ne i4 %248, 0
   %250 = zext i1 %249 to i64
-  %251 = or i64 %223, %250
-  %252 = add nuw nsw i64 %222, 12
+  %251 = or i64 %222, %250
+  %252 = add nuw nsw i64 %223, 12
   %253 = icmp slt i64 %252, %170
   br i1 %253, label %221, label %254
 254:
@@ -542,19 +542,19 @@ define i64 @lookup(ptr readonly %0, i64 %1, i64 %2) nounwind {
   %284 = zext i2 %283 to i64
   br label %285
 285:
-  %286 = phi i64 [ 16, %278 ], [ 0, %277 ]
-  %287 = phi i64 [ %284, %278 ], [ 0, %277 ]
+  %286 = phi i64 [ %284, %278 ], [ 0, %277 ]
+  %287 = phi i64 [ 16, %278 ], [ 0, %277 ]
   br i1 %188, label %309, label %288
 288:
-  %289 = add i64 %286, %219
+  %289 = add i64 %287, %219
   %290 = inttoptr i64 %289 to ptr
   %291 = load i64, ptr %290, align 8
-  %292 = add i64 %286, %2
+  %292 = add i64 %287, %2
   %293 = inttoptr i64 %292 to ptr
   %294 = load i64, ptr %293, align 8
   %295 = icmp ne i64 %291, %294
   %296 = zext i1 %295 to i64
-  %297 = or i64 %287, %296
+  %297 = or i64 %286, %296
   br label %309
 298:
   %299 = add nsw i64 %210, -1
@@ -571,7 +571,7 @@ define i64 @lookup(ptr readonly %0, i64 %1, i64 %2) nounwind {
   %308 = and i64 %307, %175
   br label %198
 309:
-  %310 = phi i64 [ %276, %254 ], [ %297, %288 ], [ %287, %285 ]
+  %310 = phi i64 [ %276, %254 ], [ %297, %288 ], [ %286, %285 ]
   %311 = icmp eq i64 %310, 0
   br i1 %311, label %312, label %298
 312:
