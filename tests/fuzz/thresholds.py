@@ -27,9 +27,9 @@ DISK: Values = {
     f"{SEARCH}.partition.MAX_IDS": 3000,
 }
 GROWING: Values = {
-    "core.rooms.FIRST_ELEMENTS": 1,
-    "core.rooms.FIRST_MAGNITUDE": 1,
-    "core.rooms.FIRST_DEPTH": 1,
+    "core.typed.capacities.FIRST_ELEMENTS": 1,
+    "core.typed.capacities.FIRST_MAGNITUDE": 1,
+    "core.typed.capacities.FIRST_DEPTH": 1,
 }
 OPTIMISED: Values = {
     "engines.native.jit.compiled.SECONDS_PER_LINE": 0.0,
@@ -45,18 +45,21 @@ GROUPS: list[Values] = [
     {f"{SEARCH}.checkpoint.FIRST_SAVE_SECONDS": 0.0, f"{SEARCH}.checkpoint.CHUNK": 5},
     {f"{SEARCH}.search.RESTORE_CHUNK": 3, f"{SEARCH}.finished.PIECE_BYTES": 400},
     {"engines.native.carry.MIN_TRANSITIONS": 0},
-    {"engines.native.liveness.survey.FIRST_CAP": 1, "engines.native.liveness.survey.FIRST_ROOM": 1},
-    {"engines.native.judge.FIRST_ROOM": 1},
+    {
+        "engines.native.liveness.edge_collector.FIRST_CAP": 1,
+        "engines.native.liveness.edge_collector.FIRST_ROOM": 1,
+    },
+    {"engines.native.evaluator.FIRST_ROOM": 1},
     {"sizing.widening.TRIAL": Limits(max_states=5, max_memory=1 << 28)},
     {"sizing.trial.SIZING_LIMITS": Limits(max_states=3)},
     {"sizing.usage.CHUNK": 4},
-    {"stepping.scenarios.COMPILED_FROM": 0},
-    {"core.rooms.MAX_UNSIZED_SET": 2, "core.network.MAX_UNSIZED_SET": 2},
-    {"core.binder.FOLD_LIMIT": 0},
-    {"core.bind.MAX_BUILD_COST": 0},
-    {"core.pieces.MAX_ELEMENTS": 1},
-    {"core.layout.TABLE_LIMIT": 1, f"{CODE}.ranks.LISTED_RANKS": 1},
-    {"core.values.MIN_TRACKED_KEYS": 1, "core.sequences.MIN_TRACKED_LENGTH": 1},
+    {"checking.scenarios.COMPILED_FROM": 0},
+    {"core.typed.capacities.MAX_UNSIZED_SET": 2, "core.instantiate.network.MAX_UNSIZED_SET": 2},
+    {"core.instantiate.binder.FOLD_LIMIT": 0},
+    {"core.instantiate.bind.MAX_BUILD_COST": 0},
+    {"core.lower.footprints.MAX_ELEMENTS": 1},
+    {"core.lower.layout.TABLE_LIMIT": 1, f"{CODE}.ranks.LISTED_RANKS": 1},
+    {"core.typed.values.MIN_TRACKED_KEYS": 1, "core.typed.sequences.MIN_TRACKED_LENGTH": 1},
     {f"{CODE}.costs.{name}_BUDGET": 0 for name in ("EXPR", "QUORUM", "PREDICATE", "ACTION")},
     {f"{CODE}.symmetry.MAX_UNROLLED": 1, f"{CODE}.signatures.MAX_PAIRS": 0},
     {f"{CODE}.emit.UNROLLED_WORDS": 0},
@@ -69,8 +72,8 @@ GROUPS: list[Values] = [
         f"{CODE}.memos.MAX_KEY_SHARE": 1,
     },
     {f"{CODE}.predicates.{name}": 0 for name in ("ALWAYS_LINES", "STRAIGHT_LINES", "SPLIT_COST")},
-    {f"{CODE}.rounds.INTERRUPTIBLE": 1},
-    {"reduction.representatives.MAX_RENAMED": 0},
+    {f"{CODE}.iteration_bounds.INTERRUPTIBLE": 1},
+    {"engines.reduction.representatives.MAX_RENAMED": 0},
     {"engines.smt.terms.MASK_DOMAIN": 1},
     {"engines.smt.cells.MAX_CASES": 2},
     {"proving.lemmas.find.MAX_STATES": 10, "proving.lemmas.find.MAX_OTHER_STATES": 5},
@@ -88,15 +91,12 @@ def locate(name: str) -> tuple[object, str]:
 
 @contextmanager
 def lowered(values: Values) -> Iterator[None]:
-    """A threshold that an earlier release does not have is skipped."""
     for group in GROUPS if values else ():  # no module may copy a lowered value when it is imported
         for name in group:
             locate(name)
     with ExitStack() as patches:
         for name, value in values.items():
-            module, attribute = locate(name)
-            if hasattr(module, attribute):
-                patches.enter_context(patch.object(module, attribute, value))
+            patches.enter_context(patch.object(*locate(name), value))
         yield
 
 

@@ -98,9 +98,8 @@ class RefinementChecker:
             self.search.halt_with(code.halts)
             # kept alive: the search writes to their halt flags
             exploration.compiled.engines += code.engines
-        self.read = exploration.compiled.layout.mask(
-            v for s in program.actions[0].body for v in reads(s.value)
-        )  # type: ignore[attr-defined]
+        values = [s.value for s in program.actions[0].body]  # type: ignore[attr-defined]
+        self.read = exploration.compiled.layout.mask(v for value in values for v in reads(value))
 
     def counterexample(self) -> Trace | None:
         """A shortest behaviour whose last step the abstract spec does not allow."""

@@ -132,9 +132,10 @@ class LassoFinder:
             again = np.empty(len(todo), np.int32)
             at[g.AT] = at[g.REMAINING] = 0
             while status := CYCLE_KERNELS.mark_fair(
-                edges.parts, edges.firsts, edges.caller.q, marks, zone, low, edges.ends, targets, edges.turns, moves,
-                edges.permutations, members, bounds, count, here + 1, edges.ways.rows, edges.ways.slots, strong, fewest, frames,
-                pending, facts, exchanged, merged, edges.scratch, again, at,
+                edges.parts, edges.firsts, edges.caller.q, marks, zone, low, edges.ends, targets,
+                edges.turns, moves, edges.permutations, members, bounds, count, here + 1,
+                edges.ways.rows, edges.ways.slots, strong, fewest, frames, pending, facts,
+                exchanged, merged, edges.scratch, again, at,
             ):  # fmt: skip
                 self.search.check_halt(status == g.BUFFER_FULL)
                 edges.caller.enlarge(2 * int(at[g.NEED]))
