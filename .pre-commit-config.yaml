@@ -28,7 +28,13 @@ repos:
         name: generated docs
         entry: python tests/generate_docs.py
         language: system
-        files: ^(checker|impl|specs)/
+        files: ^(checker/|impl/|specs/|README.md)
+        pass_filenames: false
+      - id: generated-grammar
+        name: generated syntax highlighting
+        entry: python editors/grammar.py
+        language: system
+        files: ^(checker/spectrace/(language|core/typed/operators)/|editors/grammar.py)
         pass_filenames: false
       - id: generated-kernels
         name: generated kernels

@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 import typer
+from code_blocks import read_blocks, read_prose
 
 from spectrace.base.exits import Exit
 from spectrace.base.source import Source
@@ -24,13 +25,17 @@ DOCS = ROOT / "docs"
 PAGES = [
     ROOT / "README.md",
     ROOT / "CONTRIBUTING.md",
+    ROOT / "CHANGELOG.md",
+    ROOT / "tests" / "README.md",
     ROOT / "benchmarks" / "README.md",
     ROOT / "experiments" / "README.md",
     *sorted(DOCS.rglob("*.md")),
 ]
 
 
-@pytest.mark.parametrize("page", ["commands.md", "expressions.md", "protocols.md"])
+@pytest.mark.parametrize(
+    "page", ["reference/commands.md", "reference/expressions.md", "reference/protocols.md"]
+)
 def test_generated_parts_are_up_to_date(page: str) -> None:
     generate = runpy.run_path(str(ROOT / "tests" / "generate_docs.py"))
     assert (DOCS / page).read_text(encoding="utf-8") == generate["generated"](page), (
@@ -39,7 +44,7 @@ def test_generated_parts_are_up_to_date(page: str) -> None:
 
 
 def test_every_exit_code_is_explained() -> None:
-    text = (DOCS / "commands.md").read_text(encoding="utf-8")
+    text = (DOCS / "reference" / "commands.md").read_text(encoding="utf-8")
     assert [int(n) for n in re.findall(r"^\| (\d+) \|", text, flags=re.M)] == [
         int(code) for code in Exit
     ]
@@ -75,10 +80,8 @@ def test_pages_that_messages_name_exist() -> None:
 
 
 def specs_in(page: Path) -> list[str]:
-    """The whole specs among the indented blocks of a page."""
-    blocks = re.findall(r"(?:^(?:    .*)?\n)+", page.read_text(encoding="utf-8"), flags=re.M)
-    texts = ("\n".join(line[4:] for line in b.splitlines()) + "\n" for b in blocks)
-    return [t for t in texts if t.lstrip().startswith("protocol ")]
+    """The whole specs among the code blocks of a page."""
+    return [block.text for block in read_blocks(page) if block.spec_name]
 
 
 def test_specs_are_valid() -> None:
@@ -92,7 +95,7 @@ def test_specs_are_valid() -> None:
 
 def anchors(page: Path) -> set[str]:
     """The anchors of a page's headings, as a link gives them after `#`."""
-    heads = re.findall(r"^#+ (.+)$", page.read_text(encoding="utf-8"), flags=re.M)
+    heads = re.findall(r"^#+ (.+)$", read_prose(page), flags=re.M)
     return {re.sub(r"[^\w\- ]", "", head.lower()).replace(" ", "-") for head in heads}
 
 
@@ -116,8 +119,21 @@ def test_named_files_and_folders_exist(page: Path) -> None:
         assert (ROOT / name).exists(), name
 
 
-def test_every_page_is_in_the_table_of_pages() -> None:
-    """The README links to every page of the docs, except the individual decisions."""
-    linked = set(re.findall(r"\]\(([^)#:]+)\)", (ROOT / "README.md").read_text(encoding="utf-8")))
-    pages = {str(p.relative_to(ROOT)) for p in DOCS.rglob("*.md")}
-    assert {p for p in pages if "/decisions/0" not in p} <= linked
+def test_every_page_is_in_the_index() -> None:
+    """The index links to every page, and the list of decisions to every decision."""
+    linked = set()
+    for index in (DOCS / "index.md", DOCS / "decisions" / "README.md"):
+        targets = re.findall(r"\]\(([^)#:]+)\)", index.read_text(encoding="utf-8"))
+        linked |= {index, *((index.parent / target).resolve() for target in targets)}
+    assert set(DOCS.rglob("*.md")) <= linked
+
+
+def test_code_blocks_name_their_language() -> None:
+    for page in PAGES:
+        assert all(block.language for block in read_blocks(page)), page
+
+
+def test_the_diagram_in_the_readme_is_up_to_date() -> None:
+    generate = runpy.run_path(str(ROOT / "tests" / "generate_docs.py"))
+    committed = generate["DIAGRAM"].read_text(encoding="utf-8")
+    assert committed == generate["draw_readme_example"](), "run: python tests/generate_docs.py"

@@ -1,61 +1,111 @@
-"""The commands in the guides to proofs and refinements print what the guides show."""
+"""Follows the README, the tutorial and the guides as a reader would, and compares the output.
+
+Each page starts in an empty folder, and its code blocks are executed in order:
+
+- A whole spec is saved under its name, and a block with `title="FILE"` as FILE.
+- A `diff` block edits the file in its title.
+- The commands in a `console` block must print the lines below them. `…` matches any text.
+"""
 
 from __future__ import annotations
 
 import re
+import shlex
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
 
+import pytest
 from called import REPO, Command
+from code_blocks import read_blocks
 
-GUIDE = REPO / "docs" / "guides" / "from-a-bounded-check-to-a-proof.md"
-
-
-def plain(text: str) -> list[str]:
-    """The lines of an output, without empty lines, timing lines, and the times in tables."""
-    kept = (
-        line
-        for line in text.splitlines()
-        if line.strip() and not re.search(r"\d s: (encoded|compiled) in", line)
-    )
-    return [re.sub(r" +[\d.]+ s  ", "  ", line) for line in kept]
+DOCS = REPO / "docs"
+PAGES = [
+    page
+    for page in [REPO / "README.md", *sorted(DOCS.rglob("*.md"))]
+    if read_blocks(page, "console")
+]
 
 
-def test_each_command_prints_what_is_shown(cli: Command, tmp_path, monkeypatch) -> None:
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setenv("COLUMNS", "200")
-    blocks = re.findall(r"(?:^(?:    .*)?\n)+", GUIDE.read_text(encoding="utf-8"), flags=re.M)
-    spec = ""
-    typed = 0
-    for block in ("\n".join(line[4:] for line in b.strip("\n").splitlines()) for b in blocks):
-        if block.startswith("protocol"):
-            spec = block + "\n"
-        elif block.startswith("lemma"):
-            spec = spec.replace("\nreachable", f"\n{block}\nreachable")
-        elif block.startswith("$ spectrace"):
-            (tmp_path / "vote.spec").write_text(spec)
-            (tmp_path / "changed.spec").write_text(
-                spec.replace("require voted[a] == none", "require voted[a] != n")
-            )
-            first, *shown = block.splitlines()
-            found = plain(cli(*first.split()[2:]).out)
-            parts = "\n".join(plain("\n".join(shown))).split("…")
-            assert all(part.strip("\n") in "\n".join(found) for part in parts), block
-            assert len(parts) > 1 or plain("\n".join(shown)) in (found, []), block
-            typed += 1
-    assert typed == 8 and (tmp_path / "proof").is_dir()
+def apply_diff(text: str, diff: str) -> str:
+    """Applies the hunks of a diff, which are separated by `…`. Comments in `text` are ignored."""
+    lines = text.splitlines()
+    for hunk in diff.split(" …\n"):
+        old = [line[1:] for line in hunk.splitlines() if not line.startswith("+")]
+        new = [line[1:] for line in hunk.splitlines() if not line.startswith("-")]
+        code = [line.partition("#")[0].rstrip() for line in lines]
+        starts = [i for i in range(len(code)) if code[i : i + len(old)] == old]
+        assert len(starts) == 1, f"this hunk applies in {len(starts)} places:\n{hunk}"
+        lines[starts[0] : starts[0] + len(old)] = new
+    return "\n".join(lines) + "\n"
 
 
-def test_the_guide_to_refinements_shows_what_is_printed(
-    cli: Command, tmp_path, monkeypatch
+def run_command(command: str, cli: Command) -> str:
+    """Runs `spectrace …` or `python SCRIPT > FILE`, and returns what it prints."""
+    match shlex.split(command):
+        case ["spectrace", *arguments]:
+            outcome = cli(*arguments)
+            assert "error:" not in outcome.err, outcome.err
+            return outcome.out
+        case ["python", script, ">", file]:
+            Path(file).write_bytes(subprocess.check_output([sys.executable, script]))
+            return ""
+    raise AssertionError(f"cannot run `{command}`; use a `sh` block")
+
+
+def follow_page(page: Path, cli: Command) -> Iterator[tuple[str, str, str]]:
+    """Executes a page. Yields each command, the output that the page shows, and the real output."""
+    Path("traces").symlink_to(REPO / "traces")
+    for block in read_blocks(page):
+        if block.language == "console":
+            for entry in re.split(r"^\$ ", block.text, flags=re.M)[1:]:
+                command, _, shown = entry.partition("\n")
+                yield command, shown, run_command(command, cli)
+        elif block.language == "diff":
+            file = Path(block.title)
+            file.write_text(apply_diff(file.read_text("utf-8"), block.text), "utf-8")
+        elif block.title or block.spec_name:
+            Path(block.title or f"{block.spec_name}.spec").write_text(block.text, "utf-8")
+
+
+def normalise(output: str) -> str:
+    """Removes empty lines and what varies between runs: timings, and the path of the checkout."""
+    output = re.sub(r".*\d s: (encoded|compiled) in.*", "", output)
+    output = re.sub(r" +\d+\.\d+ s\b", " TIME", output)
+    output = re.sub(r"\(\S*/specs/", "(specs/", output)
+    return "\n".join(line for line in output.splitlines() if line.strip())
+
+
+def matches(shown: str, printed: str) -> bool:
+    parts = [re.escape(part.strip()) for part in normalise(shown).split("…")]
+    return re.fullmatch(".*".join(parts), normalise(printed).strip(), flags=re.S) is not None
+
+
+@pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
+def test_commands_print_what_the_page_shows(
+    page: Path, cli: Command, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    text = (REPO / "docs" / "guides" / "refine.md").read_text(encoding="utf-8")
-    block = r"(?:(?:    .*)?\n)+"
-    found = re.findall(
-        rf"^    (protocol first_vote\n{block}|\$ spectrace check.*\n{block})", text, flags=re.M
-    )
-    spec, shown = (re.sub("^    ", "", x, flags=re.M) for x in found)
-    (tmp_path / "first_vote.spec").write_text(spec)
-    file = r"\(\S*atomic_commit.spec\)"
-    printed = re.sub(file, "", cli("check", "first_vote.spec").out)
-    parts = re.sub(file, "", shown).split("\n", 1)[1].split("…\n")
-    assert len(parts) > 2 and all(part.strip() in printed for part in parts)
+    monkeypatch.setenv("COLUMNS", "200")
+    commands = 0
+    for command, shown, printed in follow_page(page, cli):
+        assert matches(shown, printed), f"$ {command}\n{printed}"
+        commands += 1
+    assert commands >= (2 if page.parent.name == "cookbook" else 1)
+    if page.stem == "prove":
+        assert commands == 8
+        assert (tmp_path / "proof").is_dir()
+
+
+def test_the_tutorial_and_every_recipe_are_followed() -> None:
+    recipes = list((DOCS / "how-to" / "cookbook").glob("*.md"))
+    assert recipes
+    assert {DOCS / "tutorial.md", DOCS / "how-to" / "refine.md", *recipes} <= set(PAGES)
+
+
+def test_omitted_text_does_not_hide_a_difference() -> None:
+    assert matches("a\n…\nc\n", "a\nb\nc\n")
+    assert not matches("c\n…\na\n", "a\nb\nc\n")
+    assert not matches("a\nc\n", "a\nb\nc\n")
+    assert not matches("a\n", "a\nb\n")

@@ -5,7 +5,9 @@ from __future__ import annotations
 import pytest
 from called import REPO, Command
 
-PROVE = (REPO / "docs" / "guides" / "prove.md").read_text(encoding="utf-8")
+from spectrace.tools.manual import read
+
+PROVE = (REPO / "docs" / "how-to" / "prove.md").read_text(encoding="utf-8")
 
 
 def test_all_pages_are_listed(cli: Command) -> None:
@@ -17,11 +19,25 @@ def test_all_pages_are_listed(cli: Command) -> None:
 
 
 @pytest.mark.parametrize(
-    "name", ["prove", "guides/prove.md", "../guides/prove.md", "docs/guides/prove.md"]
+    "name",
+    [
+        "prove",
+        "guides/prove.md",
+        "../how-to/prove.md",
+        "../guides/prove.md",
+        "docs/guides/prove.md",
+    ],
 )
 def test_a_page_by_name_or_link(cli: Command, name: str) -> None:
     assert cli("docs", name).out == PROVE
     assert cli("docs", name, "--json").json["text"] == PROVE
+
+
+def test_released_names_still_work() -> None:
+    names = (REPO / "tests" / "docs" / "pages_of_0.2.0.txt").read_text(encoding="utf-8").split()
+    assert "pictures" in names
+    for name in names:
+        assert read(name)[1].startswith("#"), name
 
 
 def test_one_section(cli: Command) -> None:

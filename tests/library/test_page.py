@@ -1,4 +1,4 @@
-"""The examples in docs/library.md and in the doc-strings of the library run."""
+"""The examples in the library reference and in the doc-strings of the library run."""
 
 from __future__ import annotations
 
@@ -9,11 +9,12 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from code_blocks import read_blocks
 
 import spectrace
 from spectrace_impl.runtime.store import client
 
-PAGE = Path(__file__).parents[2] / "docs" / "library.md"
+PAGE = Path(__file__).parents[2] / "docs" / "reference" / "library.md"
 FUNCTIONS = [name for name in spectrace.__all__ if inspect.isfunction(getattr(spectrace, name))]
 
 
@@ -43,7 +44,7 @@ def store(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_the_page(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
-    found = examples(PAGE.read_text(encoding="utf-8"))
+    found = [block.text for block in read_blocks(PAGE, "python")]
     assert len(found) >= 5
     names: dict[str, object] = {}
     for example in found:
@@ -54,7 +55,7 @@ def test_the_page(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 def files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The files that doc-strings name."""
     monkeypatch.chdir(tmp_path)
-    log = PAGE.parents[1] / "traces" / "two_phase_commit"
+    log = PAGE.parents[2] / "traces" / "two_phase_commit"
     (tmp_path / "binding.toml").write_text((log / "binding.toml").read_text())
     (tmp_path / "run.ndjson").write_text((log / "accepted" / "commit.ndjson").read_text())
     (tmp_path / "events.toml").write_text(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import tomllib
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -11,64 +12,66 @@ from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.report.document import TextDocument, document_from_lines
 
+# Folders that group the pages without being part of their names. `guides` is that of release 0.2.
+GROUPS = ("docs", "how-to", "reference", "internals", "guides")
+CODE_BLOCK_OR_HEADING = re.compile(r"^```.*?^```$|^(#+) ([^\n]+)$", flags=re.M | re.S)
+
 
 def pages() -> dict[str, Path]:
-    """The file of each page by its name.
-
-    Only the pages about single decisions have a `/` in their names.
-    """
+    """Returns the file of each page by name. Recipes and decisions have a `/` in their names."""
     folder = spec_files.HERE / "docs"
-    return dict(
-        sorted((_name(str(path.relative_to(folder))), path) for path in folder.rglob("*.md"))
-    )
+    files = {_to_name(path.relative_to(folder).as_posix()): path for path in folder.rglob("*.md")}
+    return dict(sorted(files.items()))
 
 
-def _name(path: str) -> str:
-    """`prove` for `guides/prove.md`, `decisions` for `decisions/README.md`; links between pages are
-    understood, too.
-    """
+def _to_name(path: str) -> str:
+    """Converts a path or link to a page name: `../how-to/prove.md` becomes `prove`."""
     parts = path.removesuffix(".md").split("/")
-    return "/".join(
-        part for part in parts if part not in ("", ".", "..", "docs", "guides", "README")
-    )
+    return "/".join(part for part in parts if part not in ("", ".", "..", "README", *GROUPS))
+
+
+def _follow_redirect(name: str, section: str) -> tuple[str, str]:
+    """Translates the name of a page or section of an earlier release."""
+    file = spec_files.HERE / "docs" / "redirects.toml"
+    redirects = tomllib.loads(file.read_text(encoding="utf-8")) if file.is_file() else {}
+    moved = redirects.get(name, {})
+    if section.lower() in moved:
+        name, _, section = moved[section.lower()].partition("#")
+    elif "" in moved:
+        name = moved[""].partition("#")[0]
+    return name, section
 
 
 def read(page: str) -> tuple[Path, str]:
-    """The file and the text of `PAGE`, or of one section for `PAGE#SECTION`.  Raises UsageError."""
-    name, _, section = page.partition("#")
-    known = pages()
-    path = known.get(_name(name))
-    if path is None:
-        raise UsageError(
-            f"there is no page called `{page}`",
-            suggest_name(_name(name), known) or "`spectrace docs` lists the pages",
-        )
-    text = path.read_text(encoding="utf-8")
-    return path, _section(text, section, page) if section else text
+    """Returns the file and text of `PAGE` or `PAGE#SECTION`. Raises UsageError if there is none."""
+    link, _, section = page.partition("#")
+    name, section = _follow_redirect(_to_name(link), section)
+    files = pages()
+    if name not in files:
+        hint = suggest_name(name, files) or "`spectrace docs` lists the pages"
+        raise UsageError(f"there is no page called `{page}`", hint)
+    text = files[name].read_text(encoding="utf-8")
+    return files[name], _extract_section(text, section, page) if section else text
 
 
-def _section(text: str, wanted: str, page: str) -> str:
-    """A heading and all below it, up to the next heading of its level or a higher one."""
-    found = list(_headings(text))
-    for i, (start, level, anchor) in enumerate(found):
+def _extract_section(text: str, wanted: str, page: str) -> str:
+    """Returns a heading and its text, up to the next heading of the same or a higher level."""
+    headings = list(_find_headings(text))
+    for i, (start, level, anchor) in enumerate(headings):
         if anchor == wanted.lower():
-            end = next((at for at, other, _ in found[i + 1 :] if other <= level), len(text))
-            return text[start:end].rstrip() + "\n"
-    anchors = [anchor for _, _, anchor in found]
-    raise UsageError(
-        f"there is no section `{page}`",
-        suggest_name(wanted, anchors) or f"its sections are {', '.join(anchors)}",
-    )
+            ends = (offset for offset, other, _ in headings[i + 1 :] if other <= level)
+            return text[start : next(ends, len(text))].rstrip() + "\n"
+    anchors = [anchor for _, _, anchor in headings]
+    hint = suggest_name(wanted, anchors) or f"its sections are {', '.join(anchors)}"
+    raise UsageError(f"there is no section `{page}`", hint)
 
 
-def _headings(text: str) -> Iterator[tuple[int, int, str]]:
-    """Where each heading begins, its level, and the anchor that Markdown gives it."""
-    for match in re.finditer(r"^(#+) (.+)$", text, flags=re.M):
-        yield (
-            match.start(),
-            len(match[1]),
-            re.sub(r"[^\w\- ]", "", match[2].lower()).replace(" ", "-"),
-        )
+def _find_headings(text: str) -> Iterator[tuple[int, int, str]]:
+    """Yields the offset, level and anchor of each heading outside code blocks."""
+    for match in CODE_BLOCK_OR_HEADING.finditer(text):
+        if match[1]:
+            anchor = re.sub(r"[^\w\- ]", "", match[2].lower()).replace(" ", "-")
+            yield match.start(), len(match[1]), anchor
 
 
 def title(path: Path) -> str:
@@ -79,8 +82,7 @@ def title(path: Path) -> str:
 
 @arguments.validate_arguments
 def docs(page: str | None = None) -> TextDocument:
-    """A page of the manual in Markdown, or one section for `PAGE#SECTION`; by default the list of
-    pages.
+    """Returns a page or `PAGE#SECTION` of the manual in Markdown; by default the list of pages.
 
         print(spectrace.docs("library#errors"))
         assert "library" in [entry["page"] for entry in spectrace.docs().data()["pages"]]

@@ -1,0 +1,89 @@
+# `mkdocs serve` previews the site, and `mkdocs build --strict` writes it to site/.
+site_name: spectrace
+site_description: A model checker for distributed protocols
+use_directory_urls: false
+hooks: [tests/docs_site.py]  # adds the pages outside docs/
+
+theme:
+  name: material
+  font: false  # load nothing from other hosts
+  features: [navigation.tabs, navigation.footer, content.code.copy, search.highlight]
+
+markdown_extensions:
+  - pymdownx.highlight
+  - pymdownx.superfences
+  - toc:
+      permalink: true
+      slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}  # as on GitHub
+
+exclude_docs: /redirects.toml
+not_in_nav: |
+  /decisions/0*.md
+  /specs/
+  /tests/
+  /impl/
+
+validation:
+  omitted_files: warn
+  absolute_links: warn
+  unrecognized_links: warn
+  anchors: warn
+
+nav:
+  - Home: index.md
+  - Tutorial: tutorial.md
+  - How-to:
+      - Check a spec:
+          - how-to/counterexamples.md
+          - how-to/explore.md
+          - how-to/scenario.md
+          - how-to/liveness.md
+          - how-to/refine.md
+          - how-to/prove.md
+          - how-to/weaken.md
+          - how-to/long-runs.md
+          - how-to/several-machines.md
+      - Check an implementation:
+          - how-to/validate.md
+          - how-to/extract.md
+          - how-to/linearizable.md
+          - how-to/real-systems.md
+      - Run and measure:
+          - how-to/run.md
+          - how-to/compare.md
+          - how-to/choosing.md
+          - how-to/sweep.md
+      - Set up tools:
+          - how-to/test.md
+          - how-to/editors.md
+          - how-to/mcp.md
+      - Cookbook:
+          - how-to/cookbook/cache.md
+          - how-to/cookbook/job-queue.md
+          - how-to/cookbook/leader-lease.md
+          - how-to/cookbook/outbox.md
+          - how-to/cookbook/payment.md
+          - how-to/cookbook/pipeline.md
+          - how-to/cookbook/saga.md
+          - how-to/cookbook/time.md
+  - Reference:
+      - reference/language.md
+      - reference/expressions.md
+      - reference/semantics.md
+      - reference/commands.md
+      - reference/library.md
+      - reference/bindings.md
+      - reference/audit.md
+      - reference/protocols.md
+      - reference/comparison.md
+      - Benchmarks: benchmarks/README.md
+      - Experiments: experiments/README.md
+      - Changelog: CHANGELOG.md
+  - Internals:
+      - Contributing: CONTRIBUTING.md
+      - architecture.md
+      - internals/add-an-operator.md
+      - internals/add-a-protocol.md
+      - internals/add-a-command.md
+      - internals/proofs.md
+      - Design decisions: decisions/README.md

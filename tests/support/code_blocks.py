@@ -1,0 +1,41 @@
+"""Reads the fenced code blocks of Markdown pages, for tests that run the examples in the docs."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from pathlib import Path
+from textwrap import dedent
+
+FENCE = re.compile(r"^( *)```(?P<language>\w*)(?P<options>.*)\n(?P<text>(?:.*\n)*?)\1```$", re.M)
+
+
+@dataclass(frozen=True)
+class Block:
+    """A fenced code block."""
+
+    language: str
+    text: str
+    title: str | None
+    """The file that the block belongs to, from `title="NAME"` after the language."""
+
+    @property
+    def spec_name(self) -> str | None:
+        """The name of the protocol, if the block is a whole spec."""
+        header = re.match(r"protocol (\w+)\n", self.text)
+        return header[1] if header and self.language == "spectrace" else None
+
+
+def read_blocks(page: Path, language: str | None = None) -> list[Block]:
+    """Returns the code blocks of a page, optionally only those in one language."""
+    blocks = []
+    for fence in FENCE.finditer(page.read_text(encoding="utf-8")):
+        title = re.search(r'title="(.+?)"', fence["options"])
+        if language in (None, fence["language"]):
+            blocks.append(Block(fence["language"], dedent(fence["text"]), title and title[1]))
+    return blocks
+
+
+def read_prose(page: Path) -> str:
+    """Returns the text of a page without its code blocks."""
+    return FENCE.sub("", page.read_text(encoding="utf-8"))
