@@ -5,17 +5,19 @@ use_directory_urls: false
 hooks: [tests/docs_site.py]  # adds the pages outside docs/
 
 theme:
-  name: material
-  font: false  # load nothing from other hosts
-  features: [navigation.tabs, navigation.footer, content.code.copy, search.highlight]
+  name: readthedocs
+  highlightjs: false  # Pygments highlights the code, so nothing is loaded from other hosts
 
 markdown_extensions:
-  - pymdownx.highlight
+  - pymdownx.highlight:
+      noclasses: true
+      auto_title: false
   - pymdownx.superfences
   - toc:
       permalink: true
       slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}  # as on GitHub
 
+extra_css: [site.css]
 exclude_docs: /redirects.toml
 not_in_nav: |
   /decisions/0*.md
