@@ -1,7 +1,7 @@
 """Keeps the import paths of earlier releases working.
 
-`import spectrace` installs the finder.  `spectrace.pth` asks it for `checker`, the name of the
-library in 0.1, when a program imports that.  The finder comes first in `sys.meta_path`, because an
+`import spectrace` installs the finder. `spectrace.pth` asks it for `checker`, the name of the
+library in 0.1, when a program imports that. The finder comes first in `sys.meta_path`, because an
 upgrade leaves cache folders with the old names, which Python would take for packages.
 """
 

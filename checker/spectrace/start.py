@@ -7,8 +7,9 @@ Ctrl-C is blocked until the imports are done and the command line can handle it.
 import os  # `os` and `sys` are imported before this file, whatever is on the path
 import sys
 
-HERE = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-FOREIGN = {os.path.abspath(p) for p in os.environ.get("PYTHONPATH", "").split(os.pathsep)} - {HERE}
+SOURCE_ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+PYTHONPATH = os.environ.get("PYTHONPATH", "").split(os.pathsep)
+FOREIGN = {os.path.abspath(folder) for folder in PYTHONPATH} - {SOURCE_ROOT}
 sys.path.sort(key=lambda p: os.path.abspath(p) in FOREIGN)
 
 import gc  # noqa: E402
@@ -28,6 +29,6 @@ def main() -> NoReturn:
     if not is_supported():
         sys.exit(f"error: {USE_WSL}")
     signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})  # `spectrace.cli.run` unblocks it
-    from spectrace.cli import main as rest
+    from spectrace import cli
 
-    rest()
+    cli.main()

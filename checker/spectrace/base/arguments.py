@@ -1,8 +1,8 @@
-"""Checks of the arguments of the library, which the command line shares.
+"""Validation of the arguments of the library, which the command line shares.
 
-`@checked` checks types, by the annotations of a function.  The other functions check ranges.  They
-take arguments by keyword, and the keyword names the flag in errors: `max_states` is `--max-states`.
-`None` means that the argument was not given.
+`@validate_arguments` checks types, by the annotations of a function. The other functions check
+ranges. They take arguments by keyword, and the keyword names the flag in errors: `max_states` is
+`--max-states`. `None` means that the argument was not given.
 """
 
 from __future__ import annotations
@@ -17,7 +17,18 @@ from functools import cache, wraps
 from math import isnan
 from pathlib import Path
 from types import NoneType, UnionType
-from typing import Annotated, Any, Literal, ParamSpec, TextIO, TypeVar, Union, get_args, get_origin
+from typing import (
+    Annotated,
+    Any,
+    Literal,
+    ParamSpec,
+    TextIO,
+    TypeVar,
+    Union,
+    cast,
+    get_args,
+    get_origin,
+)
 
 from spectrace.base.exits import UsageError, system_error
 from spectrace.base.thread_stack import with_deep_stack
@@ -53,97 +64,83 @@ def suggest_name(name: str, known: Iterable[str]) -> str | None:
 
 
 def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
-    """Decorates a public function, so that a mistake of its caller raises an `Error`.
+    """Decorates a public function, so that it raises an `Error` if its caller is at fault.
 
     Each argument is converted to the type of its annotation (see `_convert`), or raises
-    WrongArgument.  `None` stands for the default, unless that is True or the annotation allows
-    None.  An OSError becomes an `Error` that is still an OSError,
-    and so does a Mistake that was raised in its place or `from` it.
-    Annotations are only evaluated for arguments that differ from their defaults.
+    InvalidArgumentError. `None` stands for the default, unless that is True or the annotation
+    allows None. An OSError becomes an `Error` that is still an OSError, and so does a UsageError
+    that was raised in its place or `from` it.
     """
-    signature = cache(lambda: inspect.signature(function))
+    signature = cache(lambda: evaluate_signature(function))
 
     @wraps(function)
     @with_deep_stack
     def call(*args: P.args, **kwargs: P.kwargs) -> R:
+        parameters = signature().parameters
         try:
             bound = signature().bind(*args, **kwargs)
-        except TypeError as why:
-            known = signature().parameters
-            hint = next((suggest_name(name, known) for name in kwargs if name not in known), None)
-            raise InvalidArgumentError(f"{function.__qualname__}(): {why}", hint) from None
+        except TypeError as error:
+            unknown = [name for name in kwargs if name not in parameters]
+            hint = suggest_name(unknown[0], parameters) if unknown else None
+            raise InvalidArgumentError(f"{function.__qualname__}(): {error}", hint) from None
         for name, value in bound.arguments.items():
-            bound.arguments[name] = _argument(function, bound.signature.parameters, name, value)
+            bound.arguments[name] = _convert_parameter(parameters, name, value)
         callers_error = sys.exception()
         try:
             return function(*bound.args, **bound.kwargs)
-        except UsageError as why:
-            cause = why.__cause__ or (why.__context__ if why.__suppress_context__ else None)
-            if (
-                type(why) is not UsageError
-                or not isinstance(cause, OSError)
-                or cause is callers_error
-            ):
+        except UsageError as error:
+            cause = error.__cause__ or (error.__context__ if error.__suppress_context__ else None)
+            is_from_system = isinstance(cause, OSError) and cause is not callers_error
+            if type(error) is not UsageError or not is_from_system:
                 raise
-            error = system_error(cause, why.text, why.hint)
-            error.kind = why.kind
-            raise error.with_traceback(why.__traceback__) from None
-        except OSError as why:
-            if why.errno is None:  # it is not from a system call
+            converted = system_error(cast(OSError, cause), error.text, error.hint)
+            converted.kind = error.kind
+            raise converted.with_traceback(error.__traceback__) from None
+        except OSError as error:
+            if error.errno is None:  # it is not from a system call
                 raise
-            raise system_error(why) from why
+            raise system_error(error) from error
 
     return call
 
 
-def _argument(
-    function: Callable[..., Any], parameters: Mapping[str, inspect.Parameter], name: str, value: Any
-) -> Any:
-    """The value of one parameter, converted.  Raises InvalidArgumentError."""
+def _convert_parameter(parameters: Mapping[str, inspect.Parameter], name: str, value: Any) -> Any:
+    """Converts the value of one parameter. Raises InvalidArgumentError."""
     parameter = parameters[name]
     default = parameter.default
-    if (
-        value is default
-        or parameter.annotation is parameter.empty
-        or parameter.kind is parameter.VAR_KEYWORD
-    ):
+    kind = parameter.annotation
+    if value is default or kind is parameter.empty or parameter.kind is parameter.VAR_KEYWORD:
         return value
-    kind = _evaluated(function, parameter.annotation)
     try:
         if parameter.kind is parameter.VAR_POSITIONAL:
             return tuple(convert_argument(name, x, kind) for x in value)
         return convert_argument(name, value, kind)
-    except InvalidArgumentError as why:
-        # for a switch it could also mean False
+    except InvalidArgumentError as error:
+        # For a switch that is on by default, None could also mean False.
         if value is None and default is not parameter.empty and default is not True:
             return default
         # such as progress=False, or sizes=()
         if isinstance(value, bool | tuple | list) and not value and not default:
             return default
         if "sizes" in parameters and name in ("instance", "protocols", "steps"):
-            sizes = next(
-                (
-                    x
-                    for x in (value if isinstance(value, tuple) else [value])
-                    if isinstance(x, Mapping)
-                ),
-                None,
-            )
-            why.hint = why.hint if sizes is None else f"did you mean sizes={reprlib.repr(sizes)}?"
+            values = value if isinstance(value, tuple) else [value]
+            mappings = [x for x in values if isinstance(x, Mapping)]
+            if mappings:
+                error.hint = f"did you mean sizes={reprlib.repr(mappings[0])}?"
         raise
 
 
 def convert_argument(name: str, value: Any, kind: Any) -> Any:
-    """An argument as a value of the type `kind`.  Raises InvalidArgumentError."""
-    found = _convert(value, kind)
-    if found is not _NO_FIT:
-        return found
+    """An argument as a value of the type `kind`. Raises InvalidArgumentError."""
+    converted = _convert(value, kind)
+    if converted is not _NO_FIT:
+        return converted
     choices = [
         x for option in _options(kind) if get_origin(option) is Literal for x in get_args(option)
     ]
     if choices and isinstance(value, str):
         check_choices(choices, **{name: value})
-    raise InvalidArgumentError(f"{name}={reprlib.repr(value)}: it takes {_described(kind)}")
+    raise InvalidArgumentError(f"{name}={reprlib.repr(value)}: it takes {_describe(kind)}")
 
 
 _NO_FIT: Any = object()
@@ -170,8 +167,8 @@ def _convert(value: Any, kind: Any) -> Any:
     if isinstance(value, Mapping):
         options = [x for x in options if get_origin(x) in (Mapping, dict)] or options
     for option in options:
-        if (found := _convert_to_one(value, option)) is not _NO_FIT:
-            return found
+        if (converted := _convert_to_one(value, option)) is not _NO_FIT:
+            return converted
     return _NO_FIT
 
 
@@ -180,49 +177,17 @@ def _convert_to_one(value: Any, kind: Any) -> Any:
     origin = get_origin(kind) or kind
     parts = get_args(kind)
     if origin in (Mapping, dict) and parts:
-        if not isinstance(value, Mapping):
-            return _NO_FIT
-        keys = _convert_all(value.keys(), parts[0])
-        values = _convert_all(value.values(), parts[1])
-        return (
-            _NO_FIT
-            if keys is _NO_FIT or values is _NO_FIT
-            else dict(zip(keys, values, strict=True))
-        )
+        return _convert_mapping(value, *parts)
     if origin is tuple and parts and ... not in parts:
-        if not isinstance(value, tuple | list) or len(value) != len(parts):
-            return _NO_FIT
-        items = tuple(map(_convert, value, parts))
-        return _NO_FIT if any(x is _NO_FIT for x in items) else items
+        return _convert_tuple(value, parts)
     if origin in (Iterable, Sequence, list) and parts:
-        if isinstance(value, range) and parts[0] is int:  # it may be too long for a list
-            return value
-        if (
-            not isinstance(value, Iterable)
-            or isinstance(value, bytes)
-            or (isinstance(value, Mapping) and origin is not Iterable)
-        ):
+        if isinstance(value, Mapping) and origin is not Iterable:
             return _NO_FIT
-        return _convert_all([value] if isinstance(value, str) else value, parts[0])
+        return _convert_list(value, parts[0])
     if origin is bool:
         return bool(value) if isinstance(value, int) and value in (0, 1) else _NO_FIT
     if origin in (int, float):
-        # Fraction, Decimal
-        if (
-            origin is float
-            and not isinstance(value, int | float)
-            and hasattr(value, "as_integer_ratio")
-        ):
-            return float(value)
-        if isinstance(value, bool) or not isinstance(value, int | float):
-            return _NO_FIT
-        return (
-            value
-            if origin is float
-            else int(value)
-            if isinstance(value, int) or value.is_integer()
-            else _NO_FIT
-        )
+        return _convert_number(value, origin)
     if origin is Literal:
         fits = isinstance(value, str | int) and value in parts
     elif origin is TextIO:
@@ -234,14 +199,51 @@ def _convert_to_one(value: Any, kind: Any) -> Any:
     return value if fits else _NO_FIT
 
 
+def _convert_mapping(value: Any, key_kind: Any, value_kind: Any) -> Any:
+    if not isinstance(value, Mapping):
+        return _NO_FIT
+    keys = _convert_all(value.keys(), key_kind)
+    values = _convert_all(value.values(), value_kind)
+    if keys is _NO_FIT or values is _NO_FIT:
+        return _NO_FIT
+    return dict(zip(keys, values, strict=True))
+
+
+def _convert_tuple(value: Any, kinds: tuple[Any, ...]) -> Any:
+    if not isinstance(value, tuple | list) or len(value) != len(kinds):
+        return _NO_FIT
+    items = tuple(map(_convert, value, kinds))
+    return _NO_FIT if any(x is _NO_FIT for x in items) else items
+
+
+def _convert_list(value: Any, kind: Any) -> Any:
+    if isinstance(value, range) and kind is int:  # it may be too long for a list
+        return value
+    if not isinstance(value, Iterable) or isinstance(value, bytes):
+        return _NO_FIT
+    return _convert_all([value] if isinstance(value, str) else value, kind)
+
+
+def _convert_number(value: Any, kind: type) -> Any:
+    if isinstance(value, bool):
+        return _NO_FIT
+    if not isinstance(value, int | float):
+        is_rational = hasattr(value, "as_integer_ratio")  # Fraction, Decimal
+        return float(value) if kind is float and is_rational else _NO_FIT
+    if kind is float:
+        return value
+    return int(value) if isinstance(value, int) or value.is_integer() else _NO_FIT
+
+
 def _convert_all(values: Iterable[Any], kind: Any) -> Any:
     """A list of the converted values, or _NO_FIT."""
-    found = []
+    items = []
     for value in values:
-        found.append(_convert(value, kind))
-        if found[-1] is _NO_FIT:
+        item = _convert(value, kind)
+        if item is _NO_FIT:
             return _NO_FIT
-    return found
+        items.append(item)
+    return items
 
 
 def _is_file_name(path: str | os.PathLike[Any]) -> bool:
@@ -252,7 +254,7 @@ def _is_file_name(path: str | os.PathLike[Any]) -> bool:
 
 
 def _options(kind: Any) -> list[Any]:
-    """The members of a union, or a list of just this type if it is no union."""
+    """The members of a union; for any other type, a list of just that type."""
     if get_origin(kind) is Annotated:
         return _options(get_args(kind)[0])
     return list(get_args(kind)) if get_origin(kind) in (Union, UnionType) else [kind]
@@ -268,11 +270,10 @@ _WORDS = {
 }
 
 
-def _described(kind: Any) -> str:
+def _describe(kind: Any) -> str:
     """A type in words."""
-    options = _options(kind)
     words = list[str]()
-    for option in options:
+    for option in _options(kind):
         origin = get_origin(option) or option
         parts = get_args(option)
         if origin is Literal:
@@ -281,39 +282,37 @@ def _described(kind: Any) -> str:
             words += _WORDS[origin].split(", ")
         elif origin is TextIO:
             words.append("an open file")
-        elif origin in (Mapping, dict, Iterable, Sequence, list, tuple):
-            inner = (
-                ": ".join(map(_described, parts))
-                if origin in (Mapping, dict)
-                else ", ".join(map(_described, parts))
-            )
-            name = "dict" if origin in (Mapping, dict) else "tuple" if origin is tuple else "list"
-            words.append(
-                f"a {name} ({inner})"
-                if parts and object not in parts and Any not in parts
-                else f"a {name}"
-            )
+        elif origin in (Mapping, dict):
+            words.append(_describe_container("dict", parts, ": "))
+        elif origin is tuple:
+            words.append(_describe_container("tuple", parts, ", "))
+        elif origin in (Iterable, Sequence, list):
+            words.append(_describe_container("list", parts, ", "))
         elif origin is not NoneType:
-            words.append(f"{'an' if origin.__name__[0] in 'AEIOU' else 'a'} {origin.__name__}")
-    return _listed(words, "or")
+            article = "an" if origin.__name__[0] in "AEIOU" else "a"
+            words.append(f"{article} {origin.__name__}")
+    return _join_words(words, "or")
 
 
-def _listed(words: list[str], conjunction: str) -> str:
+def _describe_container(name: str, parts: tuple[Any, ...], separator: str) -> str:
+    if not parts or object in parts or Any in parts:
+        return f"a {name}"
+    return f"a {name} ({separator.join(map(_describe, parts))})"
+
+
+def _join_words(words: list[str], conjunction: str) -> str:
     return f"{', '.join(words[:-1])} {conjunction} {words[-1]}" if words[1:] else "".join(words)
 
 
 class _NotImported(type):
-    """Stands for a class that a module imports only for type checkers.
+    """Stands for a class that is imported only for type checkers. Values match it by name."""
 
-    Values are matched by the name of their class.
-    """
+    def __getitem__(cls, _: object) -> type:
+        return cls  # the arguments of a generic class are not checked
 
 
 class _Names(dict[str, Any]):
-    """The namespace in which the annotations of a module are evaluated.
-
-    An unknown name becomes a `_NotImported` class.
-    """
+    """The namespace of annotations, in which an unknown name is a `_NotImported` class."""
 
     def __init__(self, module: dict[str, Any]) -> None:
         self.module = module
@@ -322,14 +321,9 @@ class _Names(dict[str, Any]):
         return self.module.get(name) or getattr(builtins, name, None) or _NotImported(name, (), {})
 
 
-@cache
-def _evaluated(function: Callable[..., Any], annotation: Any) -> Any:
-    """The type that an annotation names.  Unlike `typing.get_type_hints`, this needs no imports."""
-    return (
-        eval(annotation, {}, _Names(function.__globals__))
-        if isinstance(annotation, str)
-        else annotation
-    )
+def evaluate_signature(function: Callable[..., Any]) -> inspect.Signature:
+    """The signature with types as annotations, without importing what they name."""
+    return inspect.signature(function, eval_str=True, locals=_Names(function.__globals__))
 
 
 # ── values ──
@@ -351,16 +345,16 @@ def check_choices(known: Iterable[str], **given: str) -> None:
     names = list(known)
     for name, value in given.items():
         if value not in names:
-            there = f"there {'are' if names[1:] else 'is'} {_listed(names, 'and')}"
+            there = f"there {'are' if names[1:] else 'is'} {_join_words(names, 'and')}"
             raise InvalidArgumentError(
                 f"{_flag(name)} {value}: {there}", suggest_name(value, names)
             )
 
 
 def validate_seconds(over: bool = False, **given: float | None) -> float | None:
-    """The value of a single argument that is a time in seconds.
+    """Validates a single argument that is a time in seconds. Raises InvalidArgumentError.
 
-    `over`: allow 0 or less.  Raises InvalidArgumentError.
+    over: allow 0 or less, for a time limit that has already passed.
     """
     ((name, value),) = given.items()
     if (value := convert_argument(name, value, float | None)) is None:
@@ -374,17 +368,17 @@ def validate_seconds(over: bool = False, **given: float | None) -> float | None:
 
 
 def validate_paths(**given: str | Path | Iterable[str | Path]) -> list[str]:
-    """The value of a single argument that is one file or several, as a list of names.
+    """Validates a single argument that is one file or several, and returns their names.
 
     Raises InvalidArgumentError.
     """
     ((name, value),) = given.items()
-    found = [value] if isinstance(value, str | Path) else list(value)
-    if not found:
+    paths = [value] if isinstance(value, str | Path) else list(value)
+    if not paths:
         raise InvalidArgumentError(
             f"{name}={value!r}: it takes the path of a file, or a list of paths"
         )
-    return [str(x) for x in found]
+    return [str(x) for x in paths]
 
 
 def choose_seed(seed: int | None) -> int:

@@ -1,8 +1,8 @@
 """Limits on time and memory, for any code in a block.
 
 In the main thread an alarm signal raises `TimeLimitExceeded` or `MemoryLimitExceeded` in the
-running Python code.  Native searches and solvers have their own time-outs; in other threads only
-those apply.  Blocks can be nested: all limits hold, with one timer.
+running Python code. Native searches and solvers have their own timeouts; in other threads only
+those apply. Blocks can be nested: all limits hold, with one timer.
 
 Where an exception would do harm or be swallowed, it is deferred: the alarm comes again shortly, and
 the end of the block raises what is still deferred.
@@ -18,14 +18,15 @@ import threading
 import time
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
-from dataclasses import dataclass
-from inspect import CO_GENERATOR
+from inspect import CO_GENERATOR, currentframe
+from itertools import islice
 from pathlib import Path
 from types import FrameType
 
 from spectrace.base.exits import Error, Exit
+from spectrace.base.fast_dataclass import dataclass
 
-RETRY_SECONDS = 0.02  # until the next alarm, if the block goes on after its limit
+RETRY_SECONDS = 0.02  # until the next alarm, if the block continues after its limit
 DEFER_SECONDS = 0.0005  # until the next alarm, if this one could not raise its exception
 MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 
@@ -33,7 +34,7 @@ MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 SWALLOWING = ("__del__", "cb", "__set_name__")
 # these do reference counting of C objects
 REFCOUNTING = ("z3", "llvmlite", "spectrace.engines.smt.direct")
-# Never raise inside these packages.  Python also ignores exceptions in the callbacks of weak
+# Never raise inside these packages. Python also ignores exceptions in the callbacks of weak
 # references.
 # A module whose import has failed may be impossible to import again.
 PROTECTED = (
@@ -50,7 +51,7 @@ class TimeLimitExceeded(Error):
     kind = "time"
 
     def __init__(self) -> None:
-        super().__init__("the time limit came before there was anything to look at")
+        super().__init__("time limit reached before the search started")
 
     def __reduce__(self) -> tuple[object, ...]:
         return type(self), ()
@@ -63,7 +64,7 @@ class MemoryLimitExceeded(Error):
     kind = "memory"
 
     def __init__(self) -> None:
-        super().__init__("the limit on memory came before there was anything to look at")
+        super().__init__("memory limit reached before the search started")
 
     def __reduce__(self) -> tuple[object, ...]:
         return type(self), ()
@@ -71,12 +72,16 @@ class MemoryLimitExceeded(Error):
 
 @dataclass(eq=False)
 class BlockLimits:
-    """The limits of one block: a time (of `time.perf_counter`), and a number of bytes."""
+    """The limits of one block."""
 
     end: float | None
+    """A time of `time.perf_counter`."""
     memory: int | None
-    owner: FrameType | None  # the function that the block is in
+    """Bytes, for the whole process."""
+    owner: FrameType | None
+    """The function that the block is in."""
     deferred: TimeLimitExceeded | MemoryLimitExceeded | None = None
+    """An error that could not be raised yet."""
 
 
 ACTIVE_LIMITS: list[BlockLimits] = []  # the limits that hold now, the outermost first
@@ -84,22 +89,21 @@ DEFERRED_INTERRUPTS: list[KeyboardInterrupt] = []
 
 
 def seconds_left(end: float | None) -> float:
-    """Seconds until `end`.  Raises TimeLimitExceeded."""
+    """Seconds until `end`. Raises TimeLimitExceeded."""
     if end is None:
         return float("inf")
-    found = end - time.perf_counter()
-    if found <= 0:
+    remaining = end - time.perf_counter()
+    if remaining <= 0:
         raise TimeLimitExceeded
-    return found
+    return remaining
 
 
 def cap_timeout(end: float | None, seconds: float | None) -> float | None:
-    """`seconds` (None: unlimited), capped at the time left until `end`.
-
-    Raises TimeLimitExceeded.
-    """
-    rest = seconds_left(end)
-    return seconds if end is None else rest if seconds is None else min(rest, seconds)
+    """`seconds` (None: unlimited), capped at the time until `end`. Raises TimeLimitExceeded."""
+    if end is None:
+        return seconds
+    remaining = seconds_left(end)
+    return remaining if seconds is None else min(remaining, seconds)
 
 
 def enforce_deadline(end: float | None) -> AbstractContextManager[None]:
@@ -109,31 +113,32 @@ def enforce_deadline(end: float | None) -> AbstractContextManager[None]:
 
 @contextmanager
 def enforce_limits(end: float | None, memory: int | None) -> Iterator[None]:
-    """Raises TimeLimitExceeded in the block at the time `end`, and Full when the process uses more
-    than `memory` bytes.
+    """Interrupts the block at the time `end`, or when the process uses more than `memory` bytes.
+
+    Raises TimeLimitExceeded, MemoryLimitExceeded.
     """
     seconds_left(end)
     if (end is None and memory is None) or not _can_set_alarms():
         yield
         return
-    watch = BlockLimits(end, memory, _owner_of_block())
+    limits = BlockLimits(end, memory, _owner_of_block())
     with _handling_alarms():
-        ACTIVE_LIMITS.append(watch)
+        ACTIVE_LIMITS.append(limits)
         try:
             _set_timer()
             yield
         finally:
-            # An alarm may come between any two lines.  It raises nothing here, because contextlib
+            # An alarm may come between any two lines. It raises nothing here, because contextlib
             # is protected.
-            ACTIVE_LIMITS.remove(watch)
+            ACTIVE_LIMITS.remove(limits)
             _raise_deferred_interrupt()
-    if watch.deferred:
-        raise watch.deferred
+    if limits.deferred:
+        raise limits.deferred
 
 
 def _owner_of_block() -> FrameType | None:
     """The innermost frame that stays on the stack while a block that is being entered runs."""
-    for frame in _callers(sys._getframe(1)):
+    for frame in islice(_callers(currentframe()), 1, None):
         is_generator = frame.f_code.co_flags & CO_GENERATOR
         if not is_generator and frame.f_globals.get("__name__") != "contextlib":
             return frame
@@ -160,9 +165,7 @@ def _handling_alarms() -> Iterator[None]:
 
 @contextmanager
 def suspend_limits() -> Iterator[None]:
-    """Suspends all limits, for a block that starts processes or threads and has its own
-    timeouts.
-    """
+    """Suspends all limits, for a block that starts processes or threads."""
     if not _can_set_alarms():
         yield
         return
@@ -177,9 +180,7 @@ def suspend_limits() -> Iterator[None]:
 
 
 def memory_in_use() -> int:
-    """The memory that the process uses, in bytes; on systems without /proc, the most that it ever
-    used.
-    """
+    """The bytes that the process uses; on systems without /proc, its peak."""
     with suppress(OSError, ValueError, IndexError):
         return int(Path("/proc/self/statm").read_text(encoding="ascii").split()[1]) * os.sysconf(
             "SC_PAGE_SIZE"
@@ -203,19 +204,21 @@ def _can_set_alarms() -> bool:
 
 def _set_timer() -> None:
     """Sets the alarm for the earliest limit, or cancels it if there is none."""
-    waits = [w.end - time.perf_counter() for w in ACTIVE_LIMITS if w.end is not None]
-    waits = [max(x, 0.0001) if x > 0 else RETRY_SECONDS for x in waits]
-    waits += [MEMORY_INTERVAL for w in ACTIVE_LIMITS if w.memory is not None]
-    if DEFERRED_INTERRUPTS or any(w.deferred for w in ACTIVE_LIMITS):
+    waits = []
+    for limits in ACTIVE_LIMITS:
+        if limits.end is not None:
+            remaining = limits.end - time.perf_counter()
+            waits.append(max(remaining, 0.0001) if remaining > 0 else RETRY_SECONDS)
+        if limits.memory is not None:
+            waits.append(MEMORY_INTERVAL)
+    if DEFERRED_INTERRUPTS or any(limits.deferred for limits in ACTIVE_LIMITS):
         waits.append(DEFER_SECONDS)
     signal.setitimer(signal.ITIMER_REAL, min(waits, default=0), RETRY_SECONDS)
 
 
 @contextmanager
 def interruptible() -> Iterator[None]:
-    """Ctrl-C ends the block even while Python runs a function that would swallow the
-    KeyboardInterrupt.
-    """
+    """Lets Ctrl-C end the block even inside functions that swallow exceptions."""
     main = threading.current_thread() is threading.main_thread()
     if not main or signal.getsignal(signal.SIGINT) is not signal.default_int_handler:
         yield
@@ -251,7 +254,7 @@ def _on_alarm(_: int, frame: FrameType | None) -> None:
         if DEFERRED_INTERRUPTS and not _is_protected(frame, REFCOUNTING):
             _raise_deferred_interrupt()
         for limits in ACTIVE_LIMITS:
-            error = limits.deferred or _exceeded(limits)
+            error = limits.deferred or _limit_error(limits)
             limits.deferred = None
             if error and not _is_protected(frame, PROTECTED, limits.owner):
                 raise error
@@ -260,7 +263,7 @@ def _on_alarm(_: int, frame: FrameType | None) -> None:
         _set_timer()
 
 
-def _exceeded(limits: BlockLimits) -> TimeLimitExceeded | MemoryLimitExceeded | None:
+def _limit_error(limits: BlockLimits) -> TimeLimitExceeded | MemoryLimitExceeded | None:
     if limits.end is not None and limits.end <= time.perf_counter():
         return TimeLimitExceeded()
     if limits.memory is not None and memory_in_use() > limits.memory:
@@ -296,10 +299,7 @@ def _callers(frame: FrameType | None) -> Iterator[FrameType]:
 
 
 def _swallows(frame: FrameType) -> bool:
-    """Would Python print and ignore an exception of this function?
-
-    It also does so for callbacks of the garbage collector.
-    """
+    """Would Python print and ignore an exception of this function?"""
     code = frame.f_code
     return code.co_name in SWALLOWING or any(
         getattr(callback, "__code__", None) is code for callback in gc.callbacks

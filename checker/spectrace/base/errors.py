@@ -1,6 +1,6 @@
 """The errors that users of the command line and of the library see.
 
-The front end reports errors in the text of a spec as `Diagnostic`s.  CODES lists all their codes; a
+The front end reports errors in the text of a spec as `Diagnostic`s. CODES lists all their codes; a
 code never changes its meaning.
 """
 
@@ -19,17 +19,17 @@ if TYPE_CHECKING:
 CODES: dict[str, str] = {
     # E1: the text cannot be read
     "E101": "tab",
-    "E102": "character that no text of the language contains",
-    "E103": "something else was expected here",
+    "E102": "invalid character",
+    "E103": "unexpected token",
     "E104": "indentation",
-    "E105": "a block is missing",
-    "E106": "bracket without a partner",
+    "E105": "missing block",
+    "E106": "unmatched bracket",
     "E107": "reserved word as a name",
     "E108": "comparisons do not chain",
     "E109": "nested too deeply",
     # E2: names
     "E201": "declared twice",
-    "E202": "hides another name",
+    "E202": "shadows another name",
     "E203": "unknown name",
     "E204": "unknown type",
     "E205": "ambiguous name",
@@ -37,17 +37,17 @@ CODES: dict[str, str] = {
     "E207": "unknown message",
     "E208": "unknown process",
     "E209": "wrong number of arguments",
-    "E210": "not something to call, or called without arguments",
+    "E210": "not callable, or called without arguments",
     "E211": "not a value",
     "E212": "recursive definition",
-    "E213": "type without end",
+    "E213": "recursive type",
     "E214": "unknown sort or quorum",
     "E215": "unknown action",
     # E3: types
-    "E301": "value of another type than declared",
-    "E302": "operator does not take this",
-    "E303": "values of different kinds are compared",
-    "E304": "values without an order are ordered",
+    "E301": "type mismatch",
+    "E302": "invalid operand",
+    "E303": "comparison of incompatible types",
+    "E304": "comparison of unordered values",
     "E305": "not a bool",
     "E306": "not a set",
     "E307": "no fields or no index",
@@ -55,9 +55,9 @@ CODES: dict[str, str] = {
     "E309": "option of an option",
     "E310": "capacity is missing",
     "E311": "not constant",
+    "E312": "quantified over a quorum where a type is needed",
     "E313": "empty",
     "E314": "not a record in a union of records",
-    "E312": "quantified over a quorum where a type is needed",
     # E4: what may be read and written where
     "E401": "not local: read",
     "E402": "not local: write",
@@ -68,21 +68,21 @@ CODES: dict[str, str] = {
     "E407": "self outside a process with identities",
     "E408": "prime outside a step property",
     "E409": "not a variable",
-    "E410": "runs of a for body do not commute",
+    "E410": "iterations of a for loop do not commute",
     "E411": "handler does not match its message",
     "E412": "message is sent both with and without `to`, or to different kinds",
     "E413": "sender is not one kind of process",
     "E414": "fifo message without a sender",
     "E415": "message of this network needs exactly one kind of receiver",
-    "E416": "nobody there to receive this",
+    "E416": "message without a receiver",
     "E417": "declaration does not belong here",
     "E418": "the protocol cannot know who is Byzantine",
     "E419": "discard not at the beginning of a handler",
-    "E420": "discard in a network that forgets",
+    "E420": "discard in a bag or fifo network",
     "E421": "not a block that can run here",
     "E422": "steps that have no order",
     # E5: instances
-    "E501": "size or parameter left open",
+    "E501": "size or parameter without a value",
     "E502": "unknown name in an instance",
     "E503": "wrong kind of value in an instance",
     "E504": "size is not positive",
@@ -91,7 +91,7 @@ CODES: dict[str, str] = {
     "E507": "not a variable of a process",
     "E508": "given twice",
     "E509": "unknown expectation",
-    "E510": "fairness of something that is no action",
+    "E510": "fairness of something that is not an action",
     "E511": "only ghosts can be hidden",
     "E512": "property that a view cannot have",
     # E7: refinements
@@ -100,13 +100,13 @@ CODES: dict[str, str] = {
     "E703": "abstract spec with messages",
     "E704": "part of the abstract spec without a counterpart",
     "E705": "unknown name of the abstract spec",
-    # W6: probably not meant
+    # W6: warnings
     "W601": "never read",
     "W602": "never assigned",
     "W603": "never used",
     "W604": "never sent",
-    "W605": "neither received nor looked at",
-    "W606": "Python would read this otherwise",
+    "W605": "neither received nor read",
+    "W606": "means something else in Python",
 }
 
 
@@ -115,11 +115,17 @@ class Diagnostic:
     """One error or warning."""
 
     code: str
+    """A key of CODES."""
     message: str
+    """What is wrong."""
     span: Span
+    """Where it is wrong."""
     source: Source
+    """The file that `span` refers to."""
     expected: str | None = None
+    """What would be valid at this location."""
     hint: str | None = None
+    """How to fix it."""
 
     @property
     def severity(self) -> str:
@@ -130,16 +136,18 @@ class Diagnostic:
         number = str(self.span.line)
         pad = " " * len(number)
         line = self.source.line(self.span.line).replace("\t", " ")
-        out = [
+        lines = [
             f"{self.severity}[{self.code}]: {self.message}",
             f"{pad}--> {self.source.name}:{self.span.line}:{self.span.column}",
             f"{pad} |",
             f"{number} | {line}".rstrip(),
             f"{pad} | {' ' * (self.span.column - 1)}{'^' * self._width(line)}",
         ]
-        out += [f"{pad} = expected: {self.expected}"] if self.expected else []
-        out += [f"{pad} = hint: {self.hint}"] if self.hint else []
-        return "\n".join(out)
+        if self.expected:
+            lines.append(f"{pad} = expected: {self.expected}")
+        if self.hint:
+            lines.append(f"{pad} = hint: {self.hint}")
+        return "\n".join(lines)
 
     def _width(self, line: str) -> int:
         end = self.span.end_column if self.span.end_line == self.span.line else len(line) + 1
@@ -154,10 +162,9 @@ class SpecErrors(Error):
 
     def __init__(self, diagnostics: list[Diagnostic]) -> None:
         self.diagnostics = sorted(diagnostics, key=lambda d: (d.span.line, d.span.column, d.code))
-        n = sum(d.severity == "error" for d in diagnostics)
-        super().__init__(
-            f"{n} error{'s' * (n != 1)} in {diagnostics[0].source.name}" if diagnostics else ""
-        )
+        count = sum(d.severity == "error" for d in diagnostics)
+        noun = "error" if count == 1 else "errors"
+        super().__init__(f"{count} {noun} in {diagnostics[0].source.name}" if diagnostics else "")
 
     def __str__(self) -> str:
         return self.render()
@@ -170,9 +177,10 @@ class SpecErrors(Error):
 
 
 class BindError(Error):
-    """An instance that cannot exist: wrong sizes, or a spec that has no meaning for them.
+    """An instance cannot be built: its sizes are wrong, or the spec is invalid for them.
 
-    `span` is the place in the spec, None if the error is in the given sizes."""
+    `span` is the location in the spec; None if the error is in the sizes that the caller gave.
+    """
 
     source: Source | None = None
     given: bool = False
@@ -210,17 +218,17 @@ class UnsupportedError(Error):
 
 
 class NoReplyError(Error):
-    """A request that got no answer in time, so its outcome is unknown."""
+    """A request that got no reply in time, so its outcome is unknown."""
 
     exit = Exit.UNKNOWN
     kind = "unanswered"
 
 
 class AuditError(Error):
-    """The reference interpreter refutes a `holds`: a bug in spectrace.  The text has the trace."""
+    """The reference interpreter refutes a `holds`: a bug in spectrace. The text has the trace."""
 
     exit = Exit.DISAGREE
     kind = "disagreement"
 
     reproducer: str | None = None
-    """The command that shows it again."""
+    """The command that reproduces the error."""

@@ -9,6 +9,8 @@ from functools import cache
 
 
 class Exit(IntEnum):
+    """The exit codes of all commands."""
+
     OK = 0  # holds, accepted, done
     USAGE = 1  # a flag, a name or a file is wrong
     SPEC = 2  # the text of the spec is wrong
@@ -44,7 +46,7 @@ VERDICTS = {
 class Error(Exception):
     """Base class of all errors that the caller can correct.
 
-    `text` says what is wrong and `hint` what to do about it.  `exit` is the exit code of a command
+    `text` says what is wrong and `hint` what to do about it. `exit` is the exit code of a command
     that fails with it.
     """
 
@@ -68,7 +70,7 @@ class UsageError(Error):
 
 
 class SystemCallError(UsageError, OSError):
-    """A system call that failed, usually on a file of the caller.  `system_error` makes them."""
+    """A system call that failed, usually on a file of the caller. `system_error` makes them."""
 
     kind = "system"
 
@@ -76,29 +78,28 @@ class SystemCallError(UsageError, OSError):
         return self.text
 
     def __reduce__(self) -> tuple[object, ...]:
-        return system_error, (
-            OSError(self.errno, self.strerror, self.filename),
-            self.text,
-            self.hint,
-        )
+        cause = OSError(self.errno, self.strerror, self.filename)
+        return system_error, (cause, self.text, self.hint)
 
 
-def system_error(why: OSError, text: str | None = None, hint: str | None = None) -> SystemCallError:
+def system_error(
+    cause: OSError, text: str | None = None, hint: str | None = None
+) -> SystemCallError:
     """An OSError as an `Error`.
 
     It keeps its built-in class, such as FileNotFoundError, and its errno and file name.
     """
-    file = f"{why.filename}: " if why.filename else ""
-    builtin = next(base for base in type(why).__mro__ if base.__module__ == "builtins")
-    found = _system_class(builtin)(text or f"{file}{(why.strerror or str(why)).lower()}", hint)
-    found.errno = why.errno
-    found.strerror = why.strerror
-    found.filename = why.filename
-    return found
+    file = f"{cause.filename}: " if cause.filename else ""
+    builtin = next(base for base in type(cause).__mro__ if base.__module__ == "builtins")
+    error = _system_class(builtin)(text or f"{file}{(cause.strerror or str(cause)).lower()}", hint)
+    error.errno = cause.errno
+    error.strerror = cause.strerror
+    error.filename = cause.filename
+    return error
 
 
 def not_a_file(path: str) -> OSError:
-    """The error of reading a path that is missing or a folder: the cause of a Mistake about it."""
+    """The OSError for reading a path that is missing or a folder."""
     number = errno.EISDIR if os.path.isdir(path) else errno.ENOENT
     return OSError(number, os.strerror(number), path)
 

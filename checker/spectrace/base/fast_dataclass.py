@@ -1,9 +1,9 @@
-"""A faster `dataclass` for the many small tree classes: classes and objects are created in a third
-of the time.
+"""A faster `dataclass`, for the classes that every run imports and for trees.
 
-The standard one generates and compiles up to six methods per class at every start, and `frozen`
-slows down construction.  Here only `__init__` is generated, the other methods are shared, and only
-the type checker enforces `frozen`.
+The standard decorator compiles up to six methods per class at every start, and `frozen` slows down
+construction. Here only `__init__` is generated, the other methods are shared, and only the type
+checker enforces `frozen`. Public classes that must reject assignments use the standard one. The
+gain is measured in docs/decisions/0031-start-up.md.
 """
 
 from __future__ import annotations
@@ -15,6 +15,9 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 T = TypeVar("T")
 
+INIT_FIELDS: dict[type, tuple[str, ...]] = {}
+FIELD_GETTERS: dict[type, Callable[[Any], Any]] = {}
+
 if TYPE_CHECKING:
     from dataclasses import dataclass, replace
 else:
@@ -24,20 +27,20 @@ else:
     ) -> Any:
         """Like `dataclasses.dataclass`."""
 
-        def make(cls: type) -> type:
-            own = vars(cls)
+        def decorate(cls: type) -> type:
+            members = vars(cls)
             # otherwise `dataclass` generates one from the signature
             cls.__doc__ = cls.__doc__ or cls.__name__
-            made = dataclasses.dataclass(eq=False, repr=False, **options)(cls)
-            if eq and "__eq__" not in own:
-                made.__eq__ = equal
-                if "__hash__" not in own:
-                    made.__hash__ = hashed if frozen else None
-            if "__repr__" not in own:
-                made.__repr__ = shown
-            return made
+            result = dataclasses.dataclass(eq=False, repr=False, **options)(cls)
+            if eq and "__eq__" not in members:
+                result.__eq__ = _eq
+                if "__hash__" not in members:
+                    result.__hash__ = _hash if frozen else None
+            if "__repr__" not in members:
+                result.__repr__ = _repr
+            return result
 
-        return make if cls is None else make(cls)
+        return decorate if cls is None else decorate(cls)
 
     def replace(record: Any, /, **changes: Any) -> Any:
         """Like `dataclasses.replace`, but caches the field names of each class."""
@@ -48,28 +51,22 @@ else:
         return cls(**changes)
 
 
-INIT_FIELDS: dict[type, tuple[str, ...]] = {}
-
-
 def _init_fields(cls: type) -> tuple[str, ...]:
     """The names of the fields that `__init__` takes."""
-    found = INIT_FIELDS[cls] = tuple(f.name for f in dataclasses.fields(cls) if f.init)
-    return found
-
-
-FIELD_GETTERS: dict[type, Callable[[Any], Any]] = {}
+    names = INIT_FIELDS[cls] = tuple(f.name for f in dataclasses.fields(cls) if f.init)
+    return names
 
 
 def content(cls: type) -> Callable[[Any], Any]:
     """A getter for the fields that equality compares."""
-    found = FIELD_GETTERS.get(cls)
-    if found is None:
+    getter = FIELD_GETTERS.get(cls)
+    if getter is None:
         names = [f.name for f in dataclasses.fields(cls) if f.compare]
-        found = FIELD_GETTERS[cls] = attrgetter(*names) if names else lambda _: ()
-    return found
+        getter = FIELD_GETTERS[cls] = attrgetter(*names) if names else lambda _: ()
+    return getter
 
 
-def equal(self: Any, other: Any) -> Any:
+def _eq(self: Any, other: Any) -> Any:
     cls = type(self)
     if type(other) is not cls:
         return NotImplemented
@@ -79,20 +76,18 @@ def equal(self: Any, other: Any) -> Any:
     return get(self) == get(other)
 
 
-def hashed(self: Any) -> int:
+def _hash(self: Any) -> int:
     cls = type(self)
     return hash((FIELD_GETTERS.get(cls) or content(cls))(self))
 
 
-def shown(self: Any) -> str:
+def _repr(self: Any) -> str:
     parts = (f"{f.name}={getattr(self, f.name)!r}" for f in dataclasses.fields(self) if f.repr)
     return f"{type(self).__qualname__}({', '.join(parts)})"
 
 
 class Same(Generic[T]):
-    """Wraps an argument of a cached function so that it is compared by identity, not by
-    equality.
-    """
+    """Wraps an argument of a cached function, so that it is compared by identity."""
 
     def __init__(self, it: T) -> None:
         self.it = it

@@ -1,8 +1,8 @@
 """Atomic writes of users' files.
 
-The new content is written to a file in the same folder, synced, and moved over the old file.  So a
-full disk, a killed process or a power cut leaves either the old file or the new one.  A file that
-cannot be replaced (IN_PLACE) is overwritten instead, which is not atomic.  Logs are not written
+The new content is written to a file in the same folder, synced, and moved over the old file. So a
+full disk, a killed process or a power cut leaves either the old file or the new one. A file that
+cannot be replaced (IN_PLACE) is overwritten instead, which is not atomic. Logs are not written
 here, as they are appended to.
 """
 
@@ -13,10 +13,9 @@ import errno
 import os
 import stat
 import sys
-import tempfile
 from collections.abc import Iterator
 from pathlib import Path
-from typing import BinaryIO, cast
+from typing import IO, BinaryIO, cast
 
 # With these errors a file can only be written in place: its folder is read-only, or the file is a
 # mount point.
@@ -26,7 +25,7 @@ IN_PLACE = {errno.EACCES, errno.EPERM, errno.EROFS, errno.EBUSY, errno.EXDEV}
 def replace(path: Path, content: str | bytes, *, sync: bool = True) -> None:
     """Writes a file; `-` is standard output.
 
-    If this fails, the old file stays.  Raises OSError.
+    If this fails, the old file stays. Raises OSError.
     """
     with open_replacement(path, sync=sync) as file:
         file.write(content.encode() if isinstance(content, str) else content)
@@ -49,43 +48,50 @@ def open_replacement(path: Path, *, sync: bool = True) -> Iterator[BinaryIO]:
     if old is not None and not os.access(target, os.W_OK):
         raise PermissionError(errno.EACCES, os.strerror(errno.EACCES), str(path))
     try:
-        number, name = _create_beside(target, 0o600 if old else 0o666)
-    except OSError as why:
-        if old is None or why.errno not in IN_PLACE:
-            raise OSError(why.errno, why.strerror, str(path)) from None
+        descriptor, temporary = _create_beside(target, 0o600 if old else 0o666)
+    except OSError as error:
+        if old is None or error.errno not in IN_PLACE:
+            raise OSError(error.errno, error.strerror, str(path)) from None
+        import tempfile  # slow to import
+
         with tempfile.TemporaryFile() as file:
             yield cast(BinaryIO, file)
             _overwrite(target, file)
         return
     try:
-        with os.fdopen(number, "wb") as file:
+        with os.fdopen(descriptor, "wb") as file:
             yield file
             file.flush()
             if old is not None:
-                os.fchmod(file.fileno(), stat.S_IMODE(old.st_mode))
-            if old is not None and (old.st_uid, old.st_gid) != (os.geteuid(), os.getegid()):
-                with contextlib.suppress(OSError):
-                    os.fchown(file.fileno(), old.st_uid, old.st_gid)
+                _copy_permissions(old, file.fileno())
             if sync:
                 flush(file.fileno())
         try:
-            os.replace(name, target)
-        except OSError as why:
-            if old is None or why.errno not in IN_PLACE:
+            os.replace(temporary, target)
+        except OSError as error:
+            if old is None or error.errno not in IN_PLACE:
                 raise
-            with open(name, "rb") as made:
-                _overwrite(target, made)
-            os.unlink(name)
+            with open(temporary, "rb") as new:
+                _overwrite(target, new)
+            os.unlink(temporary)
     except BaseException:
         with contextlib.suppress(OSError):
-            os.unlink(name)
+            os.unlink(temporary)
         raise
     if sync:
         sync_folder(target.parent)
 
 
+def _copy_permissions(old: os.stat_result, descriptor: int) -> None:
+    """Gives a new file the mode of the old one, and its owner if that is allowed."""
+    os.fchmod(descriptor, stat.S_IMODE(old.st_mode))
+    if (old.st_uid, old.st_gid) != (os.geteuid(), os.getegid()):
+        with contextlib.suppress(OSError):
+            os.fchown(descriptor, old.st_uid, old.st_gid)
+
+
 def flush(descriptor: int) -> None:
-    """Writes a file through to the disk.  On macOS, fsync stops at the cache of the disk."""
+    """Writes a file through to the disk. On macOS, fsync stops at the cache of the disk."""
     if sys.platform == "darwin":
         import fcntl
 
@@ -96,18 +102,16 @@ def flush(descriptor: int) -> None:
 
 
 def sync_folder(folder: Path) -> None:
-    """Writes a folder through to the disk, so that a file that was moved there survives a power
-    cut.
-    """
+    """Syncs a folder, so that a file that was moved there survives a power cut."""
     with contextlib.suppress(OSError):  # some file systems cannot sync folders
-        number = os.open(folder, os.O_RDONLY)
+        descriptor = os.open(folder, os.O_RDONLY)
         try:
-            os.fsync(number)
+            os.fsync(descriptor)
         finally:
-            os.close(number)
+            os.close(descriptor)
 
 
-def _overwrite(target: Path, source: BinaryIO | tempfile._TemporaryFileWrapper[bytes]) -> None:
+def _overwrite(target: Path, source: IO[bytes]) -> None:
     """Writes a file in place, after reserving the space."""
     size = source.seek(0, os.SEEK_END)
     source.seek(0)
@@ -130,7 +134,7 @@ def _status(path: Path) -> os.stat_result | None:
 def _create_beside(target: Path, mode: int) -> tuple[int, Path]:
     """Opens a new file in the folder of `target`.
 
-    The system applies the umask to `mode`.  Python can only read the umask by changing it for all
+    The system applies the umask to `mode`. Python can only read the umask by changing it for all
     threads.
     """
     path = target.with_name(f".{target.name[:100]}.{os.urandom(8).hex()}")

@@ -1,6 +1,6 @@
 """Limits of a search, and its progress.
 
-Separate from `verdict`, so that the native search need not import that.
+They are not in engines/results.py because the native search must not import that.
 """
 
 from __future__ import annotations
@@ -12,15 +12,16 @@ from spectrace.base import arguments
 
 @dataclass(frozen=True)
 class Limits:
-    """Where to stop early.
-
-    Memory in bytes, time in seconds; None: no limit (memory: 85% of what is available).
-    """
+    """Where a search stops early. None means no limit."""
 
     max_states: int | None = None
+    """Distinct states."""
     max_depth: int | None = None
+    """Steps from an initial state."""
     max_memory: int | None = None
+    """Bytes. Without it, a search uses up to 85% of the available memory."""
     time_limit: float | None = None
+    """Seconds."""
 
     def __post_init__(self) -> None:
         for name in ("max_states", "max_depth", "max_memory"):
@@ -28,26 +29,30 @@ class Limits:
             if count is not None:  # it may be fractional, infinite, or too large for machine code
                 count = int(max(0, count)) if count < arguments.MAX_COUNT else None
             object.__setattr__(self, name, count)
-        object.__setattr__(
-            self, "time_limit", arguments.validate_seconds(over=True, time_limit=self.time_limit)
-        )
+        seconds = arguments.validate_seconds(over=True, time_limit=self.time_limit)
+        object.__setattr__(self, "time_limit", seconds)
 
 
 @dataclass(frozen=True)
 class Progress:
-    """A running search: `frontier` is the number of states at `depth` that are not expanded yet;
-    `memory` in bytes; `levels`: the sizes of the last finished levels; `disk`: the bytes on disk,
-    once the states no longer fit into memory.
-    """
+    """A snapshot of a running search."""
 
     distinct: int
+    """Distinct states found so far."""
     transitions: int
+    """Transitions taken so far."""
     frontier: int
+    """States at `depth` that are not expanded yet."""
     depth: int
+    """The level that is being expanded."""
     seconds: float
+    """Time since the search began."""
     memory: int
+    """Bytes of memory in use."""
     levels: tuple[int, ...] = ()
+    """The sizes of the last finished levels."""
     disk: int = 0
+    """Bytes on disk, once the states no longer fit into memory."""
 
 
 __all__ = ["Limits", "Progress"]

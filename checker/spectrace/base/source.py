@@ -1,4 +1,4 @@
-"""Source text, and places in it."""
+"""Source text, and locations in it."""
 
 from __future__ import annotations
 
@@ -8,20 +8,25 @@ from functools import cached_property
 
 from spectrace.base.fast_dataclass import dataclass
 
-MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF32_LE: "utf-32", codecs.BOM_UTF32_BE: "utf-32",
-         codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}  # fmt: skip
+MARKS = {
+    codecs.BOM_UTF8: "utf-8-sig",
+    codecs.BOM_UTF32_LE: "utf-32",  # it begins with BOM_UTF16_LE, so it is tried first
+    codecs.BOM_UTF32_BE: "utf-32",
+    codecs.BOM_UTF16_LE: "utf-16",
+    codecs.BOM_UTF16_BE: "utf-16",
+}
 
 
 def decode_text(data: bytes, errors: str = "strict") -> str:
-    """The text of a file: UTF-8, or the encoding that its first bytes show.
-
-    errors: as for `bytes.decode`.
-    """
-    known = next((name for mark, name in MARKS.items() if data.startswith(mark)), None)
+    """Decodes a file as UTF-8, unless its first bytes show another encoding."""
+    for mark, encoding in MARKS.items():
+        if data.startswith(mark):
+            return data.decode(encoding, errors)
     # UTF-16 without a byte order mark: every other byte of Latin text is 0
-    if known is None and b"\0" in data[:64]:
-        known = "utf-16-le" if data[1:64:2].count(0) > data[:64:2].count(0) else "utf-16-be"
-    return data.decode(known or "utf-8", errors)
+    if b"\0" in data[:64]:
+        is_little_endian = data[1:64:2].count(0) > data[:64:2].count(0)
+        return data.decode("utf-16-le" if is_little_endian else "utf-16-be", errors)
+    return data.decode("utf-8", errors)
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +47,7 @@ class Span:
 
     @property
     def empty(self) -> bool:
-        """Is it the place of something that is not in the text?"""
+        """Is it the location of something that is not in the text?"""
         return (self.line, self.column) == (self.end_line, self.end_column)
 
     def to(self, other: Span) -> Span:
@@ -58,32 +63,28 @@ LINES_PER_MODULE = 10_000_000
 def unpack_source(name: str, text: str) -> Source:
     """The inverse of `Source.packed`."""
     own, *modules = text.split(f"\n{MODULE_MARKER}")
-    found = []
+    imported = []
     for module in modules:
         path, *lines = module.split("\n")
-        found.append(Source(path, "\n".join(line.removeprefix("#|") for line in lines)))
-    return Source(name, own, tuple(found))
+        imported.append(Source(path, "\n".join(line.removeprefix("#|") for line in lines)))
+    return Source(name, own, tuple(imported))
 
 
 def line_name(number: int) -> str:
     """A line number for messages that name no file."""
-    return (
-        str(number)
-        if number < LINES_PER_MODULE
-        else f"{number % LINES_PER_MODULE} of an imported module"
-    )
+    if number < LINES_PER_MODULE:
+        return str(number)
+    return f"{number % LINES_PER_MODULE} of an imported module"
 
 
 @dataclass(frozen=True)
 class Source:
-    """The name and the text of a file.
-
-    imported: the modules from which it imports declarations.
-    """
+    """The name and the text of a file."""
 
     name: str
     text: str
     imported: tuple[Source, ...] = field(default=(), compare=False, repr=False)
+    """The modules from which it imports declarations."""
 
     def __getstate__(self) -> dict[str, object]:
         return vars(self).copy()  # another thread may add `lines` while this one pickles
@@ -96,12 +97,10 @@ class Source:
     def line(self, number: int) -> str:
         """The text of a line (from 1), without its end; empty past the end."""
         if number > LINES_PER_MODULE:
-            there = number // LINES_PER_MODULE - 1
-            return (
-                self.imported[there].line(number % LINES_PER_MODULE)
-                if there < len(self.imported)
-                else ""
-            )
+            index = number // LINES_PER_MODULE - 1
+            if index < len(self.imported):
+                return self.imported[index].line(number % LINES_PER_MODULE)
+            return ""
         return self.lines[number - 1].rstrip("\r") if 0 < number <= len(self.lines) else ""
 
     @property
@@ -111,26 +110,23 @@ class Source:
 
     @property
     def packed(self) -> str:
-        """The text with all imported modules appended as comments: a self-contained form for
-        storing a spec.
-        """
-        found = [self.text]
+        """The text with all imported modules appended as comments, for storing a spec."""
+        lines = [self.text]
         for module in self.imported:
-            found += [MODULE_MARKER + module.name, *(f"#|{line}" for line in module.lines)]
-        return "\n".join(found)
+            lines += [MODULE_MARKER + module.name, *(f"#|{line}" for line in module.lines)]
+        return "\n".join(lines)
 
     def place(self, span: Span) -> tuple[Source, Span]:
         """The file that a span lies in, and the span with that file's own line numbers."""
         if span.line < LINES_PER_MODULE:
             return self, span
-        there = span.line // LINES_PER_MODULE
-        up = span.line // LINES_PER_MODULE * LINES_PER_MODULE
-        return self.imported[there - 1], Span(
-            span.line - up, span.column, span.end_line - up, span.end_column
-        )
+        module = span.line // LINES_PER_MODULE
+        offset = module * LINES_PER_MODULE
+        local = Span(span.line - offset, span.column, span.end_line - offset, span.end_column)
+        return self.imported[module - 1], local
 
     def snippet(self, span: Span) -> str:
-        """The text at a span.  If the span has several lines, only the first, followed by " …"."""
+        """The text at a span. If the span has several lines, only the first, followed by " …"."""
         if span.line == span.end_line:
             return self.line(span.line)[span.column - 1 : span.end_column - 1]
         return self.line(span.line)[span.column - 1 :].rstrip() + " …"

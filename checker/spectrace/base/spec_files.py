@@ -1,9 +1,9 @@
 """Reads specs, and writes the files of commands.
 
-SPEC is `-` (standard input), the path of a file, or the name of a shipped protocol.  The shipped
+SPEC is `-` (standard input), the path of a file, or the name of a shipped protocol. The shipped
 file `specs/PROTOCOL/NAME.spec` is called PROTOCOL if both names are the same, else PROTOCOL/NAME.
 
-Specs end in `.spec` or `.spectrace`.  Files of PyInstaller and RPM end in `.spec`, too, so in a
+Specs end in `.spec` or `.spectrace`. Files of PyInstaller and RPM end in `.spec`, too, so in a
 folder only those that begin with `protocol` are specs.
 """
 
@@ -14,13 +14,14 @@ import re
 import shlex
 import sys
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import field
 from functools import cache
 from pathlib import Path
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import not_a_file, system_error
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.files import replace
 from spectrace.base.source import Source, decode_text
 
@@ -28,6 +29,7 @@ PACKAGE = Path(__file__).resolve().parent.parent
 # The folder with specs/, docs/ and traces/: the package, or the root of a checkout.
 HERE = PACKAGE if (PACKAGE / "specs").is_dir() else PACKAGE.parent.parent
 ENDINGS = (".spec", ".spectrace")
+# The word `protocol`, after white space, invisible characters and comments.
 SPEC_BEGINNING = re.compile(
     r"(?:[\s\u200b-\u200f\u2060\ufeff]|#[^\r\n\x0b\x0c\x85\u2028\u2029]*+)*+protocol\b(?!\s*[=(.])"
 )
@@ -54,20 +56,18 @@ def shipped_specs() -> dict[str, Path]:
 
 
 @cache
-def _shipped_in(here: Path | None) -> dict[str, Path]:
-    found: dict[str, Path] = {}
-    for path in sorted(here.glob("*/*.spec")) if here else []:
+def _shipped_in(root: Path | None) -> dict[str, Path]:
+    specs: dict[str, Path] = {}
+    for path in sorted(root.glob("*/*.spec")) if root else []:
         folder = path.parent.name
         if folder == MODULES:
             continue
-        found[folder if path.stem == folder else f"{folder}/{path.stem}"] = path
-    return found
+        specs[folder if path.stem == folder else f"{folder}/{path.stem}"] = path
+    return specs
 
 
 def run_file(spec: str) -> Path | None:
-    """The file beside a spec that says how to run it: timers and sizes, as `spectrace run` and
-    `compare` read them.
-    """
+    """The file beside a spec with its timers and sizes for `run` and `compare`, if any."""
     path = Path(spec)
     beside = path.with_name(path.stem + RUN_FILE) if path.name else path
     return beside if is_named_spec(path) and beside.is_file() else None
@@ -85,29 +85,29 @@ def is_named_spec(path: Path) -> bool:
 
 
 def find(spec: str) -> Path:
-    """The file of SPEC.  Raises UsageError."""
+    """The file of SPEC. Raises UsageError."""
     path = Path(spec)
     try:
         if path.is_file() or (path.exists() and not path.is_dir()):
             return path
-    except OSError as why:
-        raise (system_error(why, *TEXT_FOR_PATH) if _is_text(spec) else system_error(why)) from None
+    except OSError as error:
+        raise (
+            system_error(error, *TEXT_FOR_PATH) if _is_text(spec) else system_error(error)
+        ) from None
     if _is_text(spec):
         raise UsageError(*TEXT_FOR_PATH)
     if path.is_symlink() and not path.exists():
-        raise UsageError(
-            f"{spec} is a link to {path.readlink()}, which is not there"
-        ) from not_a_file(spec)
-    known = shipped_specs()
-    if found := known.get(spec) or shipped_modules().get(spec):
-        return found
+        text = f"{spec} is a link to {path.readlink()}, which is not there"
+        raise UsageError(text) from not_a_file(spec)
+    shipped = shipped_specs()
+    if shipped_file := shipped.get(spec) or shipped_modules().get(spec):
+        return shipped_file
     if path.is_dir():
         inside = specs_in(path)
         hint = f"it has {', '.join(p.name for p in inside)}" if inside else None
         raise UsageError(f"{spec} is a directory", hint) from not_a_file(spec)
-    raise UsageError(
-        f"no file and no shipped protocol is called `{spec}`", _hint(spec, path, known)
-    ) from not_a_file(spec)
+    text = f"no file and no shipped protocol is called `{spec}`"
+    raise UsageError(text, _suggest_spec(spec, path, shipped)) from not_a_file(spec)
 
 
 def _is_text(spec: str) -> bool:
@@ -116,17 +116,14 @@ def _is_text(spec: str) -> bool:
 
 
 def find_abstract_spec(of: str, name: str) -> Path | None:
-    """The file of the abstract spec that the spec `of` calls `name`: a path relative to its folder,
-    a spec in that folder, or a shipped one.
+    """The file that the spec `of` means by `refines NAME`.
+
+    The name is a path relative to its folder, a spec in that folder, or a shipped spec or module.
     """
-    folder = Path(of).parent
-    if is_named_spec(Path(name)):
-        return folder / name if (folder / name).is_file() else None
-    return (
-        next((p for p in specs_in(folder) if p.stem == name), None)
-        or shipped_specs().get(name)
-        or shipped_modules().get(name)
-    )
+    local = _find_beside(of, name)
+    if local or is_named_spec(Path(name)):
+        return local
+    return shipped_specs().get(name) or shipped_modules().get(name)
 
 
 def shipped_modules() -> dict[str, Path]:
@@ -136,15 +133,21 @@ def shipped_modules() -> dict[str, Path]:
 
 
 def find_module(of: str, name: str) -> Path | None:
-    """The file of the module that the spec `of` imports as `name`: a path relative to its folder, a
-    spec in that folder, or a shipped one.
+    """The file that the spec `of` means by `import NAME`.
+
+    The name is a path relative to its folder, a spec in that folder, or a shipped module.
     """
-    folder = Path(of).parent
+    local = _find_beside(of, name)
+    if local or is_named_spec(Path(name)):
+        return local
+    return shipped_modules().get(name)
+
+
+def _find_beside(spec: str, name: str) -> Path | None:
+    folder = Path(spec).parent
     if is_named_spec(Path(name)):
         return folder / name if (folder / name).is_file() else None
-    return next((p for p in specs_in(folder) if p.stem == name), None) or shipped_modules().get(
-        name
-    )
+    return next((path for path in specs_in(folder) if path.stem == name), None)
 
 
 def specs_in(folder: Path) -> list[Path]:
@@ -155,14 +158,14 @@ def specs_in(folder: Path) -> list[Path]:
         return []
 
 
-def _hint(spec: str, path: Path, known: dict[str, Path]) -> str | None:
+def _suggest_spec(spec: str, path: Path, shipped: dict[str, Path]) -> str | None:
     beside = [str(p) for p in specs_in(path.parent)]
     for ending in ENDINGS:
         if f"{spec}{ending}" in beside:
             return f"did you mean `{spec}{ending}`?"
-    names = [*known, *(n.rsplit("/", 1)[1] for n in known if "/" in n), *beside]
-    shown = ", ".join(known)
-    return suggest_name(spec, names) or (f"shipped are {shown}" if shown else None)
+    names = [*shipped, *(n.rsplit("/", 1)[1] for n in shipped if "/" in n), *beside]
+    shown = ", ".join(shipped)
+    return suggest_name(spec, names) or (f"the shipped protocols are {shown}" if shown else None)
 
 
 @dataclass
@@ -178,45 +181,43 @@ def specs_to_test(specs: list[str]) -> SpecSelection:
 
     Raises UsageError.
     """
-    found = SpecSelection()
-    known = shipped_specs()
+    selection = SpecSelection()
+    shipped = shipped_specs()
     for spec in specs:
         # unlike Path.is_dir, this never raises
-        if os.path.isdir(spec or os.curdir) and spec not in known:
-            inside = list(_below(Path(spec)))
+        if os.path.isdir(spec or os.curdir) and spec not in shipped:
+            inside = list(_find_specs_below(Path(spec)))
             ours = [path for path in inside if is_spec(path)]
             others = [str(path) for path in inside if path not in ours]
             if not ours:
                 hint = f"{others[0]} does not begin with `protocol`" if others else None
                 raise UsageError(f"{spec} has no specs in it", hint)
-            found.specs += map(str, ours)
-            found.others += others
+            selection.specs += map(str, ours)
+            selection.others += others
         else:
             if spec != "-":
                 find(spec)
-            found.specs.append(spec)
-    once: dict[str, str] = {}
-    for spec in found.specs or known:
-        once.setdefault(_identity(spec, known), spec)
-    found.specs = list(once.values())
-    if not found.specs:
+            selection.specs.append(spec)
+    by_file: dict[str, str] = {}
+    for spec in selection.specs or shipped:
+        by_file.setdefault(_identity(spec, shipped), spec)
+    selection.specs = list(by_file.values())
+    if not selection.specs:
         raise UsageError("no specs are shipped with this installation", "name the specs to test")
-    return found
+    return selection
 
 
-def _identity(spec: str, known: dict[str, Path]) -> str:
+def _identity(spec: str, shipped: dict[str, Path]) -> str:
     """A key that is equal for two names of the same file."""
-    return (
-        spec
-        if spec == "-"
-        else os.path.realpath(known[spec] if spec in known and not os.path.isfile(spec) else spec)
-    )
+    if spec == "-":
+        return spec
+    if spec in shipped and not os.path.isfile(spec):
+        return os.path.realpath(shipped[spec])
+    return os.path.realpath(spec)
 
 
-def _below(folder: Path) -> Iterator[Path]:
-    """The files below a folder that are named like specs, sorted; without hidden ones and those in
-    environments.
-    """
+def _find_specs_below(folder: Path) -> Iterator[Path]:
+    """The spec files below a folder, sorted; without hidden ones and those in environments."""
     try:
         inside = sorted(folder.iterdir())
     except OSError:  # e.g. no permission
@@ -225,18 +226,21 @@ def _below(folder: Path) -> Iterator[Path]:
         if path.name.startswith(".") or path.name in SKIPPED_FOLDERS:
             continue
         if path.is_dir():
-            if not path.is_symlink() and not any(
-                (path / name).exists() for name in ENVIRONMENT_MARKERS
-            ):
-                yield from _below(path)
+            if not path.is_symlink() and not _is_environment(path):
+                yield from _find_specs_below(path)
         elif is_named_spec(path):
             yield path
 
 
+def _is_environment(folder: Path) -> bool:
+    return any((folder / name).exists() for name in ENVIRONMENT_MARKERS)
+
+
 def is_spec(path: Path) -> bool:
-    """Is a file that is named like a spec really one?  A `.spec` file must begin with `protocol`,
-    after comments and blank lines.  An unreadable file counts as a spec, so that the error is
-    reported.
+    """Is a file that is named like a spec really one?
+
+    A `.spec` file must begin with `protocol`, after comments and blank lines. An unreadable file
+    counts as a spec, so that the error is reported.
     """
     if path.suffix.lower() != ENDINGS[0] or not path.is_file():
         return path.is_file() or path.is_symlink()
@@ -247,21 +251,23 @@ def is_spec(path: Path) -> bool:
 
 
 def read(spec: str) -> Source:
-    """The text of SPEC.  Raises UsageError."""
+    """The text of SPEC. Raises UsageError."""
     if spec == "-":
-        return Source("<stdin>", _text(sys.stdin.buffer.read(), "standard input"))
+        return Source("<stdin>", _decode_spec(sys.stdin.buffer.read(), "standard input"))
     path = find(spec)
-    return Source(_shown(path), _text(load_bytes(path), str(path)))
+    return Source(_display_path(path), _decode_spec(load_bytes(path), str(path)))
 
 
 def as_argument(source: Source) -> str:
     """The SPEC argument that names this source on the command line."""
     path = Path(source.name)
-    known = shipped_specs().get(path.stem)
-    return path.stem if known and known.resolve() == path.resolve() else shlex.quote(source.name)
+    shipped = shipped_specs().get(path.stem)
+    return (
+        path.stem if shipped and shipped.resolve() == path.resolve() else shlex.quote(source.name)
+    )
 
 
-def _shown(path: Path) -> str:
+def _display_path(path: Path) -> str:
     """The path, relative if the file is below the current folder."""
     try:
         return str(path.relative_to(Path.cwd()))
@@ -270,21 +276,21 @@ def _shown(path: Path) -> str:
 
 
 def load_bytes(path: Path) -> bytes:
-    """The content of a file.  Raises UsageError."""
+    """The content of a file. Raises UsageError."""
     try:
         return path.read_bytes()
-    except OSError as why:
-        raise UsageError(f"cannot read {path}: {(why.strerror or str(why)).lower()}") from None
+    except OSError as error:
+        raise UsageError(f"cannot read {path}: {(error.strerror or str(error)).lower()}") from None
 
 
-def _text(data: bytes, name: str) -> str:
+def _decode_spec(data: bytes, name: str) -> str:
     try:
         text = decode_text(data)
-    except UnicodeDecodeError as why:
-        line = data[: why.start].count(b"\n") + 1
-        encoding = why.encoding.upper()
+    except UnicodeDecodeError as error:
+        line = data[: error.start].count(b"\n") + 1
+        encoding = error.encoding.upper()
         raise UsageError(
-            f"{name} is not {encoding} text (line {line}, byte {data[why.start]:#04x})"
+            f"{name} is not {encoding} text (line {line}, byte {data[error.start]:#04x})"
         ) from None
     if not text.strip():
         raise UsageError(f"{name} is empty", "`spectrace new NAME` writes a spec to start from")
@@ -292,28 +298,27 @@ def _text(data: bytes, name: str) -> str:
 
 
 def write(path: Path, text: str | bytes) -> None:
-    """Writes a file, of text or of bytes.  Raises UsageError."""
+    """Writes a file, of text or of bytes. Raises UsageError."""
     try:
         replace(path, text)
-    except OSError as why:
+    except OSError as error:
         name = "to standard output" if str(path) == "-" else path
-        raise UsageError(f"cannot write {name}: {(why.strerror or str(why)).lower()}") from None
+        raise UsageError(f"cannot write {name}: {(error.strerror or str(error)).lower()}") from None
 
 
 def write_all(files: dict[str, str], output: Path) -> list[str]:
     """Writes one file to `output`, or several files into the folder `output`.
 
-    Returns their paths.  Raises UsageError.
+    Returns their paths. Raises UsageError.
     """
     if len(files) == 1 and not output.is_dir():
         write(output, next(iter(files.values())))
         return [str(output)]
     try:
         output.mkdir(parents=True, exist_ok=True)
-    except OSError as why:
-        raise UsageError(
-            f"cannot write into {output}: {(why.strerror or str(why)).lower()}"
-        ) from None
+    except OSError as error:
+        reason = (error.strerror or str(error)).lower()
+        raise UsageError(f"cannot write into {output}: {reason}") from None
     for name, text in files.items():
         write(output / name, text)
     return [str(output / name) for name in files]

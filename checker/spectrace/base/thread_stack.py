@@ -1,8 +1,8 @@
 """How deep the calls of one thread may nest, whatever the recursion limit of the process is.
 
-`sys.setrecursionlimit` acts on all threads, so a library must not call it.  But CPython counts the
+`sys.setrecursionlimit` acts on all threads, so a library must not call it. But CPython counts the
 calls that remain for each thread, and the blocks here add to this counter and take it back at their
-end (docs/decisions/0030-recursion.md).  Where the counter is not found, the limit of the process
+end (docs/decisions/0030-recursion.md). Where the counter is not found, the limit of the process
 applies.
 """
 
@@ -72,7 +72,7 @@ def _thread_state_getter() -> Callable[[], int]:
 
 @cache
 def _counter_offset() -> int | None:
-    """Where the counter lies in a PyThreadState, which differs between versions of Python.
+    """The offset of the counter in a PyThreadState, which depends on the Python version.
 
     It is the int that falls by one with each nested call, and that the recursion limit follows."""
     try:

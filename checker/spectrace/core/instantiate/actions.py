@@ -15,7 +15,7 @@ from spectrace.core.typed.operators.table import apply
 class ActionBinder:
     """Makes actions from their declarations.
 
-    `variables`: those of the instance.  `decl`: its declaration.
+    `variables`: those of the instance. `decl`: its declaration.
     """
 
     def __init__(self, binder: Binder, variables: dict[str, Var], decl: InstanceDecl) -> None:

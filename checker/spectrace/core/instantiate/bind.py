@@ -54,9 +54,9 @@ def bind(
     overrides: dict[str, Value] | None = None,
     largest: int | None = None,
 ) -> Instance:
-    """The instance of this name (default: the first).  `overrides`: other sizes and parameters; the
-    counts that the spec expects then no longer apply.  `largest`: a sort with more identities is
-    refused.  Raises BindError, AssumptionFails.
+    """The instance of this name (default: the first). `overrides`: other sizes and parameters; the
+    counts that the spec expects then no longer apply. `largest`: a sort with more identities is
+    refused. Raises BindError, AssumptionFails.
     """
     decl = find_declaration(model, name)
     whole = model.carried(decl)
@@ -105,7 +105,7 @@ def bind_expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) 
 
 
 class InstanceBuilder:
-    """Puts an instance together.  `overridden`: its sizes are not the declared ones, so its
+    """Puts an instance together. `overridden`: its sizes are not the declared ones, so its
     expected counts and its scenarios are dropped.
     """
 
@@ -121,7 +121,7 @@ class InstanceBuilder:
         self.faults = FaultBuilder(self.actions, decl.faults)
 
     def instance(self) -> Instance:
-        """The instance.  Raises BindError."""
+        """The instance. Raises BindError."""
         m = self.model
         b = self.binder
         for v in m.vars.values():

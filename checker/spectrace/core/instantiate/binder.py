@@ -1,7 +1,7 @@
 """Expressions and statements of a Model, typed for one choice of sizes.
 
-Parameters become constants and calls are inlined.  Every expression is typed again, bottom up, with
-the exact interval of each number; closed parts are evaluated once.  Where an operator needs its
+Parameters become constants and calls are inlined. Every expression is typed again, bottom up, with
+the exact interval of each number; closed parts are evaluated once. Where an operator needs its
 arguments to have a common type, Fit converts them.
 """
 
@@ -230,11 +230,10 @@ class Binder:
             if has_capacities(self.type(t)):
                 # a size that the spec leaves out does not restrict membership
                 x = self.expr(x, env)
-                own = (
-                    x.type.elem
-                    if isinstance(x.type, types.Option) and not isinstance(t, types.Option)
-                    else x.type
-                )
+                if isinstance(x.type, types.Option) and not isinstance(t, types.Option):
+                    own = x.type.elem
+                else:
+                    own = x.type
                 return ir.Apply(types.BOOL, "fits", (x,), with_capacities_of(self.type(t), own))
         args = []
         for a in e.args:  # a comprehension would be one more frame for each level of nesting
@@ -298,7 +297,7 @@ class Binder:
         return inline_call(params, args, body, e.span)
 
     def _body(self, d: Def, given: tuple[types.Type, ...]) -> ir.Expr:
-        """The body of a definition for arguments of these types.  Calls share it, unless it may
+        """The body of a definition for arguments of these types. Calls share it, unless it may
         depend on more: on the depth of a recursion, or on the names of rooms, which equality
         ignores.
         """
@@ -318,11 +317,10 @@ class Binder:
         where = self.expr(e.where, inner)
         body = self.expr(e.body, inner)
         d = sized_subsets(d, e.name, where)
-        cap = (
-            d.type.cap
-            if isinstance(d.type, types.Set) and d.type.cap is not None
-            else card_of(elem(d))
-        )
+        if isinstance(d.type, types.Set) and d.type.cap is not None:
+            cap = d.type.cap
+        else:
+            cap = card_of(elem(d))
         return replace(e, type=result_set_type(body.type, cap), domain=d, where=where, body=body)
 
     def _fold_node(self, e: ir.Fold, env: dict[str, types.Type]) -> ir.Expr:
@@ -330,16 +328,14 @@ class Binder:
         if e.kind in ("union", "concat"):
             return self._collecting_fold(e, d, env)
         if _is_untyped_empty(d):
-            return (
-                number(0)
-                if e.kind == "sum"
-                else replace(
-                    e,
-                    type=types.Int(0, 0),
-                    domain=ir.Const(types.Set(types.Int(0, 0)), frozenset()),
-                    where=TRUE,
-                    body=number(0),
-                )
+            if e.kind == "sum":
+                return number(0)
+            return replace(
+                e,
+                type=types.Int(0, 0),
+                domain=ir.Const(types.Set(types.Int(0, 0)), frozenset()),
+                where=TRUE,
+                body=number(0),
             )
         inner = {**env, e.name: elem(d)}
         where = self.expr(e.where, inner)
@@ -352,21 +348,19 @@ class Binder:
             and isinstance(t.lo, int)
             and isinstance(t.hi, int)
         ):
-            n = (
-                d.type.cap
-                if isinstance(d.type, types.Set) and isinstance(d.type.cap, int)
-                else card_of(elem(d))
-            )
+            if isinstance(d.type, types.Set) and isinstance(d.type.cap, int):
+                n = d.type.cap
+            else:
+                n = card_of(elem(d))
             t = types.Int(min(0, n * t.lo), max(0, n * t.hi))
         return replace(e, type=t, domain=d, where=where, body=body)
 
     def _collecting_fold(self, e: ir.Fold, d: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         """A fold that makes a set or a sequence."""
-        empty = (
-            ir.Const(EMPTY_SET_TYPE, frozenset())
-            if e.kind == "union"
-            else ir.Const(types.Seq(types.Unknown(), 0), ())
-        )
+        if e.kind == "union":
+            empty = ir.Const(EMPTY_SET_TYPE, frozenset())
+        else:
+            empty = ir.Const(types.Seq(types.Unknown(), 0), ())
         if _is_untyped_empty(d):
             return empty
         inner = {**env, e.name: elem(d)}
@@ -378,11 +372,10 @@ class Binder:
             max_elements(d.type),
             max_elements(body.type) if e.kind == "union" else body.type.cap,
         )  # type: ignore[attr-defined]
-        t = (
-            result_set_type(elem(body), times * each)
-            if e.kind == "union"
-            else types.Seq(elem(body), times * each)
-        )
+        if e.kind == "union":
+            t = result_set_type(elem(body), times * each)
+        else:
+            t = types.Seq(elem(body), times * each)
         return replace(e, type=t, domain=d, where=where, body=body)
 
     def _sent(self, e: ir.Sent, env: dict[str, types.Type]) -> ir.Expr:
@@ -427,9 +420,9 @@ class Binder:
             if name in self.vars
             else ir.Const(trim_capacity(t, None), frozenset())
         )
-        return (
-            found if process.ident is not None else apply("in_set", ir.Const(t, e.process), found)
-        )
+        if process.ident is not None:
+            return found
+        return apply("in_set", ir.Const(t, e.process), found)
 
     def _in_flight(self) -> ir.Expr:
         """The number of messages in all network variables."""
@@ -567,13 +560,13 @@ def estimate_work(e: ir.Expr) -> int:
     """The approximate number of steps to evaluate an expression without free names."""
     match e:
         case ir.Quant() | ir.Fold() | ir.SetOf():
-            n = (
-                types.card(elem(e.domain))
-                if is_all(e.domain)
-                else len(e.domain.value)
-                if isinstance(e.domain, ir.Const)
-                else FOLD_LIMIT
-            )
+            if is_all(e.domain):
+                n = types.card(elem(e.domain))
+            else:
+                if isinstance(e.domain, ir.Const):
+                    n = len(e.domain.value)
+                else:
+                    n = FOLD_LIMIT
             return n * (1 + sum(estimate_work(p) for p in parts(e)[1:]))
         case ir.Mapping():
             return types.card(e.type.key) * (1 + estimate_work(e.body))  # type: ignore[attr-defined]

@@ -4,8 +4,8 @@ Two kinds of step set the variable BEYOND:
 
 - A step that a bound with primes excludes, such as `bound x' >= x`.
 - A step that assigns a value which does not fit its variable, if the bound excludes that value:
-  `bound len(log) <= 2` with `var log: seq[Entry, 2]`.  The variable keeps its old value, so the
-  step ends before a statement could use it.  Step properties get the value from a hidden variable.
+  `bound len(log) <= 2` with `var log: seq[Entry, 2]`. The variable keeps its old value, so the
+  step ends before a statement could use it. Step properties get the value from a hidden variable.
 
 Exceeding a size that the spec leaves out never cuts a step: the reachable states must not depend on
 the current capacities (capacities.py).
@@ -294,11 +294,10 @@ class _Overflows:
         def replace_read(read: ir.Expr) -> ir.Expr:
             if not isinstance(read, ir.Read) or read.var not in values:
                 return read
-            value = (
-                values[read.var]
-                if read.primed == primed
-                else replace(read, type=declared[read.var])
-            )
+            if read.primed == primed:
+                value = values[read.var]
+            else:
+                value = replace(read, type=declared[read.var])
             return fit(replace(value, span=read.span), read.type)
 
         return rewrite(binder.expr(e, {}), replace_read)
@@ -387,7 +386,7 @@ class _Path:
 
 
 def _changes(variable: str) -> ir.Expr:
-    """Does the step set this flag?  In this form the test vanishes for actions that cannot."""
+    """Does the step set this flag? In this form the test vanishes for actions that cannot."""
     return apply("ne", ir.Read(types.BOOL, variable, True), ir.Read(types.BOOL, variable))
 
 

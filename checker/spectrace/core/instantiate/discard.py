@@ -2,7 +2,7 @@
 of handlers say.
 
 Every action that can make a message useless, or send a useless one, ends with an assignment that
-removes such messages.  Invariant: no state has a message that all its receivers discard.
+removes such messages. Invariant: no state has a message that all its receivers discard.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """`enabled A(x)`: whether an action can be taken, as an expression over the state.
 
 The statements of the action are translated in order: a `require` becomes a conjunct, a `choose` an
-`exists`, and assigned values are substituted into later reads.  Statements after the last condition
+`exists`, and assigned values are substituted into later reads. Statements after the last condition
 are ignored.
 """
 
@@ -216,12 +216,13 @@ class GuardBuilder(EnablingTranslator):
             me = ir.Local(self.binder.type(ident), "self")
             found = both(build("eq", (apply("field", r, attr="to"), me)), found)
         for w, (f, _) in reversed(list(zip(wanted, m.payload.fields, strict=False))):
-            found = (
-                both(build("eq", (apply("field", r, attr=f), w)), found) if w is not None else found
-            )
-        return (
-            both(apply("is", x, attr=m.name), found) if isinstance(x.type, types.Union) else found
-        )
+            if w is not None:
+                found = both(build("eq", (apply("field", r, attr=f), w)), found)
+            else:
+                found = found
+        if isinstance(x.type, types.Union):
+            return both(apply("is", x, attr=m.name), found)
+        return found
 
     def _received_from_fifo(
         self, m: MessageType, net: ir.Expr, found: ir.Expr, wanted: list[ir.Expr | None]
@@ -264,13 +265,11 @@ class GuardBuilder(EnablingTranslator):
         return fit(build("with_index", (old, at, new)), old.type)
 
     def now(self, e: ir.Expr, state: State) -> ir.Expr:
-        return (
-            rewrite(
+        if state:
+            return rewrite(
                 e, lambda x: state.get(x.var, x) if isinstance(x, ir.Read) and not x.primed else x
             )
-            if state
-            else e
-        )
+        return e
 
     def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
         sent = {x.message for x in statements((s,)) if isinstance(x, ir.Send)}

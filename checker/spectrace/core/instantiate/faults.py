@@ -120,7 +120,7 @@ class FaultBuilder:
 
     def _byzantine(self, f: FaultDecl, name: str) -> list[Transition]:
         """A Byzantine process sends any message that its process type can send, with any content.
-        A set network keeps the message.  On the others it is received in the same step, so it takes
+        A set network keeps the message. On the others it is received in the same step, so it takes
         no room in the network.
         """
         assert f.target
@@ -226,11 +226,10 @@ class FaultBuilder:
         where = {m.var for m in self.binder.messages.values() if f.target in (None, m.name)}
         out = []
         for net in (ir.Read(v.type, v.name) for v in self.variables.values() if v.name in where):
-            body = (
-                self._bag_fault(f, net)
-                if isinstance(net.type, types.BagOf)
-                else self._fifo_fault(f, net)
-            )
+            if isinstance(net.type, types.BagOf):
+                body = self._bag_fault(f, net)
+            else:
+                body = self._fifo_fault(f, net)
             out.append(
                 Transition(kind, (), (within_budget, *body, count), None, None, f.kind, span=f.span)
             )
@@ -282,11 +281,9 @@ class FaultBuilder:
 
 def _capacity_guard(content: ir.Expr, cap: types.Bound) -> list[ir.Stmt]:
     """The condition that a declared capacity is not used up."""
-    return (
-        []
-        if isinstance(cap, Capacity) or not isinstance(cap, int)
-        else [ir.Require(apply("lt", apply("len", content), number(cap)))]
-    )
+    if isinstance(cap, Capacity) or not isinstance(cap, int):
+        return []
+    return [ir.Require(apply("lt", apply("len", content), number(cap)))]
 
 
 def _subsets(t: types.Type, n: int) -> ir.Const:

@@ -6,7 +6,7 @@ protocol.
 
 Fairness is the exception: a step that changes only a hidden ghost counts as taken in the full
 protocol,
-and is stuttering here.  So a counterexample to liveness is one of the full protocol, but `holds`
+and is stuttering here. So a counterexample to liveness is one of the full protocol, but `holds`
 has to
 be confirmed (checking/hidden_ghosts.py).
 """
@@ -28,7 +28,7 @@ TOGGLE = "a hidden ghost has changed"  # the name of a ghost that stands for the
 
 
 def hide_ghosts(m: Model, ghosts: Iterable[str]) -> Model:
-    """The model without these ghosts.  The binder reports any remaining read of them."""
+    """The model without these ghosts. The binder reports any remaining read of them."""
     hidden = m.vars.keys() & set(ghosts)
     if not hidden:
         return m

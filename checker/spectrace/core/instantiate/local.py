@@ -1,7 +1,7 @@
 """The local instance, which a cluster runs.
 
 Limits that only exploration needs do not apply: the network is not a variable with a capacity,
-faults have no budget, and parameters may be huge.  Global actions and variables belong to no
+faults have no budget, and parameters may be huge. Global actions and variables belong to no
 process, so a spec that has them cannot run (`find_obstacles`).
 
 For each process P there are two more actions: "start P" gives every variable its initial value;
@@ -60,7 +60,7 @@ def find_obstacles(model: Model) -> list[tuple[str, Node]]:
 def bind_local(
     model: Model, name: str | None = None, overrides: dict[str, Value] | None = None
 ) -> Instance:
-    """The local instance of this name.  Raises NotRunnable, BindError, AssumptionFails."""
+    """The local instance of this name. Raises NotRunnable, BindError, AssumptionFails."""
     return RECENT_INSTANCES.get(
         model, (name, overrides), lambda: _bind_uncached(model, name, overrides)
     )

@@ -1,7 +1,7 @@
 """The variables that hold the messages of an instance.
 
 A set network has one variable for each message type, or a shared one for types with too many
-possible contents for a bit mask.  A bag network is one variable.  Fifo channels are queues, one for
+possible contents for a bit mask. A bag network is one variable. Fifo channels are queues, one for
 each sender and receiver.
 """
 
@@ -31,7 +31,7 @@ NETWORK = "network"  # the name of the network's room, if the spec gives no capa
 
 
 class NetworkBuilder:
-    """Declares the network of an instance.  `variables`: where its variables are added."""
+    """Declares the network of an instance. `variables`: where its variables are added."""
 
     def __init__(self, binder: Binder, variables: dict[str, Var]) -> None:
         self.binder = binder
@@ -40,7 +40,7 @@ class NetworkBuilder:
         self.name = "network of messages" if "network" in self.model.vars else "network"
 
     def declare(self) -> dict[str, MessageType]:
-        """Adds the variables.  Returns the message types by name."""
+        """Adds the variables. Returns the message types by name."""
         kind = self.model.network.kind
         net = self.model.network
         infos = {m.name: self._message(m.name) for m in self.model.messages.values()}
@@ -71,7 +71,7 @@ class NetworkBuilder:
     def _shared(
         self, infos: dict[str, MessageType], large: list[str], capacity: int | None
     ) -> None:
-        """Declares one variable for all message types that are too large for a bit mask.  Limits
+        """Declares one variable for all message types that are too large for a bit mask. Limits
         the
         sum of all variables if their types alone do not keep it within the capacity.
         """
@@ -123,11 +123,9 @@ class NetworkBuilder:
                 d.span,
                 "declare a message for each",
             )
-        return (
-            self.model.processes[next(iter(senders))].identities
-            if senders
-            else types.Enum("nobody", ("nobody",))
-        )
+        if senders:
+            return self.model.processes[next(iter(senders))].identities
+        return types.Enum("nobody", ("nobody",))
 
     @cached_property
     def senders(self) -> dict[str, set[str]]:

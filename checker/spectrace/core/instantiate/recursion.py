@@ -1,12 +1,12 @@
 """Recursive definitions, unfolded at each call site.
 
 The state does not change during a call, so a nested call with the same arguments would never end.
-The depth is therefore at most the number of different arguments; a deeper call is a fault.  Types
+The depth is therefore at most the number of different arguments; a deeper call is a fault. Types
 narrow with each level (`f(n - 1)` with n in 0..5 is a call with 0..4), and if a condition is
 constant, only one branch is unfolded.
 
 If that is too deep, as for `seq[T]` or `int`, the depth becomes a size that the spec leaves out
-(capacities.py).  With unlimited rooms (UNLIMITED_ROOMS) the definition is called instead of
+(capacities.py). With unlimited rooms (UNLIMITED_ROOMS) the definition is called instead of
 unfolded (functions.py).
 """
 
@@ -88,7 +88,7 @@ class TooManyCalls(Exception):
 
 
 class Unfolding:
-    """Unfolds the calls of recursive definitions for a binder.  `names`: these definitions."""
+    """Unfolds the calls of recursive definitions for a binder. `names`: these definitions."""
 
     def __init__(self, binder: Any, defs: dict[str, Def]) -> None:
         self.binder = binder
@@ -112,7 +112,7 @@ class Unfolding:
         self.in_dead_branch = before
 
     def call(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
-        """The call, its arguments typed for the instance.  Raises BindError."""
+        """The call, its arguments typed for the instance. Raises BindError."""
         if self.bodies is not None:
             return self._looked_up(d, args)
         if self.active:
@@ -125,11 +125,10 @@ class Unfolding:
         if not too_deep and (found := self._try_unfolding(e, d, args, None)) is not None:
             return found
         self.depths[d.name] = depth
-        found = (
-            self._function(d, args)
-            if DEFAULT_KEY in self.binder.model.capacities
-            else self._try_unfolding(e, d, args, depth)
-        )
+        if DEFAULT_KEY in self.binder.model.capacities:
+            found = self._function(d, args)
+        else:
+            found = self._try_unfolding(e, d, args, depth)
         if found is None:
             text = f"`{ir.base_name(d.name)}` calls itself too often here, perhaps without end"
             hint = (
@@ -296,11 +295,9 @@ def _max_slice_length(part: ir.Apply) -> int | None:
     first = part.args[1].type
     if not isinstance(s, types.Seq) or not isinstance(s.cap, int) or isinstance(s.cap, Capacity):
         return None  # the recursion depth must not depend on the current rooms
-    return (
-        max(0, s.cap - max(0, first.lo))
-        if isinstance(first, types.Int) and isinstance(first.lo, int)
-        else None
-    )
+    if isinstance(first, types.Int) and isinstance(first.lo, int):
+        return max(0, s.cap - max(0, first.lo))
+    return None
 
 
 def _never_fits(a: ir.Expr) -> bool:
@@ -321,9 +318,9 @@ def _known_value(a: ir.Expr) -> Value:
         return ()
     if isinstance(a, ir.Const) and types.is_scalar(a.type):
         return a.value
-    return (
-        types.default_value(a.type) if types.is_scalar(a.type) and types.card(a.type) == 1 else None
-    )
+    if types.is_scalar(a.type) and types.card(a.type) == 1:
+        return types.default_value(a.type)
+    return None
 
 
 def _argument_combinations(params: list[types.Type]) -> int | None:
@@ -352,7 +349,7 @@ def _smallest_type(t: types.Type, v: Value) -> types.Type:
 
 
 def _renamed(e: ir.Expr, known: dict[str, str | ir.Const]) -> ir.Expr:
-    """A model-level expression with its locals renamed or replaced as in `known`.  Binders get
+    """A model-level expression with its locals renamed or replaced as in `known`. Binders get
     fresh names, because one unfolded call may be nested in another.
     """
     if isinstance(e, ir.Local):

@@ -1,7 +1,7 @@
 """What a crash does to the variables of a process, for every engine.
 
-Volatile variables begin again, and then `on restart` runs.  Conditions of `steps` are decided at
-the end of a step, and the whole crash is one step.  So a program counter whose first condition
+Volatile variables begin again, and then `on restart` runs. Conditions of `steps` are decided at
+the end of a step, and the whole crash is one step. So a program counter whose first condition
 reads what `on restart` assigns gets its value last, unless `on restart` assigns the counter itself.
 """
 
@@ -18,7 +18,7 @@ Block = tuple[ir.Stmt, ...]
 
 @dataclass(frozen=True)
 class RestartPlan:
-    """`reset`: the variables that get their initial values, in order.  `body`: what runs then."""
+    """`reset`: the variables that get their initial values, in order. `body`: what runs then."""
 
     reset: tuple[VarDecl, ...]
     body: Block

@@ -1,7 +1,7 @@
 """A scenario as an instance of its own, which any engine can explore.
 
-A hidden variable counts the lines that the behaviour has followed.  A step that matches the next
-line increments it; any other step is allowed only at a `...`.  The scenario is possible if some
+A hidden variable counts the lines that the behaviour has followed. A step that matches the next
+line increments it; any other step is allowed only at a `...`. The scenario is possible if some
 reachable state has followed all lines.
 """
 
@@ -37,7 +37,7 @@ Cases = list[tuple[ir.Expr, tuple[tuple[str, ir.Expr], ...]]]
 
 @dataclass(frozen=True)
 class ScenarioLine:
-    """A line of a scenario for one instance.  loose: other steps may come before it."""
+    """A line of a scenario for one instance. loose: other steps may come before it."""
 
     event: ScenarioEvent
     loose: bool
@@ -46,7 +46,7 @@ class ScenarioLine:
 @dataclass(frozen=True)
 class Candidate:
     """A transition that matches a line if `conds` hold of its parameters and message, and `where`
-    of its choices.  `where`: pairs of the name of a choice and a condition.  `wanted`: for each
+    of its choices. `where`: pairs of the name of a choice and a condition. `wanted`: for each
     name that a step may choose less or
     more often than once, the values that it must choose, in this order.
     """
@@ -72,7 +72,7 @@ class Candidate:
 
 
 def bind_lines(instance: Instance, scenario: Scenario) -> tuple[ScenarioLine, ...]:
-    """The lines without `...`, with values for this instance.  Raises BindError."""
+    """The lines without `...`, with values for this instance. Raises BindError."""
     found = list[ScenarioLine]()
     loose = False
     for e in scenario.events:
@@ -91,7 +91,7 @@ def bind_lines(instance: Instance, scenario: Scenario) -> tuple[ScenarioLine, ..
 def build_scenario_instance(
     instance: Instance, found: tuple[ScenarioLine, ...], start: State | None = None
 ) -> Instance:
-    """The instance whose invariant GOAL is false where all lines in `found` are followed.  `start`:
+    """The instance whose invariant GOAL is false where all lines in `found` are followed. `start`:
     the state that it begins in (None: the initial states).
     """
     n = len(found)
@@ -263,7 +263,7 @@ def _count_choices(
 
 
 def equal(a: ir.Expr, b: ir.Expr) -> ir.Expr:
-    """Are they the same value?  Values of different types never are."""
+    """Are they the same value? Values of different types never are."""
     try:
         return build("eq", (a, b))
     except TypeMismatch:
@@ -330,11 +330,9 @@ def _candidate(e: ScenarioEvent, a: Transition, conds: tuple[ir.Expr, ...]) -> C
 
 def _identity_conditions(e: ScenarioEvent, a: Transition) -> tuple[ir.Expr, ...]:
     own = dict(a.params).get("self")
-    return (
-        (equal(ir.Local(own, "self"), e.identity),)
-        if e.identity is not None and own is not None
-        else ()
-    )
+    if e.identity is not None and own is not None:
+        return (equal(ir.Local(own, "self"), e.identity),)
+    return ()
 
 
 def _handler(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:

@@ -44,11 +44,9 @@ def _unconditional_calls(e: ir.Expr) -> Iterator[ir.Call]:
 
 
 def _count(e: ir.Expr, call: ir.Call) -> int:
-    return (
-        1
-        if e == call
-        else sum(_count(x, call) for x in (e.args if isinstance(e, ir.Call) else parts(e)))
-    )
+    if e == call:
+        return 1
+    return sum(_count(x, call) for x in (e.args if isinstance(e, ir.Call) else parts(e)))
 
 
 def _with_call_replaced(e: ir.Expr, call: ir.Call, result: ir.Local) -> ir.Expr:
@@ -56,11 +54,9 @@ def _with_call_replaced(e: ir.Expr, call: ir.Call, result: ir.Local) -> ir.Expr:
 
 
 def _map_parts(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
-    return (
-        replace(e, args=tuple(map(change, e.args)))
-        if isinstance(e, ir.Call)
-        else map_parts(e, change)
-    )
+    if isinstance(e, ir.Call):
+        return replace(e, args=tuple(map(change, e.args)))
+    return map_parts(e, change)
 
 
 __all__ = ["share_calls"]

@@ -17,7 +17,7 @@ from spectrace.core.typed.values import Value
 
 
 def find_declaration(model: Model, name: str | None) -> InstanceDecl:
-    """The declaration of an instance; without a name the first.  Raises BindError."""
+    """The declaration of an instance; without a name the first. Raises BindError."""
     # a spec without instances has this one
     if name is None or (name == "default" and not model.instances):
         return next(iter(model.instances.values()), InstanceDecl("default"))
@@ -34,7 +34,7 @@ def find_declaration(model: Model, name: str | None) -> InstanceDecl:
 
 
 def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> dict[str, Value]:
-    """The value of every sort and parameter.  Raises BindError."""
+    """The value of every sort and parameter. Raises BindError."""
     sizes: dict[str, Value] = {}
     overrides = {n: v for n, v in overrides.items() if n not in removed_sizes(model)}
     for n in overrides:
@@ -74,7 +74,7 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
     return sizes
 
 
-# Former parameters of shipped specs, for sizes that the checker now finds itself.  They are still
+# Former parameters of shipped specs, for sizes that the checker now finds itself. They are still
 # accepted, and ignored.
 REMOVED_PARAMS = {
     "epaxos_instances": ("under_way",),

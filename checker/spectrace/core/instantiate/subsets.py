@@ -1,7 +1,7 @@
 """Lists only subsets of the right size: for `choose s in subsets(S) where len(s) == 2` the pairs,
 not all subsets.
 
-The sizes follow from the leading conjuncts of the condition that depend only on `len(s)`.  The
+The sizes follow from the leading conjuncts of the condition that depend only on `len(s)`. The
 condition itself is not changed.
 """
 
@@ -51,11 +51,9 @@ def sized_subsets(domain: Expr, name: str, condition: Expr) -> Expr:
     if isinstance(whole, Const) or (isinstance(whole, Apply) and whole.op == "all"):
         return listed
     s = Local(t, fresh_name("s"))
-    return (
-        SetOf(listed.type, s.name, listed, apply("subset", s, whole), s, span=domain.span)
-        if total
-        else domain
-    )
+    if total:
+        return SetOf(listed.type, s.name, listed, apply("subset", s, whole), s, span=domain.span)
+    return domain
 
 
 def premise(body: Expr) -> Expr:

@@ -16,10 +16,10 @@ Conditions = Mapping[Span | None, Expr]  # the conditions of a model, by source 
 
 def find_disabled_actions(instance: Instance, never: Collection[str]) -> dict[str, tuple[str, ...]]:
     """The actions that the parameters of this instance disable, each with the responsible
-    parameters.  `never`: the names of the actions to consider, such as those that a search has
+    parameters. `never`: the names of the actions to consider, such as those that a search has
     never taken.
 
-    An action is disabled if the parameters make a leading `require` false in all states.  A handler
+    An action is disabled if the parameters make a leading `require` false in all states. A handler
     is also disabled if they rule out every send of its message.
     """
     conditions = {
@@ -105,11 +105,9 @@ def _falsifying_params(bound: Expr, written: Expr | None) -> tuple[str, ...]:
 
 def _conjuncts(e: Expr) -> list[Expr]:
     """The conjuncts of an expression; in the core, `A and B` is an `If`."""
-    return (
-        [*_conjuncts(e.cond), *_conjuncts(e.then)]
-        if isinstance(e, If) and e.orelse == FALSE
-        else [e]
-    )
+    if isinstance(e, If) and e.orelse == FALSE:
+        return [*_conjuncts(e.cond), *_conjuncts(e.then)]
+    return [e]
 
 
 def _params_in(e: Expr) -> tuple[str, ...]:

@@ -1,11 +1,11 @@
 """Proves that checks cannot fail, so that the program can leave them out.
 
 Most specs guard what could fault: `l[i - 1]` is evaluated only if `0 < i` and `i <= len(l)`, or the
-type of `i` has that range.  Then the check follows from earlier conditions and the ranges of types
-by linear arithmetic.  It is proved by Fourier-Motzkin elimination: the assumptions and the negated
-check are reduced to a contradiction.  A check that cannot be proved remains in the program.
+type of `i` has that range. Then the check follows from earlier conditions and the ranges of types
+by linear arithmetic. It is proved by Fourier-Motzkin elimination: the assumptions and the negated
+check are reduced to a contradiction. A check that cannot be proved remains in the program.
 
-Invariant: True means proved.  Integers are unbounded, as in `meaning`.  A `Fit` is treated as its
+Invariant: True means proved. Integers are unbounded, as in `meaning`. A `Fit` is treated as its
 operand, because its range is checked before the value is used.
 """
 
@@ -39,11 +39,9 @@ class Facts:
     atoms: frozenset[tuple[Expr, bool]] = frozenset()
 
     def __or__(self, other: Facts) -> Facts:
-        return (
-            Facts(self.rows | other.rows, self.atoms | other.atoms)
-            if other.rows or other.atoms
-            else self
-        )
+        if other.rows or other.atoms:
+            return Facts(self.rows | other.rows, self.atoms | other.atoms)
+        return self
 
 
 class ProofTooLong(Exception):
@@ -274,11 +272,9 @@ class LinearTerms:
             case Apply(op="lt", args=(a, b)) if _are_integers(a, b):
                 return [frozenset(self.inequalities(e, not truth))]
             case Apply(op="eq", args=(a, b)) if _are_integers(a, b):
-                return (
-                    [frozenset({r}) for r, _ in self.orders(a, b)]
-                    if truth
-                    else [frozenset(self.inequalities(e, True))]
-                )
+                if truth:
+                    return [frozenset({r}) for r, _ in self.orders(a, b)]
+                return [frozenset(self.inequalities(e, True))]
             case Apply(op="fits", args=(a,), attr=Int(int(lo), int(hi))) if (
                 _are_integers(a) and truth
             ):

@@ -1,8 +1,8 @@
 """Splits a property into pieces, each with its footprint: the bits of the state that it depends on.
 
-After a step the search evaluates only the pieces whose footprint has changed.  It looks for the
+After a step the search evaluates only the pieces whose footprint has changed. It looks for the
 negation of an invariant, so for `forall a. P(a)` there is a piece `not P(a)` for each a.
-Invariant: an expression has the same value in all states that agree on its footprint.  A footprint
+Invariant: an expression has the same value in all states that agree on its footprint. A footprint
 may be too large.
 """
 
@@ -95,7 +95,7 @@ def _bits_read(state: StateLayout, e: Expr) -> Iterator[tuple[int, int]]:
 
 
 def _ranks(t: Type, x: Expr) -> set[int]:
-    """The possible ranks in type t of the value of x.  A constant outside t has none."""
+    """The possible ranks in type t of the value of x. A constant outside t has none."""
     match x, t:
         case (Const(value=v), _) | (Fit(value=Const(value=v)), _):
             return {rank(t, v)} if is_member(v, t) else set()

@@ -1,10 +1,10 @@
-"""How finite values are packed into bits.  Every type has one layout, so equal values have equal
+"""How finite values are packed into bits. Every type has one layout, so equal values have equal
 bits.
 
-A value of at most 64 bits is narrow: it lies within one word.  A larger one is wide: it starts on a
-word of its own, and none of its narrow parts spans two words.  Integers are stored relative to the
-lower bound of their type.  A set is a mask with one bit for each possible element, or, if that is
-smaller, a count and sorted elements, like a bag.  A state is the product of its variables.
+A value of at most 64 bits is narrow: it lies within one word. A larger one is wide: it starts on a
+word of its own, and none of its narrow parts spans two words. Integers are stored relative to the
+lower bound of their type. A set is a mask with one bit for each possible element, or, if that is
+smaller, a count and sorted elements, like a bag. A state is the product of its variables.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ class Slot:
 
 @dataclass(frozen=True)
 class Array:
-    """`n` elements of one type from `slot` on.  `per` elements of `bits` bits share a word; if
+    """`n` elements of one type from `slot` on. `per` elements of `bits` bits share a word; if
     `per` is 0, each takes `words` words.
     """
 
@@ -75,7 +75,7 @@ class Array:
 class Layout:
     """kind: "scalar"; "mask"; "product", whose `parts` are the positions of its fields; "array",
     for maps; "counted", for sequences, bags and sets that are no masks: parts[0] is the position of
-    the length, `array` holds the elements.  `bits` is the exact width of a narrow value; a wide one
+    the length, `array` holds the elements. `bits` is the exact width of a narrow value; a wide one
     has `words` words.
     """
 
@@ -101,7 +101,7 @@ class TooWide(Exception):
 @memoized_in_tree
 @cache
 def layout(t: Type) -> Layout:
-    """The layout of a finite type.  Raises TooWide."""
+    """The layout of a finite type. Raises TooWide."""
     match t:
         case Bool() | Int() | Enum() | Sort() | Unknown():
             return _scalar(card(t))
@@ -212,11 +212,9 @@ def _scalar(n: int) -> Layout:
     bits = (n - 1).bit_length() if n else 0
     if bits > MAX_BITS:
         raise TooWide(f"a number of more than {MAX_BITS:,} bits")
-    return (
-        Layout("scalar", bits, 1)
-        if bits <= WORD
-        else Layout("scalar", _round(bits), -(-bits // WORD))
-    )
+    if bits <= WORD:
+        return Layout("scalar", bits, 1)
+    return Layout("scalar", _round(bits), -(-bits // WORD))
 
 
 def packed_size(t: Type | int) -> tuple[int, int]:
@@ -235,7 +233,7 @@ def packed_size(t: Type | int) -> tuple[int, int]:
 def arrange_parts(
     parts: list[Type | int], whole_words: bool = False, last: Container[int] = ()
 ) -> tuple[int, int, tuple[Slot, ...]]:
-    """(bits, words, slots) for the parts of a value.  They share one word if they fit.  Otherwise
+    """(bits, words, slots) for the parts of a value. They share one word if they fit. Otherwise
     they are placed first-fit, the largest first, and no narrow part spans two words.
     `whole_words`: they are always placed first-fit.
     `last`: the indices of parts that are placed after all others.

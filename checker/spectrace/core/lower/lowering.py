@@ -1,6 +1,6 @@
 """Instance → Program.
 
-- Before a statement with partial operations stands a Check that they are defined.  So engines can
+- Before a statement with partial operations stands a Check that they are defined. So engines can
   treat all operators as total.
 - The network consists of ordinary variables: a send is an assignment, a handler chooses a message.
   Parameters are choices, too.
@@ -36,7 +36,7 @@ class Lowering(TotalExpressions):
     def block(
         self, body: tuple[ir.Stmt, ...], known: KnownFacts | None = None
     ) -> tuple[ir.Stmt, ...]:
-        """The lowered statements, without the checks that cannot fail at their place.  `known`:
+        """The lowered statements, without the checks that cannot fail at their place. `known`:
         facts at the start of the block.
         """
         known = known or KnownFacts()
@@ -268,7 +268,7 @@ def _choose_any(name: str, t: Type) -> ir.Choose:
 
 
 def lower(instance: Instance, certain: bool = True) -> Program:
-    """The program of an instance.  `certain`: leave out the checks that provably cannot fail."""
+    """The program of an instance. `certain`: leave out the checks that provably cannot fail."""
     low = Lowering(instance, certain=certain)
     return Program(
         instance,

@@ -248,11 +248,9 @@ def _from_mixed_radix(ts: list[Type], i: int) -> list[Value]:
 def read(words: list[int], word: int, shift: int, t: Type) -> Value:
     """The value at a position: the inverse of `write`."""
     how = layout(t)
-    return (
-        _read(words, word, shift, t)
-        if how.wide
-        else _conversions(t).decode(words[word] >> shift & (1 << how.bits) - 1)
-    )
+    if how.wide:
+        return _read(words, word, shift, t)
+    return _conversions(t).decode(words[word] >> shift & (1 << how.bits) - 1)
 
 
 def _decoded(t: Type, bits: int) -> Value:
@@ -301,9 +299,9 @@ def _read(words: list[int], word: int, shift: int, t: Type) -> Value:
             )
             if isinstance(t, Seq):
                 return found
-            return (
-                frozenset(found) if isinstance(t, Set) else Bag({x: found.count(x) for x in found})
-            )
+            if isinstance(t, Set):
+                return frozenset(found)
+            return Bag({x: found.count(x) for x in found})
     raise TooWide(show(t))
 
 
@@ -355,7 +353,7 @@ class StateLayout:
 
 
 def state_layout(types: dict[str, Type]) -> StateLayout:
-    """The layout of a state with these variables.  Raises TooWide."""
+    """The layout of a state with these variables. Raises TooWide."""
     # These must not move the others: searches that were saved without them stay valid.
     last = {i for i, name in enumerate(types) if describes_overflow(name)}
     _, words, slots = arrange_parts(list(types.values()), whole_words=True, last=last)

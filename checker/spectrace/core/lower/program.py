@@ -1,5 +1,5 @@
 """The lowered program from which native code and solver terms are generated: total expressions,
-choices, conditions, Checks and assignments to finite variables.  See lowering.py.
+choices, conditions, Checks and assignments to finite variables. See lowering.py.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ class ErrorSite:
 
 @dataclass(frozen=True)
 class StateCheck:
-    """A total condition on a state that the search reports when it is true.  kind: "invariant"
+    """A total condition on a state that the search reports when it is true. kind: "invariant"
     (`expr` is its negation), "fault" (`expr` says that the property `name` faults), "reachable".
     `index`: the rank, see Instance.asked.
     """
@@ -42,7 +42,7 @@ class StateCheck:
 class StepCheck:
     """A step property over a state and the next one.
 
-    `checks`: conditions without which it faults.  `expr`: total.
+    `checks`: conditions without which it faults. `expr`: total.
     """
 
     name: str
@@ -52,7 +52,7 @@ class StepCheck:
 
 @dataclass(frozen=True)
 class ProgramAction:
-    """An action whose `body` has a choice for everything, parameters included.  `way`: the locals
+    """An action whose `body` has a choice for everything, parameters included. `way`: the locals
     that distinguish its instances for fairness: the process, the parameters and the message (in a
     fifo network: the sender).
     """
@@ -66,7 +66,7 @@ class ProgramAction:
 class Program:
     """A lowered instance.
 
-    `initial`: the statements that make an initial state.  `steps`: the step properties.
+    `initial`: the statements that make an initial state. `steps`: the step properties.
     """
 
     instance: Instance

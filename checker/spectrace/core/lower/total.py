@@ -36,8 +36,8 @@ def _is_trivially_true(cond: ir.Expr) -> bool:
 
 
 class TotalExpressions:
-    """Lowers the expressions of one instance.  `expand`: replace derived operators by primitive
-    ones; false for exports that people read.  `certain`: leave out checks that provably cannot
+    """Lowers the expressions of one instance. `expand`: replace derived operators by primitive
+    ones; false for exports that people read. `certain`: leave out checks that provably cannot
     fail.
     """
 
@@ -50,7 +50,7 @@ class TotalExpressions:
         self._cached_checks: dict[int, tuple[ir.Expr, list[ir.Check]]] = {}  # likewise
 
     def total(self, e: ir.Expr) -> ir.Expr:
-        """The expression in primitive operators.  It has a value where its `checks` hold."""
+        """The expression in primitive operators. It has a value where its `checks` hold."""
         if type(e) in LEAVES:
             return e
         # `checks` lowers the same expressions repeatedly
@@ -69,7 +69,7 @@ class TotalExpressions:
         )
 
     def checks(self, e: ir.Expr) -> list[ir.Check]:
-        """The conditions under which the expression has a value, in the order of evaluation.  Each
+        """The conditions under which the expression has a value, in the order of evaluation. Each
         is total if the earlier ones hold.
         """
         if type(e) in LEAVES:

@@ -22,7 +22,7 @@ Listed = types.Set | types.Seq | types.BagOf
 def round_capacities(
     capacities: Mapping[str, int], needs: Mapping[str, int], variables: Iterable[types.Type]
 ) -> dict[str, int]:
-    """The rooms, with those of the lists in `needs` rounded to whole words.  `variables`: the
+    """The rooms, with those of the lists in `needs` rounded to whole words. `variables`: the
     state's types with the old rooms.
     """
     lists = {

@@ -12,11 +12,11 @@ from spectrace.core.typed.values import Value
 
 BEYOND = "beyond the bound"
 UNFINISHED = f"{BEYOND} unfinished"  # the cut step ended early, so its next state is unknown
-OVERSIZED = f"{BEYOND} value "  # before the name of a variable: the value that did not fit it
+OVERSIZED = f"{BEYOND} value "  # + a variable's name: the value that did not fit it
 
 
 def is_within_bound(instance: Instance, state: State) -> bool:
-    """Is the state explored?  Yes if the bound has no value in it: the search reports that."""
+    """Is the state explored? Yes if the bound is undefined in it: the search reports that."""
     if instance.bound is None:
         return True
     try:
@@ -26,15 +26,12 @@ def is_within_bound(instance: Instance, state: State) -> bool:
 
 
 def describes_cut(variable: str) -> bool:
-    """Is this one of the variables above?  They have their initial values within the bound."""
+    """Is this one of the variables above? They have their initial values within the bound."""
     return variable.startswith(BEYOND)
 
 
 def describes_overflow(variable: str) -> bool:
-    """Is this one of those that only step properties read?
-
-    All their bits are 0 within the bound.
-    """
+    """Is it a variable that only step properties read? Its bits are 0 within the bound."""
     return describes_cut(variable) and variable != BEYOND
 
 
@@ -60,7 +57,7 @@ def undo_restore(shown: State) -> State:
 
 def _overflows(state: State) -> list[tuple[str, Value]]:
     return [
-        (name.removeprefix(OVERSIZED), held)
-        for name, held in state.items()
-        if name.startswith(OVERSIZED) and held
+        (name.removeprefix(OVERSIZED), content)
+        for name, content in state.items()
+        if name.startswith(OVERSIZED) and content
     ]

@@ -1,7 +1,7 @@
-"""Recursive definitions that are called instead of unfolded, for engines that run in Python and
-pack no states.
+"""Recursive definitions that are called instead of unfolded.
 
-In an expression such a definition is a constant map whose values are computed on lookup.
+Engines that run in Python and do not pack states use them. In an expression such a definition is a
+constant map whose values are computed on lookup.
 """
 
 from __future__ import annotations
@@ -39,37 +39,38 @@ class LazyFunction:
     """A recursive definition as a lazy map.
 
     A key is the arguments of the definition `name`, followed by the values of the variables in
-    `reads`; for variables in `own`, only the cell of `self`.  `bodies`: the parameters and body of
-    each definition.  In a body, a local with the name of a definition is bound to its Results.
+    `reads`.
     """
 
     name: str
     bodies: dict[str, tuple[tuple[str, ...], ir.Expr]]
+    """The parameters and body of each definition. In a body, a local with the name of a definition
+    is bound to its CallResults."""
     reads: tuple[str, ...]
     own: frozenset[str]
+    """The variables of which the key has only the cell of `self`."""
 
     def __getitem__(self, key: Arguments) -> Value:
-        """Raises EvaluationError.
+        """Calls the definition. Raises EvaluationError.
 
-        Uses an explicit call stack, since Python's is too small for recursion over a long
-        sequence.
+        Uses an explicit call stack, since Python's is too small for recursion over a long sequence.
         """
         params = self.bodies[self.name][0]
         first = key[: len(params)]
-        cells = zip(self.reads, key[len(params) :], strict=True)
-        world = EvaluationScope(
-            None,
-            {v: Map([(first[params.index("self")], x)]) if v in self.own else x for v, x in cells},
-        )
+        state = {}
+        for variable, value in zip(self.reads, key[len(params) :], strict=True):
+            if variable in self.own:
+                value = Map([(first[params.index("self")], value)])
+            state[variable] = value
+        scope = EvaluationScope(None, state)
         results = {name: CallResults(name) for name in self.bodies}
         waiting = {(self.name, first): None}
         while waiting:
             name, args = next(reversed(waiting))
             params, body = self.bodies[name]
+            env = {**results, **dict(zip(params, args, strict=True))}
             try:
-                results[name][args] = evaluate(
-                    body, {**results, **dict(zip(params, args, strict=True))}, world
-                )
+                results[name][args] = evaluate(body, env, scope)
                 waiting.popitem()
             except PendingCall as call:
                 if call.args in waiting or len(waiting) > MAX_NESTED:

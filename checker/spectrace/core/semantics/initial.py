@@ -1,5 +1,6 @@
-"""The definition of initial states: each variable in turn gets an initial value, which may depend
-on those before it.
+"""The reference semantics of initial states.
+
+Each variable in turn gets an initial value, which may depend on those before it.
 """
 
 from __future__ import annotations
@@ -28,81 +29,81 @@ class NoInitialValue(BindError):
 
 
 class InitialOverflowError(BindError):
-    """An initial value exceeds a room (capacities.py), which is not a mistake in the spec.
-
-    `needs`: the required sizes.
-    """
+    """An initial value exceeds a capacity, which is not an error in the spec."""
 
     needs: dict[str, int]
+    """The required capacities."""
 
 
 def initial_states(instance: Instance, pick: Pick | None = None) -> Iterator[State]:
-    """Generates the initial states; there may be too many for a list.  `pick(variable, process or
-    None, possible values)` returns the values to use (default: all).  Raises BindError if a value
-    faults.
+    """Yields the initial states. Raises BindError if an initial value has an evaluation error.
+
+    `pick(variable, process or None, possible values)` returns the values to use (default: all).
     """
     order = sort_by_dependency(instance.vars.values())
     cached: dict[str, list[list[Value]]] = {}  # the values of variables that depend on no other
-    found: State = {}
+    state: State = {}
     if not order:
         yield {}
         return
     # a stack: the remaining values of each variable so far
-    open_ = [_values(instance, order[0], found, cached, pick)]
-    while open_:
-        value = next(open_[-1], None)
+    stack = [_possible_values(instance, order[0], state, cached, pick)]
+    while stack:
+        value = next(stack[-1], None)
         if value is None:
-            open_.pop()
+            stack.pop()
             continue
-        found = {**found, order[len(open_) - 1].name: value[0]}
-        if len(open_) < len(order):
-            open_.append(_values(instance, order[len(open_)], found, cached, pick))
+        state = {**state, order[len(stack) - 1].name: value[0]}
+        if len(stack) < len(order):
+            stack.append(_possible_values(instance, order[len(stack)], state, cached, pick))
         else:
-            yield {name: found[name] for name in instance.vars}
+            yield {name: state[name] for name in instance.vars}
 
 
-def _values(
+def _possible_values(
     instance: Instance,
     v: Var,
     state: State,
     cached: dict[str, list[list[Value]]],
     pick: Pick | None,
 ) -> Iterator[tuple[Value]]:
-    """The possible initial values of a variable, given the values of the earlier ones.  The cell of
-    the last process varies fastest.
+    """The possible initial values of a variable, given the values of the earlier ones.
+
+    Each is wrapped in a tuple, since None is a value. The cell of the last process varies fastest.
     """
-    keys: list[Value] = (
-        list(types.values(v.type.key)) if v.keyed and isinstance(v.type, types.MapOf) else [None]
-    )
-    cells = cached.get(v.name) or [_cell(instance, v, k, state) for k in keys]
+    keys: list[Value] = [None]
+    if v.keyed and isinstance(v.type, types.MapOf):
+        keys = list(types.values(v.type.key))
+    cells = cached.get(v.name) or [_possible_cell_values(instance, v, k, state) for k in keys]
     if not reads(v.init):
         cached[v.name] = cells
-    for chosen in product(
-        *(pick(v, k, found) if pick else found for k, found in zip(keys, cells, strict=True))
-    ):
+    if pick:
+        cells = [list(pick(v, key, values)) for key, values in zip(keys, cells, strict=True)]
+    for chosen in product(*cells):
         yield (Map(zip(keys, chosen, strict=True)) if v.keyed else chosen[0],)
 
 
-def _cell(instance: Instance, v: Var, me: Value, state: State) -> list[Value]:
+def _possible_cell_values(instance: Instance, v: Var, me: Value, state: State) -> list[Value]:
     """The possible initial values of a variable, or of its cell for the process `me`."""
+    env = {} if me is None else {"self": me}
     try:
-        found = evaluate(
-            v.init, {} if me is None else {"self": me}, EvaluationScope(instance, state)
-        )
-    except EvaluationError as why:
-        raise initial_value_error(instance, v, why.text, why.needs) from None
-    return list(sort_elements(found)) if v.choice else [found]
+        value = evaluate(v.init, env, EvaluationScope(instance, state))
+    except EvaluationError as error:
+        raise initial_value_error(instance, v, error.text, error.needs) from None
+    return list(sort_elements(value)) if v.choice else [value]
 
 
 def initial_value_error(
     instance: Instance, v: Var, why: str, needs: dict[str, int] | None = None
 ) -> BindError:
-    """The error that an initial value faults."""
-    error = (InitialOverflowError if needs else NoInitialValue)(
-        f"`{v.name}` has no initial value here: {why}", v.span
-    )
-    if isinstance(error, InitialOverflowError):
-        error.needs = needs or {}
+    """The error for an initial value that cannot be computed."""
+    text = f"`{v.name}` has no initial value here: {why}"
+    error: BindError
+    if needs:
+        error = InitialOverflowError(text, v.span)
+        error.needs = needs
+    else:
+        error = NoInitialValue(text, v.span)
     error.source = instance.model.source
     return error
 

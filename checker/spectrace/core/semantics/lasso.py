@@ -1,12 +1,12 @@
-"""Finds short counterexamples to temporal properties: a lasso, which is a path to a state and a
-fair cycle from there.
+"""Finds short counterexamples to temporal properties.
 
-The state graph is given as a function: `steps(state)` yields the steps to other states, each with
-its target (None: outside the graph) and the fairness conditions (liveness.py) that it meets.
+A counterexample is a lasso: a path to a state, and a fair cycle from there. The state graph is
+given as a function: `steps(state)` yields the steps to other states, each with its target (None:
+outside the graph) and the fairness conditions (liveness.py) that it meets.
 
-Finding a shortest fair cycle is NP-hard.  So a greedy search gives a first lasso, and an exhaustive
-one then looks for a shorter one.  If that ends within MAX_EXHAUSTIVE_STEPS, the result is a
-shortest lasso.
+Finding a shortest fair cycle is NP-hard. So a greedy search gives a first lasso, and an exhaustive
+one then looks for a shorter one. If that ends within MAX_EXHAUSTIVE_STEPS, the result is a shortest
+lasso.
 """
 
 from __future__ import annotations
@@ -14,33 +14,36 @@ from __future__ import annotations
 import heapq
 from collections import deque
 from collections.abc import Callable, Collection, Iterable, Iterator
-from dataclasses import dataclass
 from itertools import islice, pairwise, tee
 from operator import eq
 from typing import NamedTuple
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.core.semantics.liveness import FairnessCondition
 
 MAX_GREEDY_STEMS = 300  # the most stems for which the greedy search finds a cycle
 MAX_GREEDY_STEPS = 50_000  # the greedy search tries no further stem after this many steps
 MAX_EXHAUSTIVE_STEPS = 100_000  # the exhaustive search gives up after this many steps
 
-Steps = Callable[[int], Iterable[tuple[int | None, frozenset[FairnessCondition]]]]
+Conditions = frozenset[FairnessCondition]
+# Does a step (from, conditions, to) supply something that a cycle still lacks?
+Requirement = Callable[[int, Conditions, int], bool]
+Steps = Callable[[int], Iterable[tuple[int | None, Conditions]]]
 # the states of a path, each with the conditions that the step to it meets
-Walk = list[tuple[int, frozenset[FairnessCondition]]]
+Walk = list[tuple[int, Conditions]]
 
 
 @dataclass
 class Lasso:
-    """`stem`: the states from an initial one to the start of the cycle.  `cycle`: the path back to
-    that state; empty if nothing more happens.  `fair`: why each fairness condition holds: ("taken",
-    i) if step i of the cycle meets it, ("impossible", i) if no such step is enabled in state i of
-    the cycle.
-    """
+    """A counterexample to a temporal property."""
 
     stem: list[int]
+    """The states from an initial one to the start of the cycle."""
     cycle: Walk
+    """The path back to that state; empty if the behaviour ends in stuttering."""
     fair: dict[FairnessCondition, tuple[str, int]]
+    """Why each fairness condition holds: ("taken", i) if step i of the cycle meets it,
+    ("impossible", i) if no such step is enabled in state i of the cycle."""
 
     @property
     def length(self) -> int:
@@ -49,16 +52,14 @@ class Lasso:
 
 
 class CycleProgress(NamedTuple):
-    """A path from the start of a cycle: its last state, and what it still lacks to be a
-    counterexample.
-    """
+    """The last state of a path, and what the path lacks to be a counterexample."""
 
     state: int
     lacks_visit: bool
     lacks_begin: bool
     # not taken, and enabled in all states (weak) or in some state (strong)
-    owed: frozenset[FairnessCondition]
-    taken: frozenset[FairnessCondition]  # only the strong ones: a weak one is never owed again
+    owed: Conditions
+    taken: Conditions  # only the strong ones: a weak one is never owed again
 
     @property
     def is_complete(self) -> bool:
@@ -93,9 +94,7 @@ def find_stems(
     ends: Collection[int],
     steps: Steps,
 ) -> Iterator[list[int]]:
-    """Shortest paths to each of `ends` that visit a state of `begins` and from there on stay in
-    `stays`.
-    """
+    """Shortest paths to each of `ends` that visit `begins` and from there stay in `stays`."""
 
     # state n is node 2n before the visit to `begins`, and node 2n + 1 after it
     def phases(node: int) -> Iterable[int]:
@@ -106,9 +105,10 @@ def find_stems(
             if target is not None and (not begun or target in stays):
                 yield 2 * target + begun
 
-    for path in shortest_paths(
-        (2 * n for n in initial), phases, lambda node: node % 2 == 1 and node // 2 in ends
-    ):
+    def is_end(node: int) -> bool:
+        return node % 2 == 1 and node // 2 in ends
+
+    for path in shortest_paths((2 * n for n in initial), phases, is_end):
         states = [node // 2 for node in path]
         yield [n for i, n in enumerate(states) if i == 0 or n != states[i - 1]]
 
@@ -119,13 +119,15 @@ def find_shortest_lasso(
     early_stems: Iterable[list[int]] = (),
     begins: Callable[[int], bool] | None = None,
 ) -> Lasso | None:
-    """The shortest lasso that the searches find; None if there are no stems.  `cycle` gives the
-    search for a cycle from the last state of a stem.  `early_stems`: paths after which the
-    counterexample has yet to begin, so that their cycle needs a state for which `begins` is true.
-    Both kinds of stems are sorted by length.
+    """The shortest lasso that the searches find; None if there are no stems.
+
+    stems: paths to states of fair cycles, sorted by length.
+    cycle: gives the search for a cycle from the last state of a stem.
+    early_stems: paths after which the counterexample has yet to begin, sorted by length.
+    begins: the cycle after an early stem needs a state for which this is true.
     """
     greedy_stems, stems = tee(stems)
-    best = _least_greedy(greedy_stems, cycle)
+    best = _find_greedy_lasso(greedy_stems, cycle)
     if best is None:
         return None
     begun = ((stem, None) for stem in stems)
@@ -142,7 +144,9 @@ def find_shortest_lasso(
     return best
 
 
-def _least_greedy(stems: Iterable[list[int]], cycle: Callable[[int], CycleSearch]) -> Lasso | None:
+def _find_greedy_lasso(
+    stems: Iterable[list[int]], cycle: Callable[[int], CycleSearch]
+) -> Lasso | None:
     best: Lasso | None = None
     steps_examined = 0
     for stem in islice(stems, MAX_GREEDY_STEMS):
@@ -159,7 +163,7 @@ def _least_greedy(stems: Iterable[list[int]], cycle: Callable[[int], CycleSearch
 
 def _path_to(
     last: CycleProgress,
-    before: dict[CycleProgress, tuple[CycleProgress, frozenset[FairnessCondition]]],
+    before: dict[CycleProgress, tuple[CycleProgress, Conditions]],
 ) -> Walk:
     path: Walk = []
     while last in before:
@@ -172,9 +176,10 @@ def _path_to(
 class CycleSearch:
     """Finds a fair cycle within a set of states that a fair behaviour can visit infinitely often.
 
-    `inside`: is a state in that set?  `visits`: the cycle must have a state for which this is true.
-    `targets`: the successors of a state, if they are cheaper to compute than `steps`.  `same`: do
-    two numbers denote the same state?
+    inside: is a state in that set?
+    visits: the cycle must have a state for which this is true.
+    targets: the successors of a state, if they are cheaper to compute than `steps`.
+    same: do two numbers denote the same state?
     """
 
     def __init__(
@@ -194,16 +199,17 @@ class CycleSearch:
             lambda n: (target for target, _ in steps(n) if target is not None)
         )
         self.start = start
-        self.path = list[tuple[int, frozenset[FairnessCondition]]]()
+        self.path: Walk = []
         self.steps_examined = 0
-        self._enabled: dict[int, frozenset[FairnessCondition]] = {}
+        self._enabled: dict[int, Conditions] = {}
 
     def find_shortest(
         self, max_length: int, max_steps: int, begins: Callable[[int], bool] | None = None
     ) -> bool:
-        """Sets `path` to a shortest fair cycle.  False if none has at most `max_length` steps, or
-        if the search examined `max_steps` steps.  `begins`: the cycle must have a state for which
-        this is true, too.
+        """Sets `path` to a shortest fair cycle.
+
+        Returns False if none has at most `max_length` steps, or if the search examined `max_steps`
+        steps. If `begins` is given, the cycle must also have a state for which it is true.
         """
         lacks_begin = begins is not None and not begins(self.start)
         first = CycleProgress(
@@ -215,30 +221,28 @@ class CycleSearch:
         )
         if first.is_complete:
             return True
-        before: dict[CycleProgress, tuple[CycleProgress, frozenset[FairnessCondition]]] = {}
+        before: dict[CycleProgress, tuple[CycleProgress, Conditions]] = {}
         level = [first]
         for _ in range(max_length):
-            following = []
+            next_level = []
             for here in level:
                 if self.steps_examined > max_steps:
                     return False
-                for there, conditions in self._advance(here, begins):
-                    if there == first or there in before:
+                for successor, conditions in self._advance(here, begins):
+                    if successor == first or successor in before:
                         continue
-                    before[there] = here, conditions
-                    if there.is_complete and self.same(there.state, self.start):
-                        self.path = _path_to(there, before)
+                    before[successor] = here, conditions
+                    if successor.is_complete and self.same(successor.state, self.start):
+                        self.path = _path_to(successor, before)
                         return True
-                    following.append(there)
-            level = following
+                    next_level.append(successor)
+            level = next_level
         return False
 
     def _advance(
         self, here: CycleProgress, begins: Callable[[int], bool] | None
-    ) -> Iterator[tuple[CycleProgress, frozenset[FairnessCondition]]]:
-        """The progress after each step that stays inside, with the conditions that the step
-        meets.
-        """
+    ) -> Iterator[tuple[CycleProgress, Conditions]]:
+        """The progress after each step that stays inside, and the conditions it meets."""
         for target, conditions in self.steps(here.state):
             self.steps_examined += 1
             if target is None or not self.inside(target):
@@ -251,10 +255,8 @@ class CycleSearch:
             owed |= {p for p in enabled if p.strong and p not in taken}
             lacks_visit = here.lacks_visit and not self.visits(target)
             lacks_begin = here.lacks_begin and begins is not None and not begins(target)
-            yield (
-                CycleProgress(target, lacks_visit, lacks_begin, frozenset(owed), taken),
-                conditions,
-            )
+            progress = CycleProgress(target, lacks_visit, lacks_begin, frozenset(owed), taken)
+            yield progress, conditions
 
     def find_greedily(self) -> None:
         """Sets `path` to a fair cycle that always goes to the nearest step that it still needs."""
@@ -267,42 +269,38 @@ class CycleSearch:
     def states(self) -> list[int]:
         return [self.start, *(n for n, _ in self.path)]
 
-    def _possible(self, n: int) -> frozenset[FairnessCondition]:
+    def _possible(self, n: int) -> Conditions:
         if n not in self._enabled:
             self._enabled[n] = frozenset(p for _, conditions in self.steps(n) for p in conditions)
         return self._enabled[n]
 
-    def _missing(self) -> list[Callable[[int, frozenset[FairnessCondition], int], bool]]:
-        """The requirements that the path does not meet yet, each as a test: does a step (from,
-        conditions, to) meet it?
-        """
+    def _missing(self) -> list[Requirement]:
+        """The requirements that the path does not meet yet."""
         states = self.states
-        wanted: list[Callable[[int, frozenset[FairnessCondition], int], bool]] = []
+        missing: list[Requirement] = []
         if not any(map(self.visits, states)):
-            wanted.append(lambda _, __, to: self.visits(to))
+            missing.append(lambda _, __, to: self.visits(to))
         taken = frozenset(p for _, conditions in self.path for p in conditions)
         possible = [self._possible(n) for n in states]
         for p in sorted(frozenset().union(*possible) - taken, key=lambda p: p.order):
-            if p.strong:
-                wanted.append(lambda _, conditions, __, p=p: p in conditions)  # type: ignore[misc]
-            elif all(p in found for found in possible):
-                wanted.append(
-                    lambda _, conditions, to, p=p: p in conditions or p not in self._possible(to)
-                )  # type: ignore[misc]
-        return wanted
+            if p.strong or all(p in enabled for enabled in possible):
+                missing.append(self._requirement_of(p))
+        return missing
 
-    def _extend(
-        self, missing: list[Callable[[int, frozenset[FairnessCondition], int], bool]]
-    ) -> None:
-        """Extends the path to the nearest step that meets a requirement; of several, the one that
-        meets most.
-        """
+    def _requirement_of(self, p: FairnessCondition) -> Requirement:
+        """A strong condition must be met. A weak one may also be disabled."""
+        if p.strong:
+            return lambda _, conditions, __: p in conditions
+        return lambda _, conditions, to: p in conditions or p not in self._possible(to)
+
+    def _extend(self, missing: list[Requirement]) -> None:
+        """Extends the path to the nearest step that meets a requirement, preferring more."""
         here = self.states[-1]
-        before: dict[int, tuple[int, frozenset[FairnessCondition]] | None] = {here: None}
+        before: dict[int, tuple[int, Conditions] | None] = {here: None}
         level = [here]
-        best = (0, here, here, frozenset[FairnessCondition]())
+        best: tuple[int, int, int, Conditions] = (0, here, here, frozenset())
         while level and not best[0]:
-            following = []
+            next_level = []
             for n in level:
                 for target, conditions in self.steps(n):
                     self.steps_examined += 1
@@ -313,16 +311,14 @@ class CycleSearch:
                         best = met, n, target, conditions
                     if target not in before:
                         before[target] = n, conditions
-                        following.append(target)
-            level = following
+                        next_level.append(target)
+            level = next_level
         met, n, target, conditions = best
         assert met, "no fair behaviour stays in this set of states"
         self._append_path(before, n)
         self.path.append((target, conditions))
 
-    def _append_path(
-        self, before: dict[int, tuple[int, frozenset[FairnessCondition]] | None], to: int
-    ) -> None:
+    def _append_path(self, before: dict[int, tuple[int, Conditions] | None], to: int) -> None:
         path: Walk = []
         while (last := before[to]) is not None:
             path.append((to, last[1]))
@@ -331,15 +327,12 @@ class CycleSearch:
 
     def _close(self) -> None:
         """Extends the path to the start of the cycle."""
-        back = next(
-            shortest_paths(
-                [self.states[-1]], self._targets_inside, lambda n: self.same(n, self.start)
-            )
+        paths = shortest_paths(
+            [self.states[-1]], self._targets_inside, lambda n: self.same(n, self.start)
         )
-        for n, to in pairwise(back):
-            self.path.append(
-                (to, next(conditions for target, conditions in self.steps(n) if target == to))
-            )
+        for n, to in pairwise(next(paths)):
+            met = next(conditions for target, conditions in self.steps(n) if target == to)
+            self.path.append((to, met))
 
     def _targets_inside(self, n: int) -> Iterator[int]:
         for target in self.targets(n):
@@ -350,14 +343,12 @@ class CycleSearch:
     def fair(self) -> dict[FairnessCondition, tuple[str, int]]:
         """Why each fairness condition holds, see Lasso."""
         states = self.states
-        found: dict[FairnessCondition, tuple[str, int]] = {}
+        reasons: dict[FairnessCondition, tuple[str, int]] = {}
         for p in sorted(frozenset().union(*map(self._possible, states)), key=lambda p: p.order):
             step = next((i for i, (_, conditions) in enumerate(self.path) if p in conditions), None)
             if step is not None:
-                found[p] = "taken", step
+                reasons[p] = "taken", step
             else:
-                found[p] = (
-                    "impossible",
-                    next(i for i, n in enumerate(states) if p not in self._possible(n)),
-                )
-        return found
+                disabled_at = next(i for i, n in enumerate(states) if p not in self._possible(n))
+                reasons[p] = "impossible", disabled_at
+        return reasons

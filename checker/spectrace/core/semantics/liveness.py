@@ -1,10 +1,8 @@
-"""The reference semantics of temporal properties and fairness, in plain Python over the state
-graph.
+"""The reference semantics of temporal properties and fairness, over the state graph.
 
-Behaviours are infinite: if nothing more happens, the last state is repeated.  A behaviour is fair
-if it meets all fairness conditions.  A weakly fair step is taken infinitely often if it is
-eventually always enabled, a strongly fair one if it is enabled infinitely often.  Stuttering steps
-are ignored.
+Behaviours are infinite: if nothing more happens, the last state is repeated. A behaviour is fair if
+it meets all fairness conditions. A weakly fair step is taken infinitely often if it is eventually
+always enabled, a strongly fair one if it is enabled infinitely often. Stuttering steps are ignored.
 """
 
 from __future__ import annotations
@@ -23,6 +21,7 @@ from spectrace.core.semantics.interpreter import (
     successors,
 )
 from spectrace.core.typed.instance import Instance, Transition
+from spectrace.core.typed.ir import Expr
 from spectrace.core.typed.model import Temporal
 from spectrace.core.typed.values import Value
 
@@ -31,15 +30,14 @@ Env = dict[str, Value]
 
 @dataclass(frozen=True)
 class FairnessCondition:
-    """A fairness condition on an action with certain parameters.  `given`: the process, the
-    parameters and the message (in a fifo network: its sender); None: the condition is on all of
-    them together.
-    """
+    """A fairness condition on an action instance."""
 
     action: str
     process: str | None
     strong: bool
     given: tuple[Value, ...] | None
+    """The process, the parameters and the message (in a fifo network: its sender). None if the
+    condition is on all instances of the action together."""
 
     @property
     def order(self) -> tuple[str, str, str]:
@@ -47,31 +45,32 @@ class FairnessCondition:
 
 
 def conditions_met(
-    instance: Instance, a: Transition, step: ActionOutcome
+    instance: Instance, action: Transition, step: ActionOutcome
 ) -> frozenset[FairnessCondition]:
     """The fairness conditions that this step satisfies."""
-    if not a.fair:
+    if not action.fair:
         return frozenset()
-    given = tuple(value for _, value in step.choices[: len(a.params) + a.drawn])
+    arguments = tuple(value for _, value in step.choices[: len(action.params) + action.drawn])
     if step.received is not None:
-        given += (step.received.values[-1] if instance.network == "fifo" else step.received,)
+        arguments += (step.received.values[-1] if instance.network == "fifo" else step.received,)
     return frozenset(
-        FairnessCondition(a.name, a.process, f.strong, None if f.joint else given) for f in a.fair
+        FairnessCondition(action.name, action.process, f.strong, None if f.joint else arguments)
+        for f in action.fair
     )
+
+
+# The target (None: outside the bound), the fairness conditions that the step meets, and whether it
+# is a step of the protocol and not a fault.
+Edge = tuple[int | None, frozenset[FairnessCondition], bool]
 
 
 @dataclass
 class ReferenceGraph:
-    """The reachable states, and for each its steps to other states: the target (None: outside the
-    bound), the fairness conditions that the step meets, and whether it is a step of the protocol
-    and not a fault.
-    """
+    """The reachable states, and for each its steps to other states."""
 
     states: list[State] = field(default_factory=list)
     initial: list[int] = field(default_factory=list)
-    steps: list[list[tuple[int | None, frozenset[FairnessCondition], bool]]] = field(
-        default_factory=list
-    )
+    steps: list[list[Edge]] = field(default_factory=list)
 
     def possible(self, at: int) -> frozenset[FairnessCondition]:
         """The fairness conditions for which a step is enabled in a state."""
@@ -80,50 +79,43 @@ class ReferenceGraph:
 
 def build_graph(instance: Instance) -> ReferenceGraph:
     """The state graph of an instance."""
-    found = ReferenceGraph()
-    for _ in expand_graph(instance, found, initial_states(instance)):
+    graph = ReferenceGraph()
+    for _ in expand_graph(instance, graph, initial_states(instance)):
         pass
-    return found
+    return graph
 
 
 def expand_graph(
-    instance: Instance, found: ReferenceGraph, initial: Iterable[State]
+    instance: Instance, graph: ReferenceGraph, initial: Iterable[State]
 ) -> Iterator[int]:
-    """Fills a graph that has no steps yet, starting with the states that it has.  Yields the number
-    of
-    each state once its steps are known.
+    """Fills a graph that has no steps yet, starting with the states that it has.
+
+    Yields the number of each state once its steps are known.
     """
-    number = {frozenset(s.items()): at for at, s in enumerate(found.states)}
+    number = {frozenset(s.items()): at for at, s in enumerate(graph.states)}
 
     def inside(s: State) -> bool:
         return is_within_bound(instance, s)
 
     def add(s: State) -> int:
-        at = number.setdefault(frozenset(s.items()), len(found.states))
-        if at == len(found.states):
-            found.states.append(s)
+        at = number.setdefault(frozenset(s.items()), len(graph.states))
+        if at == len(graph.states):
+            graph.states.append(s)
         return at
 
-    found.initial = list(dict.fromkeys(add(s) for s in initial if inside(s)))
-    for state in found.states:  # `add` appends to this list
-        steps = [
-            (a, o)
-            for a in instance.actions
-            for o in successors(instance, a, state)
-            if o.state is not None
-        ]
-        found.steps.append(
-            [
-                (
-                    add(o.state) if inside(o.state) else None,
-                    conditions_met(instance, a, o),
-                    a.kind in ("action", "handler"),
-                )
-                for a, o in steps
-                if o.state is not None and o.state != state
-            ]
-        )
-        yield len(found.steps) - 1
+    graph.initial = list(dict.fromkeys(add(s) for s in initial if inside(s)))
+    for state in graph.states:  # `add` appends to this list
+        edges: list[Edge] = []
+        for action in instance.actions:
+            is_protocol_step = action.kind in ("action", "handler")
+            for outcome in successors(instance, action, state):
+                if outcome.state is None or outcome.state == state:
+                    continue
+                target = add(outcome.state) if inside(outcome.state) else None
+                conditions = conditions_met(instance, action, outcome)
+                edges.append((target, conditions, is_protocol_step))
+        graph.steps.append(edges)
+        yield len(graph.steps) - 1
 
 
 # temporal properties
@@ -132,22 +124,24 @@ def expand_graph(
 def quantifier_cases(t: Temporal) -> Iterator[Env]:
     """All combinations of values of the outer `forall`."""
 
-    def from_(n: int, env: Env) -> Iterator[Env]:
+    def extend(n: int, env: Env) -> Iterator[Env]:
         if n == len(t.binders):
             yield env
             return
         name, domain = t.binders[n]
         for value in sorted(evaluate(domain, env), key=repr):
-            yield from from_(n + 1, {**env, name: value})
+            yield from extend(n + 1, {**env, name: value})
 
-    yield from from_(0, {})
+    yield from extend(0, {})
 
 
 @dataclass(frozen=True)
 class LassoShape:
-    """The form of a counterexample: from a state with `begins` on, `stays` is true in all states,
-    and `visits` infinitely often.  Each is a function of the truth values of both parts of the
-    property.  `initially`: it must begin in an initial state.
+    """The form of a counterexample.
+
+    From a state with `begins` on, `stays` is true in all states, and `visits` infinitely often.
+    Each is a function of the truth values of both parts of the property. If `initially` is set, it
+    must begin in an initial state.
     """
 
     begins: Callable[[bool, bool], bool]
@@ -179,13 +173,13 @@ SHAPES = {
 
 def reachable_from(start: Iterable[int], following: Callable[[int], Iterable[int]]) -> set[int]:
     """All nodes that can be reached from `start`."""
-    found = set(start)
-    todo = list(found)
+    reached = set(start)
+    todo = list(reached)
     while todo:
-        new = set(following(todo.pop())) - found
-        found |= new
+        new = set(following(todo.pop())) - reached
+        reached |= new
         todo += new
-    return found
+    return reached
 
 
 def strong_components(nodes: set[int], graph: ReferenceGraph) -> Iterator[set[int]]:
@@ -222,8 +216,9 @@ def _postorder(after: dict[int, set[int]]) -> list[int]:
 
 
 def fair_components(nodes: set[int], graph: ReferenceGraph, visits: set[int]) -> Iterator[set[int]]:
-    """Sets of states within `nodes` that a fair behaviour can visit infinitely often, each with a
-    state of `visits`.
+    """The sets of states within `nodes` that a fair behaviour can visit infinitely often.
+
+    Each contains a state of `visits`.
     """
     todo = [nodes]
     while todo:
@@ -231,64 +226,57 @@ def fair_components(nodes: set[int], graph: ReferenceGraph, visits: set[int]) ->
             if not part & visits:
                 continue
             possible = [graph.possible(n) for n in part]
-            taken = {
-                p
-                for n in part
-                for t, conditions, _ in graph.steps[n]
-                if t in part
-                for p in conditions
-            }
-            never_taken = {p for found in possible for p in found if p.strong} - taken
+            inner_steps = [step for n in part for step in graph.steps[n] if step[0] in part]
+            taken = {p for _, conditions, _ in inner_steps for p in conditions}
+            never_taken = {p for enabled in possible for p in enabled if p.strong} - taken
             if {p for p in frozenset.intersection(*possible) if not p.strong} - taken:
                 continue  # no behaviour that stays in this component is fair
             if never_taken:  # a fair behaviour can only visit states in which these are not enabled
-                todo.append(
-                    {n for n, found in zip(part, possible, strict=True) if not found & never_taken}
-                )
+                todo.append({n for n in part if not graph.possible(n) & never_taken})
             else:
                 yield part
 
 
 def find_violation(
-    instance: Instance, g: ReferenceGraph, t: Temporal, env: Env
+    instance: Instance, graph: ReferenceGraph, t: Temporal, env: Env
 ) -> tuple[set[int], set[int], set[int], list[set[int]]] | None:
-    """The counterexamples to a property for one combination of values: the states in which they can
-    begin, those in which they stay, those that they visit infinitely often, and the possible sets
-    of states that they repeat.  None if the property holds.
+    """The counterexamples to a property for one combination of values; None if it holds.
+
+    Returns the states in which they can begin, those in which they stay, those that they visit
+    infinitely often, and the possible sets of states that they repeat.
     """
 
-    def truth(e: object, s: State) -> bool:
-        return e is not None and bool(evaluate(e, env, EvaluationScope(instance, s)))  # type: ignore[arg-type]
+    def truth(e: Expr | None, s: State) -> bool:
+        return e is not None and bool(evaluate(e, env, EvaluationScope(instance, s)))
 
-    both = [(truth(t.first, s), truth(t.then, s)) for s in g.states]
+    truths = [(truth(t.first, s), truth(t.then, s)) for s in graph.states]
     shape = SHAPES[t.kind]
-    begins = {
-        n for n in (g.initial if shape.initially else range(len(both))) if shape.begins(*both[n])
-    }
-    stays = {n for n, now in enumerate(both) if shape.stays(*now)}
-    ahead = reachable_from(
-        begins & stays, lambda n: {x for x, _, _ in g.steps[n] if x in stays and x is not None}
+    candidates = graph.initial if shape.initially else range(len(truths))
+    begins = {n for n in candidates if shape.begins(*truths[n])}
+    stays = {n for n, pair in enumerate(truths) if shape.stays(*pair)}
+    reachable = reachable_from(
+        begins & stays, lambda n: {x for x, _, _ in graph.steps[n] if x in stays and x is not None}
     )
-    visits = {n for n, now in enumerate(both) if shape.visits(*now)}
-    found = list(fair_components(ahead, g, visits))
-    return (begins, stays, visits, found) if found else None
+    visits = {n for n, pair in enumerate(truths) if shape.visits(*pair)}
+    components = list(fair_components(reachable, graph, visits))
+    return (begins, stays, visits, components) if components else None
 
 
-def find_unrecoverable_states(instance: Instance, g: ReferenceGraph, t: Temporal) -> list[int]:
-    """The states from which the protocol cannot reach a state in which a `recoverable` property is
-    true.
-    The way may lead through a cut step, so a state that can reach one is not lost.
+def find_unrecoverable_states(instance: Instance, graph: ReferenceGraph, t: Temporal) -> list[int]:
+    """The states from which the protocol cannot reach one that satisfies a `recoverable` property.
+
+    The path may lead through a cut step, so a state that can reach one counts as recoverable.
     """
-    back: list[set[int]] = [set() for _ in g.states]
+    predecessors: list[set[int]] = [set() for _ in graph.states]
     leaving: list[int] = []
-    for n, steps in enumerate(g.steps):
-        for target, _, own in steps:
-            if own and target is not None:
-                back[target].add(n)
-            elif own:
+    for n, steps in enumerate(graph.steps):
+        for target, _, is_protocol_step in steps:
+            if is_protocol_step and target is not None:
+                predecessors[target].add(n)
+            elif is_protocol_step:
                 leaving.append(n)
-    good = [
-        n for n, s in enumerate(g.states) if evaluate(t.first, {}, EvaluationScope(instance, s))
+    goals = [
+        n for n, s in enumerate(graph.states) if evaluate(t.first, {}, EvaluationScope(instance, s))
     ]
-    can_recover = reachable_from(good + leaving, lambda n: back[n])
-    return [n for n in range(len(g.states)) if n not in can_recover]
+    can_recover = reachable_from(goals + leaving, lambda n: predecessors[n])
+    return [n for n in range(len(graph.states)) if n not in can_recover]

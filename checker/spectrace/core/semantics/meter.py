@@ -1,5 +1,4 @@
-"""Counts the work of the reference interpreter, so that it can be stopped at the same point in
-every run.
+"""Counts the work of the reference interpreter, so that it can be stopped reproducibly.
 
 A unit is one operator, one statement, or one element that is enumerated.
 """

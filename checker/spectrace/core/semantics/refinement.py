@@ -1,17 +1,17 @@
 """The reference semantics of refinement, in plain Python over the state graph.
 
-A mapping gives each state of a protocol a state of an abstract protocol.  The protocol refines the
+A mapping gives each state of a protocol a state of an abstract protocol. The protocol refines the
 abstract one if initial states map to initial states, and each step maps to an abstract step or to
-stuttering.  If both have fair actions, each fair behaviour must map to a fair one.
+stuttering. If both have fair actions, each fair behaviour must map to a fair one.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from functools import partial
 from itertools import pairwise
 
-from spectrace.base.fast_dataclass import replace
+from spectrace.base.fast_dataclass import dataclass, replace
 from spectrace.core.semantics.initial import initial_states
 from spectrace.core.semantics.interpreter import (
     ActionOutcome,
@@ -52,25 +52,21 @@ def without_properties(spec: Model) -> Model:
 
 def map_state(instance: Instance, r: BoundRefinement, state: State) -> State:
     """The abstract state of a state."""
-    world = EvaluationScope(instance, state)
-    return {name: evaluate(e, {}, world) for name, e in r.mapping.items()}
+    scope = EvaluationScope(instance, state)
+    return {name: evaluate(e, {}, scope) for name, e in r.mapping.items()}
 
 
 def is_abstract_step(r: BoundRefinement, before: State | None, after: State) -> bool:
-    """Can the abstract protocol go from one state to the other?
+    """Can the abstract protocol go from one state to the other? Raises CapacityExceeded.
 
-    `before` None: can it begin there?  Raises CapacityExceeded.
+    If `before` is None: is `after` an initial state?
     """
     if before is None:
-        return any(
-            True
-            for _ in initial_states(
-                r.abstract, lambda v, me, found: _restricted(after, v, me, found)
-            )
-        )
-    return before == after or any(
-        o.state == after for _, o in _outcomes(r, r.abstract.actions, before)
-    )
+        matching = initial_states(r.abstract, partial(_restrict_to_state, after))
+        return next(matching, None) is not None
+    if before == after:
+        return True
+    return any(outcome.state == after for _, outcome in _outcomes(r, r.abstract.actions, before))
 
 
 def _outcomes(
@@ -78,47 +74,43 @@ def _outcomes(
 ) -> Iterator[tuple[Transition, ActionOutcome]]:
     """The outcomes of abstract actions.
 
-    At the end raises TooNarrow if any exceeded a room, since it may be a valid step.
+    Finally raises CapacityExceeded if any of them overflowed, since it may be a valid step.
     """
     needs: dict[str, int] = {}
-    for a in actions:
-        for o in successors(r.abstract, a, state):
-            needs |= (o.fault and o.fault.needs) or {}
-            yield a, o
+    for action in actions:
+        for outcome in successors(r.abstract, action, state):
+            if outcome.fault and outcome.fault.needs:
+                needs |= outcome.fault.needs
+            yield action, outcome
     if needs:
         raise CapacityExceeded(needs)
 
 
-def _restricted(state: State, v: Var, me: Value, found: list[Value]) -> list[Value]:
-    """Restricts the possible values `found` of a variable to its value in `state`."""
+def _restrict_to_state(state: State, v: Var, me: Value, possible: list[Value]) -> list[Value]:
+    """Restricts the possible values of a variable to its value in `state`."""
     value = state[v.name] if me is None else state[v.name][me]
-    return [value] if value in found else []
+    return [value] if value in possible else []
 
 
 def find_violation(instance: Instance, r: BoundRefinement) -> list[State] | None:
-    """A shortest behaviour whose last step (or initial state) the abstract protocol does not have;
-    None if there is none.
-    """
+    """A shortest trace whose last step or initial state the abstract protocol lacks."""
     concrete = build_graph(instance)
     images = [map_state(instance, r, s) for s in concrete.states]
     parents: dict[int, int | None] = dict.fromkeys(concrete.initial)
-    wrong: tuple[int | None, int] | None = None
+    bad_step: tuple[int | None, int] | None = None
     for n in concrete.initial:
-        if wrong is None and not is_abstract_step(r, None, images[n]):
-            wrong = None, n
+        if bad_step is None and not is_abstract_step(r, None, images[n]):
+            bad_step = None, n
     for n, steps in enumerate(concrete.steps):  # breadth first
         for target, _, _ in steps:
-            if (
-                wrong is None
-                and target is not None
-                and not is_abstract_step(r, images[n], images[target])
-            ):
-                wrong = n, target
-            if target is not None:
-                parents.setdefault(target, n)
-    if wrong is None:
+            if target is None:
+                continue
+            if bad_step is None and not is_abstract_step(r, images[n], images[target]):
+                bad_step = n, target
+            parents.setdefault(target, n)
+    if bad_step is None:
         return None
-    at, last = wrong
+    at, last = bad_step
     path = [last]
     while at is not None:
         path.append(at)
@@ -133,8 +125,8 @@ def find_violation(instance: Instance, r: BoundRefinement) -> list[State] | None
 class FairnessViolation:
     """A fairness condition of the abstract protocol that a fair behaviour violates.
 
-    The behaviour leads through the `whole` graph to one of `parts` and stays there.  From then on
-    it takes only steps of `build_graph`, which lacks the steps that satisfy the condition, and
+    The behaviour leads through the `whole` graph to one of `parts` and stays there. From then on
+    it takes only steps of `graph`, which lacks the steps that satisfy the condition, and
     visits a state of `visits` infinitely often.
     """
 
@@ -145,28 +137,28 @@ class FairnessViolation:
     visits: set[int]
 
 
+AbstractStep = tuple[State, frozenset[FairnessCondition]]
+
+
 class AbstractFairness:
     """The fairness conditions of the abstract protocol that its steps meet."""
 
     def __init__(self, r: BoundRefinement) -> None:
         self.refinement = r
-        self._known: dict[
-            frozenset[tuple[str, Value]], list[tuple[State, frozenset[FairnessCondition]]]
-        ] = {}
+        self._steps: dict[frozenset[tuple[str, Value]], list[AbstractStep]] = {}
 
-    def steps(self, state: State) -> list[tuple[State, frozenset[FairnessCondition]]]:
-        """The steps to other states."""
+    def steps(self, state: State) -> list[AbstractStep]:
+        """The steps of fair actions to other states."""
         key = frozenset(state.items())
-        r = self.refinement
-        if key not in self._known:
-            found = [
-                (o, conditions_met(r.abstract, a, o))
-                for a, o in _outcomes(r, (a for a in r.abstract.actions if a.fair), state)
+        if key not in self._steps:
+            abstract = self.refinement.abstract
+            fair_actions = [action for action in abstract.actions if action.fair]
+            self._steps[key] = [
+                (outcome.state, conditions_met(abstract, action, outcome))
+                for action, outcome in _outcomes(self.refinement, fair_actions, state)
+                if outcome.state is not None and outcome.state != state
             ]
-            self._known[key] = [
-                (o.state, conditions) for o, conditions in found if o.state not in (None, state)
-            ]
-        return self._known[key]
+        return self._steps[key]
 
     def possible(self, state: State) -> frozenset[FairnessCondition]:
         return frozenset(p for _, conditions in self.steps(state) for p in conditions)
@@ -180,21 +172,20 @@ class AbstractFairness:
 def find_broken_fairness(
     instance: Instance, r: BoundRefinement, cycle: list[State]
 ) -> list[FairnessCondition]:
-    """The abstract fairness conditions that are violated if this cycle repeats forever.  The last
-    state of the cycle equals the first; a single state means stuttering.
+    """The abstract fairness conditions that are violated if this cycle repeats forever.
+
+    The last state of the cycle equals the first; a single state means stuttering.
     """
     fairness = AbstractFairness(r)
     images = [map_state(instance, r, s) for s in cycle]
     possible = [fairness.possible(s) for s in images]
     met = frozenset[FairnessCondition]().union(*(fairness.met(a, b) for a, b in pairwise(images)))
-    strong = {p for found in possible for p in found if p.strong}
+    strong = {p for enabled in possible for p in enabled if p.strong}
     return sorted((strong | frozenset.intersection(*possible)) - met, key=lambda p: p.order)
 
 
 def find_fairness_violation(instance: Instance, r: BoundRefinement) -> FairnessViolation | None:
-    """A fairness condition of the abstract protocol that some fair behaviour breaks, if there is
-    one.
-    """
+    """An abstract fairness condition that some fair behaviour violates, if any."""
     return next(fairness_violations(instance, r, build_graph(instance)), None)
 
 
@@ -206,20 +197,16 @@ def fairness_violations(
     images = [map_state(instance, r, s) for s in concrete.states]
     possible = [fairness.possible(s) for s in images]
     for p in sorted(frozenset[FairnessCondition]().union(*possible), key=lambda p: p.order):
-        without = ReferenceGraph(concrete.states, concrete.initial)
+        pruned = ReferenceGraph(concrete.states, concrete.initial)
         for n, steps in enumerate(concrete.steps):
-            without.steps.append(
-                [
-                    (
-                        None if t is None or p in fairness.met(images[n], images[t]) else t,
-                        conditions,
-                        protocol,
-                    )
-                    for t, conditions, protocol in steps
-                ]
-            )
-        enabled = {n for n, found in enumerate(possible) if p in found}
+            edges = []
+            for target, conditions, is_protocol_step in steps:
+                if target is not None and p in fairness.met(images[n], images[target]):
+                    target = None
+                edges.append((target, conditions, is_protocol_step))
+            pruned.steps.append(edges)
+        enabled = {n for n, conditions_here in enumerate(possible) if p in conditions_here}
         everything = set(range(len(images)))
-        parts = list(fair_components(everything if p.strong else enabled, without, enabled))
+        parts = list(fair_components(everything if p.strong else enabled, pruned, enabled))
         if parts:
-            yield FairnessViolation(p, concrete, without, parts, enabled)
+            yield FairnessViolation(p, concrete, pruned, parts, enabled)

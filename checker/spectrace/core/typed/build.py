@@ -24,93 +24,81 @@ from spectrace.core.typed.values import Bag, Value
 
 
 def elem_type(t: types.Type) -> types.Type:
-    """The element type of a collection (Unknown if it is none)."""
+    """The element type of a collection; Unknown for other types."""
     return getattr(t, "elem", types.Unknown())
 
 
-def elem(d: ir.Expr) -> types.Type:
+def elem(domain: ir.Expr) -> types.Type:
     """The element type of a domain."""
-    return elem_type(d.type)
+    return elem_type(domain.type)
 
 
 def build(
     op: str, args: tuple[ir.Expr, ...], attr: Any = None, span: Span | None = None
 ) -> ir.Expr:
-    """An operator on typed arguments, which are converted to a common type if the operator needs
-    one.
-    """
+    """Applies an operator, converting its arguments to a common type if it needs one."""
     row = TABLE[op]
     if row.share:
         args = tuple(map(fit, args, row.share(types_of(args))))
     if op in ("member", "in_set", "count", "bag_remove"):
-        return _element_op(op, args, span)
+        return _build_element_op(op, args, span)
     if op == "record":
         args = tuple(fit(a, t, n) for a, (n, t) in zip(args, attr.fields, strict=True))
     if op in ("index", "with_index") and isinstance(args[0].type, types.MapOf):
         args = (args[0], fit(args[1], args[0].type.key, "the keys"), *args[2:])
     if op in ("with_field", "with_item", "with_index"):
-        args = (_widened(op, args, attr), *args[1:])
+        args = (_widen_for_update(op, args, attr), *args[1:])
         inner = TABLE[{"with_field": "field", "with_item": "item", "with_index": "index"}[op]]
         args = (*args[:-1], fit(args[-1], inner.type(types_of(args[:-1]), attr)))
     return ir.Apply(row.type(types_of(args), attr), op, args, attr, span=span)
 
 
-def _widened(op: str, args: tuple[ir.Expr, ...], attr: Any) -> ir.Expr:
+def _widen_for_update(op: str, args: tuple[ir.Expr, ...], attr: Any) -> ir.Expr:
     """The collection to update, with a type that can hold the new value.
 
     Ranges are checked only when a value is stored.
     """
-    base = args[0]
-    t = args[0].type
+    collection = args[0]
+    t = collection.type
     new = args[-1].type
     if op == "with_item" and isinstance(t, types.Tuple):
-        return fit(
-            base,
-            types.Tuple(tuple(join(e, new) if i == attr else e for i, e in enumerate(t.elems))),
-        )
+        items = tuple(join(item, new) if i == attr else item for i, item in enumerate(t.elems))
+        return fit(collection, types.Tuple(items))
     if isinstance(t, types.MapOf):
-        return fit(base, types.MapOf(t.key, join(t.val, new)))
-    return fit(base, types.Seq(join(t.elem, new), t.cap)) if isinstance(t, types.Seq) else base
+        return fit(collection, types.MapOf(t.key, join(t.val, new)))
+    if isinstance(t, types.Seq):
+        return fit(collection, types.Seq(join(t.elem, new), t.cap))
+    return collection
 
 
-def _element_op(op: str, args: tuple[ir.Expr, ...], span: Span | None) -> ir.Expr:
+def _build_element_op(op: str, args: tuple[ir.Expr, ...], span: Span | None) -> ir.Expr:
     """`x in S`, `count(b, x)` and `remove(b, x)`: x may have values that no element can have."""
-    at = 0 if op in ("member", "in_set") else 1
-    x = args[at]
-    c = args[1 - at]
-    if (
-        isinstance(c, ir.Apply)
-        and c.op == "all"
-        and isinstance(getattr(x.type, "elem", x.type), types.Union)
-    ):
-        return ir.Apply(types.BOOL, "fits", (x,), c.attr, span=span)  # `x in Req` tests the variant
-    of = elem_type(c.type)
-    if isinstance(of, types.Unknown):
-        return FALSE if op in ("member", "in_set") else number(0) if op == "count" else args[0]
-    if (
-        x.type == of
-        or (isinstance(x.type, types.Int) and isinstance(of, types.Int))
-        or is_subtype(x.type, of)
-    ):
-        if not isinstance(of, types.Int):
-            x = fit(x, of)
-        new = (x, c) if at == 0 else (c, x)
-        return ir.Apply(TABLE[op].type(tuple(a.type for a in new), None), op, new, span=span)
+    is_membership = op in ("member", "in_set")
+    x, collection = args if is_membership else args[::-1]
+
+    def apply_to(element: ir.Expr) -> ir.Expr:
+        operands = (element, collection) if is_membership else (collection, element)
+        return ir.Apply(TABLE[op].type(types_of(operands), None), op, operands, span=span)
+
+    is_union = isinstance(getattr(x.type, "elem", x.type), types.Union)
+    if is_union and isinstance(collection, ir.Apply) and collection.op == "all":
+        # `x in Req` tests the variant
+        return ir.Apply(types.BOOL, "fits", (x,), collection.attr, span=span)
+    element_type = elem(collection)
+    if_absent = FALSE if is_membership else number(0)
+    if isinstance(element_type, types.Unknown):
+        return collection if op == "bag_remove" else if_absent
+    if isinstance(x.type, types.Int) and isinstance(element_type, types.Int):
+        return apply_to(x)
+    if is_subtype(x.type, element_type):
+        return apply_to(x if isinstance(element_type, types.Int) else fit(x, element_type))
     if op == "bag_remove":
-        new = (c, fit(x, of, "the bag"))
-        return ir.Apply(c.type, op, new, span=span)
-    inside = ir.Apply(types.BOOL, "fits", (x,), of, span=span)
-    check_keys(x.type, of, span)
-    fitted = ir.Fit(of, x, "", span=span)
-    new = (fitted, c) if at == 0 else (c, fitted)
-    t = TABLE[op].type(tuple(a.type for a in new), None)
-    return ir.If(
-        t,
-        inside,
-        ir.Apply(t, op, new, span=span),
-        FALSE if t == types.BOOL else number(0),
-        span=span,
-    )
+        operands = (collection, fit(x, element_type, "the bag"))
+        return ir.Apply(collection.type, op, operands, span=span)
+    check_keys(x.type, element_type, span)
+    can_be_element = ir.Apply(types.BOOL, "fits", (x,), element_type, span=span)
+    lookup = apply_to(ir.Fit(element_type, x, "", span=span))
+    return ir.If(lookup.type, can_be_element, lookup, if_absent, span=span)
 
 
 def fit(e: ir.Expr, t: types.Type, what: str = "", span: Span | None = None) -> ir.Expr:
@@ -124,20 +112,15 @@ def fit(e: ir.Expr, t: types.Type, what: str = "", span: Span | None = None) -> 
     if e.type == t:
         return e
     check_keys(e.type, t, span or e.span)
-    if isinstance(e, ir.Const) and _constant_fits(e.value, e.type, t):
+    if isinstance(e, ir.Const) and _constant_fits(e.value, t):
         v = Bag() if isinstance(t, types.BagOf) and not isinstance(e.value, Bag) else e.value
         return ir.Const(t, v, span=e.span)
-    if (
-        not fits(e.type, t)
-        and not isinstance(e.type, types.Option)
-        and not isinstance(t, types.BagOf)
-    ):
+    if not (fits(e.type, t) or isinstance(e.type, types.Option) or isinstance(t, types.BagOf)):
         raise TypeMismatch(f"{types.show(t)}, not {types.show(e.type)}")
     return ir.Fit(t, e, what, span=span or e.span)
 
 
-def _constant_fits(v: Value, a: types.Type, b: types.Type) -> bool:
-    """Is a constant of type a also a value of b?"""
-    if isinstance(b, types.BagOf) and isinstance(v, frozenset):
-        return not v
-    return types.is_member(v, b)
+def _constant_fits(value: Value, t: types.Type) -> bool:
+    if isinstance(t, types.BagOf) and isinstance(value, frozenset):
+        return not value  # `{}` is also the empty bag
+    return types.is_member(value, t)

@@ -1,4 +1,4 @@
-"""An Instance: one protocol with finite sizes.  Every engine starts from it."""
+"""An Instance: one protocol with finite sizes. Every engine starts from it."""
 
 from __future__ import annotations
 
@@ -26,21 +26,23 @@ from spectrace.core.typed.values import Value
 
 @dataclass(frozen=True)
 class Var(ir.Node):
-    """A state variable.  `choice`: `init` is the set of possible initial values.  `keyed`: a map
-    with one cell for each process; then `init` is for one cell.  `hidden`: empty if the spec
-    declares it, else what it was made for: "network", "fault", "bound" or "scenario".  `init` may
-    read the initial values of other variables; a keyed one only those of the same process.
-    """
+    """A state variable."""
 
     name: str
     type: types.Type
     init: ir.Expr
+    """The initial value. It may read those of other variables; if `keyed`, only of the same
+    process."""
     choice: bool = False
+    """Is `init` the set of possible initial values?"""
     keyed: bool = False
+    """Is it a map with one cell for each process? Then `init` is for one cell."""
     process: str | None = None
     durable: bool = True
     ghost: bool = False
     hidden: str = ""
+    """Empty if the spec declares it, else its purpose: "network", "fault", "bound" or
+    "scenario"."""
 
     def begin(self, me: ir.Expr | None, local: str) -> Iterator[ir.Stmt]:
         """The statements that initialize the variable (of the process `me`).
@@ -52,47 +54,39 @@ class Var(ir.Node):
         if not self.choice:
             yield ir.Assign(self.name, path, init, span=self.span)
             return
-        if kept := as_filter(init):
-            x = ir.Local(elem(kept.domain), local)
-            yield ir.Choose(
-                local, x.type, kept.domain, subst(kept.where, {kept.name: x}), span=self.span
-            )
-            yield ir.Assign(
-                self.name, path, fit(x, elem(init), f"`{self.name}`", self.span), span=self.span
-            )
+        if filtered := as_filter(init):
+            x = ir.Local(elem(filtered.domain), local)
+            where = subst(filtered.where, {filtered.name: x})
+            yield ir.Choose(local, x.type, filtered.domain, where, span=self.span)
+            value = fit(x, elem(init), f"`{self.name}`", self.span)
+            yield ir.Assign(self.name, path, value, span=self.span)
         else:
             yield ir.Choose(local, elem(init), init, TRUE, span=self.span)
             yield ir.Assign(self.name, path, ir.Local(elem(init), local), span=self.span)
 
 
 def as_filter(e: ir.Expr) -> ir.SetOf | None:
-    """`e` if it is a filter `{x for x in S if P}`, whose elements can be enumerated without
-    building the set; else None.
-    """
+    """`e` if it is `{x for x in S if P}`, which can be enumerated without building it."""
     e = e.value if isinstance(e, ir.Fit) else e
-    return (
-        e
-        if isinstance(e, ir.SetOf) and isinstance(e.body, ir.Local) and e.body.name == e.name
-        else None
-    )
+    if isinstance(e, ir.SetOf) and isinstance(e.body, ir.Local) and e.body.name == e.name:
+        return e
+    return None
 
 
 def sort_by_dependency(variables: Iterable[Var]) -> list[Var]:
-    """The variables in a stable topological order: each comes after those that its initial value
-    reads.
-    """
-    known = {v.name: v for v in variables}
-    found = dict[str, Var]()
+    """Sorts variables stably, so that each follows those that its initial value reads."""
+    by_name = {v.name: v for v in variables}
+    ordered = dict[str, Var]()
 
     def add(v: Var) -> None:
-        if v.name not in found:
-            for name in sorted(reads(v.init) & known.keys(), key=list(known).index):
-                add(known[name])
-            found[v.name] = v
+        if v.name not in ordered:
+            for name in sorted(reads(v.init) & by_name.keys(), key=list(by_name).index):
+                add(by_name[name])
+            ordered[v.name] = v
 
-    for v in known.values():
+    for v in by_name.values():
         add(v)
-    return list(found.values())
+    return list(ordered.values())
 
 
 def hidden_var(name: str, t: types.Type, value: Value, kind: str) -> Var:
@@ -108,55 +102,53 @@ def check_finite(t: types.Type, declared: ir.Node) -> None:
     try:
         types.card(t)
     except types.Infinite:
-        raise BindError(
-            f"`{getattr(declared, 'name', '')}` has an unbounded type, {types.show(t)}",
-            declared.span,
-        ) from None
+        text = f"`{getattr(declared, 'name', '')}` has an unbounded type, {types.show(t)}"
+        raise BindError(text, declared.span) from None
 
 
 @dataclass(frozen=True)
 class MessageType:
-    """A message type.  `payload` has the declared fields; `full` also has `to` and `from`, in this
-    order, if the network keeps them.  `var`: the network variable that holds the messages.
-    `receiver`: the receiving process if it has no identities.
-    """
+    """A message type in an instance."""
 
     name: str
     payload: types.Record
+    """The declared fields."""
     full: types.Record
+    """The declared fields, then `to` and `from` if the network keeps them."""
     to: types.Type | None
     sender: types.Type | None
     var: str
+    """The network variable that holds the messages."""
     receiver: Value = None
+    """The receiving process, if it has no identities."""
 
 
 @dataclass(frozen=True)
 class Transition(ir.Node):
-    """An action.  kind: "action" | "handler" | "crash" | "stop" | "byzantine" | "loss" |
-    "duplication", and in a local instance "start" | "restart".  In a process with identities the
-    first parameter is "self".
-    """
+    """An action, a handler or a fault in an instance."""
 
     name: str
     params: tuple[tuple[str, types.Type], ...]
+    """In a process with identities, the first one is "self"."""
     body: tuple[ir.Stmt, ...]
     process: str | None = None
     receive: Receive | None = None
     kind: str = "action"
+    """"action", "handler", "crash", "stop", "byzantine", "loss" or "duplication"; in a local
+    instance also "start" or "restart"."""
     fair: tuple[Fairness, ...] = ()
-    drawn: int = 0  # the number of quorum parameters; they are the first choices of the body
+    drawn: int = 0
+    """The number of quorum parameters. They are the first choices of the body."""
 
 
 @dataclass(frozen=True)
 class BoundRefinement(ir.Node):
-    """A property: every behaviour, seen through `mapping`, is one of the abstract instance.
-    mapping: for each variable of the abstract instance an expression over the state of this one, of
-    the same type.
-    """
+    """The property that every behaviour maps to one of the abstract instance."""
 
     name: str
     abstract: Instance
     mapping: dict[str, ir.Expr]
+    """For each abstract variable, an expression of the same type over the concrete state."""
 
 
 @dataclass(frozen=True)
@@ -169,25 +161,30 @@ class Instance:
     model: Model
     name: str
     sizes: dict[str, Value]
+    """The value of every sort and parameter."""
     names: dict[str, tuple[str, ...]]
+    """Display names of identities, by sort."""
     network: str
+    """"set", "bag" or "fifo"."""
     messages: dict[str, MessageType]
     vars: dict[str, Var]
     actions: tuple[Transition, ...]
     properties: tuple[Property, ...]
     terminal: ir.Expr
+    """True in states that may have no successor."""
     bound: ir.Expr | None
+    """False in states that are not explored."""
     expect: Expect | None
     records: dict[str, types.Record] = field(default_factory=dict)
     temporal: tuple[Temporal, ...] = ()
     refinements: tuple[BoundRefinement, ...] = ()
     scenarios: tuple[Scenario, ...] = ()
-    # the rooms for the depth of recursive definitions
     depths: dict[str, int] = field(default_factory=dict)
-    # if not empty, `check` identifies states by these expressions (view.py)
+    """The capacities for the depth of recursive definitions."""
     view: tuple[ir.Expr, ...] = ()
-    # if the instance hides ghosts: the model that still has them (hiding.py)
+    """If not empty, `check` identifies states by these expressions (view.py)."""
     unhidden: Model | None = None
+    """If the instance hides ghosts, the model that still has them (hiding.py)."""
 
     def __repr__(self) -> str:
         sizes = ", ".join(f"{n} = {v}" for n, v in self.sizes.items())
@@ -201,15 +198,15 @@ class Instance:
     @cached_property
     def initial(self) -> tuple[ir.Stmt, ...]:
         """The statements that make an initial state."""
-        found: list[ir.Stmt] = []
+        body: list[ir.Stmt] = []
         for v in sort_by_dependency(self.vars.values()):
             if v.keyed:
                 assert isinstance(v.type, types.MapOf)
-                for i, k in enumerate(types.values(v.type.key)):
-                    found += v.begin(ir.Const(v.type.key, k), f"{v.name}#init.{i}")
+                for i, key in enumerate(types.values(v.type.key)):
+                    body += v.begin(ir.Const(v.type.key, key), f"{v.name}#init.{i}")
             else:
-                found += v.begin(None, f"{v.name}#init")
-        return tuple(found)
+                body += v.begin(None, f"{v.name}#init")
+        return tuple(body)
 
     @property
     def refines_fairly(self) -> bool:
@@ -227,18 +224,17 @@ class Instance:
         )
 
     def asked(self) -> Iterator[tuple[Property, int]]:
-        """The properties that are evaluated in every state, each with its rank.  Of several spec
-        faults at the same depth the one of lowest rank is reported (ranks.py).  The bound,
-        `terminal` and the conditions
-        of temporal properties and the mappings of refinements are included because they can
-        fault.
+        """The properties that are evaluated in every state, each with its rank (ranks.py).
+
+        They include the bound, `terminal`, the conditions of temporal properties and the mappings
+        of refinements, because these can have evaluation errors.
         """
-        for first, kinds in (
-            (ranks.INVARIANT_RANK, ("invariant", "lemma")),
-            (ranks.REACHABLE_RANK, ("reachable",)),
-        ):
-            for i, p in enumerate(p for p in self.properties if p.kind in kinds):
-                yield p, first + i
+        invariants = [p for p in self.properties if p.kind in ("invariant", "lemma")]
+        for rank, p in enumerate(invariants, ranks.INVARIANT_RANK):
+            yield p, rank
+        goals = [p for p in self.properties if p.kind == "reachable"]
+        for rank, p in enumerate(goals, ranks.REACHABLE_RANK):
+            yield p, rank
         if self.bound is not None:
             yield Property("bound", "bound", self.bound), ranks.BOUND_RANK
         yield Property("terminal", "terminal", self.terminal), ranks.TERMINAL_RANK
@@ -250,10 +246,10 @@ class Instance:
 
 
 def _conditions(t: Temporal) -> ir.Expr:
-    """An expression that faults in the states in which a condition of a temporal property does."""
-    found = (
-        ir.Let(types.BOOL, f"{t.name}#first", t.first, t.then) if t.then is not None else t.first
-    )
+    """An expression that fails in the states in which a condition of the property does."""
+    e = t.first
+    if t.then is not None:
+        e = ir.Let(types.BOOL, f"{t.name}#first", t.first, t.then)
     for name, domain in reversed(t.binders):
-        found = ir.Quant(types.BOOL, "forall", name, domain, found)
-    return found
+        e = ir.Quant(types.BOOL, "forall", name, domain, e)
+    return e

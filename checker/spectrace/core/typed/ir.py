@@ -1,14 +1,16 @@
-"""The intermediate representation: about 25 kinds of immutable nodes.  All expressions are typed.
+"""The intermediate representation: about 25 kinds of immutable nodes. All expressions are typed.
 
-There are three levels, each with fewer kinds of nodes than the one before (verify.py checks them):
-  model     made by the front end: parameters and symbolic bounds, calls of definitions, sends, receives.
-  instance  parameters are constants, types are finite, numbers have exact intervals, calls are inlined.
-  program   expressions are total: a Check stands before everything that can fault.  There is no Send: networks are variables.
+There are three levels, each with fewer kinds of nodes than the one before:
 
-If is the only lazy node; `and`, `or` and `implies` are written with it.  Each binder of the text
-has a name of its own
-("v#3" for the user's v), which all inlined calls of a definition share.
-A quantifier faults if its body faults for any element, so no order of evaluation can be observed.
+- Model: made by the front end. It has parameters, symbolic bounds, and calls of definitions.
+- Instance: parameters are constants, types are finite, numbers have exact intervals, and calls are
+  inlined.
+- Program: expressions are total, since a Check precedes everything that can fail. There is no Send:
+  networks are variables.
+
+If is the only lazy node; `and`, `or` and `implies` are written with it. Each binder of the text has
+a unique name ("v#3" for the user's v), which all inlined calls of a definition share. A quantifier
+fails if its body fails for any element, so no order of evaluation can be observed.
 """
 
 from __future__ import annotations
@@ -33,12 +35,12 @@ class ErrorKind(Enum):
     NETWORK_FULL = auto()
     """The declared capacity of the network is exceeded."""
     OVERFLOW = auto()
-    """A capacity that the checker has guessed is exceeded, which is no error of the spec."""
+    """A capacity that the checker has guessed is exceeded, which is not an error in the spec."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Node(Tree):
-    """Base of nodes.  `span`: the place in the source, if there is one; equality ignores it."""
+    """Base of nodes. `span`: the location in the source, if there is one; equality ignores it."""
 
     span: Span | None = field(default=None, compare=False, repr=False)
 
@@ -76,9 +78,7 @@ class Size(Expr):
 
 @dataclass(frozen=True)
 class Read(Expr):
-    """The value of a state variable; `primed`: in the state after the step (step properties
-    only).
-    """
+    """The value of a state variable; if `primed`, in the state after the step."""
 
     var: str
     primed: bool = False
@@ -86,22 +86,19 @@ class Read(Expr):
 
 @dataclass(frozen=True)
 class Local(Expr):
-    """A bound name: parameter of an action, of a definition, of a quantifier, a `let`, a
-    `choose`.
-    """
+    """A name that is bound by a parameter, a quantifier, a `let` or a `choose`."""
 
     name: str
 
 
 @dataclass(frozen=True)
 class Apply(Expr):
-    """An operator of the table (core/operators) on strict arguments.  `attr`: a field name, tuple
-    position or type, if the operator needs one.
-    """
+    """An operator of the table (operators/) applied to strict arguments."""
 
     op: str
     args: tuple[Expr, ...]
     attr: Any = None
+    """A field name, tuple position or type, if the operator needs one."""
 
 
 @dataclass(frozen=True)
@@ -118,7 +115,7 @@ class If(Expr):
 
 @dataclass(frozen=True)
 class Quant(Expr):
-    """kind: "forall" | "exists".  `domain` is an expression of type Set."""
+    """kind: "forall" | "exists". `domain` is an expression of type Set."""
 
     kind: str
     name: str
@@ -128,10 +125,15 @@ class Quant(Expr):
 
 @dataclass(frozen=True)
 class Fold(Expr):
-    """One value made of `body` for all elements of `domain` with `where`.  kind: "sum"; "min" |
-    "max", which fault without elements; "union" of sets; "concat", sequences one after the other
-    (the domain is a set of numbers, in ascending order); "only", the body for the single element
-    (made by the expansion of an operator).
+    """Combines the values of `body` for all elements of `domain` that satisfy `where`.
+
+    `kind` is one of:
+
+    - "sum".
+    - "min", "max": they fail if there is no element.
+    - "union": of sets.
+    - "concat": of sequences. The domain is a set of numbers, taken in ascending order.
+    - "only": the value for the single element. Only the expansion of an operator makes it.
     """
 
     kind: str
@@ -161,7 +163,7 @@ class Mapping(Expr):
 
 @dataclass(frozen=True)
 class Let(Expr):
-    """Strict: the value is computed (and may fault) even if the body does not need it."""
+    """Strict: the value is computed (and may fail) even if the body does not need it."""
 
     name: str
     value: Expr
@@ -182,12 +184,11 @@ class Call(Expr):
 
 @dataclass(frozen=True)
 class Fit(Expr):
-    """Converts `value` to `type`: T to T?, or a number to another range.  Faults if the value does
-    not fit.  `what`: the name of the target in the message of the fault.
-    """
+    """Converts `value` to `type`: T to T?, or a number to another range. Fails if it cannot."""
 
     value: Expr
     what: str = ""
+    """The name of the target in the error message."""
 
     @property
     def error_kind(self) -> ErrorKind:
@@ -196,8 +197,10 @@ class Fit(Expr):
 
 @dataclass(frozen=True)
 class Sent(Expr):
-    """Is a matching message in the network: ever sent (set) or in flight (bag, fifo)?  None matches
-    any field, addressee `to` or `sender` (levels model and instance).  `primed`: after the step.
+    """Is a matching message in the network: ever sent (set) or in flight (bag, fifo)?
+
+    None matches any field, receiver or sender. If `primed`, in the state after the step. Levels
+    model and instance only.
     """
 
     message: str
@@ -209,22 +212,19 @@ class Sent(Expr):
 
 @dataclass(frozen=True)
 class InFlight(Expr):
-    """The number of messages in flight (bag, fifo), or of different messages ever sent (set) (level
-    model only).
-    """
+    """The number of messages in the network (level model only)."""
 
     primed: bool = False
 
 
 @dataclass(frozen=True)
 class Enabled(Expr):
-    """Can this action be taken, or a message of this name be received?  `args`: the process, if it
-    has identities, and the parameters or fields; None may be anything (level model only).
-    """
+    """Can this action be taken, or a message of this name be received (level model only)?"""
 
     action: str
     process: str | None
     args: tuple[Expr | None, ...]
+    """The process, if it has identities, and the parameters or fields. None matches anything."""
     primed: bool = False
 
 
@@ -253,7 +253,7 @@ class Require(Stmt):
 
 @dataclass(frozen=True)
 class Check(Stmt):
-    """If `cond` is false the action is a spec fault with this text (level program only)."""
+    """If `cond` is false the action has an evaluation error with this text (level program only)."""
 
     cond: Expr
     fault: str
@@ -262,7 +262,7 @@ class Check(Stmt):
 
 @dataclass(frozen=True)
 class Assign(Stmt):
-    """var[index].field… := value.  `path`: Expr for an index, str for a field, outermost first."""
+    """var[index].field… := value. `path`: Expr for an index, str for a field, outermost first."""
 
     var: str
     path: tuple[Expr | str, ...]
@@ -311,14 +311,14 @@ class ForAll(Stmt):
 
 @dataclass(frozen=True)
 class Send(Stmt):
-    """Puts a message in the network.  `to`: None sends it to all processes that handle it.
-    `sender`: None outside of processes.
-    """
+    """Puts a message in the network."""
 
     message: str
     args: tuple[Expr, ...]
     to: Expr | None = None
+    """The receiver; None broadcasts to all processes that handle the message."""
     sender: Expr | None = None
+    """None outside of processes."""
 
 
 def base_name(name: str) -> str:

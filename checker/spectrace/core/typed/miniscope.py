@@ -1,7 +1,7 @@
 """Miniscoping: moves quantifiers inward, past everything that does not depend on their variable.
 
 In `forall a, b. p(a) implies q(a, b)` the condition p(a) would be evaluated for every b, unless
-`forall b` moves behind `implies`.  The value does not change because lowered expressions are total:
+`forall b` moves behind `implies`. The value does not change because lowered expressions are total:
 no order of evaluation can be observed.
 """
 
@@ -22,37 +22,38 @@ def miniscope(e: Expr) -> Expr:
 
 def sink(q: Quant, e: Expr) -> Expr:
     """`q` with the body `e`, moved inward."""
-    here = replace(q, body=e)
+    unmoved = replace(q, body=e)
     match e:
         case _ if q.name not in free_names(e):
-            return e if is_inhabited(q) else here
+            return e if is_inhabited(q) else unmoved
         case Apply(op="not", args=(inner,)):
             return apply("not", sink(replace(q, kind=DUAL[q.kind]), inner))
         case Let() if q.name not in free_names(e.value):
             return replace(e, body=sink(q, e.body))
         case Quant() if e.kind == q.kind and q.name not in free_names(e.domain):
             inner = sink(q, e.body)
-            return here if is_outermost(q, inner) else replace(e, body=inner)
+            return unmoved if is_outermost(q, inner) else replace(e, body=inner)
         case If() if q.name not in free_names(e.cond):
             return sink_into_branches(q, e)
         # implies
         case If() if q.kind == "forall" and e.orelse == TRUE and q.name not in free_names(e.then):
             return replace(e, cond=sink(replace(q, kind="exists"), e.cond))
         case If() if distributes(q, e):
-            return split(q, e) or here
-    return here
+            return split(q, e) or unmoved
+    return unmoved
 
 
 def sink_into_branches(q: Quant, e: If) -> Expr:
     """Moves `q` into the branches of an `if` whose condition does not depend on it."""
-    then, orelse = (
-        x if x in (TRUE, FALSE) and is_neutral(q, x) else sink(q, x) for x in (e.then, e.orelse)
-    )
-    return replace(e, then=then, orelse=orelse)
+
+    def sink_into(branch: Expr) -> Expr:
+        return branch if branch in (TRUE, FALSE) and is_neutral(q, branch) else sink(q, branch)
+
+    return replace(e, then=sink_into(e.then), orelse=sink_into(e.orelse))
 
 
 def is_neutral(q: Quant, constant: Expr) -> bool:
-    """Does quantifying this constant leave it unchanged?  Over an empty domain it may not."""
+    """Does quantifying this constant leave it unchanged? Over an empty domain it may not."""
     return is_inhabited(q) or (constant == TRUE) == (q.kind == "forall")
 
 
@@ -69,11 +70,9 @@ def split(q: Quant, e: If) -> Expr | None:
     right = sink(q, e.then if q.kind == "forall" else e.orelse)
     if is_outermost(q, left) and is_outermost(q, right):
         return None
-    return (
-        replace(e, cond=left, then=right)
-        if q.kind == "forall"
-        else replace(e, cond=left, orelse=right)
-    )
+    if q.kind == "forall":
+        return replace(e, cond=left, then=right)
+    return replace(e, cond=left, orelse=right)
 
 
 def is_outermost(q: Quant, e: Expr) -> bool:

@@ -1,9 +1,8 @@
-"""A Model: one protocol as declared, with names resolved and expressions typed.  Its sizes are
-symbolic until `bind` gives them.
+"""A Model: one protocol as declared, with names resolved and expressions typed.
 
-Declarations are in the order of the text.  The variable `x: T` of a process P is a state variable
-`x` ("P.x" if two processes use the name) of type MapOf(identity of P, T), or T if P has no
-identities.
+Its sizes are symbolic until `bind` gives them. Declarations are in the order of the text. The
+variable `x: T` of a process P is a state variable `x` ("P.x" if two processes use the name) of type
+MapOf(identity of P, T), or T if P has no identities.
 """
 
 from __future__ import annotations
@@ -21,53 +20,57 @@ from spectrace.core.typed.types import Enum, Record, Type
 
 @dataclass(frozen=True)
 class ParamDecl(Node):
-    """`type`: Bool, Int or Enum.
-
-    `default`: an expression without free names; None if every instance must give a value.
-    """
+    """A parameter of the protocol."""
 
     name: str
     type: Type
+    """Bool, Int or Enum."""
     default: Expr | None = None
+    """A closed expression; None if every instance must give a value."""
 
 
 @dataclass(frozen=True)
 class VarDecl(Node):
-    """`init`: the initial value, or with `choice` the set of possible ones.  For a process variable
-    `type` is the map, `cell` the type of its values, and `init` is for one process and may use
-    Local("self").  `after`: the variables whose initial values it reads; for a `constant`, the
-    earlier constants of its sort.
-    """
+    """A state variable."""
 
     name: str
     type: Type
+    """For a variable of a process with identities, the map from these to `cell`."""
     cell: Type
+    """The type as declared."""
     init: Expr
+    """The initial value. In a process it is for one identity, and may use Local("self")."""
     choice: bool = False
+    """Is `init` the set of possible initial values?"""
     process: str | None = None
     durable: bool = False
     ghost: bool = False
     after: tuple[str, ...] = ()
-    constant: bool = False  # a `param` of a sort: one fixed identity
-    counter: bool = False  # the program counter of a `steps` block
+    """The variables that `init` reads; for a `constant`, the earlier constants of its sort."""
+    constant: bool = False
+    """Is it a `param` of a sort, which is one fixed identity?"""
+    counter: bool = False
+    """Is it the program counter of a `steps` block?"""
 
 
 @dataclass(frozen=True)
 class MessageDecl(Node):
-    """`payload` has the declared fields.  `to`: the identity type of the addressee, if it has one;
-    `sender`: of the sender, if a handler uses it.
-    """
+    """A message type."""
 
     name: str
     payload: Record
+    """The declared fields."""
     to: Type | None = None
+    """The identity type of the receiver, if the message is addressed."""
     sender: Type | None = None
+    """The identity type of the sender, if a handler uses it."""
     cap: Expr | None = None
+    """The capacity for messages of this type in a set network."""
 
 
 @dataclass(frozen=True)
 class NetworkDecl(Node):
-    """kind: "set" | "bag" | "fifo".  `capacity`: of the set, the bag, or each fifo channel."""
+    """kind: "set" | "bag" | "fifo". `capacity`: of the set, the bag, or each fifo channel."""
 
     kind: str = "set"
     capacity: Expr | None = None
@@ -75,14 +78,13 @@ class NetworkDecl(Node):
 
 @dataclass(frozen=True)
 class ProcessDecl(Node):
-    """`ident`: the type of its identities (sort, range or enum); None: a single process.
-
-    `on_restart` runs after a crash.
-    """
+    """A process type."""
 
     name: str
     ident: Type | None
+    """The type of its identities (sort, range or enum); None for a single process."""
     on_restart: tuple[Stmt, ...] = ()
+    """The statements that run after a crash."""
 
     @property
     def identities(self) -> Type:
@@ -92,42 +94,45 @@ class ProcessDecl(Node):
 
 @dataclass(frozen=True)
 class Receive:
-    """The message that a handler receives.  `fields`, `sender`: the names bound to its fields and
-    its sender.  `discard`: the condition under which the receiver will never use the message.
-    """
+    """The message that a handler receives."""
 
     message: str
     fields: tuple[str, ...]
+    """The names bound to its fields."""
     sender: str | None = None
+    """The name bound to its sender."""
     discard: Expr | None = None
+    """The condition under which the receiver will never use the message."""
 
 
 @dataclass(frozen=True)
 class Fairness:
-    """Fairness of an action: it is taken infinitely often if it is enabled from some time on (weak)
-    or infinitely often (`strong`).  That applies to each combination of process, parameters and
-    message (in a fifo network: sender), or, if `joint`, to all of them together.
+    """The fairness of an action.
+
+    It applies to each combination of process, parameters and message (in a fifo network: sender).
     """
 
     strong: bool = False
+    """Strong fairness instead of weak fairness."""
     joint: bool = False
+    """It applies to all combinations together instead."""
 
 
 @dataclass(frozen=True)
 class Action(Node):
-    """`params`: (local name, type).
-
-    In a process with identities `self` is Local("self") and not among them.
-    """
+    """An action or a handler."""
 
     name: str
     params: tuple[tuple[str, Type], ...]
+    """Names and types. `self` is not among them: the body reads it as Local("self")."""
     body: tuple[Stmt, ...]
     process: str | None = None
     receive: Receive | None = None
     fair: tuple[Fairness, ...] = ()
-    drawn: int = 0  # the number of quorum parameters; they are the first choices of the body
-    steps: str | None = None  # the name of the `steps` block that it belongs to
+    drawn: int = 0
+    """The number of quorum parameters. They are the first choices of the body."""
+    steps: str | None = None
+    """The name of the `steps` block that it belongs to."""
 
 
 @dataclass(frozen=True)
@@ -142,16 +147,16 @@ class Def(Node):
 
 @dataclass(frozen=True)
 class Quorum(Node):
-    """A family of subsets of a sort; the definition `name` is the set of them.  `meets`: families
-    whose members intersect all members of this one, which every instance checks.
-    """
+    """A family of subsets of a sort. The definition `name` is the set of these subsets."""
 
     name: str
     sort: str
-    majority: bool  # declared without a predicate: more than half
+    majority: bool
+    """Is it declared without a predicate, which means more than half?"""
     binder: str = ""
     predicate: Expr | None = None
     meets: tuple[str, ...] = ()
+    """The families whose members must intersect all of these. Every instance checks that."""
 
 
 @dataclass(frozen=True)
@@ -165,15 +170,15 @@ class Property(Node):
 
 @dataclass(frozen=True)
 class Temporal(Node):
-    """A property of infinite behaviours, for each value of `binders` (name, set).  kind:
-    "eventually" | "eventually always" | "always eventually" (of `first`) | "leads_to" | "leads_to
-    always" (from `first` to `then`) | "recoverable" (from every reachable state the protocol can
-    reach one in which `first` is true).
-    """
+    """A property of infinite behaviours."""
 
     kind: str
+    """"eventually", "eventually always" or "always eventually" `first`; "leads_to" or "leads_to
+    always" from `first` to `then`; or "recoverable": from every reachable state the protocol can
+    reach one in which `first` is true."""
     name: str
     binders: tuple[tuple[str, Expr], ...]
+    """The names and domains of the outer `forall`."""
     first: Expr
     then: Expr | None = None
 
@@ -191,18 +196,19 @@ class Assume(Node):
 
 @dataclass(frozen=True)
 class FaultDecl(Node):
-    """kind: "crash" | "stop" | "byzantine" (of `target`, a process) | "loss" | "duplication" (of
-    `target`, a message, or None: any).
-    """
+    """A fault that an instance allows."""
 
     kind: str
+    """"crash", "stop" or "byzantine" of a process; "loss" or "duplication" of a message."""
     target: str | None
+    """The process or message; None for any message."""
     budget: Expr
+    """How often it may happen."""
 
 
 @dataclass(frozen=True)
 class Count:
-    """An expected number.  `witness`: the other tool that computed it."""
+    """An expected number. `witness`: the other tool that computed it."""
 
     number: int
     witness: str = ""
@@ -210,39 +216,42 @@ class Count:
 
 @dataclass(frozen=True)
 class Expect(Node):
-    """verdict: "holds" | "violates" | "deadlock" | "fault".  `counts` keys: "states", "orbits",
-    "transitions", "length", "depth".
-    """
+    """The result that an instance expects."""
 
     verdict: str
+    """"holds", "violates", "deadlock" or "fault"."""
     property: str | None = None
     counts: dict[str, Count] = field(default_factory=dict)
+    """By "states", "orbits", "transitions", "length" or "depth"."""
 
 
 @dataclass(frozen=True)
 class InstanceDecl(Node):
-    """`sizes`: closed expressions for sorts and params.
-
-    `names`: display names of identities, by sort.
-    """
+    """An `instance` block."""
 
     name: str
     sizes: dict[str, Expr] = field(default_factory=dict)
+    """Closed expressions for sorts and parameters."""
     names: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    """Display names of identities, by sort."""
     faults: tuple[FaultDecl, ...] = ()
     volatile: tuple[str, ...] = ()
     durable: tuple[str, ...] = ()
     bound: Expr | None = None
     expect: Expect | None = None
     slow: bool = False
-    # ("action", "on", "steps" or "process", its name, its fairness or None)
     fair: tuple[tuple[str, str, Fairness | None], ...] = ()
-    # the on-request temporal properties and refinements that this instance checks
+    """("action", "on", "steps" or "process"; its name; its fairness or None)."""
     asks: tuple[str, ...] = ()
-    steps: Expr | None = None  # the bound of steps, over the states before and after
-    network: str | None = None  # overrides the spec's kind of network
-    hidden: tuple[str, ...] = ()  # ghosts that are left out of the state
-    view: tuple[Expr, ...] = ()  # if not empty, `check` identifies states by these expressions
+    """The temporal properties and refinements that the instance explicitly checks."""
+    steps: Expr | None = None
+    """The bound on steps, over the states before and after."""
+    network: str | None = None
+    """Overrides the spec's kind of network."""
+    hidden: tuple[str, ...] = ()
+    """Ghosts that are left out of the state."""
+    view: tuple[Expr, ...] = ()
+    """If not empty, `check` identifies states by these expressions."""
 
     def keeps(self, v: VarDecl) -> bool:
         """Does the variable survive a crash in this instance?"""
@@ -253,65 +262,71 @@ class InstanceDecl(Node):
 
 @dataclass(frozen=True)
 class RefinementDecl(Node):
-    """A property: this protocol implements the abstract one that `spec` describes.
-
-    written: the name of that spec in this one.  sorts: the type that stands for each sort of
-    `spec`.  params: the values of its parameters.  mapping: the values of its variables, as
-    expressions over the state of this protocol.
-    """
+    """The property that this protocol implements an abstract one."""
 
     name: str
     written: str
+    """The name of the abstract spec as written in this one."""
     spec: Model
+    """The abstract spec."""
     sorts: dict[str, Type]
+    """The type that stands for each of its sorts."""
     params: dict[str, Expr]
+    """The values of its parameters."""
     mapping: dict[str, Expr]
+    """The values of its variables, as expressions over the state of this protocol."""
 
 
 @dataclass(frozen=True)
 class ScenarioEvent(Node):
-    """A line of a scenario.
-
-    kind: "anything" (any number of steps), "expect" (`cond` is true here), or the kind of the
-    Transition to take.  name: of the action or message.  process: the process type that takes the
-    step (None: any); identity: which process of that type.  given: (position, value) of parameters
-    or fields.  to, sender: the receiver and sender of the message.  forged: a Byzantine process
-    sends it.  chosen: (name, value) of choices in the step.
-    """
+    """A line of a scenario."""
 
     kind: str
+    """"anything" (any number of steps), "expect", or the kind of the Transition to take."""
     name: str = ""
+    """The action or message."""
     process: str | None = None
+    """The process type that takes the step; None for any."""
     identity: Expr | None = None
+    """Which process of that type takes it."""
     given: tuple[tuple[int, Expr], ...] = ()
+    """Positions and values of parameters or fields."""
     to: Expr | None = None
+    """The receiver of the message."""
     sender: Expr | None = None
+    """The sender of the message."""
     forged: bool = False
+    """Does a Byzantine process send it?"""
     chosen: tuple[tuple[str, Expr], ...] = ()
+    """Names and values of choices in the step."""
     cond: Expr | None = None
+    """For "expect", the condition that is true here."""
 
 
 @dataclass(frozen=True)
 class Scenario(Node):
-    """A claim that some behaviour has these steps in this order, or, if not `possible`, that none
-    has.  instances: the names of those in which it is checked.
-    """
+    """A claim that some behaviour has these steps in this order."""
 
     name: str
     events: tuple[ScenarioEvent, ...]
     possible: bool = True
+    """If false, the claim is that no behaviour has them."""
     instances: tuple[str, ...] = ()
+    """The instances in which it is checked."""
 
 
 @dataclass(frozen=True)
 class Dependency:
-    """A file that was read for a model.  `word`: "import" or "refines", which the spec in the file
-    `user` says with the name `written`.  `source`: what that name led to."""
+    """A file that was read for a model."""
 
     word: str
+    """"import" or "refines"."""
     user: str
+    """The file that has this declaration."""
     written: str
+    """The name in the declaration."""
     source: Source
+    """The file that the name resolved to."""
 
 
 @dataclass(frozen=True)
@@ -333,17 +348,17 @@ class Model:
     quorums: dict[str, Quorum]
     properties: tuple[Property, ...]
     assumes: tuple[Assume, ...]
-    terminal: Expr | None  # states that may have no successor; None: no state may
+    terminal: Expr | None
+    """True in states that may have no successor; None if no state may."""
     instances: dict[str, InstanceDecl]
     warnings: tuple[Any, ...] = ()
     temporal: tuple[Temporal, ...] = ()
     refinements: tuple[RefinementDecl, ...] = ()
     scenarios: tuple[Scenario, ...] = ()
-    capacities: Mapping[str, int] = field(
-        default_factory=dict
-    )  # for the sizes that the text leaves out (core/typed/capacities.py)
-    # all other files that were read for it, also those of its modules and abstract specs
+    capacities: Mapping[str, int] = field(default_factory=dict)
+    """Values for the sizes that the text leaves out (capacities.py)."""
     dependencies: tuple[Dependency, ...] = field(default=(), compare=False)
+    """All other files that were read, including those of modules and abstract specs."""
 
     @property
     def rooms(self) -> Mapping[str, int]:
@@ -359,50 +374,49 @@ class Model:
     @cached_property
     def handlers(self) -> dict[str, list[str]]:
         """The processes that handle each message."""
-        found: dict[str, list[str]] = {}
-        for a in self.actions:
-            if a.receive and a.process:
-                found.setdefault(a.receive.message, []).append(a.process)
-        return found
+        processes: dict[str, list[str]] = {}
+        for action in self.actions:
+            if action.receive and action.process:
+                processes.setdefault(action.receive.message, []).append(action.process)
+        return processes
 
     def checks(self, name: str, d: InstanceDecl) -> bool:
-        """Is a temporal property or a refinement checked in this instance?  If some instances ask
-        for it, only in those.
-        Never with a view, since the check needs every state and step.
+        """Is a temporal property or a refinement checked in an instance?
+
+        If some instances ask for it, it is checked only in those. It is never checked with a view,
+        since the check needs every state and step.
         """
-        return not d.view and (
-            name in d.asks or not any(name in other.asks for other in self.instances.values())
-        )
+        if d.view:
+            return False
+        return name in d.asks or not any(name in other.asks for other in self.instances.values())
 
     @cached_property
     def beginning(self) -> list[VarDecl]:
         """The variables in the order in which they get their initial values."""
-        found: dict[str, VarDecl] = {}
+        ordered: dict[str, VarDecl] = {}
 
         def add(v: VarDecl) -> None:
-            if v.name not in found:
+            if v.name not in ordered:
                 for name in v.after:
                     add(self.vars[name])
-                found[v.name] = v
+                ordered[v.name] = v
 
         for v in self.vars.values():
             add(v)
-        return list(found.values())
+        return list(ordered.values())
 
     def carried(self, d: InstanceDecl) -> Model:
         """The protocol with the kind of network that an instance has."""
-        return (
-            self
-            if d.network in (None, self.network.kind)
-            else replace(self, network=NetworkDecl(d.network, span=d.span))
-        )
+        if d.network in (None, self.network.kind):
+            return self
+        return replace(self, network=NetworkDecl(d.network, span=d.span))
 
     @property
     def limited(self) -> bool:
         """Does a set network have a capacity?"""
-        return self.network.capacity is not None or any(
-            m.cap is not None for m in self.messages.values()
-        )
+        if self.network.capacity is not None:
+            return True
+        return any(message.cap is not None for message in self.messages.values())
 
     def place(self, node: Node) -> str:
         """file:line of a node."""

@@ -1,6 +1,7 @@
-"""The rank of the first property of each kind.  Of several spec faults at the same depth, the one
-of
-lowest rank is reported; an action has rank 0.
+"""The rank of the first property of each kind.
+
+Of several evaluation errors at the same depth, the one of lowest rank is reported. An action has
+rank 0.
 """
 
 STRIDE = 1 << 20  # more than a spec has properties of one kind

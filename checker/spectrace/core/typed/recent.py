@@ -1,6 +1,4 @@
-"""A small cache of results derived from models: runs with many seeds and validations of many logs
-need the same ones.
-"""
+"""A small cache of what is derived from a model, for runs with many seeds or many logs."""
 
 from __future__ import annotations
 
@@ -15,18 +13,19 @@ CACHE_SIZE = 16
 
 
 class RecentCache(Generic[T]):
-    """A cache keyed by the identity of a model and the `repr` of the other inputs (`repr`
-    distinguishes 1 from True).
+    """A cache keyed by the identity of a model and the `repr` of the other inputs.
+
+    Unlike equality, `repr` distinguishes 1 from True.
     """
 
     def __init__(self) -> None:
-        self.kept: deque[tuple[Model, str, T]] = deque(maxlen=CACHE_SIZE)
+        self.entries: deque[tuple[Model, str, T]] = deque(maxlen=CACHE_SIZE)
 
-    def get(self, model: Model, given: object, make: Callable[[], T]) -> T:
-        key = repr(given)
-        for other, known, found in list(self.kept):
-            if other is model and known == key:
-                return found
-        found = make()
-        self.kept.append((model, key, found))
-        return found
+    def get(self, model: Model, inputs: object, make: Callable[[], T]) -> T:
+        key = repr(inputs)
+        for other, other_key, result in list(self.entries):
+            if other is model and other_key == key:
+                return result
+        result = make()
+        self.entries.append((model, key, result))
+        return result

@@ -1,7 +1,7 @@
-"""The parts of a state that a search may drop (computed by checker/reduction, used by the engines).
+"""The parts of a state that a search may drop, as computed by engines/reduction.
 
-`Forgetting.light` is the reference implementation; engines/native/kernels/forget.py does the same
-to packed rows.
+`Reduction.light` is the reference implementation. A kernel of the native engine does the same to
+packed rows.
 """
 
 from __future__ import annotations
@@ -14,42 +14,44 @@ Local = tuple[Value, ...]  # the values of a process's variables
 
 @dataclass(frozen=True)
 class ProcessReduction:
-    """The reduction for one process.  `me`: its identity, None for a single process.  `states` maps
-    each local state to its representative and the messages that the process can still use.
-    """
+    """The reduction for one process."""
 
     variables: tuple[str, ...]
     me: Value
+    """Its identity; None for a single process."""
     states: dict[Local, tuple[Local, frozenset[Rec]]]
+    """For each local state, its representative and the messages that it can still use."""
 
 
 @dataclass(frozen=True)
 class Reduction:
-    """`kinds`: the types of messages that are removed when no process can use them.  `exact`: the
-    reduction also preserves stuttering steps; only then is a state without steps certainly a
-    deadlock.
-    """
+    """Maps each state to a representative with the same future."""
 
     processes: tuple[ProcessReduction, ...]
     kinds: frozenset[str]
+    """The types of messages that are removed when no process can use them."""
     exact: bool
-    networks: frozenset[str]  # the variables with messages of these kinds
+    """Are stuttering steps preserved? Only then is a state without steps certainly a deadlock."""
+    networks: frozenset[str]
+    """The variables with messages of these kinds."""
 
     def light(self, state: dict[str, Value]) -> dict[str, Value]:
         """The representative of a state."""
-        found = dict(state)
+        reduced = dict(state)
         useful = set[Rec]()
         all_known = True
-        for p in self.processes:
-            local = tuple(state[v] if p.me is None else state[v][p.me] for v in p.variables)
-            known = p.states.get(local)
-            if known is None:
+        for process in self.processes:
+            me = process.me
+            local = tuple(state[v] if me is None else state[v][me] for v in process.variables)
+            if local not in process.states:
                 all_known = False
                 continue
-            useful |= known[1]
-            for v, x in zip(p.variables, known[0], strict=True):
-                found[v] = x if p.me is None else found[v].set(p.me, x)
-        for var, x in state.items() if all_known else ():
-            if var in self.networks:
-                found[var] = frozenset(m for m in x if m.name not in self.kinds or m in useful)
-        return found
+            representative, usable = process.states[local]
+            useful |= usable
+            for v, value in zip(process.variables, representative, strict=True):
+                reduced[v] = value if me is None else reduced[v].set(me, value)
+        if all_known:
+            for v in self.networks & state.keys():
+                kept = (m for m in state[v] if m.name not in self.kinds or m in useful)
+                reduced[v] = frozenset(kept)
+        return reduced

@@ -18,10 +18,8 @@ def rename_identities(v: Value, names: Names) -> Value:
         case Rec():
             return Rec(v.name, tuple(rename_identities(x, names) for x in v.values))
         case Sparse():
-            return Sparse(
-                rename_identities(v.rest, names),
-                {k: rename_identities(x, names) for k, x in v.items()},
-            )
+            listed = {k: rename_identities(x, names) for k, x in v.items()}
+            return Sparse(rename_identities(v.rest, names), listed)
         case Map():
             return Map(
                 {rename_identities(k, names): rename_identities(x, names) for k, x in v.items()}
@@ -52,16 +50,13 @@ def identities_in(v: Value) -> Iterator[Id]:
 
 
 def renaming_by_appearance(sorts: Mapping[str, int], seen: Iterable[Id]) -> dict[Id, Id]:
-    """A renaming of all identities of these sorts that puts those in `seen` first, in that
-    order.
-    """
+    """Renames all identities of these sorts, so that those in `seen` come first, in order."""
     names = dict[Id, Id]()
     seen = list(seen)  # it is read once for each sort
     for sort, size in sorts.items():
-        every = dict.fromkeys(
-            [*(x for x in seen if x.sort == sort), *(Id(sort, i) for i in range(size))]
-        )
-        names |= {x: Id(sort, i) for i, x in enumerate(every)}
+        first = [x for x in seen if x.sort == sort]
+        ordered = dict.fromkeys([*first, *(Id(sort, i) for i in range(size))])
+        names |= {x: Id(sort, i) for i, x in enumerate(ordered)}
     return names
 
 
@@ -69,36 +64,40 @@ def close_under_renamings(
     values: Iterable[Value], renamings: Sequence[Names], most: float = math.inf
 ) -> tuple[list[Value], list[list[int]]]:
     """The closure of `values` under the renamings, and for each value the indices of its images.
-    Stops when more than `most` values are known.
+
+    Stops when the closure has more than `most` values.
     """
-    known = {v: n for n, v in enumerate(values)}
-    found, numbers = list(known), list[list[int]]()
-    for v in found if renamings else ():  # `found` grows during the loop
-        if len(found) > most:
+    indices = {v: i for i, v in enumerate(values)}
+    closure = list(indices)
+    if not renamings:
+        return closure, [[]] * len(closure)
+    table = list[list[int]]()
+    for v in closure:  # it grows during the loop
+        if len(closure) > most:
             break
-        others = [rename_identities(v, names) for names in renamings]
-        found += [x for x in dict.fromkeys(others) if x not in known]
-        known.update((x, n) for n, x in enumerate(found[len(known) :], len(known)))
-        numbers.append([known[x] for x in others])
-    return found, numbers if renamings else [[]] * len(found)
+        images = [rename_identities(v, names) for names in renamings]
+        for image in images:
+            if image not in indices:
+                indices[image] = len(closure)
+                closure.append(image)
+        table.append([indices[image] for image in images])
+    return closure, table
 
 
-def find_orbits(exchanged: list[list[int]]) -> list[list[int]]:
-    """The orbits, as lists of indices, from the image table that `close_under_renamings`
-    returns.
-    """
-    found = []
+def find_orbits(images: list[list[int]]) -> list[list[int]]:
+    """The orbits as lists of indices, from the table of `close_under_renamings`."""
+    orbits = []
     seen = set[int]()
-    for first in range(len(exchanged)):
+    for first in range(len(images)):
         if first not in seen:
             orbit = [first]
             seen.add(first)
             for v in orbit:  # `orbit` grows during the loop
-                new = dict.fromkeys(x for x in exchanged[v] if x not in seen)
+                new = dict.fromkeys(x for x in images[v] if x not in seen)
                 seen.update(new)
                 orbit += new
-            found.append(sorted(orbit))
-    return found
+            orbits.append(sorted(orbit))
+    return orbits
 
 
 __all__ = [

@@ -1,9 +1,9 @@
-"""The common prefix of two sequences, without comparing all items.  Logs grow at their end, and the
-cost of a step should depend only on the number of new items.
+"""The common prefix of two sequences, without comparing all items.
 
-`record_prefix` records that a new sequence starts with items of an old one.  `common_prefix_length`
-uses these records, and caches its latest answers.  Both refer to sequences by identity, so the
-sequences are kept alive as long as the records.
+Logs grow at their end, and the cost of a step should depend only on the number of new items.
+`record_prefix` records that a new sequence starts with items of an old one. `common_prefix_length`
+uses these records, and caches its latest results. Both refer to sequences by identity, so the
+records keep the sequences alive.
 """
 
 from __future__ import annotations
@@ -36,29 +36,31 @@ def record_prefix(new: Items, old: Items, keep: int) -> None:
 
 def common_prefix_length(a: Items, b: Items) -> int:
     """The length of the common prefix."""
-    if (known := PREFIX_RECORDS.get(id(b))) and known[1] is a and known[2] == min(len(a), len(b)):
-        return known[2]
+    if record := PREFIX_RECORDS.get(id(b)):
+        _, old, keep = record
+        if old is a and keep == min(len(a), len(b)):
+            return keep
     if len(a) < MIN_TRACKED_LENGTH or len(b) < MIN_TRACKED_LENGTH:
         return _common(a, b, 0)
-    found = RECENT_ANSWERS.get((id(a), id(b)))
-    if found is None:
+    cached = RECENT_ANSWERS.get((id(a), id(b)))
+    if cached is None:
         if len(RECENT_ANSWERS) >= MAX_ANSWERS:
             RECENT_ANSWERS.clear()
-        found = RECENT_ANSWERS[id(a), id(b)] = a, b, _common(a, b, _known_prefix(a, b))
-    return found[2]
+        cached = RECENT_ANSWERS[id(a), id(b)] = a, b, _common(a, b, _known_prefix(a, b))
+    return cached[2]
 
 
 def _known_prefix(old: Items, new: Items) -> int:
     """A lower bound for the common prefix, from the records of the last steps."""
-    sure = min(len(old), len(new))
+    length = min(len(old), len(new))
     for _ in range(4):
         if new is old:
-            return sure
+            return length
         record = PREFIX_RECORDS.get(id(new))
         if record is None:
             return 0
         _, new, keep = record
-        sure = min(sure, keep)
+        length = min(length, keep)
     return 0
 
 
@@ -69,7 +71,10 @@ def _common(a: Items, b: Items, low: int) -> int:
         return high
     while low + 1 < high:  # the first `low` items are equal, the first `high` are not
         middle = (low + high) // 2
-        low, high = (middle, high) if a[low:middle] == b[low:middle] else (low, middle)
+        if a[low:middle] == b[low:middle]:
+            low = middle
+        else:
+            high = middle
     return low
 
 

@@ -1,7 +1,6 @@
-"""How types relate: which values of one type are values of another, and the least type for the
-values of two.
+"""How types relate: subtypes, and the least common type of two types.
 
-An operator whose arguments need a common type finds it with `join`; `typed.fit` then converts each
+An operator whose arguments need a common type finds it with `join`; `build.fit` then converts each
 argument to it.
 """
 
@@ -15,9 +14,10 @@ from spectrace.core.typed.tree import memoized_in_tree
 
 
 class TypeMismatch(Exception):
-    """An operator does not take these arguments; the text says what it takes, in the user's words.
-    `position`: the argument that is wrong, if it is one.  `span`: the place of the operator, if it
-    is known.
+    """An operator does not take these arguments. The text says what it takes.
+
+    position: the index of the wrong argument, if there is just one.
+    span: the location of the operator, if it is known.
     """
 
     def __init__(self, text: str, position: int | None = None) -> None:
@@ -27,9 +27,11 @@ class TypeMismatch(Exception):
 
 
 def same_declaration(a: types.Type, b: types.Type) -> bool:
-    """Are these the same sort, enum or record?  A name alone does not tell, since two specs can
-    declare it, and engines store members and fields by position.  The types of fields are compared
-    by the caller, like the elements of sets."""
+    """Are these the same sort, enum or record?
+
+    The name is not enough, since two specs can declare it, and engines store members and fields by
+    position. The caller compares the types of fields.
+    """
     match a, b:
         case types.Record(n, fs), types.Record(m, gs):
             return n == m and [name for name, _ in fs] == [name for name, _ in gs]
@@ -41,7 +43,7 @@ def same_declaration(a: types.Type, b: types.Type) -> bool:
 
 
 def join(a: types.Type, b: types.Type) -> types.Type:
-    """The smallest type that has all values of both.  Raises TypeMismatch."""
+    """The smallest type that has all values of both. Raises TypeMismatch."""
     if a is b or a == b:
         return a
     if type(a) is types.Int and type(b) is types.Int:
@@ -53,7 +55,7 @@ def join(a: types.Type, b: types.Type) -> types.Type:
             inner = join(x, y)
             return inner if isinstance(inner, types.Option) else types.Option(inner)
         case types.Set(x, _), types.Set(y, _):
-            return _joined_sets(a, b, join(x, y))
+            return _join_sets(a, b, join(x, y))
         case types.BagOf(x, c1), types.BagOf(y, c2):
             return types.BagOf(join(x, y), _max_bound(c1, c2))
         case types.Seq(x, c1), types.Seq(y, c2):
@@ -65,11 +67,11 @@ def join(a: types.Type, b: types.Type) -> types.Type:
         case types.Record(n, fs), types.Record(m, gs) if n == m:
             if not same_declaration(a, b):
                 raise TypeMismatch(f"two records are called {n}")
-            return types.Record(
-                n, tuple((f, join(t, u)) for (f, t), (_, u) in zip(fs, gs, strict=True))
-            )
+            pairs = zip(fs, gs, strict=True)
+            return types.Record(n, tuple((field, join(t, u)) for (field, t), (_, u) in pairs))
         case types.Union() | types.Record(), types.Union() | types.Record():
-            own, other = ({r.name: r for r in variants(t)} for t in (a, b))
+            own = {r.name: r for r in variants(a)}
+            other = {r.name: r for r in variants(b)}
             if own.keys() < other.keys():
                 own, other = other, own
             new = (r for n, r in other.items() if n not in own)
@@ -79,7 +81,9 @@ def join(a: types.Type, b: types.Type) -> types.Type:
 
 def variants(t: types.Type) -> tuple[types.Record, ...]:
     """The records that a value of this type can be."""
-    return t.variants if isinstance(t, types.Union) else (t,) if isinstance(t, types.Record) else ()
+    if isinstance(t, types.Union):
+        return t.variants
+    return (t,) if isinstance(t, types.Record) else ()
 
 
 @memoized_in_tree
@@ -100,7 +104,7 @@ def comparison_type(a: types.Type, b: types.Type) -> types.Type:
     return t
 
 
-def _joined_sets(a: types.Type, b: types.Type, elem: types.Type) -> types.Type:
+def _join_sets(a: types.Type, b: types.Type, elem: types.Type) -> types.Type:
     """A set type with the larger capacity.
 
     If only one has a capacity, the other's is the number of its possible elements.
@@ -112,11 +116,15 @@ def _joined_sets(a: types.Type, b: types.Type, elem: types.Type) -> types.Type:
 
 
 def _min_bound(a: Any, b: Any) -> Any:
-    return min(a, b) if isinstance(a, int) and isinstance(b, int) else a if a == b else None
+    if isinstance(a, int) and isinstance(b, int):
+        return min(a, b)
+    return a if a == b else None
 
 
 def _max_bound(a: Any, b: Any) -> Any:
-    return max(a, b) if isinstance(a, int) and isinstance(b, int) else a if a == b else None
+    if isinstance(a, int) and isinstance(b, int):
+        return max(a, b)
+    return a if a == b else None
 
 
 def fits(a: types.Type, b: types.Type) -> bool:
@@ -180,9 +188,7 @@ def trim_capacity(elem: types.Type, cap: Any) -> types.Set:
 
 
 def max_elements(t: types.Type) -> Any:
-    """The largest possible number of elements of a set; None if it is not known, and 0 if t is no
-    set type.
-    """
+    """The most elements that a set can have; None if unknown, and 0 for other types."""
     if not isinstance(t, types.Set):
         return 0
     try:
@@ -195,9 +201,7 @@ MAX_UNCAPPED_SET = 4096  # sets of up to this many possible elements need no cap
 
 
 def result_set_type(elem: types.Type, cap: Any) -> types.Set:
-    """The type of a set that an operator returns, with a capacity only if there are many possible
-    elements.
-    """
+    """The type of a computed set: it has a capacity only if `elem` has many values."""
     try:
         return types.Set(elem) if types.card(elem) <= MAX_UNCAPPED_SET else trim_capacity(elem, cap)
     except types.Infinite:
@@ -225,9 +229,9 @@ def with_sizes_from(a: types.Type, t: types.Type) -> types.Type:
             return types.Option(with_sizes_from(x, y))
         case types.Set(x, _), types.Set(y, cap):
             inner = with_sizes_from(x, y)
-            return (
-                t if inner == y else result_set_type(inner, max_elements(a) if cap is None else cap)
-            )
+            if inner == y:
+                return t
+            return result_set_type(inner, max_elements(a) if cap is None else cap)
         case (types.Seq(x, c), types.Seq(y, cap)) | (types.BagOf(x, c), types.BagOf(y, cap)):
             return type(t)(with_sizes_from(x, y), c if cap is None else cap)  # type: ignore[call-arg]
         case types.Tuple(xs), types.Tuple(ys) if len(xs) == len(ys):
@@ -238,6 +242,7 @@ def with_sizes_from(a: types.Type, t: types.Type) -> types.Type:
 
 
 def card_of(t: types.Type) -> int:
+    """The number of values of a type. Raises TypeMismatch if it is infinite."""
     try:
         return types.card(t)
     except types.Infinite:
@@ -262,12 +267,7 @@ def is_subtype(a: types.Type, b: types.Type) -> bool:
             | (types.Seq(x, c1), types.Seq(y, c2))
             | (types.BagOf(x, c1), types.BagOf(y, c2))
         ):
-            room = (
-                c2 is None
-                or (c1 is not None and c1 <= c2)
-                or (isinstance(a, types.Set) and _size_at_most(a, c2))
-            )  # type: ignore[operator]
-            return room and is_subtype(x, y)
+            return _has_size_at_most(a, c1, c2) and is_subtype(x, y)
         case types.Set(types.Unknown(), _), types.BagOf():
             return True
         case types.Tuple(xs), types.Tuple(ys):
@@ -285,38 +285,27 @@ def is_subtype(a: types.Type, b: types.Type) -> bool:
 
 
 def check_keys(a: types.Type, b: types.Type, span: Span | None) -> None:
-    """Raises TypeMismatch if a map in type a has other keys than the corresponding map in b: a
-    conversion cannot change keys.
-    """
+    """Raises TypeMismatch if a conversion from a to b would change the keys of a map."""
     match a, b:
         case types.MapOf(k1, _), types.MapOf(k2, _) if not _same_keys(k1, k2):
-            why = TypeMismatch(
-                f"this map has the keys {types.show(k1)}, and it must have {types.show(k2)}"
-            )
-            why.span = span
-            raise why
+            text = f"this map has the keys {types.show(k1)}, and it must have {types.show(k2)}"
+            error = TypeMismatch(text)
+            error.span = span
+            raise error
         case _, types.Option(y) if not isinstance(a, types.Option):
             check_keys(a, y, span)
-        case (
-            types.MapOf()
-            | types.Option()
-            | types.Tuple()
-            | types.Set()
-            | types.Seq()
-            | types.BagOf(),
-            _,
-        ):
-            for x, y in zip(types.children(a), types.children(b)):
-                check_keys(x, y, span)
         case types.Record() | types.Union(), _:
             for own, other in _common_variants(a, b):
                 if own != other:  # as declared by two specs
                     for x, y in zip(types.children(own), types.children(other)):
                         check_keys(x, y, span)
+        case _:
+            for x, y in zip(types.children(a), types.children(b)):
+                check_keys(x, y, span)
 
 
 def _same_keys(a: types.Type, b: types.Type) -> bool:
-    """Do the types have the same values in the same order?  Engines store a map by position."""
+    """Do the types have the same values in the same order? Engines store a map by position."""
     return is_subtype(a, b) and is_subtype(b, a) and _variant_order(a) == _variant_order(b)
 
 
@@ -325,6 +314,8 @@ def _variant_order(t: types.Type) -> list[str]:
     return own + [name for part in types.children(t) for name in _variant_order(part)]
 
 
-def _size_at_most(t: types.Set, cap: Any) -> bool:
-    n = card_of(t.elem) if not isinstance(t.elem, types.Unknown) else 0
-    return bool(min(n, t.cap if isinstance(t.cap, int) else n) <= cap)
+def _has_size_at_most(t: types.Type, own_capacity: Any, capacity: Any) -> bool:
+    """Does no collection of type t have more than `capacity` elements (None: no limit)?"""
+    if capacity is None or (own_capacity is not None and own_capacity <= capacity):
+        return True
+    return isinstance(t, types.Set) and card_of(t.elem) <= capacity

@@ -1,12 +1,12 @@
 """Which renamings of identities map the behaviours of an instance to its behaviours.
 
-Every permutation of a sort maps steps to steps, since no expression names an identity.  Initial
+Every permutation of a sort maps steps to steps, since no expression names an identity. Initial
 states are different: binding gives an identity parameter (`param root: Node`) one fixed identity,
 so only the permutations that leave these identities in place map initial states to initial states.
-Code that looks at one identity in place of all others asks this module.
+Code that examines one identity in place of all others uses this module.
 
 The native search may apply every permutation, because a parameter is a variable and is renamed with
-the state.  A stored state is then one of `with_free_parameters(instance)`, and `display_names`
+the state. A stored state is then one of `with_free_parameters(instance)`, and `display_names`
 renames it back.
 """
 
@@ -26,7 +26,7 @@ T = TypeVar("T")
 
 
 def fixed_identities(instance: Instance) -> dict[str, Id]:
-    """The identity of each identity parameter.  Those of one sort are its first identities."""
+    """The identity of each identity parameter. Those of one sort are its first identities."""
     fixed = {}
     for name, declared in instance.model.vars.items():
         if declared.constant and name in instance.vars:
@@ -39,18 +39,16 @@ def fixed_identities(instance: Instance) -> dict[str, Id]:
 def skip_symmetric(
     instance: Instance, items: Iterable[T], key: Callable[[T], Value]
 ) -> Iterator[T]:
-    """The items, without those whose key is an earlier key up to a renaming that fixes the
-    parameters.
+    """Skips items whose key is an earlier key up to a renaming that fixes the parameters.
 
-    At least one item of each orbit remains.  There may be more if identities occur in sets.
+    At least one item of each orbit remains. There may be more if identities occur in sets.
     """
     fixed = sorted(fixed_identities(instance).values(), key=lambda identity: identity.index)
     seen = set[Value]()
     for item in items:
         value = key(item)
-        normal_form = rename_identities(
-            value, renaming_by_appearance(instance.sorts, [*fixed, *identities_in(value)])
-        )
+        names = renaming_by_appearance(instance.sorts, [*fixed, *identities_in(value)])
+        normal_form = rename_identities(value, names)
         if normal_form not in seen:
             seen.add(normal_form)
             yield item
@@ -59,8 +57,10 @@ def skip_symmetric(
 def display_names(
     instance: Instance, state: Mapping[str, Value], mentioned: Iterable[Id] = ()
 ) -> dict[Id, Id]:
-    """A renaming that gives the parameters in `state` their fixed identities, and numbers the
-    others in the order of `mentioned`."""
+    """A renaming that gives the parameters in `state` their fixed identities.
+
+    The other identities are numbered in the order of `mentioned`.
+    """
     fixed = fixed_identities(instance)
     parameters = sorted(fixed, key=lambda name: fixed[name].index)
     return renaming_by_appearance(
@@ -69,8 +69,10 @@ def display_names(
 
 
 def with_free_parameters(instance: Instance) -> Instance:
-    """The instance in which the identity parameters start as any distinct identities.  Its initial
-    states are closed under all permutations."""
+    """The instance in which the identity parameters start as any distinct identities.
+
+    Its initial states are closed under all permutations.
+    """
     free = {name: _free_parameter(instance, name) for name in fixed_identities(instance)}
     return replace(instance, vars=instance.vars | free) if free else instance
 

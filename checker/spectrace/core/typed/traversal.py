@@ -1,6 +1,4 @@
-"""Walking through expressions and statements: their parts, the names and variables in them, and
-replacing parts.
-"""
+"""Traversal and rewriting of expressions and statements."""
 
 from __future__ import annotations
 
@@ -35,28 +33,24 @@ def assigned_variables(body: Iterable[ir.Stmt]) -> set[str]:
 
 def without_assignments(body: Iterable[ir.Stmt], variables: set[str]) -> tuple[ir.Stmt, ...]:
     """The statements without the assignments to these variables."""
-    out: list[ir.Stmt] = []
-    for st in body:
-        match st:
-            case ir.Assign() if st.var in variables:
+    kept: list[ir.Stmt] = []
+    for s in body:
+        match s:
+            case ir.Assign() if s.var in variables:
                 continue
             case ir.IfStmt():
-                out.append(
-                    replace(
-                        st,
-                        then=without_assignments(st.then, variables),
-                        orelse=without_assignments(st.orelse, variables),
-                    )
-                )
+                then = without_assignments(s.then, variables)
+                orelse = without_assignments(s.orelse, variables)
+                kept.append(replace(s, then=then, orelse=orelse))
             case ir.ForAll():
-                out.append(replace(st, body=without_assignments(st.body, variables)))
+                kept.append(replace(s, body=without_assignments(s.body, variables)))
             case _:
-                out.append(st)
-    return tuple(out)
+                kept.append(s)
+    return tuple(kept)
 
 
 def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
-    """The direct sub-expressions of an expression.  The arguments of a Call are not included."""
+    """The direct sub-expressions of an expression. The arguments of a Call are not included."""
     if type(e) is ir.Apply:
         return e.args
     if type(e) in LEAVES:
@@ -83,13 +77,13 @@ def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
 
 def free_names(e: ir.Expr) -> frozenset[str]:
     """The names of the free locals of an expression, and also "" if it reads the state."""
-    found = e._free
-    if found is None:
-        found = e._free = _free(e)
-    return found
+    names = e._free
+    if names is None:
+        names = e._free = _compute_free_names(e)
+    return names
 
 
-def _free(e: ir.Expr) -> frozenset[str]:
+def _compute_free_names(e: ir.Expr) -> frozenset[str]:
     if type(e) is ir.Local:
         return frozenset((e.name,))
     inner = NO_NAMES
@@ -113,14 +107,13 @@ def _free(e: ir.Expr) -> frozenset[str]:
 
 def reads(e: ir.Expr) -> frozenset[str]:
     """The variables that an expression reads."""
-    if e._reads is None:
-        e._keep(
-            "_reads",
-            frozenset((e.var,))
-            if isinstance(e, ir.Read)
-            else NO_NAMES.union(*map(reads, parts(e))),
-        )
-    return e._reads  # type: ignore[return-value]
+    if e._reads is not None:
+        return e._reads
+    if isinstance(e, ir.Read):
+        e._reads = frozenset((e.var,))
+    else:
+        e._reads = NO_NAMES.union(*map(reads, parts(e)))
+    return e._reads
 
 
 def subst(e: ir.Expr, env: Env) -> ir.Expr:
@@ -128,87 +121,83 @@ def subst(e: ir.Expr, env: Env) -> ir.Expr:
 
     Respects shadowing, which occurs where one inlined call of a definition is nested in another.
     """
-    return _substituted(env, e)
+    return _substitute(env, e)
 
 
-def _substituted(env: Env, e: ir.Expr) -> ir.Expr:
+def _substitute(env: Env, e: ir.Expr) -> ir.Expr:
     if type(e) in LEAVES:
         return env.get(e.name, e) if type(e) is ir.Local else e
-    go = partial(_substituted, env)  # a recursive closure would be a reference cycle
+    change = partial(_substitute, env)  # a recursive closure would be a reference cycle
     if not isinstance(e, BINDERS) or e.name not in env:
-        return map_parts(e, go)
+        return map_parts(e, change)
     rest = {name: value for name, value in env.items() if name != e.name}
-    outside, inside = (
-        tuple(n for n in names if hasattr(e, n))
-        for names in (("value", "domain"), ("where", "body"))
-    )
-    return _with(_with(e, go, *outside), partial(_substituted, rest), *inside)
+    outside = [name for name in ("value", "domain") if hasattr(e, name)]
+    inside = [name for name in ("where", "body") if hasattr(e, name)]
+    return _map_fields(_map_fields(e, change, *outside), partial(_substitute, rest), *inside)
 
 
 def binds(e: ir.Expr, name: str) -> bool:
     """Is this name bound somewhere in the expression?"""
-    return (isinstance(e, BINDERS) and e.name == name) or any(
-        binds(part, name) for part in parts(e)
-    )
+    if isinstance(e, BINDERS) and e.name == name:
+        return True
+    return any(binds(part, name) for part in parts(e))
 
 
 def rewrite(e: ir.Expr, f: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
-    """Applies `f` to every node, bottom up.  Returns the same object where nothing changes."""
-    return _rewritten(f, e)
+    """Applies `f` to every node, bottom up. Returns the same object where nothing changes."""
+    return _rewrite(f, e)
 
 
-def _rewritten(f: Callable[[ir.Expr], ir.Expr], e: ir.Expr) -> ir.Expr:
-    return f(e if type(e) in LEAVES else map_parts(e, partial(_rewritten, f)))
+def _rewrite(f: Callable[[ir.Expr], ir.Expr], e: ir.Expr) -> ir.Expr:
+    return f(e if type(e) in LEAVES else map_parts(e, partial(_rewrite, f)))
 
 
-def map_parts(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
-    """Applies `go` to the direct parts, in order.  Returns the same object if none changes."""
+def map_parts(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
+    """Applies `change` to the direct parts, in order. Returns the same object if none changes."""
     if type(e) is ir.Apply:
-        new = tuple(map(go, e.args))
+        new = tuple(map(change, e.args))
         return e if all(map(is_, new, e.args)) else ir.Apply(e.type, e.op, new, e.attr, span=e.span)
     if type(e) in LEAVES:
         return e
     match e:
         case ir.If():
-            cond = go(e.cond)
-            then = go(e.then)
-            orelse = go(e.orelse)
-            return (
-                e
-                if cond is e.cond and then is e.then and orelse is e.orelse
-                else ir.If(e.type, cond, then, orelse, span=e.span)
-            )
+            cond = change(e.cond)
+            then = change(e.then)
+            orelse = change(e.orelse)
+            if cond is e.cond and then is e.then and orelse is e.orelse:
+                return e
+            return ir.If(e.type, cond, then, orelse, span=e.span)
         case ir.Quant():
-            return _with(e, go, "domain", "body")
+            return _map_fields(e, change, "domain", "body")
         case ir.SetOf() | ir.Fold():
-            return _with(e, go, "domain", "where", "body")
+            return _map_fields(e, change, "domain", "where", "body")
         case ir.Mapping():
-            return _with(e, go, "body")
+            return _map_fields(e, change, "body")
         case ir.Let():
-            return _with(e, go, "value", "body")
+            return _map_fields(e, change, "value", "body")
         case ir.Fit():
-            return _with(e, go, "value")
+            return _map_fields(e, change, "value")
         case ir.Sent():
 
-            def go_optional(x: ir.Expr | None) -> ir.Expr | None:
-                return None if x is None else go(x)
+            def change_optional(x: ir.Expr | None) -> ir.Expr | None:
+                return None if x is None else change(x)
 
             return replace(
                 e,
-                args=tuple(map(go_optional, e.args)),
-                to=go_optional(e.to),
-                sender=go_optional(e.sender),
+                args=tuple(map(change_optional, e.args)),
+                to=change_optional(e.to),
+                sender=change_optional(e.sender),
             )
         case ir.Enabled():
-            return replace(e, args=tuple(None if x is None else go(x) for x in e.args))
+            return replace(e, args=tuple(None if x is None else change(x) for x in e.args))
     return e
 
 
-def _with(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr], *names: str) -> ir.Expr:
-    """Applies `go` to the parts with these names."""
+def _map_fields(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr], *names: str) -> ir.Expr:
+    """Applies `change` to the parts with these names."""
     changed: dict[str, Any] = {}
     for name in names:
         old = getattr(e, name)
-        if (new := go(old)) is not old:
+        if (new := change(old)) is not old:
             changed[name] = new
     return replace(e, **changed) if changed else e

@@ -1,13 +1,14 @@
 """The types of the language.
 
-A type is an immutable tree.  In a Model the bounds of integers, sequences and bags may be
+A type is an immutable tree. In a Model the bounds of integers, sequences and bags may be
 expressions over parameters; in an Instance they are numbers and every sort has a size, so a type
-has finitely many values.  `values(t)` lists them in the canonical order, `card(t)` is their number.
+has finitely many values. `values(t)` lists them in the canonical order, `card(t)` is their number.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import math
+from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from itertools import combinations_with_replacement, product, repeat
 from operator import itemgetter
@@ -17,9 +18,10 @@ from spectrace.base.fast_dataclass import dataclass, replace
 from spectrace.core.typed.tree import Tree, memoized_in_tree
 from spectrace.core.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
+HUGE = 1 << 4096  # counts of values saturate here
 MAX_DENSE_KEYS = 1 << 20  # maps from a larger range of integers are Sparse
 MAX_CACHED_VALUES = 64  # scalar types with up to this many values keep a list of them
-# a Tree: an expression over parameters (ir.Expr), which has a value in an instance
+# A Tree is an expression over parameters (ir.Expr), which has a value in an instance.
 Bound = int | Tree | None
 
 
@@ -63,14 +65,14 @@ class Sort(Type):
 
 @dataclass(frozen=True)
 class Option(Type):
-    """`none` or a value of `elem`, which is no Option itself."""
+    """`none` or a value of `elem`, which is not an Option itself."""
 
     elem: Type
 
 
 @dataclass(frozen=True)
 class Record(Type):
-    """Fields in declared order.  A message type is a record, too."""
+    """Fields in declared order. A message type is a record, too."""
 
     name: str
     fields: tuple[tuple[str, Type], ...]
@@ -88,9 +90,7 @@ def positions(t: Record) -> dict[str, int]:
 
 @dataclass(frozen=True)
 class Union(Type):
-    """One of several records, told apart by their names: `A or B`, and the messages of one
-    network.
-    """
+    """One of several records, told apart by name: `A or B`, or the messages of a network."""
 
     variants: tuple[Record, ...]
 
@@ -166,12 +166,12 @@ def children(t: Type) -> tuple[Type, ...]:
             return (t.elem,)
         case MapOf(k, v):
             return (k, v)
-        case Tuple(es):
-            return es
-        case Record(_, fs):
-            return tuple(ft for _, ft in fs)
-        case Union(vs):
-            return vs
+        case Tuple(items):
+            return items
+        case Record(_, fields):
+            return tuple(ft for _, ft in fields)
+        case Union(variants):
+            return variants
         case _:
             return ()
 
@@ -195,7 +195,7 @@ class Infinite(Exception):
 @memoized_in_tree
 @cache
 def card(t: Type) -> int:
-    """The number of values of a finite type, at most HUGE.  Raises Infinite."""
+    """The number of values of a finite type, at most HUGE. Raises Infinite."""
     return min(_card(t), HUGE)
 
 
@@ -205,45 +205,33 @@ def _card(t: Type) -> int:
             return 2
         case Int(int(lo), int(hi)):
             return max(0, hi - lo + 1)
-        case Enum(_, ms):
-            return len(ms)
+        case Enum(_, members):
+            return len(members)
         case Sort(_, int(n)):
             return n
         case Unknown():
             return 0
         case Option(e):
             return 1 + card(e)
-        case Record(_, fs):
-            return _prod(card(f) for _, f in fs)
-        case Union(vs):
-            return sum(card(v) for v in vs)
-        case Tuple(es):
-            return _prod(card(e) for e in es)
+        case Record(_, fields):
+            return math.prod(card(f) for _, f in fields)
+        case Union(variants):
+            return sum(card(v) for v in variants)
+        case Tuple(items):
+            return math.prod(card(e) for e in items)
         case Set(e, None):
             return _power(2, card(e))
         case Set(e, int(cap)):
-            return _total(_choose(card(e), k) for k in range(min(cap, card(e)) + 1))
+            return _saturating_sum(_binomial(card(e), k) for k in range(min(cap, card(e)) + 1))
         case BagOf(e, int(cap)):
-            return _choose(card(e) + cap, cap)  # the sum of the numbers of bags of each size
+            return _binomial(card(e) + cap, cap)  # the sum of the numbers of bags of each size
         case MapOf(k, v):
             return _power(card(v), card(k))
         case Seq(e, int(cap)):
-            return (
-                1 + cap * card(e)
-                if card(e) <= 1
-                else _total(_power(card(e), k) for k in range(cap + 1))
-            )
+            if card(e) <= 1:
+                return 1 + cap * card(e)
+            return _saturating_sum(_power(card(e), k) for k in range(cap + 1))
     raise Infinite(t)
-
-
-HUGE = 1 << 4096  # counts stop here
-
-
-def _prod(ns: Any) -> int:
-    out = 1
-    for n in ns:
-        out *= n
-    return out
 
 
 def _power(base: int, n: int) -> int:
@@ -251,7 +239,7 @@ def _power(base: int, n: int) -> int:
     return HUGE if base > 1 and n * (base.bit_length() - 1) > 4096 else int(base**n)
 
 
-def _total(ns: Iterator[int]) -> int:
+def _saturating_sum(ns: Iterator[int]) -> int:
     """The sum, at most HUGE."""
     total = 0
     for n in ns:
@@ -261,22 +249,18 @@ def _total(ns: Iterator[int]) -> int:
     return total
 
 
-def _choose(n: int, k: int) -> int:
-    import math
-
+def _binomial(n: int, k: int) -> int:
     return HUGE if min(k, n - k) > 4096 else math.comb(n, k)  # it is at least 2 ** min(k, n - k)
 
 
 def values(t: Type) -> Iterator[Value]:
-    """All values of a finite type, in rank order: the first has rank 0.  Raises Infinite."""
+    """All values of a finite type, in rank order: the first has rank 0. Raises Infinite."""
     return iter(_cached_values(t) or _values(t))
 
 
 @memoized_in_tree
 def _cached_values(t: Type) -> tuple[Value, ...]:
-    """The values of a small scalar type, which parameters and keys need again and again; empty for
-    other types.
-    """
+    """The values of a small scalar type, which are needed often; empty for other types."""
     try:
         return tuple(_values(t)) if is_scalar(t) and card(t) <= MAX_CACHED_VALUES else ()
     except Infinite:
@@ -290,8 +274,8 @@ def _values(t: Type) -> Iterator[Value]:
         case Int(int(lo), int(hi)):
             for x in range(lo, hi + 1):  # not `yield from`: a time limit could not interrupt it
                 yield x
-        case Enum(_, ms):
-            yield from ms
+        case Enum(_, members):
+            yield from members
         case Unknown():
             return
         case Sort(s, int(n)):
@@ -299,13 +283,13 @@ def _values(t: Type) -> Iterator[Value]:
         case Option(e):
             yield None
             yield from values(e)
-        case Record(n, fs):
-            yield from (Rec(n, vs) for vs in _product([f for _, f in fs]))
+        case Record(n, fields):
+            yield from (Rec(n, vs) for vs in _product([f for _, f in fields]))
         case Union(variants):
             for v in variants:
                 yield from values(v)
-        case Tuple(es):
-            yield from _product(es)
+        case Tuple(items):
+            yield from _product(items)
         case Set(e, cap):
             elems = list(values(e))
             yield from map(frozenset, _subsets(elems, len(elems) if cap is None else cap))  # type: ignore[arg-type]
@@ -333,18 +317,18 @@ def default_value(t: Type) -> Value:
     match t:
         case Int(lo, _):
             return lo if isinstance(lo, int) else 0
-        case Enum(_, ms):
-            return ms[0]
+        case Enum(_, members):
+            return members[0]
         case Sort(name):
             return Id(name, 0)
         case Option():
             return None
-        case Record(name, fs):
-            return Rec(name, tuple(default_value(f) for _, f in fs))
-        case Union(vs):
-            return default_value(vs[0])
-        case Tuple(es):
-            return tuple(map(default_value, es))
+        case Record(name, fields):
+            return Rec(name, tuple(default_value(f) for _, f in fields))
+        case Union(variants):
+            return default_value(variants[0])
+        case Tuple(items):
+            return tuple(map(default_value, items))
         case Set():
             return frozenset()
         case Seq():
@@ -362,7 +346,7 @@ def _subsets(elems: list[Value], cap: int) -> Iterator[tuple[Value, ...]]:
             yield from ((*rest, last) for rest in _subsets(elems[:i], cap - 1))
 
 
-def _product(ts: Any) -> Iterator[tuple[Value, ...]]:
+def _product(ts: Iterable[Type]) -> Iterator[tuple[Value, ...]]:
     """Tuples in mixed-radix order; the FIRST component is the least significant digit."""
     for reverse in product(*(list(values(t)) for t in reversed(list(ts)))):
         yield tuple(reversed(reverse))
@@ -393,9 +377,8 @@ def is_member(v: Value, t: Type) -> bool:
 
 def _has_valid_parts(v: Value, t: Type) -> bool:
     if type(t) is MapOf:
-        return all(
-            map(is_member, v.image() if isinstance(v, Sparse) else v.values(), repeat(t.val))
-        )
+        image = v.image() if isinstance(v, Sparse) else v.values()
+        return all(map(is_member, image, repeat(t.val)))
     if type(t) is Tuple:
         return all(is_member(x, e) for x, e in zip(v, t.elems, strict=True))
     if not isinstance(t, (Seq, Set, BagOf)) or not v:
@@ -413,54 +396,58 @@ def show(t: Type) -> str:
         case Bool():
             return "bool"
         case Int(lo, hi, name):
-            return name or (
-                "int" if _left_out(lo) and _left_out(hi) else f"{_bound(lo)}..{_bound(hi)}"
+            if name:
+                return name
+            return (
+                "int"
+                if _is_left_out(lo) and _is_left_out(hi)
+                else f"{_show_bound(lo)}..{_show_bound(hi)}"
             )
         case Enum(name, _) | Sort(name, _) | Record(name, _):
             return name
         case Option(e):
             return f"{show(e)}?"
-        case Union(vs):
-            return " or ".join(v.name for v in vs)
-        case Tuple(es):
-            return "(" + ", ".join(map(show, es)) + ")"
+        case Union(variants):
+            return " or ".join(v.name for v in variants)
+        case Tuple(items):
+            return "(" + ", ".join(map(show, items)) + ")"
         case Set(e, cap):
-            return f"set[{show(e)}{_cap(cap)}]"
+            return f"set[{show(e)}{_show_capacity(cap)}]"
         case BagOf(e, cap):
-            return f"bag[{show(e)}{_cap(cap)}]"
+            return f"bag[{show(e)}{_show_capacity(cap)}]"
         case Seq(e, cap):
-            return f"seq[{show(e)}{_cap(cap)}]"
+            return f"seq[{show(e)}{_show_capacity(cap)}]"
         case MapOf(k, v):
             return f"map {show(k)} -> {show(v)}"
         case _:
             return "?"
 
 
-def _bound(b: Any) -> str:
+def _show_bound(b: Any) -> str:
     return str(b) if isinstance(b, int) else "_"
 
 
-def _cap(cap: Any) -> str:
-    return "" if _left_out(cap) else f", {_bound(cap)}"
+def _show_capacity(cap: Any) -> str:
+    return "" if _is_left_out(cap) else f", {_show_bound(cap)}"
 
 
-def _left_out(b: Any) -> bool:
+def _is_left_out(b: Any) -> bool:
     """Does the spec leave this size out?"""
     return b is None or getattr(b, "left_out", False)
 
 
-def rebuild(t: Type, f: Any) -> Type:
+def rebuild(t: Type, f: Callable[[Type], Any]) -> Type:
     """The type with `f` applied to the types of its parts."""
     match t:
         case Option(e) | Set(e, _) | BagOf(e, _) | Seq(e, _):
             return replace(t, elem=f(e))
         case MapOf(k, v):
             return MapOf(f(k), f(v))
-        case Tuple(es):
-            return Tuple(tuple(f(e) for e in es))
-        case Record(n, fs):
-            return Record(n, tuple((name, f(ft)) for name, ft in fs))
-        case Union(vs):
-            return Union(tuple(f(v) for v in vs))
+        case Tuple(items):
+            return Tuple(tuple(f(e) for e in items))
+        case Record(n, fields):
+            return Record(n, tuple((name, f(ft)) for name, ft in fields))
+        case Union(variants):
+            return Union(tuple(f(v) for v in variants))
         case _:
             return t

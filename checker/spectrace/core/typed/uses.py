@@ -9,21 +9,18 @@ from spectrace.core.typed.model import Model
 
 
 def walk_with_definitions(model: Model, *nodes: ir.Node) -> Iterator[ir.Node]:
-    """These expressions or statements, all their parts, and those of the definitions that they
-    call.
-    """
+    """Yields these nodes, all their parts, and the definitions that they call."""
     todo = list(reversed(nodes))
     called = set[str]()
     while todo:
-        yield (node := todo.pop())
+        node = todo.pop()
+        yield node
         if isinstance(node, ir.Call) and node.name in model.defs and node.name not in called:
             called.add(node.name)
             todo.append(model.defs[node.name].body)
-        inner = [
-            x
-            for value in vars(node).values()
-            for x in (value if isinstance(value, tuple) else (value,))
-        ]
+        inner: list[object] = []
+        for value in vars(node).values():
+            inner += value if isinstance(value, tuple) else (value,)
         todo += [x for x in reversed(inner) if isinstance(x, ir.Expr | ir.Stmt)]
 
 

@@ -1,8 +1,15 @@
-"""The values of the language, as plain immutable Python.
+"""The values of the language, as immutable Python objects.
 
-bool, int, str (enum members), Id (sorts), None or the value (options), Rec (records and messages),
-tuple (tuples and sequences), frozenset, Map (Sparse if its keys are a huge range), Bag.  layout.py
-says how a value is packed into bits.
+    bool, integer         bool, int
+    member of an enum     str
+    identity of a sort    Id
+    option                None or the value
+    record, message       Rec
+    tuple, sequence       tuple
+    set, bag              frozenset, Bag
+    map                   Map; Sparse if its keys are a huge range
+
+lower/layout.py says how a value is packed into bits.
 """
 
 from __future__ import annotations
@@ -28,30 +35,30 @@ class Id(NamedTuple):
 
 
 class Rec(NamedTuple):
-    """A record or a message: the name of its type and the values of its fields, in declared
-    order.
-    """
+    """A record or a message: the name of its type, and its fields in declared order."""
 
     name: str
     values: tuple[Value, ...]
 
 
-def _printed(key: Value) -> Value:
+def _name_identities(key: Value) -> Value:
     """A key with each identity replaced by its name."""
     if isinstance(key, Id):
         return repr(key)
-    return tuple(_printed(k) for k in key) if type(key) is tuple else key
+    return tuple(_name_identities(k) for k in key) if type(key) is tuple else key
 
 
 class Map(dict[Value, Value]):
-    """A total map: an immutable, hashable dict.  A large one remembers the last maps that it was
-    made from and the key that was changed each time, so that `new` need not compare all values.
+    """A total map: an immutable, hashable dict.
+
+    A large one remembers the last maps that it was derived from and the key that was changed each
+    time, so that `new` need not compare all values.
     """
 
     __slots__ = ("__weakref__", "_hash", "_made")
 
     _hash: int | None
-    _made: tuple[tuple[ref[Map], Value], ...]  # the latest first; weak, so they keep no map alive
+    _made: tuple[tuple[ref[Map], Value], ...]  # the latest first; they keep no map alive
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, dict) and dict.__eq__(self, other)
@@ -61,12 +68,12 @@ class Map(dict[Value, Value]):
 
     def __hash__(self) -> int:  # type: ignore[override]
         try:
-            found = self._hash
+            value = self._hash
         except AttributeError:
-            found = None
-        if found is None:
-            found = self._hash = hash(frozenset(self.items()))
-        return found
+            value = None
+        if value is None:
+            value = self._hash = hash(frozenset(self.items()))
+        return value
 
     def __repr__(self) -> str:
         return f"Map({dict(self)!r})"
@@ -75,10 +82,10 @@ class Map(dict[Value, Value]):
         return Map, (dict(self),)
 
     def __missing__(self, key: object) -> Value:
-        """Identities can be written as they are printed, also within tuples:
-        `state["want"]["Client1"]`.
-        """
-        named = [k for k in self if _printed(k) == key] if isinstance(key, str | tuple) else []
+        """Accepts identities as they are printed, also in tuples: `want["Client1"]`."""
+        named = (
+            [k for k in self if _name_identities(k) == key] if isinstance(key, str | tuple) else []
+        )
         if not named:
             raise KeyError(key)
         return self[named[0]]
@@ -92,9 +99,8 @@ class Map(dict[Value, Value]):
     def _refuse_change(self, *_: Any) -> Any:
         raise TypeError("a map cannot be changed in place")
 
-    __setitem__ = __delitem__ = __ior__ = clear = pop = popitem = setdefault = update = (
-        _refuse_change  # type: ignore[assignment]
-    )
+    __setitem__ = __delitem__ = __ior__ = _refuse_change
+    clear = pop = popitem = setdefault = update = _refuse_change
 
     def new(self, old: Map) -> list[tuple[Value, Value]]:
         """The items whose values are not the same objects as in `old`, a map with the same keys."""
@@ -118,29 +124,26 @@ class Map(dict[Value, Value]):
         """A copy that maps `key` to `value`; the map itself if it does so already."""
         if key in self and self[key] is value:
             return self
-        found = Map(self)
-        found._hash = None  # saves an exception in `__hash__`
-        dict.__setitem__(found, key, value)
+        copy = Map(self)
+        copy._hash = None  # saves an exception in `__hash__`
+        dict.__setitem__(copy, key, value)
         if len(self) >= MIN_TRACKED_KEYS:
-            found._made = ((ref(self), key), *getattr(self, "_made", ())[:2])
-        return found
+            copy._made = ((ref(self), key), *getattr(self, "_made", ())[:2])
+        return copy
 
     def _changed_key(self, old: Map) -> Value | None:
-        """The only key at which this map can differ from `old`, which it was made from; None if
-        that is not known.
-        """
-        made: tuple[tuple[ref[Map], Value], ...] = getattr(self, "_made", ())
-        for before, key in made:
-            if key != made[0][1]:
+        """The only key at which this map can differ from `old`; None if that is unknown."""
+        ancestors: tuple[tuple[ref[Map], Value], ...] = getattr(self, "_made", ())
+        for ancestor, key in ancestors:
+            if key != ancestors[0][1]:
                 return None
-            if before() is old:
+            if ancestor() is old:
                 return key
         return None
 
 
 class Sparse(Map):
-    """A map whose keys are a huge range of integers.  It stores only the keys whose value is not
-    `rest`.
+    """A map over a huge range of integers, which stores only the values other than `rest`.
 
     They are stored in two dicts: a changed copy shares the lower one and copies the upper one,
     which is merged into the lower one when its size exceeds the square root of the lower one's.
@@ -153,9 +156,8 @@ class Sparse(Map):
 
     def __init__(self, rest: Value, pairs: Any = ()) -> None:
         self.rest = rest
-        self._lower = {
-            k: x for k, x in (pairs.items() if isinstance(pairs, Mapping) else pairs) if x != rest
-        }
+        items = pairs.items() if isinstance(pairs, Mapping) else pairs
+        self._lower = {k: x for k, x in items if x != rest}
         self._upper: dict[Value, Value] = {}
         self._count = len(self._lower)
 
@@ -165,15 +167,15 @@ class Sparse(Map):
         try:
             return self._listed
         except AttributeError:
-            self._listed = self._merged(self._upper) if self._upper else self._lower
+            self._listed = self._merge(self._upper) if self._upper else self._lower
         return self._listed
 
-    def _merged(self, upper: dict[Value, Value]) -> dict[Value, Value]:
-        found = {**self._lower, **upper}
+    def _merge(self, upper: dict[Value, Value]) -> dict[Value, Value]:
+        merged = {**self._lower, **upper}
         for k, x in upper.items():
             if x == self.rest:
-                del found[k]
-        return found
+                del merged[k]
+        return merged
 
     def __missing__(self, key: Value) -> Value:
         return self._upper[key] if key in self._upper else self._lower.get(key, self.rest)
@@ -219,44 +221,37 @@ class Sparse(Map):
     def new(self, old: Map) -> list[tuple[Value, Value]]:
         if (key := self._changed_key(old)) is not None:
             return [(key, self[key])] if self[key] is not old[key] else []
-        return [
-            (k, self[k])
-            for k in (*self, *(k for k in old if k not in self))
-            if self[k] is not old[k]
-        ]
+        keys = (*self, *(k for k in old if k not in self))
+        return [(k, self[k]) for k in keys if self[k] is not old[k]]
 
     def image(self) -> frozenset[Value]:
         return super().image() | {self.rest}
 
     def among(self, new: Mapping[Value, Value]) -> Map:
-        return (
-            self.set(*next(iter(new.items())))
-            if len(new) == 1
-            else Sparse(self.rest, {**self.listed, **new})
-        )
+        if len(new) == 1:
+            return self.set(*next(iter(new.items())))
+        return Sparse(self.rest, {**self.listed, **new})
 
     def set(self, key: Value, value: Value) -> Map:
         if self[key] is value:
             return self
-        found = Sparse(self.rest)
-        found._lower = self._lower
-        found._upper = {**self._upper, key: value}
+        copy = Sparse(self.rest)
+        copy._lower = self._lower
+        copy._upper = {**self._upper, key: value}
         if value == self.rest and key not in self._lower:
-            del found._upper[key]
-        elif len(found._upper) ** 2 > len(self._lower) + MIN_TRACKED_KEYS:
-            found._lower = found._merged(found._upper)
-            found._upper = {}
-        found._count = self._count + (value != self.rest) - (key in self)
-        found._made = ((ref(self), key), *getattr(self, "_made", ())[:2])
-        return found
+            del copy._upper[key]
+        elif len(copy._upper) ** 2 > len(self._lower) + MIN_TRACKED_KEYS:
+            copy._lower = copy._merge(copy._upper)
+            copy._upper = {}
+        copy._count = self._count + (value != self.rest) - (key in self)
+        copy._made = ((ref(self), key), *getattr(self, "_made", ())[:2])
+        return copy
 
     def other(self, value: Value, lo: int, hi: int) -> Sequence[int]:
         """A superset of `Map.other`: all keys from lo to hi, unless `value` is `rest`."""
-        return (
-            sorted([k for k in self.listed if lo <= k <= hi])
-            if self.rest == value
-            else range(lo, hi + 1)
-        )
+        if self.rest == value:
+            return sorted([k for k in self.listed if lo <= k <= hi])
+        return range(lo, hi + 1)
 
 
 class Bag(Mapping[Value, int]):

@@ -1,7 +1,6 @@
-"""`view x, y % 2` in an instance: of the states with equal values of these expressions, a search
-explores only the first.
+"""Views: of the states with equal values of `view x, y % 2`, a search explores only the first.
 
-A spec cannot name its network or its fault counters, so every view includes them.  It also includes
+A spec cannot name its network or its fault counters, so every view includes them. It also includes
 the parameters that are identities, which symmetry must not permute.
 """
 
@@ -16,16 +15,14 @@ from spectrace.core.typed.operators.table import TRUE
 from spectrace.core.typed.traversal import reads
 from spectrace.core.typed.types import BOOL
 
-NAME = "the view"  # in the message of a spec fault
+NAME = "the view"  # in the message of an evaluation error
 
 
 def view_expressions(instance: Instance) -> list[ir.Expr]:
-    """The expressions that identify a state: those of the view, then the variables that every view
-    includes.
-    """
+    """The expressions that identify a state: the declared ones, then the implicit ones."""
     declared = instance.model.vars
-    always = [v for v in instance.vars.values() if v.hidden or declared[v.name].constant]
-    return [*instance.view, *(ir.Read(v.type, v.name) for v in always)]
+    implicit = [v for v in instance.vars.values() if v.hidden or declared[v.name].constant]
+    return [*instance.view, *(ir.Read(v.type, v.name) for v in implicit)]
 
 
 def ignored_variables(instance: Instance) -> list[str]:
@@ -35,19 +32,17 @@ def ignored_variables(instance: Instance) -> list[str]:
 
 
 def view_is_defined(instance: Instance) -> ir.Expr:
-    """True, but a spec fault in the states in which the view has no value."""
-    found: ir.Expr = TRUE
+    """An expression that is true, but fails in states in which the view is undefined."""
+    body: ir.Expr = TRUE
     for i, e in reversed(list(enumerate(instance.view))):
-        found = ir.Let(BOOL, f"view#{i}", e, found, span=e.span)
-    return found
+        body = ir.Let(BOOL, f"view#{i}", e, body, span=e.span)
+    return body
 
 
 def with_view_check(instance: Instance) -> Instance:
-    """The instance with an extra invariant that faults where the view is undefined."""
-    return replace(
-        instance,
-        properties=(*instance.properties, Property("invariant", NAME, view_is_defined(instance))),
-    )
+    """The instance with an extra invariant that fails where the view is undefined."""
+    check = Property("invariant", NAME, view_is_defined(instance))
+    return replace(instance, properties=(*instance.properties, check))
 
 
 __all__ = ["ignored_variables", "view_expressions", "view_is_defined", "with_view_check"]

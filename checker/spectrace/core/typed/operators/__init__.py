@@ -1,4 +1,4 @@
-"""The operator table: one row for each operator of the language.  See table.py."""
+"""The operator table: one row for each operator of the language. See table.py."""
 
 from __future__ import annotations
 

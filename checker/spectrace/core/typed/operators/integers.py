@@ -1,4 +1,4 @@
-"""Integers.  The type of a number is the interval of its possible values, so nothing overflows.
+"""Integers. The type of a number is the interval of its possible values, so nothing overflows.
 Ranges are checked when a number is stored (Fit).
 """
 
@@ -24,11 +24,9 @@ MAX_BITS = 14_000  # the most bits of a number; Python does not print longer one
 
 
 def _bounds(t: Type) -> tuple[int, int] | None:
-    return (
-        (t.lo, t.hi)
-        if isinstance(t, Int) and isinstance(t.lo, int) and isinstance(t.hi, int)
-        else None
-    )
+    if isinstance(t, Int) and isinstance(t.lo, int) and isinstance(t.hi, int):
+        return (t.lo, t.hi)
+    return None
 
 
 def _arith(corners: Callable[[int, int, int, int], tuple[int, int]]) -> Callable[[Args, Any], Type]:

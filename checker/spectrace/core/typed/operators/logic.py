@@ -30,7 +30,7 @@ def _order(args: Args, _: Any) -> types.Type:
 
 
 def _common_type(args: Args) -> Args:
-    """The types to convert both arguments to: their join.  Numbers keep their own ranges."""
+    """The types to convert both arguments to: their join. Numbers keep their own ranges."""
     t = join(*args)
     return args if isinstance(t, types.Int) else (t, t)
 

@@ -1,9 +1,9 @@
-"""The rows of the operator table.  Each file beside this one has the rows for one group of types.
+"""The rows of the operator table. Each file beside this one has the rows for one group of types.
 
 A row defines one operator: its name in specs, its documentation, its type rule, the condition under
-which it is defined, and its `meaning` in plain Python.  A primitive operator also has `native` and
+which it is defined, and its `meaning` in plain Python. A primitive operator also has `native` and
 `smt`, which generate code for the engines; a derived operator has `expand`, an expression of other
-operators.  Tests compare `meaning` with the others.  An engine or export without a rule of its own
+operators. Tests compare `meaning` with the others. An engine or export without a rule of its own
 for a derived operator uses `expand`.
 
 `native` gets the code generator and the machine values of the arguments, `smt` gets solver terms.
@@ -30,9 +30,9 @@ class Undefined(Exception):
 
 @dataclass(frozen=True)
 class OperatorRow:
-    """One operator.  `type(argument types, attr)` gives the type of the result, or raises
-    TypeMismatch.  `meaning(node, *values)` gives the result: `node` is the Apply, `values` are the
-    arguments.  `defined(node)` builds the condition under which there is one, and `fault` is the
+    """One operator. `type(argument types, attr)` gives the type of the result, or raises
+    TypeMismatch. `meaning(node, *values)` gives the result: `node` is the Apply, `values` are the
+    arguments. `defined(node)` builds the condition under which there is one, and `fault` is the
     message where that is false.
     """
 
@@ -116,7 +116,7 @@ def fresh_name(base: str) -> str:
 
 
 def advance_name_counter(at_least: int = 0) -> int:
-    """The counter of fresh names, first raised to `at_least`.  Pass the counter of another process
+    """The counter of fresh names, first raised to `at_least`. Pass the counter of another process
     before using its expressions here, so that new names differ from those in them.
     """
     global _fresh
